@@ -15004,5 +15004,117 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <source>Stop SSH again</source>
             <translation>SSH wieder stoppen</translation>
         </message>
+        <message>
+            <source>MSS before 14, one server at a time</source>
+            <translation>MSS vor 14, ein Server nach dem anderen</translation>
+        </message>
+        <message>
+            <source>Users of a server cannot work with it while it is upgraded. From the first server to the last, what is changed on one of them does not reach the others.</source>
+            <translation>Wer mit einem Server arbeitet, kann das nicht, während er aktualisiert wird. Vom ersten Server bis zum letzten erreicht, was auf einem geändert wird, die anderen nicht.</translation>
+        </message>
+        <message>
+            <source>Until the first server has installed the package, putting the replication together again undoes everything. After that the only way back is the snapshot of each machine taken before.</source>
+            <translation>Bis der erste Server das Paket installiert hat, macht das Wiedereinrichten der Replikation alles rückgängig. Danach ist der einzige Weg zurück der zuvor erstellte Snapshot jeder Maschine.</translation>
+        </message>
+        <message>
+            <source>The replication is taken apart</source>
+            <translation>Die Replikation ist aufgelöst</translation>
+        </message>
+        <message>
+            <source>Every server is ready</source>
+            <translation>Jeder Server ist bereit</translation>
+        </message>
+        <message>
+            <source>Bring the server back first; the upgrade may only begin, and go on, with every server ready.</source>
+            <translation>Bringen Sie zuerst den Server zurück; das Upgrade darf nur beginnen und weitergehen, wenn jeder Server bereit ist.</translation>
+        </message>
+        <message>
+            <source>One server may leave</source>
+            <translation>Ein Server darf fehlen</translation>
+        </message>
+        <message>
+            <source>Bring back the servers that are missing, or lower the reserve.</source>
+            <translation>Bringen Sie die fehlenden Server zurück, oder verringern Sie die Reserve.</translation>
+        </message>
+        <message>
+            <source>The servers agree on who belongs together</source>
+            <translation>Die Server sind sich einig, wer zusammengehört</translation>
+        </message>
+        <message>
+            <source>Look at the network between the servers.</source>
+            <translation>Sehen Sie sich das Netzwerk zwischen den Servern an.</translation>
+        </message>
+        <message>
+            <source>Nothing else is at work on the servers</source>
+            <translation>Nichts anderes arbeitet an den Servern</translation>
+        </message>
+        <message>
+            <source>No server reports an error</source>
+            <translation>Kein Server meldet einen Fehler</translation>
+        </message>
+        <message>
+            <source>Read the server's own message and put it right before going on.</source>
+            <translation>Lesen Sie die Meldung des Servers und beheben Sie die Ursache, bevor Sie weitermachen.</translation>
+        </message>
+        <message>
+            <source>Repair the server or set it back to its snapshot; do not install over it.</source>
+            <translation>Reparieren Sie den Server oder setzen Sie ihn auf seinen Snapshot zurück; installieren Sie nicht darüber.</translation>
+        </message>
+        <message>
+            <source>The package lies on every server, verified</source>
+            <translation>Das Paket liegt geprüft auf jedem Server</translation>
+        </message>
+        <message>
+            <source>Stage the package again; it must have the same SHA-256 on every server.</source>
+            <translation>Stellen Sie das Paket noch einmal bereit; es muss auf jedem Server denselben SHA-256 haben.</translation>
+        </message>
+        <message>
+            <source>Free space on the server, for example by removing old packages and logs.</source>
+            <translation>Schaffen Sie Platz auf dem Server, etwa indem Sie alte Pakete und Protokolle entfernen.</translation>
+        </message>
+        <message>
+            <source>All servers run the same version</source>
+            <translation>Alle Server haben dieselbe Version</translation>
+        </message>
+        <message>
+            <source>Expected when an upgrade is taken up again; otherwise find out why.</source>
+            <translation>Zu erwarten, wenn ein Upgrade wieder aufgenommen wird; sonst finden Sie heraus, warum.</translation>
+        </message>
+        <message>
+            <source>Take the replication apart, the replicas first</source>
+            <translation>Replikation auflösen, die Replikate zuerst</translation>
+        </message>
+        <message>
+            <source>Check the servers again</source>
+            <translation>Server erneut prüfen</translation>
+        </message>
+        <message>
+            <source>May the server leave?</source>
+            <translation>Darf der Server fehlen?</translation>
+        </message>
+        <message>
+            <source>Drain the server</source>
+            <translation>Server räumen</translation>
+        </message>
+        <message>
+            <source>Restart the server</source>
+            <translation>Server neu starten</translation>
+        </message>
+        <message>
+            <source>Let the server work again</source>
+            <translation>Server wieder arbeiten lassen</translation>
+        </message>
+        <message>
+            <source>Wait until the server is back</source>
+            <translation>Warten, bis der Server zurück ist</translation>
+        </message>
+        <message>
+            <source>Wait until all servers are ready</source>
+            <translation>Warten, bis alle Server bereit sind</translation>
+        </message>
+        <message>
+            <source>Put the replication together again, the primary first</source>
+            <translation>Replikation wieder einrichten, den Primärserver zuerst</translation>
+        </message>
     </context>
 </TS>

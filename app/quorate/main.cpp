@@ -15,6 +15,8 @@
 #include <QTextStream>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace {
 
 using namespace quorate;
@@ -30,7 +32,7 @@ struct Arguments {
     bool firstPaint = false;
 };
 
-Arguments parseArguments(const QApplication& app)
+Arguments parseArguments(const QCoreApplication& app)
 {
     QCommandLineParser parser;
     parser.setApplicationDescription(
@@ -111,13 +113,24 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .requests = &all.requests()};
 }
 
+/// What is answered without a window, so that it needs no display.
+bool isForHelp(int argc, char** argv)
+{
+    return std::any_of(argv + 1, argv + argc, [](const QByteArray& word) {
+        return word == "-h" || word == "--help" || word == "-v" || word == "--version";
+    });
+}
+
 } // namespace
 
 int main(int argc, char** argv)
 {
+    QCoreApplication::setApplicationName(QStringLiteral("quorate"));
+    QCoreApplication::setApplicationVersion(QStringLiteral(QUORATE_VERSION));
+    if (isForHelp(argc, argv)) {
+        parseArguments(QCoreApplication(argc, argv)); // ends the program
+    }
     QApplication app(argc, argv);
-    QApplication::setApplicationName(QStringLiteral("quorate"));
-    QApplication::setApplicationVersion(QStringLiteral(QUORATE_VERSION));
     const Arguments arguments = parseArguments(app);
 
     app::Instance instance(arguments.home);

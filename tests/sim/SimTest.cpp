@@ -246,10 +246,8 @@ TEST(Simulator, TheProceduresThatComeWithQuorateAreSafe)
             package.sha256 = QByteArray(32, 'p');
             procedure::PlanOptions options;
             options.backupFolder = QStringLiteral("backups");
-            for (const char* name : {"drain", "resume", "reboot", "install-package",
-                                     "look-for-updates", "install-updates", "take-backup",
-                                     "scale-cluster", "start-service", "stop-service", "cordon"}) {
-                options.capabilities.insert(QString::fromLatin1(name));
+            for (const Act& act : everyAct()) {
+                options.capabilities.insert(actName(act));
             }
             const Result<procedure::Plan> plan =
                 procedure::makePlan(each, snapshot, package, options);

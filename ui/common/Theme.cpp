@@ -39,6 +39,7 @@ constexpr int kBodyPixels = 13;
 constexpr double kScaleMin = 0.8;
 constexpr double kScaleMax = 3.0;
 constexpr double kTickRadius = 3; ///< of the corners of a box to tick
+constexpr double kFocusWidth = 2; ///< as that of buttons
 
 struct StyleSpec {
     int pixels = kBodyPixels;
@@ -158,6 +159,10 @@ private:
         painter.setPen(isOn && isEnabled ? t.accent : t.muted);
         painter.setBrush(isOn && isEnabled ? t.accent : t.panel);
         painter.drawRoundedRect(box, radius, radius);
+        if (option.state.testFlag(State_HasFocus)) {
+            painter.setPen(QPen(t.text, kFocusWidth));
+            painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+        }
         const QColor mark = isEnabled ? t.onAccent : t.muted;
         if (isOn && isRound) {
             painter.setPen(Qt::NoPen);

@@ -144,20 +144,24 @@ void WidgetDialogs::askText(const TextQuestion& question, std::function<void(QSt
 
 QFileDialog* WidgetDialogs::makeFileDialog(const FileQuestion& question)
 {
-    auto* dialog = new QFileDialog(m_parent, question.title, question.directory);
+    auto* dialog = new QFileDialog(m_parent, question.title, m_folder);
     dialog->setNameFilters(question.filters);
     return dialog;
 }
 
 void WidgetDialogs::openFileDialog(QFileDialog* dialog, std::function<void(QString)> answer)
 {
-    QObject::connect(
-        dialog, &QDialog::finished, &m_life, [dialog, answer = std::move(answer)](int result) {
-            const QStringList files = dialog->selectedFiles();
-            if (answer) {
-                answer(result == QDialog::Accepted && !files.isEmpty() ? files.front() : QString());
-            }
-        });
+    QObject::connect(dialog, &QDialog::finished, &m_life,
+                     [this, dialog, answer = std::move(answer)](int result) {
+                         const QStringList files = dialog->selectedFiles();
+                         if (result == QDialog::Accepted) {
+                             m_folder = dialog->directory().absolutePath();
+                         }
+                         if (answer) {
+                             answer(result == QDialog::Accepted && !files.isEmpty() ? files.front()
+                                                                                    : QString());
+                         }
+                     });
     open(dialog);
 }
 

@@ -5,6 +5,7 @@
 #include "ui/common/Theme.h"
 
 #include <QDialog>
+#include <QDir>
 #include <QPointer>
 
 #include <deque>
@@ -41,6 +42,7 @@ private:
     const Theme& m_theme;
     QPointer<QWidget> m_parent;
     QPointer<QDialog> m_current;
+    QString m_folder = QDir::homePath();     ///< where a file was chosen last
     std::deque<QPointer<QDialog>> m_waiting; ///< asked while another is open
     QObject m_life;                          ///< connections end with it
 };

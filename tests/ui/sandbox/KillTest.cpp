@@ -55,5 +55,16 @@ TEST_F(KilledProgram, StartedAgainItOffersTheRunAndEndsIt)
     }
 }
 
+TEST(Program, TellsItsOptionsWithoutADisplay)
+{
+    test::ChildProcess program;
+    program.setEnvironment(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("xcb"));
+    program.setEnvironment(QStringLiteral("DISPLAY"), QString());
+    ASSERT_TRUE(
+        program.start(test::buildPath(QStringLiteral("bin/quorate")), {QStringLiteral("--help")}));
+    EXPECT_EQ(program.waitForEnd(), 0) << program.errors().toStdString();
+    EXPECT_TRUE(program.output().contains("--home"));
+}
+
 } // namespace
 } // namespace quorate::ui
