@@ -58,8 +58,9 @@ Scene tabScene(const char* name, int tab, bool isDialog)
                     }
                 };
                 if (!isDialog) {
-                    auto* table = window->findChild<ui::TableView*>(QStringLiteral("hostTable"));
-                    waitFor([&] { return tab != 4 || table->proxy()->rowCount() > 0; });
+                    auto* table = window->findChild<ui::TableView*>(
+                        tab == 6 ? QStringLiteral("peakTable") : QStringLiteral("hostTable"));
+                    waitFor([&] { return tab == 5 || table->proxy()->rowCount() > 0; });
                     return window;
                 }
                 auto* pane = stage->window->findChild<ui::MeteringPane*>();
@@ -122,6 +123,7 @@ std::vector<Scene> meteringScenes()
         tabScene("metering-hosts", 4, false),
         tabScene("metering-pools", 5, false),
         tabScene("metering-pool", 5, true),
+        tabScene("metering-peaks", 6, false),
         importScene("metering-import", false),
         importScene("metering-import-chosen", true),
     };

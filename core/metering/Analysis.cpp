@@ -182,7 +182,8 @@ std::vector<Activity> activity(const Usage& usage, const Groups& groups, const S
     }
     // What a session that is left used before is in the sums.
     const qint64 usedFrom = groups.ofSum.empty() ? from : std::max(from, usage.sumsUntil());
-    for (std::size_t at = 0; at < sessions.size() && sessions.start(at) <= until; ++at) {
+    const std::size_t last = usage.sessionAt(selection.until.value_or(kNever));
+    for (std::size_t at = 0; at < last; ++at) {
         const qint64 start = sessions.start(at);
         const qint64 end = std::min(sessions.end(at), until);
         if (groups.ofSession[at] != 0 && (end > from || start >= from)) {

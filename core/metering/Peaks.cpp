@@ -244,8 +244,20 @@ std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection, Per
         sumsFor(selection, {}) ? usage.from() : std::max(usage.from(), usage.sumsUntil());
     const qint64 from = std::max(known, selection.from.value_or(known));
     const qint64 until = std::min(usage.until(), selection.until.value_or(kNever) - 1);
-    return usage.isEmpty() || until < from ? std::vector<qint64>()
-                                           : zone.bounds(period, from, until);
+    if (usage.isEmpty() || until < from) {
+        return {};
+    }
+    std::vector<qint64> bounds = zone.bounds(period, from, until);
+    bounds.front() = std::max(bounds.front(), selection.from.value_or(bounds.front()));
+    bounds.back() = std::min(bounds.back(), selection.until.value_or(kNever));
+    return bounds;
+}
+
+std::vector<qint64> wholeOf(const Usage& usage, const Selection& selection)
+{
+    const qint64 until = std::min(selection.until.value_or(kNever), usage.until() + 1);
+    const qint64 from = selection.from.value_or(usage.from());
+    return from < until ? std::vector{from, until} : std::vector{usage.from(), usage.from()};
 }
 
 } // namespace quorate::metering

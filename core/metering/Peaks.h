@@ -45,8 +45,12 @@ struct PeakTable {
 [[nodiscard]] PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bounds);
 
 /// The periods that the selection and the data have in common; empty when there is none. Of a
-/// selection by user, for example, there are no data where only sums are kept.
+/// selection by user, for example, there are no data where only sums are kept. The first and the
+/// last period are cut to the selected time.
 [[nodiscard]] std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection,
                                            Period period, const Zone& zone);
+
+/// The selected time as one period, which is empty where the data do not reach.
+[[nodiscard]] std::vector<qint64> wholeOf(const Usage& usage, const Selection& selection);
 
 } // namespace quorate::metering

@@ -40,7 +40,7 @@ struct Sheet {
 struct Cover {
     QString title{};
     QStringList lines{};
-    std::vector<double> curve{}; ///< drawn as steps when there is one
+    std::vector<double> curve{}; ///< drawn as steps; negative: a gap
     double limit = 0;            ///< a line across the curve; 0: none
     QString curveText{};         ///< what it shows, in words
 };

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <numeric>
+#include <utility>
 
 // A PDF needs little: a few objects, a page each with its drawing commands, and where in the file
 // they begin. Helvetica is there wherever PDFs are read, so that no font is needed here, nor a
@@ -82,6 +83,9 @@ public:
     void line(const std::vector<std::pair<double, double>>& points, double grey, double width = 0.5,
               bool isDashed = false)
     {
+        if (points.empty()) {
+            return;
+        }
         m_commands += QByteArray::number(grey) + " G " + QByteArray::number(width) + " w "
                       + (isDashed ? "[3 3] 0 d " : "[] 0 d ");
         for (std::size_t at = 0; at < points.size(); ++at) {
@@ -224,6 +228,10 @@ void drawCurve(Document& document, const Cover& cover)
     };
     std::vector<std::pair<double, double>> points;
     for (std::size_t at = 0; at < cover.curve.size(); ++at) {
+        if (cover.curve[at] < 0) {
+            document.page().line(std::exchange(points, {}), 0.2, 0.8);
+            continue;
+        }
         points.emplace_back(left + double(at) * step, yOf(cover.curve[at]));
         points.emplace_back(left + double(at + 1) * step, yOf(cover.curve[at]));
     }
@@ -231,7 +239,7 @@ void drawCurve(Document& document, const Cover& cover)
     document.page().line({{left, bottom}, {right, bottom}}, 0.7);
     document.page().line(points, 0.2, 0.8);
     figure(0);
-    figure(*std::ranges::max_element(cover.curve));
+    figure(std::max(*std::ranges::max_element(cover.curve), 0.0));
     if (cover.limit > 0) {
         document.page().line({{left, yOf(cover.limit)}, {right, yOf(cover.limit)}}, 0.4, 0.8, true);
         figure(cover.limit);

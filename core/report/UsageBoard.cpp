@@ -11,15 +11,23 @@ using namespace metering;
 constexpr std::size_t kStepsMax = 370; ///< steps of a curve that can be told apart
 constexpr int kStepHours[] = {1, 2, 6, 24, 168};
 
-Selection selectionOf(const Usage& usage, const UsageQuestion& question)
+qint64 midnightOf(QDate day, const Zone& zone)
+{
+    return zone.toUtc(QDate(1970, 1, 1).daysTo(day) * kDayMs).time;
+}
+
+Selection selectionOf(const Usage& usage, const UsageQuestion& question, const Zone& zone)
 {
     Selection selection;
     selection.only = question.only;
     if (const auto pools = selection.only.find(field::Pool); pools != selection.only.end()) {
         pools->second = usage.names().poolsMeant(pools->second);
     }
-    if (question.days > 0 && usage.until() > 0) {
-        selection.from = std::max(usage.from(), usage.until() - question.days * kDayMs);
+    if (question.first.isValid()) {
+        selection.from = midnightOf(question.first, zone);
+        selection.until = midnightOf(question.last.addDays(1), zone);
+    } else if (question.days > 0 && usage.until() > 0) {
+        selection.from = (usage.until() - question.days * kDayMs) / kHourMs * kHourMs;
     }
     return selection;
 }
@@ -69,7 +77,8 @@ void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& nam
     std::map<std::size_t, Refusal> wishes;
     for (std::size_t at = 0; at < fates.size(); ++at) {
         const qint64 time = denials.sessions().start(at);
-        if (groups->ofSession[at] == 0 || time < board.selection.from.value_or(time)) {
+        if (groups->ofSession[at] == 0 || time < board.selection.from.value_or(time)
+            || time >= board.selection.until.value_or(kNever)) {
             continue;
         }
         const auto text = [&](int field) {
@@ -109,17 +118,17 @@ void addPools(UsageBoard& board, const Usage& usage)
     if (!groups) {
         return;
     }
-    const qint64 from = all.from.value_or(usage.from());
-    const PeakTable table = peaks(usage, *groups, {from, usage.until() + 1});
+    const PeakTable table = peaks(usage, *groups, wholeOf(usage, all));
+    const qint64 end = all.until.value_or(kNever) - 1;
     for (std::size_t at = 1; at < groups->size(); ++at) {
         const QString pool = usage.names().text(field::Pool, groups->names[at][0]);
-        board.pools.push_back({pool, usage.names().shownPool(pool),
-                               licencesAt(usage, pool, usage.until()), int(table.at(0, at))});
+        board.pools.push_back({pool, usage.names().shownPool(pool), licencesAt(usage, pool, end),
+                               int(table.at(0, at))});
     }
     for (const PoolSize& size : usage.pools()) {
         if (std::ranges::find(board.pools, size.pool, &PoolUse::pool) == board.pools.end()) {
             board.pools.push_back({size.pool, usage.names().shownPool(size.pool),
-                                   licencesAt(usage, size.pool, usage.until()), 0});
+                                   licencesAt(usage, size.pool, end), 0});
         }
     }
     for (PoolUse& use : board.pools) {
@@ -138,7 +147,7 @@ Pseudonyms namesFor(const UsageData& data, const UsageQuestion& question)
 Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
 {
     const Usage& usage = data.sessions;
-    UsageBoard board{.selection = selectionOf(usage, question)};
+    UsageBoard board{.selection = selectionOf(usage, question, zone)};
     const auto groups = group(usage, board.selection, {});
     if (!groups) {
         return fail(groups.error());
@@ -151,7 +160,7 @@ Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question,
 
 Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
 {
-    UsageBoard board{.selection = selectionOf(data.sessions, question)};
+    UsageBoard board{.selection = selectionOf(data.sessions, question, zone)};
     auto facts = usageFacts({data.sessions, board.selection, zone, {}});
     if (!facts) {
         return fail(std::move(facts).error());
@@ -161,6 +170,38 @@ Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question,
     addRefusals(board, data, namesFor(data, question), zone);
     addPools(board, data.sessions);
     return board;
+}
+
+Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question, const Zone& zone,
+                      UsageTable table)
+{
+    const UsageReport asked{data.sessions, selectionOf(data.sessions, question, zone), zone,
+                            namesFor(data, question)};
+    switch (table) {
+    case UsageTable::Peaks: return peaksSheet(asked, question.period);
+    case UsageTable::Denials: return denialsSheet(asked, data.denials, kWithinMs);
+    case UsageTable::Sessions: return sessionsSheet(asked, false);
+    case UsageTable::Use: return activitySheet(asked, question.field);
+    case UsageTable::Hosts: break;
+    }
+    return hostsSheet(asked);
+}
+
+Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
+{
+    std::vector<Sheet> sheets;
+    for (const UsageTable table :
+         {UsageTable::Peaks, UsageTable::Denials, UsageTable::Hosts, UsageTable::Use}) {
+        auto sheet = sheetOf(data, question, zone, table);
+        if (!sheet) {
+            return fail(std::move(sheet).error());
+        }
+        sheets.push_back(*std::move(sheet));
+    }
+    return summary({data.sessions, selectionOf(data.sessions, question, zone), zone,
+                    namesFor(data, question)},
+                   data.denials, 0)
+        .map([&](const Cover& cover) { return toPdf(cover, sheets, zone); });
 }
 
 } // namespace quorate::report

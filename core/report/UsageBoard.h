@@ -5,6 +5,8 @@
 
 #include <memory>
 
+#include <QDate>
+
 namespace quorate::report {
 
 /// All that is known of usage; read by many threads, written by none.
@@ -18,9 +20,13 @@ using UsageDataPtr = std::shared_ptr<const UsageData>;
 
 /// What a person looks at.
 struct UsageQuestion {
-    int days = 30;                     ///< the last ones of the data; 0: all
-    std::map<int, QStringList> only{}; ///< as in metering::Selection
-    bool isNameless = false;           ///< people are shown by pseudonyms
+    int days = 30; ///< the last ones of the data; 0: all
+    QDate first{}; ///< valid: from this day of the reader's calendar, instead of `days`
+    QDate last{};  ///< up to and including this one
+    std::map<int, QStringList> only{};               ///< as in metering::Selection
+    bool isNameless = false;                         ///< people are shown by pseudonyms
+    metering::Period period = metering::Period::Day; ///< of the table of peaks
+    int field = metering::field::User;               ///< by which use is summed up
     bool operator==(const UsageQuestion&) const = default;
 };
 
@@ -77,6 +83,14 @@ constexpr std::size_t kRefusalsMax = 5000;
                                          const metering::Zone& zone);
 [[nodiscard]] Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question,
                                          const metering::Zone& zone);
+
+enum class UsageTable { Peaks, Denials, Sessions, Use, Hosts };
+/// One table of the answer. `data` outlives it.
+[[nodiscard]] Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question,
+                                    const metering::Zone& zone, UsageTable table);
+/// The summary with its curve and all tables but that of the sessions, as PDF.
+[[nodiscard]] Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question,
+                                       const metering::Zone& zone);
 
 /// From this share of its licences on a pool is nearly full.
 constexpr double kNearlyFull = 0.8;

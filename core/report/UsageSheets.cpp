@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <unordered_set>
 
 namespace quorate::report {
 namespace {
@@ -153,12 +154,15 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
         qint64 start = 0;
         std::size_t group = 0;
         quint32 peak = 0;
+        int licences = 0;
     };
     std::vector<Peak> found;
     for (std::size_t at = 0; at < table.periods(); ++at) {
+        const qint64 start = report.zone.bounds(period, table.bounds[at], table.bounds[at]).front();
         for (const std::size_t each : order) {
             if (table.at(at, each) > 0) {
-                found.push_back({table.bounds[at], each, table.at(at, each)});
+                found.push_back({start, each, table.at(at, each),
+                                 licencesAt(usage, texts[each].first, table.bounds[at + 1] - 1)});
             }
         }
     }
@@ -175,9 +179,17 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
     }
     addColumn(sheet, QStringLiteral("start"), QStringLiteral("From"));
     addColumn(sheet, QStringLiteral("peak"), QStringLiteral("Peak"));
-    sheet.row = [heads = std::move(heads), found = std::move(found)](std::size_t row) {
+    const bool hasSizes = !usage.pools().empty();
+    if (hasSizes) {
+        addColumn(sheet, QStringLiteral("licences"), QStringLiteral("Licences"));
+    }
+    sheet.row = [heads = std::move(heads), found = std::move(found), hasSizes](std::size_t row) {
         const Peak& peak = found[row];
-        return heads[peak.group] + QVariantList{moment(peak.start), peak.peak};
+        QVariantList cells = heads[peak.group] + QVariantList{moment(peak.start), peak.peak};
+        if (hasSizes) {
+            cells.append(peak.licences > 0 ? QVariant(peak.licences) : QVariant());
+        }
+        return cells;
     };
     return sheet;
 }
@@ -250,10 +262,9 @@ Result<Sheet> hostsSheet(const UsageReport& report)
 {
     const Usage& usage = report.usage;
     const auto groups = group(usage, report.selection, {field::Host});
-    const auto people =
-        groups ? group(usage, report.selection, {field::Host, field::User}) : groups;
-    if (!people) {
-        return fail(people.error());
+    const auto rows = groups ? chosenRows(usage, report.selection, false) : fail(groups.error());
+    if (!rows) {
+        return fail(rows.error());
     }
     struct Host {
         QString name{};
@@ -261,21 +272,20 @@ Result<Sheet> hostsSheet(const UsageReport& report)
         Activity use{};
         quint32 peak = 0;
     };
-    std::map<quint32, qint64> users; // of each host
-    for (std::size_t at = 1; at < people->size(); ++at) {
-        users[people->names[at][0]] += people->names[at][1] != 0 ? 1 : 0;
+    std::vector<std::unordered_set<quint32>> users(groups->size());
+    for (const quint32 at : *rows) {
+        if (const quint32 user = usage.sessions().name(field::User, at); user != 0) {
+            users[groups->ofSession[at]].insert(user);
+        }
     }
     const std::vector<Activity> all = activity(usage, *groups, report.selection);
-    const PeakTable most =
-        peaks(usage, *groups,
-              {report.selection.from.value_or(usage.from()),
-               std::min(report.selection.until.value_or(kNever), usage.until() + 1)});
+    const PeakTable most = peaks(usage, *groups, wholeOf(usage, report.selection));
     std::vector<Host> hosts;
     for (std::size_t at = 1; at < groups->size(); ++at) {
         const quint32 id = groups->names[at][0];
         if (id != 0 && all[at].sessions > 0) {
-            hosts.push_back(
-                {usage.names().text(field::Host, id), users[id], all[at], most.at(0, at)});
+            hosts.push_back({usage.names().text(field::Host, id), qint64(users[at].size()), all[at],
+                             most.at(0, at)});
         }
     }
     std::ranges::sort(hosts, [](const Host& a, const Host& b) {

@@ -35,6 +35,7 @@ struct UsageReport {
 /// Every session that was in use in the selected time, in the order of their starts.
 [[nodiscard]] Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly);
 /// The most that was in use at once, for each period, pool and product; not where nothing was.
+/// Once the size of any pool is known, with the licences at the end of the period.
 [[nodiscard]] Result<Sheet> peaksSheet(const UsageReport& report, metering::Period period);
 /// How many licences pools have had, since when, and what they are where that is known.
 [[nodiscard]] Sheet poolsSheet(const metering::Names& names, std::vector<metering::PoolSize> sizes,

@@ -43,28 +43,47 @@ QString forecastText(const UsageFacts& facts, const Zone& zone)
         return QStringLiteral(
                    "At the present growth %1 licences are enough for longer than the data "
                    "reach back")
-            .arg(facts.available);
+            .arg(facts.availableNow);
     case Forecast::Kind::At:
         return QStringLiteral(
                    "At the present growth %1 licences are too few from about %2 (between %3 "
                    "and %4)")
-            .arg(facts.available)
+            .arg(facts.availableNow)
             .arg(dayIn(facts.forecast.at, zone), dayIn(facts.forecast.earliest, zone),
                  dayIn(facts.forecast.latest, zone));
     }
     return {};
 }
 
+/// A report on paper says what it is limited to.
+QStringList filterLines(const UsageReport& report)
+{
+    const Names& names = report.usage.names();
+    QStringList lines;
+    for (const auto& [field, values] : report.selection.only) {
+        QStringList shown;
+        for (const QString& value : values) {
+            shown.append(field == field::Pool ? names.shownPool(value)
+                                              : report.names.shown(field, value));
+        }
+        lines.append(QStringLiteral("Filtered by %1: %2")
+                         .arg(names.nameOf(field), shown.join(QStringLiteral(", "))));
+    }
+    return lines;
+}
+
 /// The greatest of neighbouring hours, where there are too many.
-std::vector<double> coverCurve(const PeakTable& hourly)
+std::vector<double> coverCurve(const PeakTable& hourly, const Usage& usage)
 {
     std::vector<double> curve;
     const std::size_t each = hourly.periods() / kCurveSteps + 1;
     for (std::size_t at = 0; hourly.groups > 1 && at < hourly.periods(); ++at) {
         if (at % each == 0) {
-            curve.push_back(0);
+            curve.push_back(-1);
         }
-        curve.back() = std::max(curve.back(), double(hourly.at(at, 1)));
+        if (!usage.isGap(hourly.bounds[at], hourly.bounds[at + 1])) {
+            curve.back() = std::max(curve.back(), double(hourly.at(at, 1)));
+        }
     }
     return curve;
 }
@@ -122,12 +141,13 @@ Result<UsageFacts> usageFacts(const UsageReport& report)
         facts.peakAt = hour.bounds[minute];
     }
     facts.available = availableAt(usage, *byPool, facts.peakAt);
-    if (facts.available > 0) {
+    facts.availableNow = availableAt(usage, *byPool, kNever);
+    if (facts.availableNow > 0) {
         // It rests on all that is known, however short the time that is looked at.
         const Selection ever{.only = report.selection.only};
         facts.forecast =
             forecast(peaks(usage, *all, boundsOf(usage, ever, Period::Week, report.zone)), usage,
-                     quint32(facts.available));
+                     quint32(facts.availableNow));
     }
     for (const Activity& of : activity(usage, *all, report.selection)) {
         facts.sessions += of.sessions;
@@ -160,11 +180,12 @@ Result<Cover> summary(const UsageReport& report, const Usage& denials, quint32 l
         return fail(facts.error());
     }
     Cover cover{.title = QStringLiteral("Use of licences"),
-                .curve = coverCurve(facts->hourly),
+                .curve = coverCurve(facts->hourly, report.usage),
                 .limit = double(facts->available),
                 .curveText =
                     QStringLiteral("Most in use at once, from the first to the last hour")};
-    if (facts->sessions == 0) {
+    cover.lines = filterLines(report);
+    if (facts->sessions == 0 || facts->hourly.periods() == 0) {
         cover.lines.append(QStringLiteral("No session is known for this selection"));
         return cover;
     }

@@ -8,11 +8,12 @@ namespace quorate::report {
 /// What matters of a selection, taken as one pool.
 struct UsageFacts {
     quint32 peak = 0;
-    qint64 peakAt = 0; ///< the minute in which it was reached
-    int available = 0; ///< licences of the selected pools then; 0: not known
+    qint64 peakAt = 0;    ///< the minute in which it was reached
+    int available = 0;    ///< licences of the selected pools then; 0: not known
+    int availableNow = 0; ///< what they have today
     metering::PeakTable hourly{};
     metering::HeatMap week{};
-    metering::Forecast forecast{}; ///< of `available`
+    metering::Forecast forecast{}; ///< of `availableNow`
     qint64 sessions = 0;
     qint64 open = 0;             ///< of them without an end
     metering::Deleted deleted{}; ///< when the selection reaches into a time that has only sums

@@ -21,6 +21,7 @@ using metering::Sessions;
 
 constexpr int kForm = 3; ///< of the tables; 3: pools are told apart by cluster
 constexpr int kPostgresPort = 5432;
+constexpr int kConnectSeconds = 10; ///< our own; libpq would wait for ever
 
 QString nextUsageConnection()
 {
@@ -49,12 +50,13 @@ Result<void> openShared(QSqlDatabase& database, const QString& place)
         return fail(cannotOpen(place, QStringLiteral("it names no database"),
                                QStringLiteral("Write it like postgresql://user@host/database")));
     }
-    if (!url.password().isEmpty()) {
+    if (!url.password().isEmpty() || QUrlQuery(url).hasQueryItem(QStringLiteral("password"))) {
         return fail(ErrorKind::Validation, QStringLiteral("usage"),
                     QStringLiteral("A password in an address can be seen by others"),
                     QStringLiteral("Leave it out and put it into ~/.pgpass or PGPASSWORD"));
     }
-    QStringList options{QStringLiteral("application_name=quorate")};
+    QStringList options{QStringLiteral("application_name=quorate"),
+                        QStringLiteral("connect_timeout=%1").arg(kConnectSeconds)};
     for (const auto& [name, value] : QUrlQuery(url).queryItems(QUrl::FullyDecoded)) {
         options.append(name + QLatin1Char('=') + value);
     }

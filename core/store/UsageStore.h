@@ -33,6 +33,8 @@ public:
     /// What was in use from `from` on and began before `until`, milliseconds since 1970.
     [[nodiscard]] Result<metering::Usage> load(Kind kind, std::optional<qint64> from = std::nullopt,
                                                std::optional<qint64> until = std::nullopt);
+    /// The times of which there are data, in their order.
+    [[nodiscard]] Result<std::vector<metering::Span>> spans();
     /// The columns that were named for a file are kept with it, and are those of the next one with
     /// the same head: for ReadOptions.
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf();
@@ -73,7 +75,6 @@ private:
     [[nodiscard]] Result<void> closeGone(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<metering::Sessions> day(Kind kind, qint64 day);
     [[nodiscard]] Result<void> writeDay(Kind kind, qint64 day, const metering::Sessions& sessions);
-    [[nodiscard]] Result<std::vector<metering::Span>> spans();
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);
     [[nodiscard]] Result<void> keepColumns(const metering::Reading& reading);
     [[nodiscard]] Result<std::vector<metering::HourSum>> sums();

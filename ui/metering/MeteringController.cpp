@@ -15,7 +15,28 @@ using report::UsageData;
 using report::UsageDataPtr;
 using store::UsageStore;
 
-[[nodiscard]] Result<UsageDataPtr> readAll(const QString& place, TimePoint now)
+/// Our own: the file is made in memory, and no spreadsheet takes many more.
+constexpr std::size_t kCsvRowsMax = 1'000'000;
+
+/// The curve of the last days needs only these days: a twelfth of a year.
+[[nodiscard]] Result<UsageBoard>
+readCurve(const QString& place, const report::UsageQuestion& question, const metering::Zone& zone)
+{
+    const auto store = UsageStore::open(place);
+    const auto spans = store ? (*store)->spans() : fail(store.error());
+    if (!spans) {
+        return fail(spans.error());
+    }
+    if (spans->empty()) {
+        return UsageBoard();
+    }
+    auto last = (*store)->load(UsageStore::Kind::Sessions,
+                               spans->back().until - (question.days + 1) * metering::kDayMs);
+    return last ? report::curveOf({.sessions = *std::move(last)}, question, zone)
+                : fail(last.error());
+}
+
+[[nodiscard]] Result<UsageDataPtr> readStore(const QString& place, TimePoint now)
 {
     const auto store = UsageStore::open(place);
     const auto reduced = store ? (*store)->reduce(now.time_since_epoch().count())
@@ -35,24 +56,21 @@ using store::UsageStore;
         UsageData{*std::move(sessions), *std::move(denials), *days, report::Pseudonyms(*key)});
 }
 
-[[nodiscard]] Result<QByteArray> reportBytes(const UsageData& data,
-                                             const report::UsageReport& asked, bool isPdf)
+[[nodiscard]] Result<QByteArray> csvOf(const Result<report::Sheet>& sheet,
+                                       const metering::Zone& zone)
 {
-    const auto peaks = report::peaksSheet(asked, metering::Period::Day);
-    const auto hosts = peaks ? report::hostsSheet(asked) : peaks;
-    const auto denials =
-        hosts ? report::denialsSheet(asked, data.denials, metering::kWithinMs) : hosts;
-    const auto cover = denials ? report::summary(asked, data.denials, 0)
-                               : Result<report::Cover>(fail(denials.error()));
-    if (!cover) {
-        return fail(cover.error());
+    if (!sheet) {
+        return fail(sheet.error());
     }
-    if (isPdf) {
-        return report::toPdf(*cover, {*peaks, *hosts, *denials}, asked.zone);
+    if (sheet->count > kCsvRowsMax) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("too-many-rows"),
+            MeteringController::tr("The table has more than a million rows"),
+            MeteringController::tr("Choose a shorter time, or export it with quoratectl meter"));
     }
-    QByteArray csv = report::csvHead(*peaks).toUtf8() + "\r\n";
-    for (std::size_t at = 0; at < peaks->count; ++at) {
-        csv += report::csvRow(*peaks, at, asked.zone).toUtf8() + "\r\n";
+    QByteArray csv = report::csvHead(*sheet).toUtf8() + "\r\n";
+    for (std::size_t at = 0; at < sheet->count; ++at) {
+        csv += report::csvRow(*sheet, at, zone).toUtf8() + "\r\n";
     }
     return csv;
 }
@@ -150,20 +168,64 @@ void MeteringController::setState(State state, std::optional<Error> error)
     Q_EMIT stateChanged();
 }
 
+void MeteringController::setPlace(const QString& place)
+{
+    m_place = place;
+    m_data.reset();
+    m_board = {};
+    m_question = {.isNameless = m_question.isNameless};
+    answer();
+    load();
+}
+
 void MeteringController::load()
 {
-    if (m_place.isEmpty() || m_state == State::Loading) {
+    m_isOutdated = m_state == State::Loading;
+    if (m_place.isEmpty() || m_isOutdated) {
         return;
     }
     setState(State::Loading);
+    if (m_data || m_question.days == 0 || m_question.first.isValid()) {
+        readAll();
+        return;
+    }
+    deliver(m_pool.run<UsageBoard>(
+                [place = m_place, question = m_question, zone = m_zone](const std::stop_token&) {
+                    return readCurve(place, question, zone);
+                },
+                {}),
+            this, [this](Result<UsageBoard> curve) {
+                if (!m_isOutdated && !curve) {
+                    setState(State::Failed, std::move(curve).error());
+                    return;
+                }
+                if (!m_isOutdated && !curve->steps.empty()) {
+                    m_board = *std::move(curve);
+                    Q_EMIT stateChanged();
+                    Q_EMIT boardChanged();
+                }
+                readAll();
+            });
+}
+
+void MeteringController::readAll()
+{
+    m_isOutdated = false;
     deliver(m_pool.run<UsageDataPtr>([place = m_place, now = m_clock.now()](
-                                         const std::stop_token&) { return readAll(place, now); },
+                                         const std::stop_token&) { return readStore(place, now); },
                                      {}),
-            this, [this](Result<UsageDataPtr> read) {
+            this, [this, place = m_place](Result<UsageDataPtr> read) {
+                if (place != m_place) {
+                    readAll();
+                    return;
+                }
                 if (read) {
                     setData(*std::move(read));
                 } else {
                     setState(State::Failed, std::move(read).error());
+                }
+                if (m_isOutdated) {
+                    load();
                 }
             });
 }
@@ -184,36 +246,57 @@ void MeteringController::ask(const report::UsageQuestion& question)
     }
 }
 
+void MeteringController::filterBy(int field, const QString& shown)
+{
+    report::UsageQuestion question = m_question;
+    if (shown.isEmpty()) {
+        question.only.erase(field);
+    } else {
+        question.only[field] = {nameBehind(field, shown)};
+    }
+    ask(question);
+}
+
 void MeteringController::answer()
 {
     m_asked.request_stop();
     m_asked = {};
-    if (!m_data) {
-        return;
-    }
-    using Ask = Result<UsageBoard> (*)(const UsageData&, const report::UsageQuestion&,
-                                       const metering::Zone&);
-    const auto start = [this](Ask work, bool isWhole) {
-        const std::stop_token token = m_asked.get_token();
-        deliver(m_pool.run<UsageBoard>(
-                    [work, data = m_data, question = m_question,
-                     zone = m_zone](const std::stop_token& stop) -> Result<UsageBoard> {
-                        return stop.stop_requested() ? Result<UsageBoard>(fail(cancelledError()))
-                                                     : work(*data, question, zone);
-                    },
-                    token),
-                this, [this, token, isWhole](Result<UsageBoard> board) {
-                    if (token.stop_requested() || !board || (m_isWhole && !isWhole)) {
-                        return;
-                    }
-                    m_board = *std::move(board);
-                    m_isWhole = isWhole;
-                    Q_EMIT boardChanged();
-                });
-    };
     m_isWhole = false;
-    start(&report::curveOf, false);
-    start(&report::boardOf, true);
+    if (m_data) {
+        compute(false);
+    }
+}
+
+/// First the curve, with all processors; then the rest.
+void MeteringController::compute(bool isWhole)
+{
+    const std::stop_token token = m_asked.get_token();
+    const auto work = [isWhole, data = m_data, question = m_question,
+                       zone = m_zone](const std::stop_token& stop) -> Result<UsageBoard> {
+        if (stop.stop_requested()) {
+            return fail(cancelledError());
+        }
+        return (isWhole ? report::boardOf : report::curveOf)(*data, question, zone);
+    };
+    deliver(m_pool.run<UsageBoard>(work, token), this,
+            [this, token, isWhole](Result<UsageBoard> board) {
+                if (token.stop_requested()) {
+                    return;
+                }
+                if (!board) {
+                    setState(m_state, std::move(board).error());
+                    return;
+                }
+                if (!isWhole) {
+                    board->pools = std::move(m_board.pools); // they can still be chosen
+                }
+                m_board = *std::move(board);
+                m_isWhole = isWhole;
+                Q_EMIT boardChanged();
+                if (!isWhole) {
+                    compute(true);
+                }
+            });
 }
 
 void MeteringController::importFile(const QString& path, const metering::ReadOptions& options)
@@ -231,16 +314,17 @@ void MeteringController::importFile(const QString& path, const metering::ReadOpt
         });
 }
 
-void MeteringController::exportTo(const QString& path, bool isPdf)
+void MeteringController::exportTo(const QString& path, std::optional<report::UsageTable> table)
 {
     if (!m_data) {
         return;
     }
     deliver(m_pool.run<QString>(
-                [path, isPdf, data = m_data, selection = m_board.selection, zone = m_zone,
-                 names = names()](const std::stop_token&) {
+                [path, table, data = m_data, question = m_question,
+                 zone = m_zone](const std::stop_token&) {
                     return writeReport(
-                        path, reportBytes(*data, {data->sessions, selection, zone, names}, isPdf));
+                        path, table ? csvOf(report::sheetOf(*data, question, zone, *table), zone)
+                                    : report::pdfOf(*data, question, zone));
                 },
                 {}),
             this, [this](const Result<QString>& outcome) {
@@ -249,23 +333,17 @@ void MeteringController::exportTo(const QString& path, bool isPdf)
             });
 }
 
-Async<report::Sheet> MeteringController::activity(int field)
+Async<report::Sheet> MeteringController::sheet(report::UsageTable table)
 {
-    return m_pool.run<report::Sheet>(
-        [field, data = m_data, selection = m_board.selection, zone = m_zone,
-         names = names()](const std::stop_token&) {
-            return report::activitySheet({data->sessions, selection, zone, names}, field);
+    auto made = m_pool.run<report::Sheet>(
+        [table, data = m_data, question = m_question, zone = m_zone](const std::stop_token&) {
+            return report::sheetOf(*data, question, zone, table);
         },
         {});
-}
-
-Async<report::Sheet> MeteringController::hosts()
-{
-    return m_pool.run<report::Sheet>(
-        [data = m_data, selection = m_board.selection, zone = m_zone](const std::stop_token&) {
-            return report::hostsSheet({data->sessions, selection, zone, {}});
-        },
-        {});
+    return andThen(std::move(made), [token = m_asked.get_token()](report::Sheet sheet) {
+        return token.stop_requested() ? fail(cancelledError())
+                                      : Result<report::Sheet>(std::move(sheet));
+    });
 }
 
 Async<metering::WhatIf> MeteringController::whatIf(int licences, const QString& pool)

@@ -21,18 +21,19 @@ public:
                        QObject* parent = nullptr);
 
     void load(); ///< what is there now, once what is older than is kept has become sums
+    void setPlace(const QString& place); ///< forgets what was read, and reads there
     void setData(report::UsageDataPtr data);
     void ask(const report::UsageQuestion& question);
+    void filterBy(int field, const QString& shown); ///< a name or its pseudonym; empty: all
     void importFile(const QString& path, const metering::ReadOptions& options);
     /// Keeps what a cluster told of.
     [[nodiscard]] Async<bool> take(metering::Reading reading);
     void setPool(const metering::PoolSize& size, const metering::PoolTerms& terms);
     void setKeptDays(int days); ///< 0: for ever
-    /// What is asked now, as peaks by day (CSV) or as a whole report (PDF).
-    void exportTo(const QString& path, bool isPdf);
-    /// Use by the values of a field, for what is asked now.
-    [[nodiscard]] Async<report::Sheet> activity(int field);
-    [[nodiscard]] Async<report::Sheet> hosts(); ///< connections to them, likewise
+    /// Writes one table of what is asked now as CSV; without a table, the whole report as PDF.
+    void exportTo(const QString& path, std::optional<report::UsageTable> table);
+    /// One table of what is asked now. Cancelled when something else is asked meanwhile.
+    [[nodiscard]] Async<report::Sheet> sheet(report::UsageTable table);
     /// What so many licences would have meant in the time and the pool that are asked for now.
     /// `pool`: of that one instead.
     [[nodiscard]] Async<metering::WhatIf> whatIf(int licences, const QString& pool = {});
@@ -43,8 +44,7 @@ public:
     [[nodiscard]] const report::UsageQuestion& question() const { return m_question; }
     [[nodiscard]] const report::UsageBoard& board() const { return m_board; }
     [[nodiscard]] report::Pseudonyms names() const; ///< how people are shown now
-    /// The text of a field that is shown like this.
-    [[nodiscard]] QString nameBehind(int field, const QString& shown) const;
+    [[nodiscard]] bool hasData() const { return m_data && m_state != State::Empty; }
     [[nodiscard]] bool isWhole() const { return m_isWhole; } ///< not the curve alone
     [[nodiscard]] const metering::Zone& zone() const { return m_zone; }
 
@@ -56,7 +56,11 @@ Q_SIGNALS:
 
 private:
     void change(std::function<Result<void>(store::UsageStore&)> what);
+    /// The text of a field that is shown like this.
+    [[nodiscard]] QString nameBehind(int field, const QString& shown) const;
+    void readAll();
     void answer();
+    void compute(bool isWhole);
     void setState(State state, std::optional<Error> error = {});
 
     QString m_place;
@@ -69,7 +73,8 @@ private:
     report::UsageQuestion m_question;
     report::UsageBoard m_board;
     bool m_isWhole = false;
-    std::stop_source m_asked; ///< the last question's
+    bool m_isOutdated = false; ///< the store was changed while it was being read
+    std::stop_source m_asked;  ///< the last question's
 };
 
 /// "1,204 added, 30 known already, 2 not readable".

@@ -4,33 +4,22 @@
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Card.h"
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
 #include "ui/common/Labels.h"
 #include "ui/common/Notices.h"
 #include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/metering/ImportDialog.h"
 #include "ui/metering/PeakChart.h"
-#include "ui/metering/SessionTable.h"
+#include "ui/metering/UsageBar.h"
+#include "ui/metering/UsageTabs.h"
 #include "ui/metering/UsageWords.h"
 #include "ui/metering/WeekMap.h"
 
-#include <QMenu>
 #include <QPointer>
-#include <QPushButton>
-#include <QSettings>
-#include <QTabBar>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
 namespace {
-
-enum Table { Refused, InUse, AllSessions, ByUser, ByHost, Pools };
-
-QString usagePlace(const UiContext& context)
-{
-    return context.home.isEmpty() ? QString() : context.home + QStringLiteral("/usage.db");
-}
 
 Async<std::vector<platform::LiveSession>> readLive(service::ClusterService& cluster)
 {
@@ -105,7 +94,7 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     m_pages->addWidget(m_empty);
     m_pages->addWidget(board);
     column->addWidget(m_pages, 1);
-    connect(m_empty, &EmptyState::actionChosen, this, &MeteringPane::askImport);
+    connect(m_empty, &EmptyState::actionChosen, this, &MeteringPane::fillEmpty);
     connect(m_controller, &MeteringController::stateChanged, this, &MeteringPane::showState);
     connect(m_controller, &MeteringController::boardChanged, this, &MeteringPane::showBoard);
     connect(m_controller, &MeteringController::workEnded, this,
@@ -120,44 +109,20 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
                     m_outcome->setNotice(Glyph::Check, Tone::Ok, outcome);
                 }
             });
-    setNameless(context.settings != nullptr
-                && context.settings->value(QStringLiteral("usageNameless")).toBool());
     showState();
 }
 
 QWidget* MeteringPane::makeBar()
 {
-    const Theme& theme = m_context.theme;
-    auto* bar = new QWidget(this);
-    auto* row = new FlowLayout(theme.px(10), bar);
-    const auto button = [&](const char* name, const QString& text, void (MeteringPane::*fill)()) {
-        auto* made = new QPushButton(text, bar);
-        made->setObjectName(QString::fromLatin1(name));
-        if (fill != nullptr) {
-            auto* menu = new QMenu(made);
-            made->setMenu(menu);
-            connect(menu, &QMenu::aboutToShow, this, fill);
-        }
-        row->addWidget(made);
-        return made;
-    };
-    m_range = button("rangeButton", rangeWords(m_controller->question().days),
-                     &MeteringPane::fillRangeMenu);
-    m_poolChoice = button("poolButton", tr("All pools"), &MeteringPane::fillPoolMenu);
-    m_more = button("filterButton", tr("Filter"), &MeteringPane::fillFilterMenu);
-    m_facts = new ElidedLabel(theme, {}, bar);
-    m_facts->setTone(Tone::Muted);
-    m_facts->setObjectName(QStringLiteral("usageFacts"));
-    row->addWidget(m_facts);
-    row->addStretch();
-    m_reports = button("reportsButton", tr("Reports"), &MeteringPane::fillReportMenu);
-    m_people = button("peopleButton", tr("Privacy"), &MeteringPane::fillPeopleMenu);
-    connect(button("importUsageButton", tr("Import…"), nullptr), &QPushButton::clicked, this,
-            &MeteringPane::askImport);
-    connect(button("csvButton", tr("CSV"), nullptr), &QPushButton::clicked, this,
-            [this] { askExport(false); });
-    connect(button("pdfButton", tr("PDF"), nullptr), &QPushButton::clicked, this,
-            [this] { askExport(true); });
+    auto* bar = new UsageBar(m_context, *m_controller, this);
+    connect(bar, &UsageBar::importWanted, this, &MeteringPane::askImport);
+    connect(bar, &UsageBar::placeChanged, this, [this] {
+        m_news.forget();
+        m_outcome->setNotice(Glyph::None, Tone::Plain, {});
+    });
+    connect(bar, &UsageBar::answered, this, [this](const QString& sentence) {
+        m_outcome->setNotice(Glyph::Ring, Tone::Plain, sentence);
+    });
     return bar;
 }
 
@@ -181,78 +146,14 @@ QWidget* MeteringPane::makeCharts()
 
 QWidget* MeteringPane::makeTables()
 {
-    const Theme& theme = m_context.theme;
-    auto* card = new Card(theme, {}, this, Card::Padding::Flush);
-    m_tabs = new QTabBar(card);
-    m_tabs->setObjectName(QStringLiteral("usageTabs"));
-    m_tabs->setExpanding(false);
-    m_tabs->setDrawBase(false);
-    for (const QString& title : {tr("Turned away"), tr("In use now"), tr("Sessions"), tr("By user"),
-                                 tr("By host"), tr("Pools")}) {
-        m_tabs->addTab(title);
-    }
-    m_tables = new PageStack(card);
-    const auto table = [&](const char* name, const QString& title, TableModel* model) {
-        auto* view = new TableView(theme, m_tables);
-        view->setObjectName(QString::fromLatin1(name));
-        view->setAccessibleName(title);
-        view->setTable(model);
-        view->rememberLayout(m_context.settings, QString::fromLatin1(name));
-        m_tables->addWidget(view);
-        return view;
-    };
-    m_refusalModel = makeRefusalTableModel(this);
-    m_activityModel = makeUseTableModel(this);
-    m_hostModel = makeHostTableModel(this);
-    m_poolModel = makePoolTableModel(this);
-    m_refusals = table("refusalTable", tr("Turned away"), m_refusalModel);
-    m_refusals->setEmptyText(
-        tr("Nobody was turned away."),
-        tr("Denials come with licence logs and with files that have a reason."));
-    m_liveModel = makeLiveTableModel(this);
-    m_liveTable = table("liveTable", tr("In use now"), m_liveModel);
-    m_liveTable->setEmptyText(tr("Nobody uses anything at this moment."), {});
-    m_sessions = new SessionTable(theme, m_context.clock, m_tables);
-    m_tables->addWidget(m_sessions);
-    m_activity = table("useByUserTable", tr("Use by user"), m_activityModel);
-    m_hosts = table("hostTable", tr("Host connections"), m_hostModel);
-    m_hosts->setEmptyText(tr("No session names its host."),
-                          tr("Clusters tell it, and files that have a column for it."));
-    m_pools = table("poolTable", tr("Pools"), m_poolModel);
-    m_pools->setToolTip(tr("Enter or a double click says how many licences a pool has"));
-    connect(m_pools, &TableView::idActivated, this, &MeteringPane::askPoolSize);
-    connect(m_activity, &TableView::idActivated, this,
-            [this](const QString& user) { choose(metering::field::User, user); });
-    connect(m_hosts, &TableView::idActivated, this, [this](const QString& host) {
-        choose(metering::field::Host, host);
-        m_tabs->setCurrentIndex(AllSessions);
-    });
-    connect(m_sessions, &SessionTable::userChosen, this,
-            [this](const QString& user) { choose(metering::field::User, user); });
-    connect(m_tabs, &QTabBar::currentChanged, this, [this](int at) {
-        // A cluster that lists its sessions knows better who is in than files do.
-        QWidget* now = m_live.value() ? static_cast<QWidget*>(m_liveTable) : m_sessions;
-        const std::array<QWidget*, 6> pages{m_refusals, now,     m_sessions,
-                                            m_activity, m_hosts, m_pools};
-        m_tables->setCurrentWidget(pages[std::size_t(at)]);
-        m_sessions->setOpenOnly(at == InUse);
-        showActivity();
-        showScope();
-    });
-    auto* tabs = new QWidget(card);
-    auto* row = new QHBoxLayout(tabs);
-    row->setContentsMargins(theme.px(10), 0, theme.px(10), 0);
-    row->addWidget(m_tabs);
-    card->add(tabs);
-    card->add(m_tables, 1);
+    auto* card = new Card(m_context.theme, {}, this, Card::Padding::Flush);
+    m_tabs = new UsageTabs(m_context, *m_controller, card);
+    connect(m_tabs, &UsageTabs::tabChanged, this, &MeteringPane::showScope);
+    card->add(m_tabs, 1);
     return card;
 }
 
-void MeteringPane::focusFilter()
-{
-    m_tabs->setCurrentIndex(AllSessions);
-    m_sessions->focusField();
-}
+void MeteringPane::focusFilter() { m_tabs->focusFilter(); }
 
 void MeteringPane::onOtherCluster()
 {
@@ -263,20 +164,14 @@ void MeteringPane::onOtherCluster()
 
 void MeteringPane::showLive()
 {
-    const auto now = m_context.clock.now();
-    m_liveModel->setRows(liveRows(m_live.value().value_or(std::vector<platform::LiveSession>()),
-                                  m_controller->names(), now));
-    if (m_tabs->currentIndex() == InUse) {
-        m_tables->setCurrentWidget(m_live.value() ? static_cast<QWidget*>(m_liveTable)
-                                                  : m_sessions);
-    }
+    m_tabs->setLive(m_live.value());
     showScope();
 }
 
 /// Only who is in at this moment is asked of the chosen cluster.
 void MeteringPane::showScope()
 {
-    if (m_tabs->currentIndex() != InUse || !m_live.value() || cluster() == nullptr) {
+    if (!m_tabs->showsLive() || cluster() == nullptr) {
         m_scope->narrowTo(nullptr);
         return;
     }
@@ -293,27 +188,20 @@ void MeteringPane::refresh()
     }
 }
 
-void MeteringPane::choose(int field, const QString& value)
-{
-    report::UsageQuestion question = m_controller->question();
-    if (value.isEmpty()) {
-        question.only.erase(field);
-    } else {
-        question.only[field] = {m_controller->nameBehind(field, value)};
-    }
-    m_controller->ask(question);
-    if (field == metering::field::User && !value.isEmpty()) {
-        m_tabs->setCurrentIndex(AllSessions);
-    }
-}
-
 void MeteringPane::showState()
 {
     using State = MeteringController::State;
     const State state = m_controller->state();
-    const bool hasData = m_controller->data() && state != State::Empty;
-    m_pages->setCurrentIndex(hasData ? 1 : 0);
-    if (state == State::Loading) {
+    const bool hasData = m_controller->hasData();
+    const bool hasCurve = state == State::Loading && !m_controller->board().steps.empty();
+    m_pages->setCurrentIndex(hasData || hasCurve ? 1 : 0);
+    m_tabs->setVisible(hasData);
+    if (!hasData) {
+        m_headline->setNotice(Glyph::Ring, Tone::Unknown, tr("Reading the usage data…"));
+    }
+    if (state == State::Failed) {
+        m_empty->setText(tr("The usage data cannot be read."), {}, tr("Try again"));
+    } else if (state == State::Loading) {
         m_empty->setText(tr("Reading the usage data…"), {});
     } else {
         m_empty->setText(
@@ -325,37 +213,23 @@ void MeteringPane::showState()
     if (const auto& error = m_controller->error()) {
         m_outcome->setError(*error);
     }
-    for (QWidget* part : {static_cast<QWidget*>(m_range), static_cast<QWidget*>(m_poolChoice),
-                          static_cast<QWidget*>(m_more), static_cast<QWidget*>(m_people)}) {
-        part->setEnabled(hasData);
-    }
 }
 
-QString MeteringPane::poolWords(const QStringList& keys) const
+void MeteringPane::fillEmpty()
 {
-    QStringList words;
-    for (const QString& key : keys) {
-        words.append(m_controller->data()->sessions.names().shownPool(key));
+    if (m_controller->state() == MeteringController::State::Failed) {
+        m_outcome->setNotice(Glyph::None, Tone::Plain, {});
+        m_controller->load();
+    } else {
+        askImport();
     }
-    return words.join(QStringLiteral(", "));
 }
 
 void MeteringPane::showBoard()
 {
     const report::UsageBoard& board = m_controller->board();
-    const report::UsageQuestion& question = m_controller->question();
     m_chart->setSteps(board.steps, board.facts.available);
     m_chartCard->setTitle(stepWords(board.stepHours));
-    m_range->setText(rangeWords(question.days));
-    const auto pool = question.only.find(metering::field::Pool);
-    m_poolChoice->setText(pool == question.only.end() ? tr("All pools") : poolWords(pool->second));
-    QStringList others;
-    for (const auto& [field, values] : question.only) {
-        for (const QString& value : field == metering::field::Pool ? QStringList() : values) {
-            others.append(m_controller->names().shown(field, value));
-        }
-    }
-    m_more->setText(others.isEmpty() ? tr("Filter") : others.join(QStringLiteral(", ")));
     if (!m_controller->isWhole()) {
         return;
     }
@@ -364,17 +238,52 @@ void MeteringPane::showBoard()
     m_headline->setNotice(headline.glyph, headline.tone, headline.text);
     m_deleted->setText(deletedWords(facts.deleted));
     m_deleted->setVisible(facts.deleted.until != 0);
-    m_facts->setText(tr("%1 sessions").arg(numberText(facts.sessions)));
-    m_range->setToolTip(m_controller->zone().name());
     m_chartCard->setCaption(facts.available > 0 ? tr("available %1").arg(facts.available)
                                                 : QString());
     m_week->setWeek(facts.week, facts.available > 0 ? facts.available : double(facts.peak));
     m_busiest->setText(m_week->busiestText());
-    m_refusalModel->setRows(refusalRows(board));
-    m_poolModel->setRows(poolRows(board));
-    m_sessions->setSessions(m_controller->data(), board.selection, m_controller->names());
-    showLive();
-    showActivity();
+}
+
+void MeteringPane::askImport()
+{
+    m_context.dialogs.askOpenFile(
+        {.title = tr("Import usage data"),
+         .filters = {tr("Tables and logs (*.csv *.tsv *.txt *.log)"), tr("All files (*)")}},
+        [this](const QString& path) {
+            if (!path.isEmpty()) {
+                m_importPath = path;
+                m_importOptions = {};
+                m_controller->importFile(path, m_importOptions);
+            }
+        });
+}
+
+/// 01/02/2024 can be two days, and the file does not show which.
+void MeteringPane::askDateOrder(const Error& why)
+{
+    m_context.dialogs.choose({.title = tr("How are the dates written?"),
+                              .text = why.message,
+                              .options = {tr("Day first"), tr("Month first"), tr("Year first")}},
+                             [this](int option) {
+                                 constexpr std::array kOrders{
+                                     metering::DayFirst, metering::MonthFirst, metering::YearFirst};
+                                 if (option >= 0) {
+                                     m_importOptions.dates = kOrders[std::size_t(option)];
+                                     m_controller->importFile(m_importPath, m_importOptions);
+                                 }
+                             });
+}
+
+/// The head does not show which column has what. The answer is kept for files with the same head.
+void MeteringPane::askColumns()
+{
+    auto* dialog =
+        new ImportDialog(m_context, m_controller->zone(), m_importPath, m_importOptions, this);
+    connect(dialog, &ImportDialog::chosen, this, [this](const metering::ReadOptions& options) {
+        m_importOptions = options;
+        m_controller->importFile(m_importPath, m_importOptions);
+    });
+    dialog->open();
 }
 
 } // namespace quorate::ui

@@ -146,17 +146,12 @@ SessionTable::SessionTable(const Theme& theme, const Clock& clock, QWidget* pare
 
 void SessionTable::focusField() { m_filter->focusField(); }
 
-void SessionTable::setOpenOnly(bool openOnly)
-{
-    m_openOnly = openOnly;
-    look();
-}
-
 void SessionTable::setSessions(const report::UsageDataPtr& data,
                                const metering::Selection& selection,
-                               const report::Pseudonyms& names)
+                               const report::Pseudonyms& names, bool openOnly)
 {
-    if (data != m_data || selection != m_selection || names != m_names) {
+    if (data != m_data || selection != m_selection || names != m_names || openOnly != m_openOnly) {
+        m_openOnly = openOnly;
         m_names = names;
         m_data = data;
         m_selection = selection;

@@ -5,6 +5,7 @@
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 namespace quorate::ui {
 namespace {
@@ -72,6 +73,18 @@ QString poolWord(const report::PoolUse& use)
     case Tone::Warn: return tr("nearly full");
     case Tone::Ok: return tr("enough");
     default: return tr("size not known");
+    }
+}
+
+QString sheetText(const QVariant& cell)
+{
+    switch (cell.typeId()) {
+    case QMetaType::UnknownType: return QString(QChar(0x2013));
+    case QMetaType::QString: return cell.toString();
+    case QMetaType::Double: return decimalText(cell.toDouble(), 1);
+    case QMetaType::QDateTime:
+        return dateTimeText(TimePoint(Millis(cell.toDateTime().toMSecsSinceEpoch())));
+    default: return numberText(cell.toLongLong());
     }
 }
 
@@ -164,45 +177,51 @@ PoolTableModel* makePoolTableModel(QObject* parent)
         std::move(columns), [](const Row& row) { return row.use.pool; }, parent);
 }
 
-UseTableModel* makeUseTableModel(QObject* parent)
+SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent)
 {
-    using Row = UseRow;
+    using Row = SheetRow;
     std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("name"), .title = tr("Name"), .stretch = true},
-                       .text = [](const Row& row) { return row.name; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("sessions"), .title = tr("Sessions"), .numeric = true},
-         .text = [](const Row& row) { return numberText(row.sessions); },
-         .sortValue = [](const Row& row) { return QVariant(row.sessions); }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("hours"), .title = tr("Hours"), .numeric = true},
-         .text = [](const Row& row) { return decimalText(row.hours, 1); },
-         .sortValue = [](const Row& row) { return QVariant(row.hours); }});
-    return new UseTableModel(
-        std::move(columns), [](const Row& row) { return row.name; }, parent);
+    const auto add = [&columns](const char* name, const QString& title, bool isNumeric = true) {
+        const QString key = QString::fromLatin1(name);
+        columns.push_back(
+            {.info = {.id = key, .title = title, .numeric = isNumeric, .stretch = columns.empty()},
+             .text = [key](const Row& row) { return sheetText(row.cells.value(key)); },
+             .sortValue = [key](const Row& row) { return row.cells.value(key); }});
+    };
+    if (table == report::UsageTable::Peaks) {
+        add("name", tr("Pool"), false);
+        add("product", tr("Product"), false);
+        add("start", tr("From"));
+        add("peak", tr("Peak"));
+        add("licences", tr("Licences"));
+    } else {
+        add("name", table == report::UsageTable::Hosts ? tr("Host") : tr("Name"), false);
+        add("sessions", tr("Sessions"));
+        add("hours", tr("Hours"));
+    }
+    if (table == report::UsageTable::Hosts) {
+        add("users", tr("Users"));
+        add("peak", tr("Peak"));
+    }
+    return new SheetTableModel(
+        std::move(columns), [](const Row& row) { return row.id; }, parent);
 }
 
-HostTableModel* makeHostTableModel(QObject* parent)
+std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& sheet)
 {
-    using Row = HostRow;
-    std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("host"), .title = tr("Host"), .stretch = true},
-                       .text = [](const Row& row) { return row.host; }});
-    const auto add = [&columns](const char* id, const QString& title, qint64 Row::*figure) {
-        columns.push_back(
-            {.info = {.id = QString::fromLatin1(id), .title = title, .numeric = true},
-             .text = [figure](const Row& row) { return numberText(row.*figure); },
-             .sortValue = [figure](const Row& row) { return QVariant(row.*figure); }});
-    };
-    add("users", tr("Users"), &Row::users);
-    add("sessions", tr("Sessions"), &Row::sessions);
-    columns.push_back(
-        {.info = {.id = QStringLiteral("hours"), .title = tr("Hours"), .numeric = true},
-         .text = [](const Row& row) { return decimalText(row.hours, 1); },
-         .sortValue = [](const Row& row) { return QVariant(row.hours); }});
-    add("peak", tr("Peak"), &Row::peak);
-    return new HostTableModel(
-        std::move(columns), [](const Row& row) { return row.host; }, parent);
+    std::vector<SheetRow> rows(std::min(sheet.count, kSheetRowsMax));
+    for (std::size_t at = 0; at < rows.size(); ++at) {
+        const QVariantList cells = sheet.row(at);
+        QVariantMap& named = rows[at].cells;
+        for (qsizetype column = 1; column < cells.size(); ++column) {
+            named.insert(sheet.keys[column], cells[column]);
+        }
+        const QString name = cells.front().toString();
+        named.insert(QStringLiteral("name"),
+                     dotted({name, named.value(QStringLiteral("cluster")).toString()}));
+        rows[at].id = table == report::UsageTable::Peaks ? QString::number(at) : name;
+    }
+    return rows;
 }
 
 LiveTableModel* makeLiveTableModel(QObject* parent)

@@ -16,20 +16,11 @@ struct PoolRow {
     report::PoolUse use{};
     bool operator==(const PoolRow&) const = default;
 };
-struct UseRow {
-    QString name{};
-    qint64 sessions = 0;
-    double hours = 0;
-    bool operator==(const UseRow&) const = default;
-};
-/// What was used of a host.
-struct HostRow {
-    QString host{};
-    qint64 users = 0;
-    qint64 sessions = 0;
-    double hours = 0;
-    qint64 peak = 0;
-    bool operator==(const HostRow&) const = default;
+/// A row of a report::Sheet, its cells by their keys.
+struct SheetRow {
+    QString id{};
+    QVariantMap cells{};
+    bool operator==(const SheetRow&) const = default;
 };
 /// Somebody who is in now, and how long ago there was a sign of life.
 struct LiveRow {
@@ -40,13 +31,16 @@ struct LiveRow {
 using LiveTableModel = SnapshotTableModel<LiveRow>;
 using RefusalTableModel = SnapshotTableModel<RefusalRow>;
 using PoolTableModel = SnapshotTableModel<PoolRow>;
-using UseTableModel = SnapshotTableModel<UseRow>;
-using HostTableModel = SnapshotTableModel<HostRow>;
+using SheetTableModel = SnapshotTableModel<SheetRow>;
 
 [[nodiscard]] RefusalTableModel* makeRefusalTableModel(QObject* parent);
 [[nodiscard]] PoolTableModel* makePoolTableModel(QObject* parent);
-[[nodiscard]] UseTableModel* makeUseTableModel(QObject* parent);
-[[nodiscard]] HostTableModel* makeHostTableModel(QObject* parent);
+/// For peaks, use or hosts.
+[[nodiscard]] SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent);
+/// Our own: what a table sorts within a frame.
+constexpr std::size_t kSheetRowsMax = 5000;
+/// The first of them. The id of a row of use or hosts is its name.
+[[nodiscard]] std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& sheet);
 
 [[nodiscard]] LiveTableModel* makeLiveTableModel(QObject* parent);
 [[nodiscard]] std::vector<LiveRow> liveRows(const std::vector<platform::LiveSession>& sessions,

@@ -25,13 +25,14 @@ QString forecastWords(const report::UsageFacts& facts)
     const metering::Forecast& forecast = facts.forecast;
     switch (forecast.kind) {
     case Kind::TooShort: return tr("A forecast needs data of eight whole weeks.");
-    case Kind::Reached: return tr("That is not enough.");
+    case Kind::Reached:
+        return tr("All %1 were in use in the last whole week.").arg(facts.availableNow);
     case Kind::Uncertain: return tr("There is no steady growth to make a forecast from.");
     case Kind::Far:
-        return tr("At the present growth %1 are enough for a long time.").arg(facts.available);
+        return tr("At the present growth %1 are enough for a long time.").arg(facts.availableNow);
     case Kind::At:
         return tr("At the present growth %1 are too few from about %2 (between %3 and %4).")
-            .arg(facts.available)
+            .arg(facts.availableNow)
             .arg(dayText(forecast.at), dayText(forecast.earliest), dayText(forecast.latest));
     }
     return {};
@@ -42,11 +43,14 @@ QString forecastWords(const report::UsageFacts& facts)
 UsageHeadline headlineOf(const report::UsageBoard& board)
 {
     const report::UsageFacts& facts = board.facts;
+    if (std::ranges::all_of(board.steps, [](const auto& step) { return step.peak < 0; })) {
+        return {Glyph::Ring, Tone::Unknown, tr("There are no data for this time.")};
+    }
     if (facts.sessions == 0) {
         return {Glyph::Ring, Tone::Unknown, tr("Nobody used anything in this selection.")};
     }
     const QDateTime at = QDateTime::fromMSecsSinceEpoch(facts.peakAt);
-    const QString when = QLocale().toString(at, tr("dddd d MMMM, HH:mm"));
+    const QString when = QLocale().toString(at, tr("dddd d MMMM yyyy, HH:mm"));
     QStringList parts;
     const Tone tone = poolTone(int(facts.peak), facts.available);
     if (facts.available > 0) {
@@ -100,8 +104,45 @@ QString whatIfWords(const report::UsageBoard& board, int licences, const meterin
                                                       .arg(dayText(board.facts.deleted.until));
 }
 
-QString rangeWords(int days)
+QString periodWords(metering::Period period)
 {
+    switch (period) {
+    case metering::Period::Hour: return tr("By hour");
+    case metering::Period::Day: return tr("By day");
+    case metering::Period::Week: return tr("By week");
+    case metering::Period::Month: break;
+    }
+    return tr("By month");
+}
+
+QString fieldWord(const metering::Names& names, int field)
+{
+    const QStringList own{tr("User"),    tr("Machine"), tr("Address"), tr("Host"),
+                          tr("Product"), tr("Version"), tr("Pool")};
+    return own.value(field, names.nameOf(field));
+}
+
+std::vector<int> fieldsInUse(const metering::Names& names)
+{
+    std::vector<int> fields;
+    for (int field = 0; field < names.fieldCount(); ++field) {
+        if (field != metering::field::Pool && field != metering::field::Reason
+            && field != metering::field::Nth && names.tables[std::size_t(field)].size() > 1) {
+            fields.push_back(field);
+        }
+    }
+    return fields;
+}
+
+QString rangeWords(const report::UsageQuestion& question)
+{
+    if (const QDate first = question.first; first.isValid()) {
+        const bool isMonth = first.day() == 1 && first.addMonths(1).addDays(-1) == question.last;
+        return isMonth ? QLocale().toString(first, QStringLiteral("MMMM yyyy"))
+                       : QStringLiteral("%1 – %2").arg(first.toString(Qt::ISODate),
+                                                       question.last.toString(Qt::ISODate));
+    }
+    const int days = question.days;
     switch (days) {
     case 0: return tr("All data");
     case 1: return tr("Last day");

@@ -20,8 +20,12 @@ struct UsageHeadline {
 /// "with 80 instead of 100 licences: 14 denials on 3 days. In fact there were 2."
 [[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
                                   const metering::WhatIf& found);
-/// "Last 30 days", "All data"
-[[nodiscard]] QString rangeWords(int days);
+/// "Last 30 days", "All data", "March 2026"
+[[nodiscard]] QString rangeWords(const report::UsageQuestion& question);
+[[nodiscard]] QString periodWords(metering::Period period);               ///< "By day"
+[[nodiscard]] QString fieldWord(const metering::Names& names, int field); ///< "Machine"
+/// Those besides the pool by which these data can be filtered and summed up.
+[[nodiscard]] std::vector<int> fieldsInUse(const metering::Names& names);
 /// "Peak in use at once, each 6 hours"
 [[nodiscard]] QString stepWords(int hours);
 

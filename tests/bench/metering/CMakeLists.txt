@@ -1,2 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_bench(NAME metering SOURCES MeteringBench.cpp UsageYear.cpp LINKS quorate::store quorate::report)
+if(QUORATE_WIDGETS)
+  quorate_bench(NAME metering SOURCES MeteringBench.cpp PaneBench.cpp UsageYear.cpp LINKS quorate::scenes)
+endif()

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Ten million sessions of a year: taken in from CSV, against `sqlite3 .import` of the same file
 // into a table with an index on product and start; the hourly peaks of each product, against the
-// same question in SQL; and another filter. QUORATE_BENCH_SESSIONS makes it fewer.
-#include "core/report/SessionRows.h"
+// same question in SQL; and the pane over them. QUORATE_BENCH_SESSIONS makes it fewer.
 #include "core/report/UsageBoard.h"
 #include "core/store/UsageStore.h"
+#include "tests/bench/metering/PaneBench.h"
 #include "tests/bench/metering/UsageYear.h"
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
 
-#include <QCoreApplication>
+#include <QApplication>
 #include <QFile>
 #include <QFileInfo>
-
-#include <unistd.h>
 
 namespace {
 
@@ -26,8 +24,6 @@ constexpr int kSessions = 10'000'000;
 constexpr int kRounds = 9;
 constexpr int kPeerSeconds = 1800;
 constexpr double kPeaksMs = 100;
-constexpr double kFilterMs = 50;
-constexpr double kMemoryMib = 300;
 
 QString secondsText(double seconds) { return figureText(seconds) + QStringLiteral(" s"); }
 QString msText(double ms) { return figureText(ms) + QStringLiteral(" ms"); }
@@ -84,23 +80,14 @@ void comparePeaks(const QString& folder)
             data->sessions = *std::move(usage);
         }
     });
-    const double memory = double(procNumber(::getpid(), QStringLiteral("status"), "VmRSS")) / 1024;
     bench::addRow({QStringLiteral("Reading them from the store"),
                    msText(loading),
                    {},
                    {},
                    QStringLiteral("stated"),
                    data->sessions.sessions().size() > 0});
-    bench::addRow({QStringLiteral("Memory with all of them"),
-                   figureText(memory) + QStringLiteral(" MiB"),
-                   {},
-                   {},
-                   QStringLiteral("< 300 MB"),
-                   memory < kMemoryMib});
 
     Series hourly(QStringLiteral("hourly peaks per product"), QStringLiteral("ms"));
-    Series filtered(QStringLiteral("the curve with another filter"), QStringLiteral("ms"));
-    Series rows(QStringLiteral("sessions that hold a word"), QStringLiteral("ms"));
     const Zone zone;
     for (int round = 0; round < kRounds; ++round) {
         hourly.add(millisecondsOf([&] {
@@ -109,36 +96,20 @@ void comparePeaks(const QString& folder)
                 peaks(data->sessions, *groups, boundsOf(data->sessions, {}, Period::Hour, zone));
             static_cast<void>(table);
         }));
-        const report::UsageQuestion question{
-            .days = 0, .only = {{field::User, {QStringLiteral("user%1").arg(round)}}}};
-        filtered.add(millisecondsOf(
-            [&] { static_cast<void>(report::curveOf(*data, question, zone).has_value()); }));
-        rows.add(millisecondsOf([&] {
-            static_cast<void>(
-                report::sessionRows(data->sessions, {}, {QStringLiteral("user12")}, false));
-        }));
     }
     const double theirs = 1000 * runSqlite(folder + QStringLiteral("/peer.db"), {kPeaksInSql});
-    for (const Series* series : {&hourly, &filtered, &rows}) {
-        series->print();
-    }
+    hourly.print();
     bench::addRow({QStringLiteral("Hourly peaks per product, a year"), hourly.medianText(),
                    msText(theirs), hourly.median() / theirs,
                    QStringLiteral("≤ 100 ms and 1/10 of SQL"),
                    hourly.median() <= kPeaksMs && hourly.median() * 10 <= theirs});
-    bench::addRow({QStringLiteral("Another filter, until the curve is there"),
-                   filtered.medianText(),
-                   {},
-                   {},
-                   QStringLiteral("≤ 50 ms"),
-                   filtered.median() <= kFilterMs});
 }
 
 } // namespace
 
 int main(int argc, char** argv)
 {
-    const QCoreApplication app(argc, argv);
+    const QApplication app(argc, argv);
     const QString folder = scratchFolder(QStringLiteral("metering"));
     const QString csv = folder + QStringLiteral("/year.csv");
     const int wanted = qEnvironmentVariableIntValue("QUORATE_BENCH_SESSIONS");
@@ -149,6 +120,7 @@ int main(int argc, char** argv)
         return 0;
     }
     compareImport(folder, csv);
+    measureMeteringPane(folder + QStringLiteral("/home"));
     comparePeaks(folder);
     QFile::remove(csv);
     QFile::remove(folder + QStringLiteral("/peer.db"));

@@ -18,6 +18,7 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
+#include <QSettings>
 #include <QTabBar>
 
 namespace quorate::ui {
@@ -53,6 +54,32 @@ protected:
         QMenu* menu = find<QPushButton>(button).menu();
         Q_EMIT menu->aboutToShow();
         menu->actions().at(at)->trigger();
+    }
+    /// Three at once in February, two in March, four from the first moment of April on.
+    void openThreeMonths()
+    {
+        context.home = home.path();
+        open({.days = 0});
+        QByteArray rows = "user,host,product,start,end\n";
+        for (const auto& [day, users] :
+             {std::pair("02-28", 3), {"03-01", 1}, {"03-31", 2}, {"04-01", 4}}) {
+            for (int user = 0; user < users; ++user) {
+                rows +=
+                    text("u%1,h,P,2025-%2 00:00,2025-%2 23:00\n").arg(user).arg(text(day)).toUtf8();
+            }
+        }
+        pane->controller().importFile(home.write(text("u.csv"), rows),
+                                      {.zone = pane->controller().zone()});
+        ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
+    }
+    QString exported(int table)
+    {
+        QFile file(home.path(text("%1.csv").arg(table)));
+        dialogs.fileAnswers.push_back(file.fileName());
+        choose("csvButton", table);
+        EXPECT_TRUE(test::waitUntil([&] { return file.exists(); })
+                    && file.open(QIODevice::ReadOnly));
+        return QString::fromUtf8(file.readAll());
     }
     QString headline() { return find<NoticeBar>("usageHeadline").text(); }
 
@@ -109,10 +136,12 @@ TEST_F(Metering, DrawsAGapAsAGap)
 TEST_F(Metering, LeadsFromAPoolToItsSessionsToAUser)
 {
     open({.days = 5, .until = clock.now()});
-    find<QTabBar>("usageTabs").setCurrentIndex(2);
+    Q_EMIT find<TableView>("poolTable").idActivated(text("CAD"));
     auto& table = *pane->findChild<SessionTable*>();
     ASSERT_TRUE(test::waitUntil([&] { return table.model().rowCount() > 0; }));
     const int all = table.model().rowCount();
+    EXPECT_TRUE(table.isVisible());
+    EXPECT_EQ(table.model().nameAt(all - 1, metering::field::Pool), text("CAD"));
     const QString user = table.model().nameAt(0, metering::field::User);
     Q_EMIT table.userChosen(user);
     settle();
@@ -126,11 +155,11 @@ TEST_F(Metering, AsksForTheLicencesOfOnePoolAndTakesOnlyANumber)
     auto& pools = find<TableView>("poolTable");
     ASSERT_GT(pools.proxy()->rowCount(), 1);
     pools.selectAll();
-    Q_EMIT pools.idActivated(pools.currentId());
+    find<QAbstractButton>("editPoolButton").click();
     EXPECT_EQ(pane->findChild<PoolDialog*>(), nullptr) << "of which pool?";
     const QString pool = pools.proxy()->index(0, 0).data(IdRole).toString();
     pools.selectId(pool);
-    Q_EMIT pools.idActivated(pool);
+    find<QAbstractButton>("editPoolButton").click();
     EXPECT_TRUE(find<PoolDialog>("poolDialog").windowTitle().contains(pool));
     const auto& set = find<QAbstractButton>("setPoolButton");
     const auto meaning = [this] { return find<TextLabel>("poolMeaning").text(); };
@@ -193,7 +222,7 @@ TEST_F(Metering, ShowsCodesInsteadOfNamesEverywhere)
     EXPECT_TRUE(sessions.index(0, 2).data().toString().startsWith(text("machine ")));
 
     find<QTabBar>("usageTabs").setCurrentIndex(3);
-    auto& users = find<TableView>("useByUserTable");
+    auto& users = find<TableView>("useTable");
     ASSERT_TRUE(test::waitUntil([&] { return users.proxy()->rowCount() == 2; }));
     const QString code = users.proxy()->index(0, 0).data(IdRole).toString();
     EXPECT_TRUE(code.startsWith(text("user "))) << code.toStdString();
@@ -278,6 +307,69 @@ TEST_F(Metering, AsksForColumnsOnce)
     ASSERT_TRUE(test::waitUntil(
         [&] { return pane->controller().data()->sessions.sessions().size() == 2; }));
     EXPECT_EQ(dialogs.unexpected, 0);
+}
+
+TEST_F(Metering, AnswersForLastMarchAndForNothingBesideIt)
+{
+    openThreeMonths();
+    QMenu* ranges = find<QPushButton>("rangeButton").menu();
+    Q_EMIT ranges->aboutToShow();
+    ranges->findChild<QMenu*>()->actions().at(1)->trigger();
+    settle();
+    EXPECT_EQ(find<QPushButton>("rangeButton").text(), text("March 2025"));
+    EXPECT_TRUE(headline().startsWith(text("Peak 2 on Monday 31 March 2025")))
+        << headline().toStdString();
+    EXPECT_EQ(pane->controller().board().facts.sessions, 3);
+    EXPECT_EQ(pane->controller().board().pools.at(0).peak, 2);
+    EXPECT_EQ(exported(4), text("host,users,sessions,hours,peak\r\nh,2,3,69,2\r\n"));
+
+    find<QTabBar>("usageTabs").setCurrentIndex(6);
+    choose("groupButton", 2); // the first and the last week reach into other months
+    const auto* peaks = find<TableView>("peakTable").proxy();
+    ASSERT_TRUE(test::waitUntil([&] { return peaks->rowCount() == 2; }));
+    EXPECT_EQ(peaks->index(0, 2).data().toString(), text("2025-02-24 00:00"));
+    EXPECT_EQ(peaks->index(0, 3).data().toString(), text("1"));
+    EXPECT_EQ(peaks->index(1, 3).data().toString(), text("2"));
+    EXPECT_TRUE(exported(0).contains(text("2025-02-24T")));
+}
+
+TEST_F(Metering, TakesAnyDatesAndSaysWhenThereAreNoData)
+{
+    openThreeMonths();
+    choose("rangeButton", 8);
+    find<QLineEdit>("firstDayEdit").setText(text("2030-01-01"));
+    find<QAbstractButton>("showDatesButton").click();
+    EXPECT_FALSE(pane->controller().question().first.isValid()) << "it ends before it begins";
+    find<QLineEdit>("lastDayEdit").setText(text("2030-01-05"));
+    find<QAbstractButton>("showDatesButton").click();
+    settle();
+    EXPECT_EQ(headline(), text("There are no data for this time."));
+}
+
+TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
+{
+    openThreeMonths();
+    MeteringController& controller = pane->controller();
+    controller.setPool({text("P"), 0, 4}, {.pool = text("P")});
+    ASSERT_TRUE(test::waitUntil([&] { return controller.board().facts.available == 4; }));
+    controller.setPool({text("P"), clock.now().time_since_epoch().count(), 9}, {.pool = text("P")});
+    ASSERT_TRUE(test::waitUntil([&] { return controller.board().facts.availableNow == 9; }));
+    EXPECT_EQ(controller.board().pools.at(0).licences, 9);
+    EXPECT_TRUE(headline().startsWith(text("Peak 4 of 4"))) << headline().toStdString();
+}
+
+TEST_F(Metering, ASharedDatabaseThatCannotBeReachedShowsNothingOfThisComputer)
+{
+    QSettings settings(home.path(text("settings.ini")), QSettings::IniFormat);
+    context.settings = &settings;
+    openThreeMonths();
+    dialogs.textAnswers = {text("postgresql://ops@127.0.0.1:1/usage"), QStringLiteral("")};
+    choose("reportsButton", 2);
+    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().error().has_value(); }));
+    EXPECT_FALSE(find<PeakChart>("peakChart").isVisible());
+    choose("reportsButton", 2);
+    EXPECT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.peak == 4; }));
+    pane.reset(); // before its settings
 }
 
 } // namespace

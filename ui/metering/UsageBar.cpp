@@ -1,0 +1,466 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/metering/UsageBar.h"
+
+#include "core/base/VisibleText.h"
+#include "ui/common/DialogParts.h"
+#include "ui/common/FlowLayout.h"
+#include "ui/common/Format.h"
+#include "ui/common/Labels.h"
+#include "ui/metering/UsageWords.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QSettings>
+#include <QUrl>
+
+#include <set>
+
+namespace quorate::ui {
+namespace {
+
+constexpr int kRanges[] = {1, 7, 30, 90, 365, 0};
+constexpr quint32 kNamesInMenu = 40; ///< more are found by typing, in the table of sessions
+constexpr int kMonthsInMenu = 24;
+constexpr int kKeptDays[] = {0, 90, 180, 365, 730};
+const QString kReports = QStringLiteral("usageReports");
+const QString kDatabase = QStringLiteral("usageDatabase");
+
+/// A name from a file, as the text of a button or a menu.
+QString labelOf(const QString& name)
+{
+    return visibleText(name).replace(QLatin1Char('&'), QStringLiteral("&&"));
+}
+
+QDate dayOf(qint64 utc, const metering::Zone& zone)
+{
+    return QDate(1970, 1, 1).addDays(zone.toLocal(utc) / metering::kDayMs);
+}
+
+QString databaseProblem(const QString& text)
+{
+    const QUrl url(text.trimmed());
+    if (!url.password().isEmpty() || url.query().contains(QLatin1String("password="))) {
+        return UsageBar::tr("Leave the password out and put it into ~/.pgpass.");
+    }
+    return text.trimmed().isEmpty() || text.trimmed().startsWith(QLatin1String("postgresql://"))
+               ? QString()
+               : UsageBar::tr("Write it like postgresql://user@host/database");
+}
+
+void addChoice(QMenu* menu, const QString& text, bool isChosen, const std::function<void()>& chosen)
+{
+    QAction* action = menu->addAction(labelOf(text));
+    action->setCheckable(true);
+    action->setChecked(isChosen);
+    QObject::connect(action, &QAction::triggered, menu, chosen);
+}
+
+QString wholeNumberProblem(const QString& text)
+{
+    return text.toInt() > 0 ? QString() : UsageBar::tr("Enter a whole number, 1 or more.");
+}
+
+QJsonObject toJson(const report::UsageQuestion& question)
+{
+    QJsonObject only;
+    for (const auto& [field, values] : question.only) {
+        only.insert(QString::number(field), QJsonArray::fromStringList(values));
+    }
+    return {{QStringLiteral("days"), question.days},
+            {QStringLiteral("only"), only},
+            {QStringLiteral("first"), question.first.toString(Qt::ISODate)},
+            {QStringLiteral("last"), question.last.toString(Qt::ISODate)},
+            {QStringLiteral("period"), int(question.period)},
+            {QStringLiteral("field"), question.field}};
+}
+
+report::UsageQuestion questionFrom(const QJsonObject& saved, int fields)
+{
+    report::UsageQuestion question;
+    question.days = saved[QStringLiteral("days")].toInt(question.days);
+    question.first = QDate::fromString(saved[QStringLiteral("first")].toString(), Qt::ISODate);
+    question.last = QDate::fromString(saved[QStringLiteral("last")].toString(), Qt::ISODate);
+    question.period =
+        metering::Period(std::clamp(saved[QStringLiteral("period")].toInt(int(question.period)), 0,
+                                    int(metering::Period::Month)));
+    question.field = std::clamp(saved[QStringLiteral("field")].toInt(), 0, fields - 1);
+    const QJsonObject only = saved[QStringLiteral("only")].toObject();
+    for (auto it = only.begin(); it != only.end(); ++it) {
+        const int field = it.key().toInt();
+        if (field >= 0 && field < fields) {
+            question.only[field] = it.value().toVariant().toStringList();
+        }
+    }
+    return question;
+}
+
+} // namespace
+
+QString usagePlace(const UiContext& context)
+{
+    const QString shared =
+        context.settings != nullptr ? context.settings->value(kDatabase).toString() : QString();
+    return !shared.isEmpty() || context.home.isEmpty() ? shared
+                                                       : context.home + QStringLiteral("/usage.db");
+}
+
+UsageBar::UsageBar(const UiContext& context, MeteringController& controller, QWidget* parent)
+    : QWidget(parent)
+    , m_context(context)
+    , m_controller(&controller)
+{
+    auto* row = new FlowLayout(context.theme.px(10), this);
+    const auto button = [&](const char* name, const QString& text, void (UsageBar::*fill)(QMenu*)) {
+        auto* made = new QPushButton(text, this);
+        made->setObjectName(QString::fromLatin1(name));
+        if (fill != nullptr) {
+            auto* menu = new QMenu(made);
+            made->setMenu(menu);
+            connect(menu, &QMenu::aboutToShow, this, [this, menu, fill] {
+                menu->clear();
+                qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+                (this->*fill)(menu);
+            });
+        }
+        row->addWidget(made);
+        return made;
+    };
+    m_range = button("rangeButton", {}, &UsageBar::fillRangeMenu);
+    m_poolChoice = button("poolButton", {}, &UsageBar::fillPoolMenu);
+    m_more = button("filterButton", {}, &UsageBar::fillFilterMenu);
+    m_facts = new ElidedLabel(context.theme, {}, this);
+    m_facts->setTone(Tone::Muted);
+    m_facts->setObjectName(QStringLiteral("usageFacts"));
+    row->addWidget(m_facts);
+    row->addStretch();
+    button("reportsButton", tr("Reports"), &UsageBar::fillReportMenu);
+    auto* people = button("peopleButton", tr("Privacy"), &UsageBar::fillPeopleMenu);
+    connect(button("importUsageButton", tr("Import…"), nullptr), &QPushButton::clicked, this,
+            &UsageBar::importWanted);
+    auto* csv = button("csvButton", tr("CSV"), &UsageBar::fillCsvMenu);
+    auto* pdf = button("pdfButton", tr("PDF"), nullptr);
+    connect(pdf, &QPushButton::clicked, this, [this] { askExport({}); });
+    m_needData = {m_range, m_poolChoice, m_more, people, csv, pdf};
+    m_range->setToolTip(
+        tr("Counted back from the end of the data. Time zone: %1").arg(controller.zone().name()));
+    connect(&controller, &MeteringController::stateChanged, this, &UsageBar::refresh);
+    connect(&controller, &MeteringController::boardChanged, this, &UsageBar::refresh);
+    setNameless(context.settings != nullptr
+                && context.settings->value(QStringLiteral("usageNameless")).toBool());
+    refresh();
+}
+
+void UsageBar::refresh()
+{
+    const bool hasData = m_controller->hasData();
+    for (QPushButton* button : m_needData) {
+        button->setEnabled(hasData);
+    }
+    QStringList pools;
+    QStringList others;
+    for (const auto& [field, values] : m_controller->question().only) {
+        for (const QString& value : hasData ? values : QStringList()) {
+            if (field == metering::field::Pool) {
+                pools.append(m_controller->data()->sessions.names().shownPool(value));
+            } else {
+                others.append(m_controller->names().shown(field, value));
+            }
+        }
+    }
+    m_range->setText(rangeWords(m_controller->question()));
+    m_poolChoice->setText(pools.isEmpty() ? tr("All pools")
+                                          : labelOf(pools.join(QStringLiteral(", "))));
+    m_more->setText(others.isEmpty() ? tr("Filter") : labelOf(others.join(QStringLiteral(", "))));
+    if (!hasData) {
+        m_facts->setText({});
+    } else if (m_controller->isWhole()) {
+        m_facts->setText(tr("%1 sessions").arg(numberText(m_controller->board().facts.sessions)));
+    }
+}
+
+void UsageBar::setRange(const report::UsageQuestion& range)
+{
+    report::UsageQuestion question = m_controller->question();
+    question.days = range.days;
+    question.first = range.first;
+    question.last = range.last;
+    m_controller->ask(question);
+}
+
+void UsageBar::fillRangeMenu(QMenu* menu)
+{
+    const auto add = [this](QMenu* to, const report::UsageQuestion& range) {
+        addChoice(to, rangeWords(range), rangeWords(range) == m_range->text(),
+                  [this, range] { setRange(range); });
+    };
+    for (const int days : kRanges) {
+        add(menu, {.days = days});
+    }
+    menu->addSeparator();
+    QMenu* months = menu->addMenu(tr("Month"));
+    const metering::Usage& usage = m_controller->data()->sessions;
+    QDate day = dayOf(usage.until(), m_controller->zone());
+    while (day >= dayOf(usage.from(), m_controller->zone())
+           && months->actions().size() < kMonthsInMenu) {
+        const QDate first(day.year(), day.month(), 1);
+        add(months, {.first = first, .last = first.addMonths(1).addDays(-1)});
+        day = first.addDays(-1);
+    }
+    menu->addAction(tr("Other dates…"), this, &UsageBar::askDates);
+}
+
+void UsageBar::askDates()
+{
+    auto* dialog = new PlainDialog(m_context.theme, this, tr("Choose the dates"), Tone::Plain);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    const std::vector<qint64> shown =
+        metering::wholeOf(m_controller->data()->sessions, m_controller->board().selection);
+    const auto add = [&](const QString& label, const QString& name, qint64 time) {
+        QLineEdit* field = dialog->addField(label, name);
+        field->setText(dayOf(time, m_controller->zone()).toString(Qt::ISODate));
+        return [field] { return QDate::fromString(field->text().trimmed(), Qt::ISODate); };
+    };
+    const auto first = add(tr("First day"), QStringLiteral("firstDayEdit"), shown.front());
+    const auto last = add(tr("Last day included"), QStringLiteral("lastDayEdit"), shown.back() - 1);
+    dialog->addAnswer(tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
+    dialog->addAnswer(tr("Show"), QDialog::Accepted, QStringLiteral("showDatesButton"))
+        ->setDefault(true);
+    dialog->setCheck([first, last] {
+        if (!first().isValid() || !last().isValid()) {
+            return tr("Write the dates like 2026-03-31.");
+        }
+        return last() < first() ? tr("The last day is before the first.") : QString();
+    });
+    connect(dialog, &QDialog::accepted, this,
+            [this, first, last] { setRange({.first = first(), .last = last()}); });
+    dialog->open();
+}
+
+void UsageBar::fillPoolMenu(QMenu* menu)
+{
+    const auto& only = m_controller->question().only;
+    const auto chosen = only.find(metering::field::Pool);
+    const auto isChosen = [&](const QString& pool) {
+        return chosen == only.end() ? pool.isEmpty() : chosen->second.contains(pool);
+    };
+    addChoice(menu, tr("All pools"), isChosen({}),
+              [this] { m_controller->filterBy(metering::field::Pool, {}); });
+    menu->addSeparator();
+    for (const report::PoolUse& use : m_controller->board().pools) {
+        addChoice(menu, use.name, isChosen(use.pool),
+                  [this, pool = use.pool] { m_controller->filterBy(metering::field::Pool, pool); });
+    }
+}
+
+void UsageBar::fillFilterMenu(QMenu* menu)
+{
+    const metering::Names& names = m_controller->data()->sessions.names();
+    const auto& only = m_controller->question().only;
+    menu->addAction(tr("Clear the filters"), this,
+                    [this] {
+                        report::UsageQuestion question = m_controller->question();
+                        question.only.clear();
+                        m_controller->ask(question);
+                    })
+        ->setEnabled(!only.empty());
+    for (const int field : fieldsInUse(names)) {
+        const metering::NameTable& table = names.tables[std::size_t(field)];
+        QMenu* values = menu->addMenu(labelOf(fieldWord(names, field)));
+        const auto chosen = only.find(field);
+        addChoice(values, tr("All"), chosen == only.end(),
+                  [this, field] { m_controller->filterBy(field, {}); });
+        for (quint32 id = 1; id < std::min(table.size(), kNamesInMenu); ++id) {
+            const QString text = table.text(id);
+            if (text.isEmpty()) {
+                continue; // deleted
+            }
+            addChoice(values, m_controller->names().shown(field, text),
+                      chosen != only.end() && chosen->second.contains(text),
+                      [this, field, text] { m_controller->filterBy(field, text); });
+        }
+        if (table.size() > kNamesInMenu) {
+            QAction* more = values->addAction(tr("Other…"));
+            connect(more, &QAction::triggered, this, [this, field, name = fieldWord(names, field)] {
+                m_context.dialogs.askText({.title = tr("Filter by %1").arg(name),
+                                           .label = tr("The whole name"),
+                                           .action = tr("Filter")},
+                                          [this, field](const QString& text) {
+                                              if (!text.isEmpty()) {
+                                                  m_controller->filterBy(field, text);
+                                              }
+                                          });
+            });
+        }
+    }
+}
+
+void UsageBar::fillReportMenu(QMenu* menu)
+{
+    const bool hasData = m_controller->hasData();
+    menu->addAction(tr("Save as report…"), this, &UsageBar::askSaveReport)->setEnabled(hasData);
+    menu->addAction(tr("With more or fewer licences…"), this, &UsageBar::askWhatIf)
+        ->setEnabled(hasData && m_controller->isWhole());
+    if (m_context.settings == nullptr) {
+        return;
+    }
+    addChoice(menu, tr("Shared database…"),
+              !m_context.settings->value(kDatabase).toString().isEmpty(),
+              [this] { askDatabase(); });
+    if (!hasData) {
+        return;
+    }
+    QMenu* remove = menu->addMenu(tr("Delete a saved report"));
+    menu->addSeparator();
+    m_context.settings->beginGroup(kReports);
+    for (const QString& name : m_context.settings->childKeys()) {
+        const QByteArray saved = m_context.settings->value(name).toByteArray();
+        remove->addAction(labelOf(name), this, [this, name] {
+            m_context.settings->remove(kReports + QLatin1Char('/') + name);
+        });
+        connect(menu->addAction(labelOf(name)), &QAction::triggered, this, [this, saved] {
+            report::UsageQuestion question =
+                questionFrom(QJsonDocument::fromJson(saved).object(),
+                             m_controller->data()->sessions.names().fieldCount());
+            question.isNameless = m_controller->question().isNameless;
+            m_controller->ask(question);
+        });
+    }
+    m_context.settings->endGroup();
+    remove->setEnabled(!remove->isEmpty());
+}
+
+void UsageBar::fillPeopleMenu(QMenu* menu)
+{
+    const bool isNameless = m_controller->question().isNameless;
+    addChoice(menu, tr("Show codes instead of names"), isNameless,
+              [this, isNameless] { setNameless(!isNameless); });
+    menu->addSection(tr("Keep single sessions"));
+    const auto kept = int(m_controller->data()->keptDays);
+    std::set<int> choices{std::begin(kKeptDays), std::end(kKeptDays)};
+    choices.insert(kept);
+    for (const int days : choices) {
+        addChoice(menu, days == 0 ? tr("for ever") : tr("for %1 days").arg(days), days == kept,
+                  [this, days] { askKeptDays(days); });
+    }
+}
+
+void UsageBar::setNameless(bool isNameless)
+{
+    if (m_context.settings != nullptr) {
+        m_context.settings->setValue(QStringLiteral("usageNameless"), isNameless);
+    }
+    report::UsageQuestion question = m_controller->question();
+    question.isNameless = isNameless;
+    m_controller->ask(question);
+}
+
+void UsageBar::askKeptDays(int days)
+{
+    if (days == 0) {
+        m_controller->setKeptDays(days);
+        return;
+    }
+    m_context.dialogs.confirm(
+        {.title = tr("Keep single sessions for %1 days").arg(days),
+         .action = tr("Delete older ones"),
+         .consequence =
+             tr("Of what is older, now and from now on, only sums for each hour are left: "
+                "peak, hours of use and denials of each pool and product. Sessions, "
+                "denials and the names of their users are deleted. This cannot be undone."),
+         .destructive = true},
+        [this, days](bool yes) {
+            if (yes) {
+                m_controller->setKeptDays(days);
+            }
+        });
+}
+
+void UsageBar::askSaveReport()
+{
+    m_context.dialogs.askText(
+        {.title = tr("Save as report"),
+         .label = tr("Name"),
+         .text = m_poolChoice->text() + QStringLiteral(", ") + m_range->text(),
+         .action = tr("Save")},
+        [this](QString name) {
+            name.replace(QLatin1Char('/'), QLatin1Char('-')); // a group to QSettings
+            if (!name.isEmpty() && m_context.settings != nullptr) {
+                m_context.settings->setValue(
+                    kReports + QLatin1Char('/') + name,
+                    QJsonDocument(toJson(m_controller->question())).toJson());
+            }
+        });
+}
+
+void UsageBar::askWhatIf()
+{
+    const QString of = m_poolChoice->text() + QStringLiteral(", ") + m_range->text();
+    m_context.dialogs.askText(
+        {.title = tr("With more or fewer licences"),
+         .label = tr("%1: how many licences?").arg(of),
+         .action = tr("Work it out"),
+         .problem = wholeNumberProblem},
+        [this, of](const QString& text) {
+            if (text.isEmpty()) {
+                return;
+            }
+            deliver(m_controller->whatIf(text.toInt()), this,
+                    [this, of, licences = text.toInt()](const Result<metering::WhatIf>& found) {
+                        if (found) {
+                            Q_EMIT answered(of + QStringLiteral(": ")
+                                            + whatIfWords(m_controller->board(), licences, *found));
+                        }
+                    });
+        });
+}
+
+void UsageBar::fillCsvMenu(QMenu* menu)
+{
+    using Table = report::UsageTable;
+    const auto add = [&](Table table, const QString& title) {
+        menu->addAction(title, this, [this, table] { askExport(table); });
+    };
+    add(Table::Peaks, dotted({tr("Peaks"), periodWords(m_controller->question().period)}));
+    add(Table::Denials, tr("Turned away"));
+    add(Table::Sessions, tr("Sessions"));
+    add(Table::Use, dotted({tr("Usage"), fieldWord(m_controller->data()->sessions.names(),
+                                                   m_controller->question().field)}));
+    add(Table::Hosts, tr("Host connections"));
+}
+
+void UsageBar::askExport(std::optional<report::UsageTable> table)
+{
+    const QString ending = table ? QStringLiteral("csv") : QStringLiteral("pdf");
+    m_context.dialogs.askSaveFile(
+        {.title = table ? tr("Save as CSV") : tr("Save as PDF"),
+         .fileName = tr("usage") + QLatin1Char('.') + ending,
+         .filters = {QStringLiteral("%1 (*.%2)").arg(ending.toUpper(), ending)}},
+        [this, table](const QString& path) {
+            if (!path.isEmpty()) {
+                m_controller->exportTo(path, table);
+            }
+        });
+}
+
+void UsageBar::askDatabase()
+{
+    m_context.dialogs.askText(
+        {.title = tr("Shared database"),
+         .label = tr("Address, or nothing for this computer. Data are not moved."),
+         .text = m_context.settings->value(kDatabase).toString(),
+         .action = tr("Use it"),
+         .problem = databaseProblem},
+        [this](const QString& address) {
+            if (!address.isNull()) {
+                m_context.settings->setValue(kDatabase, address.trimmed());
+                m_controller->setPlace(usagePlace(m_context));
+                Q_EMIT placeChanged();
+            }
+        });
+}
+
+} // namespace quorate::ui

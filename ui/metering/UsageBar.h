@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/UiContext.h"
+#include "ui/metering/MeteringController.h"
+
+#include <QWidget>
+
+class QMenu;
+class QPushButton;
+
+namespace quorate::ui {
+
+class ElidedLabel;
+
+/// Where the window keeps usage: the shared database, if one was chosen, or a file in the home.
+[[nodiscard]] QString usagePlace(const UiContext& context);
+
+/// The bar of the metering pane: time, pool and filters; saved reports, privacy and exports.
+class UsageBar final : public QWidget {
+    Q_OBJECT
+
+public:
+    /// Both outlive it.
+    UsageBar(const UiContext& context, MeteringController& controller, QWidget* parent);
+
+Q_SIGNALS:
+    void importWanted();
+    void placeChanged();
+    void answered(const QString& sentence); ///< what another pool size would have meant
+
+private:
+    void refresh();
+    void fillRangeMenu(QMenu* menu);
+    void fillPoolMenu(QMenu* menu);
+    void fillFilterMenu(QMenu* menu);
+    void fillReportMenu(QMenu* menu);
+    void fillPeopleMenu(QMenu* menu);
+    void fillCsvMenu(QMenu* menu);
+    void setRange(const report::UsageQuestion& range);
+    void setNameless(bool isNameless);
+    void askDates();
+    void askKeptDays(int days);
+    void askWhatIf();
+    void askSaveReport();
+    void askDatabase();
+    void askExport(std::optional<report::UsageTable> table);
+
+    const UiContext& m_context;
+    MeteringController* m_controller;
+    QPushButton* m_range = nullptr;
+    QPushButton* m_poolChoice = nullptr;
+    QPushButton* m_more = nullptr;
+    ElidedLabel* m_facts = nullptr;
+    std::vector<QPushButton*> m_needData;
+};
+
+} // namespace quorate::ui
