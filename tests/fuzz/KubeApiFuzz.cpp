@@ -85,29 +85,27 @@ void readPods(const QJsonObject& list)
 
 void readWorkloads(const QJsonObject& list)
 {
-    std::vector<WorkloadObject> workloads;
-    std::vector<PodObject> pods;
-    std::vector<EventObject> events;
+    InventoryBuilder builder;
+    std::size_t workloads = 0;
     for (const QJsonValue item : itemsOf(list)) {
         for (const char* kind : {"deployment", "statefulset", "daemonset"}) {
             auto workload = decodeWorkload(QString::fromLatin1(kind), item.toObject());
             if (isGood(workload)) {
                 const Rollout rollout = rolloutOf(*workload);
                 require(rollout.progress >= 0 && rollout.progress <= 1 && !rollout.text.isEmpty());
-                workloads.push_back(*std::move(workload));
+                ++workloads;
             }
+            builder.add(QString::fromLatin1(kind), item.toObject());
         }
         if (auto event = decodeEvent(item.toObject()); isGood(event)) {
             require(event->count > 0);
-            events.push_back(*std::move(event));
         }
-        if (auto pod = decodePod(item.toObject()); isGood(pod) && pods.size() < 64) {
-            pods.push_back(*std::move(pod));
-        }
+        (void)isGood(decodePod(item.toObject()));
+        builder.add(QStringLiteral("event"), item.toObject());
+        builder.add(QStringLiteral("pod"), item.toObject());
     }
-    const Inventory all = inventoryFrom(workloads, pods, events, kNow);
-    require(all.workloads.size() == workloads.size()
-            && all.events.size() <= std::size_t(kEventsMax));
+    const Inventory all = std::move(builder).finish(kNow);
+    require(all.workloads.size() == workloads && all.events.size() <= std::size_t(kEventsMax));
 }
 
 void readLease(const QJsonObject& object)

@@ -25,6 +25,9 @@
 namespace quorate::ui {
 namespace {
 
+/// What was done from here stands among the events for so long. Our own: one night on call.
+constexpr Millis kOwnEventsAge = std::chrono::hours(24);
+
 Async<Inventory> readInventory(service::ClusterService& cluster)
 {
     return platform::askOffered<platform::Workloads>(
@@ -174,6 +177,7 @@ void ServicesPage::refresh()
 
 void ServicesPage::onRead()
 {
+    m_context.activity.look();
     const std::optional<Error>& error = m_inventory.error();
     const bool hadError = std::exchange(m_hadError, error.has_value());
     if (!error) {
@@ -190,7 +194,16 @@ void ServicesPage::onRead()
 
 void ServicesPage::showInventory()
 {
-    const Inventory shown = m_inventory.value().value_or(Inventory{});
+    Inventory shown = m_inventory.value().value_or(Inventory{});
+    for (const store::ActivityEntry& entry : m_context.activity.entries()) {
+        if (cluster() != nullptr && entry.cluster == cluster()->status()->identity.id
+            && m_context.clock.now() - entry.at < kOwnEventsAge) {
+            shown.events.push_back({.lastAt = entry.at,
+                                    .reason = tr("Done from here"),
+                                    .object = entry.actor,
+                                    .message = entry.text});
+        }
+    }
     m_workloadModel->setRows(workloadRows(shown));
     m_eventModel->setRows(eventRows(shown, m_warningsOnly->isChecked()));
     m_filter->setCounts(m_workloads->proxy()->rowCount(), m_workloadModel->rowCount());

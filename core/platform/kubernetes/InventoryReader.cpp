@@ -3,19 +3,12 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 
 namespace quorate::platform::kubernetes {
 namespace {
 
-bool selects(const std::map<QString, QString>& selector, const PodObject& pod)
-{
-    return !selector.empty() && std::ranges::all_of(selector, [&pod](const auto& wanted) {
-        const auto found = pod.labels.find(wanted.first);
-        return found != pod.labels.end() && found->second == wanted.second;
-    });
-}
-
-Workload workloadFrom(const WorkloadObject& object, const std::vector<PodObject>& pods)
+Workload workloadFrom(const WorkloadObject& object)
 {
     Workload out;
     out.kind = object.kind;
@@ -29,17 +22,6 @@ Workload workloadFrom(const WorkloadObject& object, const std::vector<PodObject>
     if (rollout.state != Rollout::State::Done) {
         out.progress = rollout.text;
     }
-    for (const PodObject& pod : pods) {
-        if (pod.meta.nameSpace != out.nameSpace || pod.isFinished()
-            || !selects(object.selector, pod)) {
-            continue;
-        }
-        out.restarts += pod.restarts;
-        if (!pod.node.isEmpty() && !out.nodes.contains(pod.node)) {
-            out.nodes.append(pod.node);
-        }
-    }
-    out.nodes.sort();
     return out;
 }
 
@@ -69,84 +51,124 @@ const std::array<std::pair<const char*, QString>, 5>& lists()
     return all;
 }
 
-/// What cannot be decoded is left out: one odd object must not hide all others.
-template <typename Object, typename Decode>
-void addAll(std::vector<Object>& out, const QJsonArray& items, Decode decode)
+/// Not being allowed to see one kind is no reason to show nothing; silence is.
+[[nodiscard]] Result<void> combine(const std::vector<Result<void>>& answers)
 {
-    for (const QJsonValue item : items) {
-        if (auto object = decode(item.toObject())) {
-            out.push_back(*std::move(object));
-        }
-    }
-}
-
-[[nodiscard]] Result<Inventory> combine(const std::vector<Result<QJsonArray>>& answers,
-                                        TimePoint now)
-{
-    std::vector<WorkloadObject> workloads;
-    std::vector<PodObject> pods;
-    std::vector<EventObject> events;
-    std::optional<Error> error;
     bool anything = false;
-    for (std::size_t at = 0; at < answers.size(); ++at) {
-        if (!answers[at]) {
-            // Not being allowed to see one kind is no reason to show nothing; silence is.
-            if (answers[at].error().kind != ErrorKind::Forbidden) {
-                return fail(answers[at].error());
-            }
-            error = answers[at].error();
-            continue;
+    for (const Result<void>& answer : answers) {
+        if (!answer && answer.error().kind != ErrorKind::Forbidden) {
+            return answer;
         }
-        anything = true;
-        const QString kind = QString::fromLatin1(lists()[at].first);
-        if (kind == QLatin1String("pod")) {
-            addAll(pods, *answers[at], decodePod);
-        } else if (kind == QLatin1String("event")) {
-            addAll(events, *answers[at], decodeEvent);
-        } else {
-            addAll(workloads, *answers[at],
-                   [&kind](const QJsonObject& object) { return decodeWorkload(kind, object); });
-        }
+        anything = anything || answer;
     }
-    if (!anything && error) {
-        return fail(*std::move(error));
-    }
-    return inventoryFrom(workloads, pods, std::move(events), now);
+    return anything ? Result<void>() : answers.back();
 }
 
 } // namespace
 
-Inventory inventoryFrom(const std::vector<WorkloadObject>& workloads,
-                        const std::vector<PodObject>& pods, std::vector<EventObject> events,
-                        TimePoint now)
+InventoryBuilder::Labels InventoryBuilder::numbersOf(const Meta& meta,
+                                                     const std::map<QString, QString>& labels)
 {
-    Inventory out;
-    out.takenAt = now;
-    for (const WorkloadObject& workload : workloads) {
-        out.workloads.push_back(workloadFrom(workload, pods));
+    Labels numbers;
+    for (const auto& [key, value] : labels) {
+        int& number = m_numbers[QStringLiteral("%1 %2=%3").arg(meta.nameSpace, key, value)];
+        number = number == 0 ? int(m_numbers.size()) : number;
+        numbers.push_back(number);
+    }
+    std::ranges::sort(numbers);
+    return numbers;
+}
+
+void InventoryBuilder::add(const QString& kind, const QJsonObject& object)
+{
+    if (kind == QLatin1String("pod")) {
+        if (const auto pod = decodePod(object); pod && !pod->isFinished()) {
+            m_pods.push_back({numbersOf(pod->meta, pod->labels), m_texts.shared(pod->node),
+                              pod->restarts, pod->startedAt});
+        }
+    } else if (kind == QLatin1String("event")) {
+        if (const auto event = decodeEvent(object); event && event->lastAt) {
+            m_events.push_back(eventFrom(*event));
+        }
+    } else if (const auto workload = decodeWorkload(kind, object)) {
+        m_workloads.emplace_back(workloadFrom(*workload),
+                                 numbersOf(workload->meta, workload->selector));
+    }
+}
+
+void InventoryBuilder::forget(const QString& kind)
+{
+    if (kind == QLatin1String("pod")) {
+        m_pods.clear();
+    } else if (kind == QLatin1String("event")) {
+        m_events.clear();
+    } else {
+        std::erase_if(m_workloads, [&kind](const auto& each) { return each.first.kind == kind; });
+    }
+}
+
+/// A workload looks only at the pods that have the rarest label of its selector.
+void InventoryBuilder::matchPods()
+{
+    std::vector<std::vector<const Pod*>> having(std::size_t(m_numbers.size()) + 1);
+    for (const Pod& pod : m_pods) {
+        for (const int label : pod.labels) {
+            having[std::size_t(label)].push_back(&pod);
+        }
+    }
+    for (auto& [workload, selector] : m_workloads) {
+        const int rarest =
+            selector.empty() ? 0 : std::ranges::min(selector, {}, [&having](int label) {
+                return having[std::size_t(label)].size();
+            });
+        for (const Pod* pod : having[std::size_t(rarest)]) {
+            if (std::ranges::includes(pod->labels, selector)) {
+                workload.restarts +=
+                    std::min(pod->restarts, std::numeric_limits<int>::max() - workload.restarts);
+                workload.since = std::max(workload.since, pod->startedAt);
+                workload.nodes.append(pod->node);
+            }
+        }
+        workload.nodes.removeAll(QString());
+        workload.nodes.removeDuplicates();
+        workload.nodes.sort();
+    }
+}
+
+Inventory InventoryBuilder::finish(TimePoint now) &&
+{
+    matchPods();
+    Inventory out{.takenAt = now, .events = std::move(m_events)};
+    out.workloads.reserve(m_workloads.size());
+    for (auto& [workload, selector] : m_workloads) {
+        out.workloads.push_back(std::move(workload));
     }
     std::ranges::sort(out.workloads, [](const Workload& a, const Workload& b) {
         return std::tie(a.nameSpace, a.name, a.kind) < std::tie(b.nameSpace, b.name, b.kind);
     });
-    std::erase_if(events, [](const EventObject& event) { return !event.lastAt; });
-    std::ranges::stable_sort(events, std::greater<>{}, &EventObject::lastAt);
-    for (std::size_t at = 0; at < std::min<std::size_t>(events.size(), kEventsMax); ++at) {
-        out.events.push_back(eventFrom(events[at]));
-    }
+    std::ranges::stable_sort(out.events, std::greater<>{}, &ClusterEvent::lastAt);
+    out.events.resize(std::min<std::size_t>(out.events.size(), kEventsMax));
     return out;
 }
 
 Async<Inventory> readInventory(Servers& servers, const std::shared_ptr<const Clock>& clock,
                                std::stop_token stop)
 {
-    std::vector<Async<QJsonArray>> asked;
+    const auto builder = std::make_shared<InventoryBuilder>();
+    KubeListOptions options;
+    options.slim = true;
+    std::vector<Async<void>> asked;
     for (const auto& list : lists()) {
-        asked.push_back(servers.list(list.second, {}, stop));
+        const QString kind = QString::fromLatin1(list.first);
+        asked.push_back(servers.each(
+            list.second, options, [builder, kind] { builder->forget(kind); },
+            [builder, kind](const QJsonObject& object) { builder->add(kind, object); }, stop));
     }
     Resolver<Inventory> out;
-    all<QJsonArray>(std::move(asked))
-        .then([out, clock](const std::vector<Result<QJsonArray>>& answers) {
-            out.resolve(combine(answers, clock->now()));
+    all<void>(std::move(asked))
+        .then([out, clock, builder](const std::vector<Result<void>>& answers) {
+            out.resolve(
+                combine(answers).map([&] { return std::move(*builder).finish(clock->now()); }));
         });
     return out.future();
 }

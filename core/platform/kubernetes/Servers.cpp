@@ -207,22 +207,31 @@ Async<QJsonArray> Servers::list(QString path, QString fieldSelector, std::stop_t
     const auto items = std::make_shared<QJsonArray>();
     KubeListOptions options;
     options.fieldSelector = std::move(fieldSelector);
-    const auto add = [items](const QJsonObject& page) -> Result<void> {
+    return andThen(each(
+                       std::move(path), std::move(options), [items] { *items = {}; },
+                       [items](const QJsonObject& item) { items->append(item); }, std::move(stop)),
+                   [items]() -> Result<QJsonArray> { return *items; });
+}
+
+Async<void> Servers::each(QString path, KubeListOptions options, std::function<void()> begin,
+                          std::function<void(const QJsonObject&)> take, std::stop_token stop)
+{
+    const auto add = [take = std::move(take)](const QJsonObject& page) -> Result<void> {
         for (const QJsonValue value : page.value(QStringLiteral("items")).toArray()) {
-            items->append(value);
+            take(value.toObject());
         }
         return {};
     };
     auto listed = askAny(
-        [items, path = std::move(path), options, add, stop](KubeClient& client) {
-            *items = {}; // another server began
+        [begin = std::move(begin), path = std::move(path), options = std::move(options), add,
+         stop](KubeClient& client) {
+            begin();
             return andThen(
                 client.list(path, options, add, stop),
                 [](const KubeListEnd&) -> Result<KubeAnswer> { return KubeAnswer{.status = 200}; });
         },
         stop);
-    return andThen(std::move(listed),
-                   [items](const KubeAnswer&) -> Result<QJsonArray> { return *items; });
+    return andThen(std::move(listed), [](const KubeAnswer&) { return Result<void>(); });
 }
 
 Async<KubeAnswer> Servers::change(KubeRequest request, std::stop_token stop)

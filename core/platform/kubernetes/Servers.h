@@ -32,6 +32,12 @@ public:
     [[nodiscard]] Async<QJsonObject> getJson(QString path, QUrlQuery query, std::stop_token stop);
     /// All objects of a collection, on the first server that answers.
     [[nodiscard]] Async<QJsonArray> list(QString path, QString fieldSelector, std::stop_token stop);
+    /// The same for many objects: `take` gets each as its page comes, and none is kept. `begin` is
+    /// called before each server that is tried.
+    [[nodiscard]] Async<void> each(QString path, KubeListOptions options,
+                                   std::function<void()> begin,
+                                   std::function<void(const QJsonObject&)> take,
+                                   std::stop_token stop);
     /// Sends a change to the server that answered a read just now; no other is tried once it was
     /// sent.
     [[nodiscard]] Async<KubeAnswer> change(KubeRequest request, std::stop_token stop);

@@ -10,10 +10,12 @@ namespace {
 
 constexpr int kDepthMax = 96; ///< as kKubeJson; a list of nodes is nested 12 deep
 
-/// NodeStatus and ObjectMeta of the API reference; of no use to the state of a cluster.
-constexpr std::array<std::string_view, 8> kBulk{
-    "managedFields", "images",          "capacity",        "allocatable",
-    "volumesInUse",  "volumesAttached", "daemonEndpoints", "runtimeHandlers"};
+/// Of no use to the state of a cluster, nor to the list of its workloads. Source: ObjectMeta,
+/// NodeStatus, PodSpec and Container of the API reference.
+constexpr auto kBulk = std::to_array<std::string_view>(
+    {"managedFields", "images", "capacity", "allocatable", "volumesInUse", "volumesAttached",
+     "daemonEndpoints", "runtimeHandlers", "affinity", "env", "livenessProbe", "ports",
+     "readinessProbe", "resources", "securityContext", "tolerations", "volumeMounts", "volumes"});
 
 /// Walks over the text once and copies what stays. Every step answers whether it was well-formed.
 class Walk {

@@ -67,6 +67,9 @@ void readPodStatus(PodObject& pod, const QJsonObject& status)
         }
     }
     for (const QJsonValue& value : listOf(status, "containerStatuses")) {
+        pod.startedAt =
+            std::max(pod.startedAt,
+                     timeOf(objectOf(objectOf(value.toObject(), "state"), "running"), "startedAt"));
         const int more = countOf(value.toObject(), "restartCount");
         pod.restarts = more > std::numeric_limits<int>::max() - pod.restarts
                            ? std::numeric_limits<int>::max()

@@ -29,7 +29,8 @@ struct PodObject {
     bool emptyDir = false; ///< has data that is lost with it
     int restarts = 0;
     QStringList images;
-    std::optional<int> graceSeconds; ///< terminationGracePeriodSeconds
+    std::optional<TimePoint> startedAt; ///< of the running container that was started last
+    std::optional<int> graceSeconds;    ///< terminationGracePeriodSeconds
     bool operator==(const PodObject&) const = default;
 
     [[nodiscard]] QString fullName() const; ///< "namespace/name"

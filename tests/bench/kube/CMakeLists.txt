@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME bench_kube
-  SOURCES NodeAnswers.cpp NodeServer.cpp Peer.cpp
+  SOURCES NodeAnswers.cpp NodeServer.cpp Peer.cpp WorkloadAnswers.cpp
   LINKS quorate::bench_support Qt6::Network)
 
 quorate_bench(NAME kube SOURCES KubeBench.cpp LINKS quorate::bench_kube)

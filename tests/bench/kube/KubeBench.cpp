@@ -23,27 +23,27 @@ using namespace quorate::bench;
 constexpr int kReadySeconds = 60;
 constexpr int kLabSeconds = 240;
 constexpr double kListMax = 0.5;
-constexpr double kStatusMax = 1.0;
+constexpr double kStatusMax = 0.7;
 const QString kList = QStringLiteral("Table of 5,000 nodes, against `kubectl get nodes`: %1");
+const QString kWorkloads = QStringLiteral(
+    "Table of 5,000 workloads with their pods, against `kubectl get deploy,sts,ds -A`: %1");
 const QString kListTarget = QStringLiteral("≤ 0.5 ×");
 const QString kStatus =
     QStringLiteral("`status` of three nodes in the lab, against `kubectl get nodes`: time");
-const QString kStatusTarget = QStringLiteral("≤ 1.0 ×");
+const QString kStatusTarget = QStringLiteral("≤ 0.7 ×");
 
 QStringList oursOf(const QString& kubeconfig, const QString& home, const QString& command)
 {
-    return {ownProgram(QStringLiteral("quoratectl")),
-            QStringLiteral("--home"),
-            home,
-            QStringLiteral("--kubeconfig"),
-            kubeconfig,
-            command};
+    return QStringList{ownProgram(QStringLiteral("quoratectl")), QStringLiteral("--home"), home,
+                       QStringLiteral("--kubeconfig"), kubeconfig}
+           + command.split(QLatin1Char(' '));
 }
 
-QStringList theirsOf(const QString& kubeconfig)
+QStringList theirsOf(const QString& kubeconfig, const QString& what = QStringLiteral("nodes"))
 {
-    return {debianKubectl(), QStringLiteral("--kubeconfig"), kubeconfig, QStringLiteral("get"),
-            QStringLiteral("nodes")};
+    return QStringList{debianKubectl(), QStringLiteral("--kubeconfig"), kubeconfig,
+                       QStringLiteral("get")}
+           + what.split(QLatin1Char(' '));
 }
 
 int skip(const QStringList& figures, const QString& target, const QString& why)
@@ -54,11 +54,13 @@ int skip(const QStringList& figures, const QString& target, const QString& why)
     return 0;
 }
 
-int measureList(const QString& folder)
+int measureList(const QString& figure, const NodeServerOptions& options, const QString& ours,
+                const QString& theirs)
 {
-    const QStringList figures{kList.arg(QStringLiteral("time")),
-                              kList.arg(QStringLiteral("peak memory"))};
-    const NodeServerOptions options{.folder = folder};
+    const QStringList figures{figure.arg(QStringLiteral("time")),
+                              figure.arg(QStringLiteral("peak memory"))};
+    const QString& folder = options.folder;
+    QDir().mkpath(folder);
     if (!makeCertificates(folder) || !writeKubeconfig(options)) {
         return skip(figures, kListTarget, QStringLiteral("openssl is needed"));
     }
@@ -70,10 +72,10 @@ int measureList(const QString& folder)
     }
     const QString home = folder + QStringLiteral("/home");
     const QString kubeconfig = kubeconfigOf(options);
-    const ContestResult result = compete(
-        {.ours = oursOf(kubeconfig, home + QStringLiteral("/quorate"), QStringLiteral("nodes")),
-         .theirs = theirsOf(kubeconfig),
-         .home = home});
+    const ContestResult result =
+        compete({.ours = oursOf(kubeconfig, home + QStringLiteral("/quorate"), ours),
+                 .theirs = theirsOf(kubeconfig, theirs),
+                 .home = home});
     if (!result.failure.isEmpty()) {
         return skip(figures, kListTarget, result.failure) + 1;
     }
@@ -153,12 +155,22 @@ int main(int argc, char** argv)
     const QCoreApplication app(argc, argv);
     if (debianKubectl().isEmpty()) {
         const QString why = QStringLiteral("Debian's kubernetes-client is not installed");
-        skip({kList.arg(QStringLiteral("time")), kList.arg(QStringLiteral("peak memory"))},
-             kListTarget, why);
+        for (const QString& list : {kList, kWorkloads}) {
+            skip({list.arg(QStringLiteral("time")), list.arg(QStringLiteral("peak memory"))},
+                 kListTarget, why);
+        }
         return skip({kStatus}, kStatusTarget, why);
     }
     const QString folder = scratchFolder(QStringLiteral("kube"));
-    const int code = measureList(folder) | measureStatus(folder);
+    const int code =
+        measureList(kList, {.folder = folder}, QStringLiteral("nodes"), QStringLiteral("nodes"))
+        | measureList(kWorkloads,
+                      {.folder = folder + QStringLiteral("/workloads"),
+                       .nodes = 50,
+                       .port = 28601,
+                       .workloads = 5000},
+                      QStringLiteral("service list"), QStringLiteral("deploy,sts,ds -A"))
+        | measureStatus(folder);
     QDir(folder).removeRecursively();
     return code;
 }

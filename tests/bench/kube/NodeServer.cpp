@@ -2,6 +2,7 @@
 #include "tests/bench/kube/NodeServer.h"
 
 #include "tests/bench/kube/NodeAnswers.h"
+#include "tests/bench/kube/WorkloadAnswers.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -110,8 +111,8 @@ public:
     {
         for (int index = 0; index < options.nodes; ++index) {
             const QJsonObject node = nodeObject(index, kFirstVersion, 0, options.controlPlane);
-            m_objects.append(jsonOf(node));
-            m_rows.append(jsonOf(nodeTableRow(node)));
+            m_nodes.objects.append(jsonOf(node));
+            m_nodes.rows.append(jsonOf(nodeTableRow(node)));
         }
         QObject::connect(&m_tick, &QTimer::timeout, &m_tick, [this] { tick(); });
         m_tick.setTimerType(Qt::PreciseTimer);
@@ -158,8 +159,10 @@ private:
                         "chunked\r\n\r\n");
                 m_watches.append(&out);
             } else {
-                sendPage(out, query, head.contains("as=Table"));
+                sendPage(out, m_nodes, query, head.contains("as=Table"));
             }
+        } else if (m_others.contains(path)) {
+            sendPage(out, m_others.at(path), query, head.contains("as=Table"));
         } else if (path.startsWith(QLatin1String("/api/v1/nodes/"))) {
             out.add(answerOf(one(path.section(QLatin1Char('/'), -1))));
         } else if (path.contains(QLatin1String("/kube-node-lease/leases/"))) {
@@ -181,7 +184,15 @@ private:
             return answerOf(R"({"kind":"APIVersions","versions":["v1"]})");
         }
         if (path == QLatin1String("/apis")) {
-            return answerOf(R"({"kind":"APIGroupList","apiVersion":"v1","groups":[]})");
+            return answerOf(R"({"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"apps",
+                "versions":[{"groupVersion":"apps/v1","version":"v1"}],
+                "preferredVersion":{"groupVersion":"apps/v1","version":"v1"}}]})");
+        }
+        if (path == QLatin1String("/apis/apps/v1")) {
+            return answerOf(R"({"kind":"APIResourceList","groupVersion":"apps/v1","resources":[
+                {"name":"deployments","namespaced":true,"kind":"Deployment","shortNames":["deploy"]},
+                {"name":"statefulsets","namespaced":true,"kind":"StatefulSet","shortNames":["sts"]},
+                {"name":"daemonsets","namespaced":true,"kind":"DaemonSet","shortNames":["ds"]}]})");
         }
         if (path == QLatin1String("/api/v1")) {
             return answerOf(
@@ -213,29 +224,28 @@ private:
 
     /// The items are sent from where they are: to join them first would take this process longer
     /// than to send them.
-    void sendPage(Outbox& out, const QUrlQuery& query, bool asTable) const
+    void sendPage(Outbox& out, const Collection& all, const QUrlQuery& query, bool asTable) const
     {
         const int from = query.queryItemValue(QStringLiteral("continue")).toInt();
         const int limit = query.queryItemValue(QStringLiteral("limit")).toInt();
-        const int end = limit > 0 ? std::min(from + limit, m_options.nodes) : m_options.nodes;
+        const int count = int(all.objects.size());
+        const int end = limit > 0 ? std::min(from + limit, count) : count;
         QByteArray opening =
-            asTable
-                ? R"({"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":")"
-                : R"({"kind":"NodeList","apiVersion":"v1","metadata":{"resourceVersion":")";
+            '{' + (asTable ? R"("kind":"Table","apiVersion":"meta.k8s.io/v1")" : all.head)
+            + R"(,"metadata":{"resourceVersion":")";
         opening += QByteArray::number(m_version);
-        if (end < m_options.nodes) {
+        if (end < count) {
             opening += R"(","continue":")" + QByteArray::number(end) + R"(","remainingItemCount":)"
-                       + QByteArray::number(m_options.nodes - end) + "}";
+                       + QByteArray::number(count - end) + "}";
         } else {
             opening += "\"}";
         }
         if (asTable) {
-            opening += R"(,"columnDefinitions":)"
-                       + QJsonDocument(nodeTableColumns()).toJson(QJsonDocument::Compact);
+            opening += R"(,"columnDefinitions":)" + all.columns;
         }
         opening += asTable ? ",\"rows\":[" : ",\"items\":[";
         QByteArrayList parts{opening};
-        const QByteArrayList& items = asTable ? m_rows : m_objects;
+        const QByteArrayList& items = asTable ? all.rows : all.objects;
         for (int index = from; index < end; ++index) {
             if (index > from) {
                 parts.append(QByteArrayLiteral(","));
@@ -256,7 +266,7 @@ private:
 
     [[nodiscard]] QByteArray one(const QString& name) const
     {
-        return R"({"kind":"Node","apiVersion":"v1",)" + m_objects[indexOf(name)].mid(1);
+        return R"({"kind":"Node","apiVersion":"v1",)" + m_nodes.objects[indexOf(name)].mid(1);
     }
 
     [[nodiscard]] int indexOf(const QString& name) const
@@ -276,10 +286,10 @@ private:
         const qint64 due = qint64(m_ticks) * kTickMs * m_options.changesPerSecond / 1000;
         for (; m_changes < due; ++m_changes) {
             const int index = int(m_changes % m_options.nodes);
-            m_objects[index] = jsonOf(
+            m_nodes.objects[index] = jsonOf(
                 nodeObject(index, ++m_version, m_ticks * kTickMs / 1000, m_options.controlPlane));
             lines += R"({"type":"MODIFIED","object":{"kind":"Node","apiVersion":"v1",)"
-                     + m_objects[index].mid(1) + "}\n";
+                     + m_nodes.objects[index].mid(1) + "}\n";
         }
         if (m_ticks % kBookmarkTicks == 0) {
             lines += R"({"type":"BOOKMARK","object":{"kind":"Node","metadata":{"resourceVersion":")"
@@ -293,8 +303,9 @@ private:
     }
 
     NodeServerOptions m_options;
-    QByteArrayList m_objects;
-    QByteArrayList m_rows;
+    Collection m_nodes{.head = R"("kind":"NodeList","apiVersion":"v1")",
+                       .columns = QJsonDocument(nodeTableColumns()).toJson(QJsonDocument::Compact)};
+    std::map<QString, Collection> m_others = workloadCollections(m_options.workloads);
     QList<QPointer<Outbox>> m_watches;
     QTimer m_tick;
     quint64 m_version = kFirstVersion;
@@ -306,9 +317,10 @@ private:
 
 QStringList toArguments(const NodeServerOptions& options)
 {
-    return {QStringLiteral("--serve"),      options.folder,
-            QString::number(options.nodes), QString::number(options.controlPlane),
-            QString::number(options.port),  QString::number(options.changesPerSecond)};
+    return {QStringLiteral("--serve"),         options.folder,
+            QString::number(options.nodes),    QString::number(options.controlPlane),
+            QString::number(options.port),     QString::number(options.changesPerSecond),
+            QString::number(options.workloads)};
 }
 
 namespace {
@@ -319,7 +331,8 @@ NodeServerOptions nodeServerFrom(const QStringList& arguments)
             .nodes = arguments.value(2).toInt(),
             .controlPlane = arguments.value(3).toInt(),
             .port = arguments.value(4).toInt(),
-            .changesPerSecond = arguments.value(5).toInt()};
+            .changesPerSecond = arguments.value(5).toInt(),
+            .workloads = arguments.value(6).toInt()};
 }
 
 int serveNodes(int argc, char** argv, const NodeServerOptions& options)

@@ -15,6 +15,7 @@ struct NodeServerOptions {
     int controlPlane = 1; ///< of them, at most 3: 127.0.0.1 to .3
     int port = 28600;
     int changesPerSecond = 0; ///< on every watch of the nodes
+    int workloads = 0;
 };
 
 QStringList toArguments(const NodeServerOptions& options);

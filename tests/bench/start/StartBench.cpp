@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From exec to the first painted window, seen from the X server, for Quorate, a bare Qt window, xca
-// and keepassxc in turn. Target: at most 1.5 times the bare window, and below both peers. Warm
+// and keepassxc in turn. Target: at most 1.3 times the bare window, and below both peers. Warm
 // (files in the page cache) and, as root, cold (the page cache dropped before each start).
 #include "tests/bench/start/FirstPaint.h"
 #include "tests/bench/support/Bench.h"
@@ -19,7 +19,7 @@ using namespace quorate::bench;
 constexpr int kWarmRounds = 9;
 constexpr int kColdRounds = 5;
 constexpr int kStartSecondsMax = 60;
-constexpr double kBareRatioMax = 1.5;
+constexpr double kBareRatioMax = 1.3;
 constexpr auto kDropCaches = "/proc/sys/vm/drop_caches";
 
 struct Program {
@@ -101,7 +101,7 @@ void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold,
         const bool bare = at == 1;
         const QString figure = QStringLiteral("Start to first painted window (%1), against %2")
                                    .arg(kind, programs[at].name);
-        const QString target = bare ? QStringLiteral("≤ 1.5 ×") : QStringLiteral("< 1 ×");
+        const QString target = bare ? QStringLiteral("≤ 1.3 ×") : QStringLiteral("< 1 ×");
         if (series[0].isEmpty() || series[at].isEmpty()) {
             reportSkipped(
                 figure, target,
@@ -120,7 +120,7 @@ int main()
 {
     FirstPaint watch;
     if (!watch.isConnected()) {
-        reportSkipped(QStringLiteral("Start to first painted window"), QStringLiteral("≤ 1.5 ×"),
+        reportSkipped(QStringLiteral("Start to first painted window"), QStringLiteral("≤ 1.3 ×"),
                       QStringLiteral("there is no X server at DISPLAY"));
         return 0;
     }

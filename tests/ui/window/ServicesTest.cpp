@@ -150,5 +150,18 @@ TEST_F(Services, WhatCannotBeReadAnyMoreKeepsItsRowsAndSaysWhy)
         << find<QLabel>("inventoryAge")->text().toStdString();
 }
 
+TEST_F(Services, WhatWasDoneFromHereStandsAmongTheEvents)
+{
+    openShop();
+    log = {{.sequence = 2, .at = clock.now(), .cluster = ClusterId{QStringLiteral("another")}},
+           {.sequence = 1,
+            .at = clock.now(),
+            .cluster = clusters->clusters().front(),
+            .text = QStringLiteral("Drained cp-2")}};
+    readAgain();
+    ASSERT_TRUE(test::waitUntil([&] { return rows("eventTable") == 4; }));
+    EXPECT_TRUE(table("eventTable").selectionAsText().contains(QStringLiteral("Drained cp-2")));
+}
+
 } // namespace
 } // namespace quorate::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
+#include "core/platform/kubernetes/InventoryReader.h"
 #include "core/platform/kubernetes/NodeObject.h"
 #include "core/platform/kubernetes/Slim.h"
 #include "tests/unit/kubernetes/NodeSamples.h"
@@ -77,6 +78,35 @@ TEST(TextPool, DoesNotChangeWhatANodeSays)
     const auto node = decodeNodeObject(samples::json(samples::kKubeadmMaster), &texts);
     ASSERT_TRUE(node);
     EXPECT_EQ(*node, samples::node(samples::kKubeadmMaster));
+}
+
+TEST(Inventories, GiveAWorkloadThePodsOfItsNamespaceThatHaveAllItsLabels)
+{
+    InventoryBuilder builder;
+    const auto add = [&builder](const char* kind, const QByteArray& json) {
+        builder.add(QString::fromLatin1(kind), QJsonDocument::fromJson(withoutBulk(json)).object());
+    };
+    const auto pod = [&add](const QByteArray& space, const QByteArray& tier,
+                            const QByteArray& number) {
+        add("pod", R"({"metadata":{"name":"p","namespace":")" + space
+                       + R"(","labels":{"app":"web","env":")" + tier
+                       + R"("}},"spec":{"nodeName":"n)" + number
+                       + R"("},"status":{"containerStatuses":[{"restartCount":)" + number
+                       + R"(,"state":{"running":{"startedAt":"1970-01-01T00:00:0)" + number
+                       + R"(Z"}}}]}})");
+    };
+    pod("shop", "live", "9");
+    builder.forget(QStringLiteral("pod")); // another server took over
+    pod("shop", "live", "2");
+    add("deployment", R"({"metadata":{"name":"web","namespace":"shop"},
+    "spec":{"selector":{"matchLabels":{"app":"web","env":"live"}}}})");
+    pod("shop", "live", "1");
+    pod("shop", "test", "4");
+    pod("bank", "live", "8");
+    const Workload web = std::move(builder).finish({}).workloads.at(0);
+    EXPECT_EQ(web.nodes.join(QLatin1Char(' ')), QStringLiteral("n1 n2"));
+    EXPECT_EQ(web.restarts, 3);
+    EXPECT_EQ(web.since, TimePoint(Seconds(2)));
 }
 
 } // namespace
