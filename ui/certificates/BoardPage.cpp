@@ -256,7 +256,6 @@ void BoardPage::save(bool asCalendar)
 {
     m_context.dialogs.askSaveFile(
         {.title = asCalendar ? tr("Save the ends as a calendar") : tr("Save the table"),
-         .directory = m_context.home,
          .fileName =
              asCalendar ? QStringLiteral("certificates.ics") : QStringLiteral("certificates.csv"),
          .filters = {asCalendar ? tr("Calendars (*.ics)") : tr("Tables (*.csv)")}},

@@ -317,7 +317,6 @@ void ExchangePage::chooseFiles()
 {
     m_context.dialogs.askOpenFiles(
         {.title = tr("Certificate, intermediates or key"),
-         .directory = m_context.home,
          .fileName = {},
          .filters = {tr("All files (*)"),
                      tr("Certificates (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx "
@@ -360,7 +359,6 @@ void ExchangePage::saveReport()
 {
     m_context.dialogs.askSaveFile(
         {.title = tr("Save the rehearsal"),
-         .directory = m_context.home,
          .fileName = QStringLiteral("certificate-rehearsal.txt"),
          .filters = {tr("Texts (*.txt)")}},
         [this](const QString& path) {

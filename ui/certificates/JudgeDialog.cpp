@@ -132,29 +132,24 @@ void JudgeDialog::addQuestion(QVBoxLayout* column)
 
 void JudgeDialog::chooseFiles()
 {
-    m_context.dialogs.askOpenFiles({.title = tr("Certificates to judge"),
-                                    .directory = m_context.home,
-                                    .fileName = {},
-                                    .filters = {tr("All files (*)")}},
-                                   [this](const QStringList& paths) {
-                                       if (!paths.isEmpty()) {
-                                           m_controller.judgeFiles(paths);
-                                       }
-                                   });
+    m_context.dialogs.askOpenFiles(
+        {.title = tr("Certificates to judge"), .fileName = {}, .filters = {tr("All files (*)")}},
+        [this](const QStringList& paths) {
+            if (!paths.isEmpty()) {
+                m_controller.judgeFiles(paths);
+            }
+        });
 }
 
 void JudgeDialog::chooseAuthorities()
 {
-    m_context.dialogs.askOpenFiles({.title = tr("Authorities to trust"),
-                                    .directory = m_context.home,
-                                    .fileName = {},
-                                    .filters = {tr("All files (*)")}},
-                                   [this](const QStringList& paths) {
-                                       if (!paths.isEmpty()) {
-                                           m_controller.setAuthorities(m_controller.authorities()
-                                                                       + paths);
-                                       }
-                                   });
+    m_context.dialogs.askOpenFiles(
+        {.title = tr("Authorities to trust"), .fileName = {}, .filters = {tr("All files (*)")}},
+        [this](const QStringList& paths) {
+            if (!paths.isEmpty()) {
+                m_controller.setAuthorities(m_controller.authorities() + paths);
+            }
+        });
 }
 
 void JudgeDialog::showState()

@@ -143,7 +143,6 @@ void RequestDialog::check()
 void RequestDialog::chooseFile()
 {
     m_context.dialogs.askSaveFile({.title = tr("Save the request"),
-                                   .directory = m_context.home,
                                    .fileName = names().first() + QStringLiteral(".csr"),
                                    .filters = {tr("Signing requests (*.csr)")}},
                                   [this](const QString& path) {

@@ -293,34 +293,31 @@ void TrustPage::editServers()
 
 void TrustPage::chooseTrusted(const QString& server)
 {
-    m_context.dialogs.askOpenFiles({.title = tr("Certificates that %1 trusts").arg(server),
-                                    .directory = m_context.home,
-                                    .filters = {tr("All files (*)")}},
-                                   [this, server](const QStringList& paths) {
-                                       const auto found =
-                                           std::ranges::find(m_members, server, &TrustMember::name);
-                                       if (paths.isEmpty() || found == m_members.end()) {
-                                           return;
-                                       }
-                                       auto list = certificate::readFiles(paths);
-                                       if (!list) {
-                                           m_context.dialogs.showError(list.error(), [] {});
-                                           return;
-                                       }
-                                       found->trusted = std::move(list->certificates);
-                                       showMembers();
-                                   });
+    m_context.dialogs.askOpenFiles(
+        {.title = tr("Certificates that %1 trusts").arg(server), .filters = {tr("All files (*)")}},
+        [this, server](const QStringList& paths) {
+            const auto found = std::ranges::find(m_members, server, &TrustMember::name);
+            if (paths.isEmpty() || found == m_members.end()) {
+                return;
+            }
+            auto list = certificate::readFiles(paths);
+            if (!list) {
+                m_context.dialogs.showError(list.error(), [] {});
+                return;
+            }
+            found->trusted = std::move(list->certificates);
+            showMembers();
+        });
 }
 
 void TrustPage::save()
 {
-    m_context.dialogs.askDirectory(
-        {.title = tr("Save the certificates of all servers"), .directory = m_context.home},
-        [this](const QString& folder) {
-            if (!folder.isEmpty()) {
-                saveTo(folder, false);
-            }
-        });
+    m_context.dialogs.askDirectory({.title = tr("Save the certificates of all servers")},
+                                   [this](const QString& folder) {
+                                       if (!folder.isEmpty()) {
+                                           saveTo(folder, false);
+                                       }
+                                   });
 }
 
 void TrustPage::saveTo(const QString& folder, bool mayReplace)

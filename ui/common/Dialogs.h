@@ -45,7 +45,6 @@ struct Confirmation {
 
 struct FileQuestion {
     QString title{};
-    QString directory{};
     QString fileName{};    ///< proposed, when saving
     QStringList filters{}; ///< "Packages (*.pkg)"; the first is chosen
 };

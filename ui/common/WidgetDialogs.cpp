@@ -146,22 +146,20 @@ QFileDialog* WidgetDialogs::makeFileDialog(const FileQuestion& question)
 {
     auto* dialog = new QFileDialog(m_parent, question.title, m_folder);
     dialog->setNameFilters(question.filters);
+    QObject::connect(dialog, &QDialog::accepted, &m_life,
+                     [this, dialog] { m_folder = dialog->directory().absolutePath(); });
     return dialog;
 }
 
 void WidgetDialogs::openFileDialog(QFileDialog* dialog, std::function<void(QString)> answer)
 {
-    QObject::connect(dialog, &QDialog::finished, &m_life,
-                     [this, dialog, answer = std::move(answer)](int result) {
-                         const QStringList files = dialog->selectedFiles();
-                         if (result == QDialog::Accepted) {
-                             m_folder = dialog->directory().absolutePath();
-                         }
-                         if (answer) {
-                             answer(result == QDialog::Accepted && !files.isEmpty() ? files.front()
-                                                                                    : QString());
-                         }
-                     });
+    QObject::connect(
+        dialog, &QDialog::finished, &m_life, [dialog, answer = std::move(answer)](int result) {
+            const QStringList files = dialog->selectedFiles();
+            if (answer) {
+                answer(result == QDialog::Accepted && !files.isEmpty() ? files.front() : QString());
+            }
+        });
     open(dialog);
 }
 

@@ -162,7 +162,6 @@ QLineEdit* AccessPage::addFile(QGridLayout* grid, const platform::Option& option
     connect(browse, &QPushButton::clicked, this, [this, field, label] {
         m_context.dialogs.askOpenFile(
             {.title = label,
-             .directory = {},
              .fileName = {},
              .filters = {tr("PEM files (*.pem *.crt *.key *.cer)"), tr("All files (*)")}},
             [field](const QString& path) {

@@ -138,7 +138,6 @@ QWidget* ConnectDialog::makeSourcePage()
     connect(browse, &QPushButton::clicked, this, [this] {
         m_context.dialogs.askOpenFile(
             {.title = tr("Choose a cluster file or a kubeconfig"),
-             .directory = {},
              .fileName = {},
              .filters = {tr("Clusters (*.json *.yaml *.yml *.conf config kubeconfig*)"),
                          tr("All files (*)")}},

@@ -317,7 +317,6 @@ void MainWindow::judgeCertificate(const QString& path)
 void MainWindow::askForFile()
 {
     m_context.dialogs.askOpenFile({.title = tr("Open a cluster file or a kubeconfig"),
-                                   .directory = {},
                                    .fileName = {},
                                    .filters = {tr("All files (*)"), tr("Cluster files (*.json)")}},
                                   [this](const QString& path) {

@@ -126,7 +126,6 @@ void PlanPage::exportPlan()
         return;
     }
     m_context.dialogs.askSaveFile({.title = tr("Save the plan"),
-                                   .directory = m_context.home,
                                    .fileName = QStringLiteral("plan.yaml"),
                                    .filters = {tr("Plans (*.yaml)")}},
                                   [this](const QString& path) {

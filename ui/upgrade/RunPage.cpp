@@ -354,24 +354,21 @@ void RunPage::exportReport()
     if (!m_run) {
         return;
     }
-    m_context.dialogs.askDirectory({.title = tr("Folder for the report"),
-                                    .directory = m_context.home,
-                                    .fileName = {},
-                                    .filters = {}},
-                                   [this, id = *m_run](const QString& folder) {
-                                       if (folder.isEmpty()) {
-                                           return;
-                                       }
-                                       deliver(m_context.runs.exportReport(id, folder), this,
-                                               [this](const Result<QStringList>& files) {
-                                                   if (!files) {
-                                                       m_context.dialogs.showError(files.error(),
-                                                                                   [] {});
-                                                       return;
-                                                   }
-                                                   onReportSaved(*files);
-                                               });
-                                   });
+    m_context.dialogs.askDirectory(
+        {.title = tr("Folder for the report"), .fileName = {}, .filters = {}},
+        [this, id = *m_run](const QString& folder) {
+            if (folder.isEmpty()) {
+                return;
+            }
+            deliver(m_context.runs.exportReport(id, folder), this,
+                    [this](const Result<QStringList>& files) {
+                        if (!files) {
+                            m_context.dialogs.showError(files.error(), [] {});
+                            return;
+                        }
+                        onReportSaved(*files);
+                    });
+        });
 }
 
 void RunPage::onReportSaved(const QStringList& files)

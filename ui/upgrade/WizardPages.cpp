@@ -92,7 +92,6 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
     connect(m_path, &QLineEdit::returnPressed, this, start);
     connect(browse, &QPushButton::clicked, this, [this] {
         m_context.dialogs.askOpenFile({.title = tr("Choose a package"),
-                                       .directory = {},
                                        .fileName = {},
                                        .filters = {tr("Packages (*.qpkg)"), tr("All files (*)")}},
                                       [this](const QString& path) {
