@@ -8,6 +8,7 @@
 
 #include <QAction>
 #include <QListWidget>
+#include <QPointer>
 #include <QRadioButton>
 
 namespace quorate::ui {
@@ -32,13 +33,14 @@ protected:
         outcome.cluster = clusters->clusters().front();
         clusters->nextOutcome = outcome;
         window->openConnectDialog();
-        auto* dialog = window->findChild<ConnectDialog*>();
+        const QPointer dialog = window->findChild<ConnectDialog*>(); // it goes when it is done
         dialog->controller().useAddress(QStringLiteral("127.0.0.1"));
         test::waitUntil([&] {
-            return dialog->controller().state() == State::Environment
+            return !dialog || dialog->controller().state() == State::Environment
                    || dialog->controller().state() == State::Connected;
         });
-        return dialog->controller().state() == State::Environment ? dialog : nullptr;
+        return dialog && dialog->controller().state() == State::Environment ? dialog.data()
+                                                                            : nullptr;
     }
 };
 
