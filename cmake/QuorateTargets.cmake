@@ -16,7 +16,7 @@ if(QUORATE_SANITIZE)
   # What stands below tests/ is not looked through for undefined behaviour: that would be two fifths of its compiling.
   set(undefined $<$<NOT:$<BOOL:$<TARGET_PROPERTY:QUORATE_FOR_TESTS>>>:$<COMMA>undefined>)
   set(plain $<BOOL:$<TARGET_PROPERTY:QUORATE_PLAIN>>)
-  set(fast $<OR:${plain},$<BOOL:$<TARGET_PROPERTY:QUORATE_OPTIMISED>>>)
+  set(fast $<BOOL:$<TARGET_PROPERTY:QUORATE_OPTIMISED>>)
   foreach(option IN ITEMS -fsanitize=address${undefined} -fno-sanitize=null,alignment,vptr -fno-omit-frame-pointer
       -fno-sanitize-recover=undefined)
     target_compile_options(quorate_flags INTERFACE $<$<NOT:${plain}>:${option}>)
@@ -180,8 +180,8 @@ function(quorate_program)
   _quorate_precompile(${arg_NAME} "${arg_LINKS}")
 endfunction()
 
-# Programs that tests start by the hundred are optimised and have no sanitizers, also where all else has them, which takes a
-# tenth of the time. The sources of the libraries that they need (OF) are compiled once more for that.
+# Programs that tests start by the hundred have no sanitizers, also where all else has them. The sources of the libraries that
+# they need (OF) are compiled once more for that. They are not optimised: that takes far longer than it saves.
 # quorate_plain_program(NAME quorate-sandbox SOURCES main.cpp OF base sandbox LINKS …)
 function(quorate_plain_program)
   cmake_parse_arguments(PARSE_ARGV 0 arg "" "NAME" "SOURCES;OF;LINKS")

@@ -12,4 +12,4 @@ set_tests_properties(lab_smoke PROPERTIES LABELS "integration;rare")
 
 # Builds the Kubernetes once, beside tests that mostly wait.
 add_test(NAME lab_kubernetes COMMAND ${CMAKE_SOURCE_DIR}/dev lab)
-set_tests_properties(lab_kubernetes PROPERTIES LABELS integration TIMEOUT 1500 FIXTURES_SETUP lab)
+set_tests_properties(lab_kubernetes PROPERTIES LABELS integration TIMEOUT 1500 FIXTURES_SETUP lab COST 20000)

@@ -4,14 +4,16 @@
 # package into a cache outside the tree and prints the folder; kubectl of the same version, for benchmarks, is unpacked
 # beside them and not installed. About 5 minutes on 2 cores; a second call has nothing to do. Needs root on Debian 12
 # with the packages that ./dev calls lab_packages. Apt's own configuration is not touched: lists and sources of its own
-# live below the cache while it builds.
+# live below the cache while it builds. Where micromamba is installed, the three servers are conda-forge's, and only kubemark,
+# which nobody packages, is compiled.
 #   build-kube.sh            build what is missing, print the folder
 #   build-kube.sh --check    print the folder and succeed only if everything is there
 set -euo pipefail
 
 readonly kube_version=1.20.2
 # Counts up when this recipe changes, so that an old cache is not taken for a new one.
-readonly recipe=3
+readonly recipe=4
+readonly prebuilt_version=1.20.3 # the nearest that conda-forge has
 readonly programs=(kube-apiserver kube-controller-manager kube-scheduler kubemark)
 
 cache=${QUORATE_LAB_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-lab}
@@ -91,20 +93,32 @@ func GenerateEndpoint() (string, error) {
 GO
 }
 
+# Fails where they cannot be had; then they are compiled.
+fetch_servers() {
+  command -v micromamba >/dev/null &&
+    timeout 300 micromamba create -q -y -r "$work/mamba" -p "$work/servers" --override-channels -c conda-forge --no-deps \
+      "kubernetes-server=$prebuilt_version" &&
+    cp "$work"/servers/bin/kube-{apiserver,controller-manager,scheduler} "$work/bin/"
+}
+
 # Of what `make` generates from the API's types only their description is not in the source package.
-generate_less() { # source tree
+generate_less() { # source tree, what is still generated
   local file=$1/Makefile.generated_files
   grep -q '^generated_files: .*gen_openapi' "$file" || { say "the list of what is generated has changed: $file"; return 1; }
-  sed -i 's/^generated_files: .*/generated_files: gen_openapi/' "$file"
+  sed -i "s/^generated_files: .*/generated_files: $2/" "$file"
 }
 
 compile() {
   local tree=$work/src/k8s.io/kubernetes
-  mkdir -p "$work/src/k8s.io"
+  local missing=("${programs[@]}") generated=gen_openapi flags=-dwarf=false
+  mkdir -p "$work/src/k8s.io" "$work/bin"
+  if fetch_servers; then
+    missing=(kubemark) generated= flags+=" -N -l" # a hollow kubelet has little to do: it needs no optimising
+  fi
   mv "$work"/source/kubernetes-1.20* "$tree"
   mend_reflect2 "$tree"
   part_sockets "$tree"
-  generate_less "$tree"
+  generate_less "$tree" "$generated"
   cat >"$work/version" <<VERSION
 KUBE_GIT_COMMIT=0000000000000000000000000000000000000000
 KUBE_GIT_TREE_STATE=clean
@@ -117,12 +131,11 @@ VERSION
   # garbage it takes a quarter less.
   (cd "$tree" && env -i PATH="/usr/lib/go-1.19/bin:/usr/sbin:/usr/bin:/sbin:/bin" HOME="$work" GOPATH="$work" LANG=C \
     TMPDIR="$work" CGO_ENABLED=0 KUBE_STATIC_OVERRIDES=kubemark KUBE_GIT_VERSION_FILE="$work/version" \
-    GOGC=800 GOGCFLAGS=all=-dwarf=false \
-    nice -n 19 make WHAT="${programs[*]/#/cmd/}")
+    GOGC=800 GOGCFLAGS="all=$flags" \
+    make WHAT="${missing[*]/#/cmd/}")
   local arch name
   arch=$(dpkg --print-architecture)
-  mkdir -p "$work/bin"
-  for name in "${programs[@]}"; do
+  for name in "${missing[@]}"; do
     cp "$tree/_output/local/bin/linux/$arch/$name" "$work/bin/"
   done
   "$work/bin/kube-apiserver" --version

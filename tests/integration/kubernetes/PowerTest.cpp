@@ -19,7 +19,12 @@ TEST_F(LabPlatform, AllWell)
     const ClusterSnapshot& seen = look();
     ASSERT_TRUE(seen.nodes[0].last);
     const Observation& first = *seen.nodes[0].last;
-    EXPECT_EQ(first.self.version.toString(), QStringLiteral("1.20.2"));
+    const QString served = lab()
+                               .get(1, QStringLiteral("/version"))
+                               .json()
+                               .value(QStringLiteral("gitVersion"))
+                               .toString();
+    EXPECT_EQ(QLatin1Char('v') + first.self.version.toString(), served);
     EXPECT_EQ(first.cluster.majority, std::optional(true));
     ASSERT_EQ(first.cluster.members.size(), 4u);
     EXPECT_TRUE(first.cluster.members[3].worker);
