@@ -18,11 +18,14 @@ namespace {
 
 constexpr int kLicencesMax = 10'000; ///< at once; more is a damaged line
 
+/// Daemons write their lines within moments of each other, not always in order. Our own bound.
+constexpr qint64 kDisorderMs = 60'000;
+
 /// What one licence that was taken is known by when it is given back.
 using Key = std::array<quint32, 3>; // user, machine, product
 
 /// Follows the lines of one log. Times are local and relative to the first day until the log has
-/// named a date.
+/// named a date; until `finish` a session has their places in `m_times`.
 class LogReader {
 public:
     LogReader(const ReadOptions& options, Collector& into)
@@ -42,12 +45,11 @@ public:
         const qint64 clock = match.capturedView(1).toInt() * kHourMs
                              + match.capturedView(2).toInt() * qint64(60'000)
                              + match.capturedView(3).toInt() * qint64(1000);
-        // Daemons write their lines within moments of each other, not always in order.
-        constexpr qint64 kDisorderMs = kHourMs;
-        if (clock + kDisorderMs < m_clock) {
+        if (clock + kHourMs < m_clock) { // less: the clocks were put back
             ++m_day;
         }
-        if (clock - m_clock < kDayMs - kDisorderMs) { // else a late line of the day before
+        if (m_clock < 0
+            || clock - m_clock < kDayMs - kDisorderMs) { // else a late line of the day before
             m_clock = clock;
         }
         if (match.capturedView(4).isEmpty()) {
@@ -66,9 +68,19 @@ public:
                         QStringLiteral("Say the date of its first line: --date 2024-03-15"));
         }
         const Zone& zone = m_options.zone;
-        const auto toUtc = [this, &zone](qint64 local) {
-            return zone.toUtc(local + m_firstDay.value_or(0) * kDayMs).time;
-        };
+        qint64 before = 0;
+        for (qint64& time :
+             m_times) { // of an hour that comes twice, the order of the lines tells which
+            const Zone::Utc utc = zone.toUtc(time + *m_firstDay * kDayMs);
+            time = utc.seen == Zone::Seen::Twice && utc.time + kDisorderMs < before ? utc.second
+                                                                                    : utc.time;
+            before = time;
+        }
+        const auto toUtc = [this](qint64 place) { return m_times[std::size_t(place)]; };
+        for (Session& stray : m_strays) {
+            stray.start = stray.end = std::max<qint64>(toUtc(stray.start), 0);
+            m_into.reading().returns.append(stray);
+        }
         for (auto* list : {&m_ended, &m_denied}) {
             for (Session& session : *list) {
                 session.start = toUtc(session.start);
@@ -82,11 +94,11 @@ public:
                 m_into.add(session);
             }
         }
-        if (m_strays > 0) {
+        if (!m_strays.empty()) {
             m_into.addNote(
                 QStringLiteral("%1 licences were given back that were taken before the log "
                                "begins")
-                    .arg(m_strays));
+                    .arg(m_strays.size()));
         }
         if (m_cut > 0) {
             m_into.addNote(
@@ -100,7 +112,7 @@ public:
     }
 
 private:
-    [[nodiscard]] qint64 now() const { return m_day * kDayMs + m_clock; }
+    [[nodiscard]] qint64 now() const { return qint64(m_times.size()) - 1; }
 
     /// "TIMESTAMP 3/15/2024", "FlexNet Licensing (…) started on lic1 (linux) (3/15/2024)"
     void readDate(const QString& text)
@@ -149,6 +161,7 @@ private:
             m_into.addTrouble(line, QStringLiteral("It names no user@machine"));
             return;
         }
+        m_times.push_back(m_day * kDayMs + m_clock);
         Session session{.start = now(), .end = now()};
         const auto put = [this, &session](int field, const QString& text) {
             session.names[std::size_t(field)] = m_into.idOf(field, text.toStdString());
@@ -166,7 +179,7 @@ private:
                              session.names[field::Product]}];
         for (int each = 0; each < count; ++each) {
             if (match.capturedView(4) == QLatin1String("IN")) {
-                giveBack(open);
+                giveBack(open, session);
             } else {
                 take(open, session);
             }
@@ -177,16 +190,18 @@ private:
     void take(std::list<Session>& open, Session session)
     {
         session.end = kNever;
-        const auto same = std::ranges::count(open, session.start, &Session::start);
+        const auto same = std::ranges::count(open, m_times.back(), [this](const Session& each) {
+            return m_times[std::size_t(each.start)];
+        });
         session.names[field::Nth] =
             same == 0 ? 0 : m_into.idOf(field::Nth, std::to_string(same + 1));
         open.push_back(session);
     }
 
-    void giveBack(std::list<Session>& open)
+    void giveBack(std::list<Session>& open, const Session& line)
     {
         if (open.empty()) {
-            ++m_strays;
+            m_strays.push_back(line);
             return;
         }
         open.front().end = std::max(now(), open.front().start);
@@ -200,10 +215,11 @@ private:
     std::vector<Session> m_ended;
     std::vector<Session> m_denied;
     std::optional<qint64> m_firstDay = m_options.firstDay;
-    qint64 m_day = 0; ///< from the first line
-    qint64 m_clock = 0;
+    qint64 m_day = 0;            ///< from the first line
+    qint64 m_clock = -1;         ///< before the first line
+    std::vector<qint64> m_times; ///< of the lines that tell of use
     qint64 m_lastUse = 0;
-    qint64 m_strays = 0;
+    std::vector<Session> m_strays;
     qint64 m_cut = 0;
 };
 

@@ -211,6 +211,43 @@ std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
     return isAny ? std::optional(sorted(result)) : std::nullopt;
 }
 
+std::map<qint64, Sessions> returned(const std::map<qint64, Sessions>& days, const Sessions& returns,
+                                    MergeCounts& counts)
+{
+    const auto holderOf = [](const Sessions& of, std::size_t at) {
+        return std::array{of.name(field::User, at), of.name(field::Machine, at),
+                          of.name(field::Product, at)};
+    };
+    std::map<std::array<quint32, 3>, std::multiset<qint64>> left;
+    for (std::size_t at = 0; at < returns.size(); ++at) {
+        left[holderOf(returns, at)].insert(returns.start(at));
+    }
+    for (const auto& [number, day] : days) {
+        for (std::size_t at = 0; at < day.size(); ++at) {
+            left[holderOf(day, at)].extract(day.end(at));
+        }
+    }
+    std::map<qint64, Sessions> changed;
+    for (const auto& [number, day] : days) {
+        const qint64 before = counts.ended;
+        Sessions result(day.base());
+        for (std::size_t at = 0; at < day.size(); ++at) {
+            Session session = day.at(at);
+            auto& times = left[holderOf(day, at)];
+            if (const auto next = times.upper_bound(session.start);
+                session.end == kNever && next != times.end()) {
+                session.end = times.extract(next).value();
+                ++counts.ended;
+            }
+            result.append(session);
+        }
+        if (counts.ended > before) {
+            changed.emplace(number, sorted(result));
+        }
+    }
+    return changed;
+}
+
 Sessions closed(const Sessions& stored, const Sessions& incoming, const UseList& list,
                 MergeCounts& counts)
 {

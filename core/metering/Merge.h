@@ -34,6 +34,11 @@ struct MergeCounts {
 [[nodiscard]] std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
                                             const std::map<quint32, quint32>& pools);
 
+/// Each of `returns` ends the oldest open session of its user, machine and product, unless one has
+/// ended at that moment already. `days` are by their number; returns those that have changed.
+[[nodiscard]] std::map<qint64, Sessions> returned(const std::map<qint64, Sessions>& days,
+                                                  const Sessions& returns, MergeCounts& counts);
+
 /// All that was in use at a moment, of some products or pools.
 struct UseList {
     qint64 seenAt = 0;

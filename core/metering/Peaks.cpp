@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <span>
 
 namespace quorate::metering {
 namespace {
@@ -13,7 +14,7 @@ constexpr std::size_t kPartChanges = 100'000; ///< of one thread, at least
 /// Which numbers of a field are chosen.
 struct Chosen {
     int field = 0;
-    std::vector<bool> ids;
+    std::vector<quint16> ids; ///< 1 or 0
 };
 
 std::vector<Chosen> chosenOf(const Usage& usage, const Selection& selection)
@@ -21,7 +22,7 @@ std::vector<Chosen> chosenOf(const Usage& usage, const Selection& selection)
     std::vector<Chosen> all;
     for (const auto& [field, texts] : selection.only) {
         const NameTable& table = usage.names().tables[std::size_t(field)];
-        Chosen chosen{field, std::vector<bool>(table.size())};
+        Chosen chosen{field, std::vector<quint16>(table.size())};
         for (const QString& text : texts) {
             const std::string wanted = text.toStdString();
             for (quint32 id = 0; id < table.size(); ++id) {
@@ -99,6 +100,28 @@ void groupSums(Groups& groups, GroupNumbers& numbers, const Usage& usage,
     }
 }
 
+/// Moves the `level` of each group through the changes, and raises its `peak` with it.
+void follow(std::span<const Usage::Change> changes, const Groups& groups,
+            std::vector<qint32>& level, qint32* peak)
+{
+    if (groups.size() == 2) { // one group, as for a chart: its figures stay in registers
+        qint32 now = level[1];
+        qint32 most = peak[1];
+        for (const Usage::Change change : changes) {
+            now += groups.ofSession[change.session()] * (2 * int(change.isStart()) - 1);
+            most = std::max(most, now);
+        }
+        level[1] = now;
+        peak[1] = most;
+        return;
+    }
+    for (const Usage::Change change : changes) {
+        const std::size_t group = groups.ofSession[change.session()];
+        level[group] += change.isStart() ? 1 : -1;
+        peak[group] = std::max(peak[group], level[group]);
+    }
+}
+
 /// Before `sumsUntil` sums take the place of the sessions, of which few are left.
 void addSums(PeakTable& table, const Usage& usage, const Groups& groups)
 {
@@ -118,10 +141,14 @@ void addSums(PeakTable& table, const Usage& usage, const Groups& groups)
         while (period < table.periods() && table.bounds[period + 1] <= hour) {
             ++period;
         }
-        for (std::size_t group = 1;
-             period < table.periods() && hour >= table.bounds[period] && group < width; ++group) {
-            quint32& peak = table.peaks[period * width + group];
-            peak = std::max(peak, together[group]);
+        // When in its hour the peak was is not known: it counts for each period that the hour
+        // touches.
+        for (std::size_t each = period;
+             each < table.periods() && table.bounds[each] < hour + kHourMs; ++each) {
+            for (std::size_t group = 1; group < width; ++group) {
+                quint32& peak = table.peaks[each * width + group];
+                peak = std::max(peak, together[group]);
+            }
         }
     }
 }
@@ -132,7 +159,7 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
 {
     const Sessions& sessions = usage.sessions();
     const std::vector<Chosen> chosen = chosenOf(usage, selection);
-    Groups groups{std::vector<quint16>(sessions.size()), {std::vector<quint32>(by.size())}};
+    Groups groups{std::vector<quint16>(sessions.size(), 1), {std::vector<quint32>(by.size())}};
     GroupNumbers numbers(groups);
     std::size_t combinations = 1;
     for (const int field : by) {
@@ -140,13 +167,22 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
             std::min(kTableMax + 1, combinations * usage.names().tables[std::size_t(field)].size());
     }
     inParallel(sessions.size(), [&](std::size_t first, std::size_t last) {
+        quint16* const marks = groups.ofSession.data();
+        for (const Chosen& each : chosen) { // without a branch, which no processor could foresee
+            for (std::size_t at = first; at < last; ++at) {
+                marks[at] &= each.ids[sessions.name(each.field, at)];
+            }
+        }
+        if (by.empty()) { // the mark is the number of the only group
+            if (std::find(marks + first, marks + last, 1) != marks + last) {
+                numbers.of({});
+            }
+            return;
+        }
         std::vector<quint16> quick(combinations <= kTableMax ? combinations : 0);
         std::vector<quint32> names(by.size());
         for (std::size_t at = first; at < last; ++at) {
-            const bool isIn = std::ranges::all_of(chosen, [&](const Chosen& each) {
-                return each.ids[sessions.name(each.field, at)];
-            });
-            if (!isIn) {
+            if (marks[at] == 0) {
                 continue;
             }
             std::size_t key = 0;
@@ -192,14 +228,8 @@ PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bo
     std::ranges::transform(table.bounds, std::back_inserter(from), [&usage, first](qint64 bound) {
         return usage.changeAt(std::max(bound, first));
     });
-    const auto follow = [&](std::size_t first, std::size_t last, std::vector<qint32>& level,
-                            auto&& use) {
-        for (std::size_t at = first; at < last; ++at) {
-            const Usage::Change change = usage.changes()[at];
-            const std::size_t group = groups.ofSession[change.session()];
-            level[group] += change.isStart() ? 1 : -1;
-            use(group);
-        }
+    const auto changes = [&usage](std::size_t begin, std::size_t end) {
+        return std::span(usage.changes()).subspan(begin, end - begin);
     };
     // Each thread follows some periods as if nothing had been in use before; what was is added
     // then. Part 0 is what was before the first period.
@@ -209,16 +239,15 @@ PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bo
     std::vector<qint32> most(periods * width);
     const auto followPart = [&](std::size_t part) {
         if (part == 0) {
-            follow(0, from.front(), level[0], [](std::size_t) {});
+            std::vector<qint32> unused(width);
+            follow(changes(0, from.front()), groups, level[0], unused.data());
             return;
         }
         for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
              ++period) {
             qint32* peak = most.data() + period * width;
             std::ranges::copy(level[part], peak);
-            follow(from[period], from[period + 1], level[part], [&](std::size_t group) {
-                peak[group] = std::max(peak[group], level[part][group]);
-            });
+            follow(changes(from[period], from[period + 1]), groups, level[part], peak);
         }
     };
     eachInParallel(parts + 1, followPart);

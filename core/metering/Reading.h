@@ -50,6 +50,8 @@ struct Reading {
     Names names{};
     Days sessions{};
     Days denials{};
+    /// Licences that were taken before the file begins: who gave which back, and when (`start`).
+    Sessions returns = Sessions();
     std::vector<PoolSize> pools{};
     std::vector<PoolTerms> terms{};
     QString cluster{};     ///< the id of the one that told of its pools; empty: a file did

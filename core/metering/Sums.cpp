@@ -23,7 +23,7 @@ void addUse(Found& found, const Usage& usage, const Groups& groups, const Span& 
     const Sessions& sessions = usage.sessions();
     for (std::size_t at = 0; at < sessions.size(); ++at) {
         const qint64 start = std::max(sessions.start(at), span.from);
-        const qint64 end = std::min(sessions.end(at), span.until);
+        const qint64 end = std::min({sessions.end(at), span.until, usage.until()});
         std::size_t place =
             std::size_t((start - span.from) / kHourMs) * table.groups + groups.ofSession[at];
         sums[place].sessions += sessions.end(at) <= span.until ? 1 : 0;
@@ -32,7 +32,8 @@ void addUse(Found& found, const Usage& usage, const Groups& groups, const Span& 
         }
     }
     for (std::size_t at = 0; at < sums.size(); ++at) {
-        sums[at].peak = table.peaks[at];
+        // A session without an end counts as far as the data reach.
+        sums[at].peak = table.bounds[at / table.groups] <= usage.until() ? table.peaks[at] : 0;
         if (sums[at] != HourSum()) {
             found[{table.bounds[at / table.groups], groups.names[at % table.groups]}] = sums[at];
         }

@@ -113,7 +113,7 @@ void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& nam
 void addPools(UsageBoard& board, const Usage& usage)
 {
     Selection all = board.selection;
-    all.only.erase(field::Pool);
+    all.only.clear(); // a pool is full or not whoever is looked at
     const auto groups = group(usage, all, {field::Pool});
     if (!groups) {
         return;

@@ -3,6 +3,7 @@
 
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
@@ -85,6 +86,10 @@ Result<std::vector<quint32>> chosenRows(const Usage& usage, const Selection& sel
 
 QString Pseudonyms::shown(int field, const QString& name) const
 {
+    if (!m_key.isEmpty() && field == field::Reason) { // licence servers name whom they refuse
+        static const QRegularExpression who(QStringLiteral(R"(\S+@\S+)"));
+        return QString(name).replace(who, QStringLiteral("…"));
+    }
     const bool isPersonal =
         field == field::User || field == field::Machine || field == field::Address;
     if (m_key.isEmpty() || !isPersonal || name.isEmpty()) {

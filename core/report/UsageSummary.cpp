@@ -31,6 +31,9 @@ int availableAt(const Usage& usage, const Groups& byPool, qint64 at)
 
 QString forecastText(const UsageFacts& facts, const Zone& zone)
 {
+    if (facts.isPart) {
+        return QStringLiteral("Only what the filter lets through is counted");
+    }
     switch (facts.forecast.kind) {
     case Forecast::Kind::TooShort:
         return QStringLiteral("There are data of %1 whole weeks; a forecast needs eight")
@@ -142,7 +145,8 @@ Result<UsageFacts> usageFacts(const UsageReport& report)
     }
     facts.available = availableAt(usage, *byPool, facts.peakAt);
     facts.availableNow = availableAt(usage, *byPool, kNever);
-    if (facts.availableNow > 0) {
+    facts.isPart = report.selection.only.size() > report.selection.only.count(field::Pool);
+    if (facts.availableNow > 0 && !facts.isPart) {
         // It rests on all that is known, however short the time that is looked at.
         const Selection ever{.only = report.selection.only};
         facts.forecast =

@@ -11,6 +11,8 @@ struct UsageFacts {
     qint64 peakAt = 0;    ///< the minute in which it was reached
     int available = 0;    ///< licences of the selected pools then; 0: not known
     int availableNow = 0; ///< what they have today
+    bool isPart =
+        false; ///< of the pools' use, such as one user's: it does not tell whether they are enough
     metering::PeakTable hourly{};
     metering::HeatMap week{};
     metering::Forecast forecast{}; ///< of `availableNow`

@@ -56,6 +56,86 @@ Result<metering::Usage> UsageStore::load(Kind kind, std::optional<qint64> from,
         {*std::move(sizes), *std::move(said), *std::move(told), *std::move(kept), *before});
 }
 
+Result<Sessions> UsageStore::day(Kind kind, qint64 day)
+{
+    QSqlDatabase connection = database();
+    auto query = detail::execute(
+        connection, QStringLiteral("SELECT columns FROM meter_days WHERE kind = ? AND day = ?"),
+        {int(kind), day});
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    if (!query->next()) {
+        return Sessions(day * kDayMs);
+    }
+    auto sessions = Sessions::fromBytes(day * kDayMs, query->value(0).toByteArray());
+    if (!sessions) {
+        return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
+                    QStringLiteral("The usage data of day %1 are damaged").arg(day),
+                    QStringLiteral("Restore them from a backup"));
+    }
+    return *std::move(sessions);
+}
+
+Result<void> UsageStore::writeDay(Kind kind, qint64 day, const Sessions& sessions)
+{
+    qint64 last = 0;
+    for (std::size_t at = 0; at < sessions.size(); ++at) {
+        last = std::max(last, sessions.end(at));
+    }
+    return run(
+        QStringLiteral("INSERT INTO meter_days (kind, day, last, sessions, columns) VALUES (?, ?, "
+                       "?, ?, ?) ON CONFLICT (kind, day) DO UPDATE SET last = excluded.last, "
+                       "sessions = excluded.sessions, columns = excluded.columns"),
+        {int(kind), day, last, qint64(sessions.size()), sessions.toBytes()});
+}
+
+Result<metering::Days> UsageStore::daysInUse(qint64 from, qint64 until)
+{
+    QSqlDatabase connection = database();
+    auto query = detail::execute(
+        connection,
+        QStringLiteral(
+            "SELECT day FROM meter_days WHERE kind = 0 AND last >= ? AND day * 86400000 < ?"),
+        {from, until});
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    metering::Days days;
+    while (query->next()) {
+        days.try_emplace(query->value(0).toLongLong());
+    }
+    for (auto& [number, sessions] : days) {
+        auto stored = day(Kind::Sessions, number);
+        if (!stored) {
+            return fail(std::move(stored).error());
+        }
+        sessions = *std::move(stored);
+    }
+    return days;
+}
+
+/// A log that was rotated gives back what the one before it took.
+Result<void> UsageStore::takeReturns(const Sessions& returns, metering::MergeCounts& counts)
+{
+    if (returns.size() == 0) {
+        return {};
+    }
+    Span all{kNever, 0};
+    for (std::size_t at = 0; at < returns.size(); ++at) {
+        all = {std::min(all.from, returns.start(at)), std::max(all.until, returns.start(at))};
+    }
+    const auto days = daysInUse(all.from, all.until);
+    if (!days) {
+        return fail(days.error());
+    }
+    Result<void> written;
+    for (const auto& [number, sessions] : metering::returned(*days, returns, counts)) {
+        written = written ? writeDay(Kind::Sessions, number, sessions) : written;
+    }
+    return written;
+}
+
 Result<std::vector<Span>> UsageStore::spans()
 {
     QSqlDatabase connection = database();
@@ -116,6 +196,10 @@ Result<void> UsageStore::addSpan(const metering::Reading& reading)
                 span.until = std::max(span.until, end == kNever ? sessions.start(at) : end);
             }
         }
+    }
+    for (std::size_t at = 0; at < reading.returns.size(); ++at) {
+        span = {std::min(span.from, reading.returns.start(at)),
+                std::max(span.until, reading.returns.start(at))};
     }
     span.from = std::min(span.from, reading.seenAt.value_or(kNever));
     if (auto told = setTold(reading, span.until); !told) {

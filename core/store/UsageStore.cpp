@@ -9,6 +9,7 @@
 #include <QUrlQuery>
 
 #include <atomic>
+#include <mutex>
 #include <set>
 
 namespace quorate::store {
@@ -204,6 +205,8 @@ Result<std::unique_ptr<UsageStore>> UsageStore::open(const QString& place)
     }
     auto opened = store->m_isShared ? openShared(database, place) : openFile(database, place);
     if (opened) {
+        static std::mutex one; // two that make a new file at once find it locked
+        const std::lock_guard lock(one);
         opened = store->prepare();
     }
     if (!opened) {
@@ -354,6 +357,8 @@ Result<UsageStore::Added> UsageStore::add(const metering::Reading& reading)
                         QStringLiteral("Leave a --column out"));
         }
         written = addNames(import.names, before);
+        written =
+            written ? takeReturns(import.translated(reading.returns), added.sessions) : written;
         written = written ? addDays(import, Kind::Sessions, added) : written;
         written = written && (reading.seenAt || reading.isPoolList)
                       ? closeGone(import, added.sessions)
@@ -369,43 +374,9 @@ Result<UsageStore::Added> UsageStore::add(const metering::Reading& reading)
         }
         written = written ? addSpan(reading) : written;
         written = written ? keepColumns(reading) : written;
-        return written;
+        return written && added.late > 0 ? forgetNames() : written;
     });
     return done ? Result<Added>(added) : fail(std::move(done).error());
-}
-
-Result<Sessions> UsageStore::day(Kind kind, qint64 day)
-{
-    QSqlDatabase connection = database();
-    auto query = detail::execute(
-        connection, QStringLiteral("SELECT columns FROM meter_days WHERE kind = ? AND day = ?"),
-        {int(kind), day});
-    if (!query) {
-        return fail(std::move(query).error());
-    }
-    if (!query->next()) {
-        return Sessions(day * kDayMs);
-    }
-    auto sessions = Sessions::fromBytes(day * kDayMs, query->value(0).toByteArray());
-    if (!sessions) {
-        return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
-                    QStringLiteral("The usage data of day %1 are damaged").arg(day),
-                    QStringLiteral("Restore them from a backup"));
-    }
-    return *std::move(sessions);
-}
-
-Result<void> UsageStore::writeDay(Kind kind, qint64 day, const Sessions& sessions)
-{
-    qint64 last = 0;
-    for (std::size_t at = 0; at < sessions.size(); ++at) {
-        last = std::max(last, sessions.end(at));
-    }
-    return run(
-        QStringLiteral("INSERT INTO meter_days (kind, day, last, sessions, columns) VALUES (?, ?, "
-                       "?, ?, ?) ON CONFLICT (kind, day) DO UPDATE SET last = excluded.last, "
-                       "sessions = excluded.sessions, columns = excluded.columns"),
-        {int(kind), day, last, qint64(sessions.size()), sessions.toBytes()});
 }
 
 Result<void> UsageStore::addDays(const Import& import, Kind kind, Added& added)
@@ -424,7 +395,13 @@ Result<void> UsageStore::addDays(const Import& import, Kind kind, Added& added)
             isReduced ? metering::endingAfter(incoming, import.sumsUntil) : incoming;
         const Sessions news = import.translated(fresh);
         const auto moved = metering::moved(*stored, news, import.formerPools);
-        const Sessions all = metering::merged(moved ? *moved : *stored, news, of);
+        Sessions all = metering::merged(moved ? *moved : *stored, news, of);
+        if (isReduced) { // one that was kept because it had no end goes when its end comes
+            metering::MergeCounts old;
+            all = metering::endingAfter(metering::merged(all, import.translated(incoming), old),
+                                        import.sumsUntil);
+            of.ended += old.ended;
+        }
         added.late += qint64(incoming.size() - fresh.size());
         counts += of;
         if (!moved && of.added == 0 && of.ended == 0) {
@@ -453,26 +430,15 @@ Result<void> UsageStore::closeGone(const Import& import, metering::MergeCounts& 
     for (std::size_t id = 1; id < numbers.size(); ++id) {
         listed[numbers[id]] = true;
     }
-    QSqlDatabase connection = database();
-    auto query = detail::execute(
-        connection, QStringLiteral("SELECT day FROM meter_days WHERE kind = 0 AND last = ?"),
-        {kNever});
-    if (!query) {
-        return fail(std::move(query).error());
+    const auto open = daysInUse(kNever, kNever);
+    if (!open) {
+        return fail(open.error());
     }
-    std::vector<qint64> open;
-    while (query->next()) {
-        open.push_back(query->value(0).toLongLong());
-    }
-    for (const qint64 dayNumber : open) {
-        const auto stored = day(Kind::Sessions, dayNumber);
-        if (!stored) {
-            return fail(stored.error());
-        }
+    for (const auto& [dayNumber, stored] : *open) {
         const auto now = import.reading.sessions.find(dayNumber);
         metering::MergeCounts of;
         const Sessions left =
-            metering::closed(*stored,
+            metering::closed(stored,
                              now == import.reading.sessions.end() ? Sessions(dayNumber * kDayMs)
                                                                   : import.translated(now->second),
                              {*seenAt, field, listed}, of);

@@ -73,6 +73,10 @@ private:
                                         const std::vector<quint32>& before);
     [[nodiscard]] Result<void> addDays(const Import& import, Kind kind, Added& added);
     [[nodiscard]] Result<void> closeGone(const Import& import, metering::MergeCounts& counts);
+    [[nodiscard]] Result<void> takeReturns(const metering::Sessions& returns,
+                                           metering::MergeCounts& counts);
+    /// The days before `until` with a session that ended at `from` or later, or is open.
+    [[nodiscard]] Result<metering::Days> daysInUse(qint64 from, qint64 until);
     [[nodiscard]] Result<metering::Sessions> day(Kind kind, qint64 day);
     [[nodiscard]] Result<void> writeDay(Kind kind, qint64 day, const metering::Sessions& sessions);
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);

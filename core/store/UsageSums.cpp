@@ -88,22 +88,12 @@ Result<void> UsageStore::deleteUntil(qint64 until)
         !deleted) {
         return deleted;
     }
-    QSqlDatabase connection = database();
-    auto query = detail::execute(
-        connection, QStringLiteral("SELECT day FROM meter_days WHERE kind = 0 AND day < ?"),
-        {until / kDayMs});
-    if (!query) {
-        return fail(std::move(query).error());
+    const auto left = daysInUse(until, until);
+    if (!left) {
+        return fail(left.error());
     }
-    std::vector<qint64> left;
-    while (query->next()) {
-        left.push_back(query->value(0).toLongLong());
-    }
-    for (const qint64 number : left) {
-        const auto stored = day(Kind::Sessions, number);
-        auto written = stored
-                           ? writeDay(Kind::Sessions, number, metering::endingAfter(*stored, until))
-                           : Result<void>(fail(stored.error()));
+    for (const auto& [number, stored] : *left) {
+        auto written = writeDay(Kind::Sessions, number, metering::endingAfter(stored, until));
         if (!written) {
             return written;
         }

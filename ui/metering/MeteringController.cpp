@@ -6,6 +6,11 @@
 
 #include <QFile>
 #include <QPointer>
+#include <QTimer>
+
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 namespace quorate::ui {
 namespace {
@@ -17,6 +22,17 @@ using store::UsageStore;
 
 /// Our own: the file is made in memory, and no spreadsheet takes many more.
 constexpr std::size_t kCsvRowsMax = 1'000'000;
+
+/// Each answer needs two bytes a session for a moment. glibc would keep such blocks for ever, for
+/// each thread.
+void returnLargeBlocks()
+{
+#ifdef __GLIBC__
+    constexpr int kLargeBytes = 4 << 20; // our own: above a page of an API server's list
+    mallopt(M_MMAP_THRESHOLD, kLargeBytes);
+    mallopt(M_TRIM_THRESHOLD, kLargeBytes);
+#endif
+}
 
 /// The curve of the last days needs only these days: a twelfth of a year.
 [[nodiscard]] Result<UsageBoard>
@@ -131,7 +147,7 @@ QString importWords(const metering::Reading& reading, const UsageStore::Added& a
         words.append(MeteringController::tr("%1 left out, because they are older than what is kept")
                          .arg(numberText(added.late)));
     }
-    return words.join(QStringLiteral(", "));
+    return sentences(QStringList{words.join(QStringLiteral(", "))} + reading.notes);
 }
 
 MeteringController::MeteringController(QString place, metering::Zone zone, const Clock& clock,
@@ -185,6 +201,7 @@ void MeteringController::load()
         return;
     }
     setState(State::Loading);
+    returnLargeBlocks();
     if (m_data || m_question.days == 0 || m_question.first.isValid()) {
         readAll();
         return;
@@ -293,8 +310,12 @@ void MeteringController::compute(bool isWhole)
                 m_board = *std::move(board);
                 m_isWhole = isWhole;
                 Q_EMIT boardChanged();
-                if (!isWhole) {
-                    compute(true);
+                if (!isWhole) { // once the curve is painted
+                    QTimer::singleShot(Millis(1), this, [this, token] {
+                        if (!token.stop_requested()) {
+                            compute(true);
+                        }
+                    });
                 }
             });
 }

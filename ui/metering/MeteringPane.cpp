@@ -54,16 +54,6 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
     , m_controller(new MeteringController(usagePlace(context), metering::Zone::system(),
                                           context.clock, this))
     , m_live(*this, context.clock, readLive, [this] { showLive(); })
-    , m_news(
-          *this, context.clock,
-          [this](service::ClusterService& cluster) {
-              const bool isForgotten =
-                  m_news.error() && m_news.error()->code == QLatin1String("cursor-invalid");
-              return takeNews(*m_controller, cluster,
-                              isForgotten ? QString() : m_news.value().value_or(QString()),
-                              clusterName(m_context.clusters, cluster.status()->identity));
-          },
-          [] {})
 {
     const Theme& theme = context.theme;
     auto* column = new QVBoxLayout(this);
@@ -117,7 +107,9 @@ QWidget* MeteringPane::makeBar()
     auto* bar = new UsageBar(m_context, *m_controller, this);
     connect(bar, &UsageBar::importWanted, this, &MeteringPane::askImport);
     connect(bar, &UsageBar::placeChanged, this, [this] {
-        m_news.forget();
+        for (auto& [id, news] : m_news) {
+            news.forget();
+        }
         m_outcome->setNotice(Glyph::None, Tone::Plain, {});
     });
     connect(bar, &UsageBar::answered, this, [this](const QString& sentence) {
@@ -158,7 +150,6 @@ void MeteringPane::focusFilter() { m_tabs->focusFilter(); }
 void MeteringPane::onOtherCluster()
 {
     m_live.forget();
-    m_news.forget();
     showLive();
 }
 
@@ -179,10 +170,25 @@ void MeteringPane::showScope()
                          .arg(clusterName(m_context.clusters, cluster()->status()->identity)));
 }
 
+Reading<QString>& MeteringPane::newsOf(const ClusterId& id)
+{
+    const auto ask = [this, id](service::ClusterService& cluster) {
+        const Reading<QString>& news = m_news.at(id);
+        const bool isForgotten =
+            news.error() && news.error()->code == QLatin1String("cursor-invalid");
+        return takeNews(*m_controller, cluster,
+                        isForgotten ? QString() : news.value().value_or(QString()),
+                        clusterName(m_context.clusters, cluster.status()->identity));
+    };
+    return m_news.try_emplace(id, *this, m_context.clock, ask, [] {}).first->second;
+}
+
 void MeteringPane::refresh()
 {
     m_live.keepUp(cluster());
-    m_news.keepUp(cluster());
+    for (const ClusterId& id : m_context.clusters.clusters()) {
+        newsOf(id).keepUp(m_context.clusters.service(id));
+    }
     if (isVisible() && !std::exchange(m_isLoaded, true)) {
         m_controller->load();
     }

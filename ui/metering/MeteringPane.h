@@ -41,6 +41,7 @@ private:
     [[nodiscard]] QWidget* makeCharts();
     [[nodiscard]] QWidget* makeTables();
     void fillEmpty(); ///< the button of the page without data
+    Reading<QString>& newsOf(const ClusterId& id);
     void showState();
     void showBoard();
     void showLive();
@@ -55,7 +56,8 @@ private:
     QString m_importPath;                               ///< of the last import
     metering::ReadOptions m_importOptions;              ///< what was answered for it
     Reading<std::vector<platform::LiveSession>> m_live; ///< what the cluster itself lists
-    Reading<QString> m_news; ///< takes what has happened on the cluster in; the next cursor
+    /// Take in what has happened on each cluster; their value is the next cursor.
+    std::map<ClusterId, Reading<QString>> m_news;
     ScopeLabel* m_scope = nullptr;
     PageStack* m_pages = nullptr; ///< nothing yet, or the board
     EmptyState* m_empty = nullptr;

@@ -47,7 +47,6 @@ PeakChart::PeakChart(const Theme& theme, metering::Zone zone, QWidget* parent)
 {
     setObjectName(QStringLiteral("peakChart"));
     setAccessibleName(tr("Peak in use at once"));
-    setRenderHint(QPainter::Antialiasing);
     setFrameShape(QFrame::NoFrame);
     chart()->legend()->hide();
     chart()->setBackgroundVisible(false);
@@ -107,11 +106,13 @@ void PeakChart::drawRun(std::size_t first, std::size_t last)
         points << QPointF(double(m_steps[at].from), m_steps[at].peak)
                << QPointF(double(m_steps[at].until), m_steps[at].peak);
     }
-    auto* upper = new QLineSeries(chart());
-    auto* lower = new QLineSeries(chart());
+    auto* upper = new QLineSeries(this);
+    auto* lower = new QLineSeries(this);
     upper->replace(points);
     lower->replace({QPointF(points.front().x(), 0), QPointF(points.back().x(), 0)});
     auto* area = new QAreaSeries(upper, lower);
+    upper->setParent(area); // an area does not own its borders
+    lower->setParent(area);
     QColor fill = m_theme.color(Tone::Accent);
     fill.setAlphaF(0.12F);
     area->setBrush(fill);
@@ -120,7 +121,7 @@ void PeakChart::drawRun(std::size_t first, std::size_t last)
     area->attachAxis(m_times);
     area->attachAxis(m_counts);
     addLine(points,
-            QPen(m_theme.color(Tone::Accent), 1.5, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
+            QPen(m_theme.color(Tone::Accent), 1, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
 }
 
 void PeakChart::draw()

@@ -89,11 +89,13 @@ QWidget* PoolDialog::makeFields()
     m_enforcement = choiceOf({QStringLiteral("concurrent"), QStringLiteral("non-concurrent")},
                              terms.enforcement, fields);
     const bool isOfCluster = !metering::PoolKey::from(m_use.pool).cluster.isEmpty();
-    const std::vector<std::pair<QString, QWidget*>> rows{{tr("Licences from now on"), m_licences},
-                                                         {tr("Type"), m_type},
-                                                         {tr("Number"), m_number},
-                                                         {tr("Major version"), m_version},
-                                                         {tr("Enforcement"), m_enforcement}};
+    const std::vector<std::pair<QString, QWidget*>> rows{
+        {m_use.licences > 0 ? tr("Licences from now on") : tr("Licences, also in the past"),
+         m_licences},
+        {tr("Type"), m_type},
+        {tr("Number"), m_number},
+        {tr("Major version"), m_version},
+        {tr("Enforcement"), m_enforcement}};
     for (const auto& [label, field] : rows) {
         field->setAccessibleName(label);
         form->addRow(label, field);

@@ -6,6 +6,7 @@
 #include "ui/common/Format.h"
 #include "ui/common/StateDelegate.h"
 #include "ui/common/TableModel.h"
+#include "ui/metering/UsageTables.h"
 
 #include <QHeaderView>
 #include <QTableView>
@@ -128,6 +129,7 @@ SessionTable::SessionTable(const Theme& theme, const Clock& clock, QWidget* pare
         m_view->horizontalHeader()->setFont(theme.font(TextStyle::CaptionStrong));
         m_view->horizontalHeader()->setFixedHeight(theme.px(28));
         m_view->horizontalHeader()->resizeSection(Since, theme.px(140));
+        m_view->setMinimumHeight(theme.px(28) + kTableRowsLeast * theme.rowHeight());
         m_view->verticalHeader()->setMinimumSectionSize(1);
         m_view->verticalHeader()->setDefaultSectionSize(theme.rowHeight());
     };

@@ -35,6 +35,7 @@ using SheetTableModel = SnapshotTableModel<SheetRow>;
 
 [[nodiscard]] RefusalTableModel* makeRefusalTableModel(QObject* parent);
 [[nodiscard]] PoolTableModel* makePoolTableModel(QObject* parent);
+constexpr int kTableRowsLeast = 5; ///< in a small window the page scrolls instead
 /// For peaks, use or hosts.
 [[nodiscard]] SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent);
 /// Our own: what a table sorts within a frame.

@@ -67,6 +67,7 @@ void UsageTabs::makeTables()
         view->setObjectName(QString::fromLatin1(name));
         view->setAccessibleName(title);
         view->setTable(model);
+        view->setRowsLeast(kTableRowsLeast);
         view->rememberLayout(m_context.settings, QString::fromLatin1(name));
         m_pages->addWidget(view);
         return view;

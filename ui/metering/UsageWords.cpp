@@ -23,6 +23,9 @@ QString dayText(qint64 utc)
 QString forecastWords(const report::UsageFacts& facts)
 {
     const metering::Forecast& forecast = facts.forecast;
+    if (facts.isPart) {
+        return sentences({tr("Only what the filter lets through is counted")});
+    }
     switch (forecast.kind) {
     case Kind::TooShort: return tr("A forecast needs data of eight whole weeks.");
     case Kind::Reached:
@@ -52,7 +55,17 @@ UsageHeadline headlineOf(const report::UsageBoard& board)
     const QDateTime at = QDateTime::fromMSecsSinceEpoch(facts.peakAt);
     const QString when = QLocale().toString(at, tr("dddd d MMMM yyyy, HH:mm"));
     QStringList parts;
-    const Tone tone = poolTone(int(facts.peak), facts.available);
+    // One pool's free licences are of no use to another.
+    QStringList full;
+    for (const report::PoolUse& use : board.pools) {
+        if (board.selection.only.empty() && board.pools.size() > 1
+            && poolTone(use.peak, use.licences) == Tone::Bad) {
+            full.append(use.name);
+        }
+    }
+    const Tone tone = !full.isEmpty() ? Tone::Bad
+                      : facts.isPart  ? Tone::Unknown
+                                      : poolTone(int(facts.peak), facts.available);
     if (facts.available > 0) {
         parts.append(tr("Peak %1 of %2 licences on %3.")
                          .arg(numberText(facts.peak), numberText(facts.available), when));
@@ -64,11 +77,13 @@ UsageHeadline headlineOf(const report::UsageBoard& board)
     if (board.turnedAway > 0) {
         parts.append(
             board.turnedAwayThatDay > 0
-                ? tr("%1 could not get in that day, %2 in all.")
+                ? tr("True denials: %1 that day, %2 in all.")
                       .arg(numberText(board.turnedAwayThatDay), numberText(board.turnedAway))
-                : tr("%1 could not get in.").arg(numberText(board.turnedAway)));
+                : tr("True denials: %1.").arg(numberText(board.turnedAway)));
     }
-    if (facts.available > 0) {
+    if (!full.isEmpty()) {
+        parts.append(tr("Pools that were full: %1.").arg(full.join(QStringLiteral("; "))));
+    } else if (facts.available > 0) {
         parts.append(forecastWords(facts));
     }
     return {tone == Tone::Bad    ? Glyph::Cross

@@ -136,7 +136,8 @@ int measureStatus(const QString& folder)
                                 QStringLiteral("status")),
                  .theirs = theirsOf(lab.kubeconfig()),
                  .home = home,
-                 .rounds = 15});
+                 .rounds = 15,
+                 .ourCode = 1}); // at risk: a kubeconfig alone does not prove who votes
     if (!result.failure.isEmpty()) {
         return skip({kStatus}, kStatusTarget, result.failure) + 1;
     }

@@ -66,7 +66,7 @@ ContestResult compete(const Contest& contest)
     for (int round = -1; round < contest.rounds; ++round) {
         const ChildEnd ours = runOne(contest, contest.ours, "quoratectl");
         const ChildEnd theirs = runOne(contest, contest.theirs, "kubectl");
-        if (!ours.exited || ours.exitCode != 0) {
+        if (!ours.exited || ours.exitCode != contest.ourCode) {
             result.failure =
                 QStringLiteral("quoratectl failed: ") + lastWords(contest, "quoratectl");
             return result;

@@ -16,6 +16,7 @@ struct Contest {
     QStringList theirs;
     QString home; ///< of both; each is run once before, so that what they keep is there
     int rounds = 9;
+    int ourCode = 0; ///< with which ours is to end
 };
 
 struct ContestResult {

@@ -356,6 +356,10 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     ASSERT_TRUE(test::waitUntil([&] { return controller.board().facts.availableNow == 9; }));
     EXPECT_EQ(controller.board().pools.at(0).licences, 9);
     EXPECT_TRUE(headline().startsWith(text("Peak 4 of 4"))) << headline().toStdString();
+    controller.filterBy(metering::field::User, text("u0"));
+    settle();
+    EXPECT_EQ(controller.board().pools.at(0).peak, 4) << "one user does not make a pool enough";
+    EXPECT_TRUE(headline().endsWith(text("lets through is counted.")));
 }
 
 TEST_F(Metering, ASharedDatabaseThatCannotBeReachedShowsNothingOfThisComputer)

@@ -107,5 +107,17 @@ TEST(Lmstat, ListsWhoIsInNow)
     EXPECT_EQ(*reading->seenAt, 1'704'191'580'000);
 }
 
+TEST(LicenceLogs, FollowTheClockOverMidnightAndWhenItIsPutBack)
+{
+    const auto read = readText("23:00:00 (lmgrd) TIMESTAMP 10/26/2024\n"
+                               "23:10:00 (v) OUT: \"C\" a@m\n"
+                               " 0:10:00 (v) IN: \"C\" a@m\n"
+                               " 2:50:00 (v) OUT: \"C\" b@m\n"
+                               " 2:10:00 (v) IN: \"C\" b@m\n",
+                               {.zone = Zone::called(text("Europe/Berlin")).value()});
+    EXPECT_EQ(linesOf(read->names, read->sessions), "a@m C 26 21:10:00-26 22:10:00\n"
+                                                    "b@m C 27 00:50:00-27 01:10:00");
+}
+
 } // namespace
 } // namespace quorate::metering

@@ -292,5 +292,44 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
     EXPECT_EQ(names.shown(metering::field::Product, text("CAD")), text("CAD"));
 }
 
+TEST(UsageStores, LetARotatedLogEndWhatTheOneBeforeItBegan)
+{
+    const test::TempDir folder;
+    auto store = UsageStore::open(folder.path(text("usage.db"))).value();
+    ASSERT_TRUE(store->add(readingOf("8:00:00 (lmgrd) TIMESTAMP 3/1/2024\n"
+                                     "9:00:00 (v) OUT: \"C\" a@m  (2 licenses)\n")));
+    const auto next = readingOf("8:00:00 (lmgrd) TIMESTAMP 3/2/2024\n9:30:00 (v) IN: \"C\" a@m\n");
+    EXPECT_EQ(store->add(next)->sessions.ended, 1);
+    EXPECT_EQ(store->add(next)->sessions.ended, 0) << "the other licence is still out";
+    EXPECT_NE(rowsOf(*store).find("2024-03-01T09:00:00Z,2024-03-02T09:30:00Z"), std::string::npos);
+}
+
+TEST(UsageStores, InventNoUseForAnOldOpenSessionAndTakeItsEnd)
+{
+    const test::TempDir folder;
+    auto store = UsageStore::open(folder.path(text("usage.db"))).value();
+    ASSERT_TRUE(store->add(readingOf(kFirst)));
+    const std::string before = peaksOf(*store);
+    constexpr qint64 kInApril = 1'712'000'000'000;
+    ASSERT_TRUE(store->setKeptDays(1) && store->reduce(kInApril));
+    const auto sums = store->load(UsageStore::Kind::Sessions).value();
+    constexpr qint64 kTwentyPastTen = 1'709'288'400'000;
+    EXPECT_EQ(report::peaksSheet({sums, {kTwentyPastTen, kTwentyPastTen + 60'000}},
+                                 metering::Period::Hour)
+                  ->count,
+              1U)
+        << "a sum counts for every part of its hour";
+    EXPECT_EQ(peaksOf(*store), before);
+    EXPECT_EQ(store->add(readingOf(kFirst.chopped(1) + "2024-03-01 23:30:00\n"))->sessions.ended,
+              1);
+    EXPECT_EQ(rowsOf(*store).find("ws-02"), std::string::npos);
+}
+
+TEST(Pseudonyms, HideWhomAReasonNames)
+{
+    EXPECT_EQ(report::Pseudonyms("key").shown(metering::field::Reason, text("User al@pc excluded")),
+              QStringLiteral("User … excluded"));
+}
+
 } // namespace
 } // namespace quorate::store
