@@ -108,6 +108,7 @@ Server::~Server() = default;
 int Server::chooseCertificate(void* connection)
 {
     auto* ssl = static_cast<SSL*>(connection);
+    SSL_certs_clear(ssl); // OpenSSL keeps one for each kind of key
     const bool strange = m_faults.has(fault::kOtherCertificate) && m_stranger.certificate;
     const char* name = SSL_get_servername(ssl, TLSEXT_NAMETYPE_host_name);
     if (!strange && name != nullptr && m_serveUsers

@@ -132,7 +132,11 @@ bool Reader::readCertificates(const QByteArray& der)
     const unsigned char* end = at + der.size();
     bool found = false;
     while (at < end && !isFull()) {
-        const X509Ptr certificate(d2i_X509(nullptr, &at, end - at));
+        // A "TRUSTED CERTIFICATE" is followed by what it is trusted or rejected for.
+        X509Ptr certificate(d2i_X509_AUX(nullptr, &at, end - at));
+        if (!certificate) {
+            certificate.reset(d2i_X509(nullptr, &at, end - at));
+        }
         if (!certificate) {
             break;
         }

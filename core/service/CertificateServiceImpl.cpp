@@ -13,6 +13,7 @@ const QString kEndpointsKey = QStringLiteral("certificates/endpoints");
 const QString kRemindedKey = QStringLiteral("certificates/reminded");
 constexpr Millis kLookEvery = std::chrono::hours(6); ///< a certificate ends on a day, not a minute
 constexpr Millis kWatchEvery = std::chrono::minutes(1);
+constexpr Millis kFirstLookAfter = Seconds(5); ///< our own: the window and the nodes come first
 constexpr int kNamedMax = 3;
 
 QString endText(int days)
@@ -103,7 +104,13 @@ Result<void> CertificateServiceImpl::setEndpoints(const QStringList& endpoints)
     return m_context.store.setSetting(kEndpointsKey, endpoints.join(QLatin1Char('\n')));
 }
 
-void CertificateServiceImpl::watch() { m_watch.start(kWatchEvery); }
+void CertificateServiceImpl::watch()
+{
+    m_watch.start(kFirstLookAfter);
+    connect(
+        &m_watch, &QTimer::timeout, this, [this] { m_watch.start(kWatchEvery); },
+        Qt::SingleShotConnection);
+}
 
 /// Of endpoints that belong to no cluster. Tells of each certificate once for each of kReminderDays
 /// that it has come to, over restarts too.

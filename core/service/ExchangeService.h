@@ -73,6 +73,9 @@ public:
     [[nodiscard]] virtual Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
                                                          QString keepFolder) = 0;
 
+    /// Ends what `apply` or `goBack` waits for, with the state that it has. What was sent stays.
+    virtual void stopWatching(const ClusterId& cluster) = 0;
+
 Q_SIGNALS:
     void progressed(const quorate::service::ExchangeProgress& progress);
 };

@@ -459,6 +459,15 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
         });
 }
 
+void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)
+{
+    for (SiteWatch* watch : findChildren<SiteWatch*>()) {
+        if (watch->cluster() == cluster) {
+            watch->end();
+        }
+    }
+}
+
 void ExchangeServiceImpl::note(const ClusterId& cluster, const QString& text)
 {
     // What was sent is sent, whether or not it can be written down.

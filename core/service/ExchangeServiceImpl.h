@@ -22,6 +22,8 @@ public:
     [[nodiscard]] Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
                                                  QString keepFolder) override;
 
+    void stopWatching(const ClusterId& cluster) override;
+
 private:
     using SecretPtr = std::shared_ptr<const Secret>;
     template <typename T, typename Call>

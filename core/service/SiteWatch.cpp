@@ -108,7 +108,9 @@ void SiteWatch::take(const Board& board)
 
 void SiteWatch::end()
 {
-    m_target.progress.isEnded = true;
+    if (std::exchange(m_target.progress.isEnded, true)) {
+        return;
+    }
     Q_EMIT progressed(m_target.progress);
     m_out.resolve(m_target.progress);
     deleteLater();

@@ -24,6 +24,8 @@ public:
     SiteWatch(ClusterRegistry& clusters, const Clock& clock, Target target, QObject* parent);
 
     [[nodiscard]] Async<ExchangeProgress> start();
+    void end(); ///< answers with how it stands now
+    [[nodiscard]] const ClusterId& cluster() const { return m_target.progress.cluster; }
 
 Q_SIGNALS:
     void progressed(const quorate::service::ExchangeProgress& progress);
@@ -33,7 +35,6 @@ private:
     void take(const Board& board);
     void forgetAllBut(const Board& board);
     [[nodiscard]] bool isOver() const;
-    void end();
 
     ClusterRegistry& m_clusters;
     const Clock& m_clock;

@@ -93,7 +93,8 @@ BoardPage::BoardPage(const UiContext& context, QWidget* parent)
     auto* splitter = new QSplitter(Qt::Vertical, this);
     splitter->setHandleWidth(context.theme.px(14));
     splitter->addWidget(makeTable());
-    splitter->addWidget(makeDetails());
+    m_detailsPlace = makeDetails();
+    splitter->addWidget(m_detailsPlace);
     splitter->setStretchFactor(0, 3);
     splitter->setStretchFactor(1, 2);
     splitter->setChildrenCollapsible(false);
@@ -225,8 +226,9 @@ void BoardPage::showBoard()
 void BoardPage::showChosen()
 {
     const BoardLine* line = m_model->find(m_table->chosenId());
-    m_details->setTitle(line == nullptr ? tr("Choose a certificate to see its chain")
+    m_details->setTitle(line == nullptr ? QString()
                                         : dotted({line->row.place.endpoint, line->row.address}));
+    m_detailsPlace->setVisible(line != nullptr); // until then the table has the room
     m_facts->setItems(line == nullptr ? std::vector<KeyValueItem>() : factsOf(line->row));
 }
 

@@ -58,6 +58,7 @@ private:
     NoticeBar* m_notice = nullptr;
     BoardTableModel* m_model = nullptr;
     TableView* m_table = nullptr;
+    QWidget* m_detailsPlace = nullptr;
     Card* m_details = nullptr;
     KeyValueList* m_facts = nullptr;
 };

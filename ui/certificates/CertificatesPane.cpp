@@ -24,51 +24,66 @@ CertificatesPane::CertificatesPane(const UiContext& context, QWidget* parent)
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
     m_pages = new PageStack(this);
     m_board = new BoardPage(context, m_pages);
-    m_exchange = new ExchangePage(context, m_pages);
+    m_board->setCluster(nullptr);
     m_pages->addWidget(m_board);
-    m_pages->addWidget(m_exchange);
-    m_trust = new TrustPage(context, m_pages);
-    m_pages->addWidget(m_trust);
     column->addWidget(m_pages);
     connect(m_board, &BoardPage::exchangeRequested, this, [this] { exchange(); });
     connect(m_board, &BoardPage::judgeRequested, this,
             [this] { (new JudgeDialog(m_context, this))->open(); });
     connect(m_board, &BoardPage::requestRequested, this, &CertificatesPane::openRequestDialog);
     connect(m_board, &BoardPage::trustRequested, this, [this] { trust().look(); });
-    connect(m_exchange, &ExchangePage::left, this, [this] { m_pages->setCurrentWidget(m_board); });
-    connect(m_trust, &TrustPage::left, this, [this] { m_pages->setCurrentWidget(m_board); });
+}
+
+CertificatesPane::Work& CertificatesPane::work()
+{
+    Work& own = m_work[cluster() != nullptr ? cluster()->status()->identity.id : ClusterId{}];
+    if (own.shown == nullptr) {
+        own = {new ExchangePage(m_context, m_pages), new TrustPage(m_context, m_pages), m_board};
+        m_pages->addWidget(own.exchange);
+        m_pages->addWidget(own.trust);
+        connect(own.exchange, &ExchangePage::left, this, [this] { showPage(m_board); });
+        connect(own.trust, &TrustPage::left, this, [this] { showPage(m_board); });
+    }
+    return own;
+}
+
+void CertificatesPane::showPage(QWidget* page)
+{
+    work().shown = page;
+    m_pages->setCurrentWidget(page);
 }
 
 void CertificatesPane::focusFilter()
 {
-    m_pages->setCurrentWidget(m_board);
+    showPage(m_board);
     m_board->focusFilter();
 }
 
 bool CertificatesPane::isInUse() const
 {
-    return m_pages->currentWidget() != static_cast<QWidget*>(m_board);
+    return std::ranges::any_of(m_work,
+                               [this](const auto& each) { return each.second.shown != m_board; });
 }
 
 ExchangePage& CertificatesPane::exchange()
 {
-    m_exchange->setCluster(cluster());
-    m_pages->setCurrentWidget(m_exchange);
-    return *m_exchange;
+    work().exchange->setCluster(cluster());
+    showPage(work().exchange);
+    return *work().exchange;
 }
 
 TrustPage& CertificatesPane::trust()
 {
-    m_trust->setCluster(cluster());
-    m_pages->setCurrentWidget(m_trust);
-    return *m_trust;
+    work().trust->setCluster(cluster());
+    showPage(work().trust);
+    return *work().trust;
 }
 
 void CertificatesPane::openRequestDialog()
 {
     QStringList names;
-    for (const platform::CertificatePair& pair : m_exchange->controller().pairs()) {
-        if (pair.id == m_exchange->controller().pair()) {
+    for (const platform::CertificatePair& pair : work().exchange->controller().pairs()) {
+        if (pair.id == work().exchange->controller().pair()) {
             std::ranges::transform(pair.names, std::back_inserter(names),
                                    &certificate::NeededName::name);
         }
@@ -88,7 +103,7 @@ void CertificatesPane::openRequestDialog()
 void CertificatesPane::dragEnterEvent(QDragEnterEvent* event)
 {
     if (cluster() != nullptr) {
-        m_exchange->dragEnterEvent(event);
+        work().exchange->dragEnterEvent(event);
     }
 }
 
@@ -99,11 +114,8 @@ void CertificatesPane::refresh() { m_board->refresh(); }
 void CertificatesPane::onOtherCluster()
 {
     m_board->setCluster(cluster());
-    m_exchange->setCluster(cluster());
-    m_trust->setCluster(cluster());
-    if (m_exchange->controller().phase() == ExchangeController::Phase::Empty) {
-        m_pages->setCurrentWidget(m_board);
-    }
+    work().exchange->setCluster(cluster());
+    showPage(work().shown);
 }
 
 } // namespace quorate::ui

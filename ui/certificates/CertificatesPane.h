@@ -3,6 +3,8 @@
 
 #include "ui/cluster/Pane.h"
 
+#include <map>
+
 namespace quorate::ui {
 
 class BoardPage;
@@ -31,11 +33,19 @@ protected:
     void onOtherCluster() override;
 
 private:
+    /// Each cluster has its own, so that nothing ends when another one is looked at.
+    struct Work {
+        ExchangePage* exchange = nullptr;
+        TrustPage* trust = nullptr;
+        QWidget* shown = nullptr; ///< one of them, or the board
+    };
+    Work& work(); ///< of the cluster that is shown
+    void showPage(QWidget* page);
+
     const UiContext& m_context;
     PageStack* m_pages = nullptr;
     BoardPage* m_board = nullptr;
-    ExchangePage* m_exchange = nullptr;
-    TrustPage* m_trust = nullptr;
+    std::map<ClusterId, Work> m_work;
 };
 
 } // namespace quorate::ui

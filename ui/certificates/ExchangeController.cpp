@@ -12,6 +12,23 @@ namespace {
 
 using certificate::Bundle;
 
+/// Another server certificate takes the place of the one before it, and of that one's key.
+void makeRoom(Bundle& candidate, const Bundle& more)
+{
+    const auto hasKey = [](const Bundle& of, const certificate::Certificate& one) {
+        return std::ranges::any_of(of.keys, [&](const auto& key) { return key.belongsTo(one); });
+    };
+    const auto isServer = [&](const certificate::Certificate& one) {
+        return !one.isAuthority || !one.names.isEmpty() || hasKey(more, one)
+               || hasKey(candidate, one);
+    };
+    const auto next = std::ranges::find_if(more.certificates, isServer);
+    if (next != more.certificates.end() && std::erase_if(candidate.certificates, isServer) > 0) {
+        std::erase_if(candidate.keys, [&](const auto& key) { return !key.belongsTo(*next); });
+        candidate.problems.clear();
+    }
+}
+
 } // namespace
 
 ExchangeController::ExchangeController(const UiContext& context, QObject* parent)
@@ -88,6 +105,9 @@ void ExchangeController::addFiles(const QStringList& paths)
 
 void ExchangeController::addText(const QByteArray& text)
 {
+    if (m_phase == Phase::Applying) {
+        return;
+    }
     const bool isAsked = isEndpoint(text);
     const int round = isAsked ? ++m_round : 0;
     if (isAsked) {
@@ -102,6 +122,9 @@ void ExchangeController::addText(const QByteArray& text)
 
 void ExchangeController::take(Result<Bundle> bundle)
 {
+    if (m_phase == Phase::Applying) {
+        return;
+    }
     if (!bundle) {
         m_error = std::move(bundle).error();
         set(m_phase != Phase::Working ? m_phase : m_preview ? Phase::Rehearsed : Phase::Empty);
@@ -110,6 +133,7 @@ void ExchangeController::take(Result<Bundle> bundle)
     if (!m_candidate) {
         m_candidate = std::make_shared<Bundle>(*std::move(bundle));
     } else {
+        makeRoom(*m_candidate, *bundle);
         certificate::merge(*m_candidate, *std::move(bundle));
     }
     rehearse();
@@ -121,6 +145,7 @@ void ExchangeController::rehearse()
         Q_EMIT changed();
         return;
     }
+    m_progress.reset();
     m_error.reset();
     const int round = ++m_round;
     set(Phase::Working);
@@ -134,7 +159,8 @@ void ExchangeController::rehearse()
                     set(Phase::Rehearsed);
                 } else {
                     m_error = preview.error();
-                    set(m_preview ? Phase::Rehearsed : Phase::Empty);
+                    m_preview.reset(); // it was of another candidate, or another pair
+                    set(Phase::Empty);
                 }
             });
 }
@@ -186,6 +212,7 @@ void ExchangeController::watch(const std::function<Async<service::ExchangeProgre
             for (platform::CertificatePair& pair : m_pairs) {
                 pair.keepsFormer |= pair.id == m_pair;
             }
+            static_cast<void>(m_context.certificates->look()); // the board is out of date
             set(Phase::Ended);
         } else {
             m_error = end.error();

@@ -27,13 +27,14 @@ public:
     void setCluster(const ClusterId& cluster);
     void choosePair(const QString& id);
     /// Files and folders, together with what was added before: a key may lie beside its
-    /// certificate.
+    /// certificate. Another server certificate replaces the one before it.
     void addFiles(const QStringList& paths);
     /// Pasted; wiped. A HOST:PORT is asked for the certificates that it serves.
     void addText(const QByteArray& text);
     void clear(); ///< forgets the candidate
     void apply();
     void goBack();
+    void stopWatching() { m_exchanges.stopWatching(m_cluster); }
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] const std::vector<platform::CertificatePair>& pairs() const { return m_pairs; }

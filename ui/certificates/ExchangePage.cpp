@@ -49,7 +49,9 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
          hasKey ? ExchangePage::tr("%1, matches").arg(rehearsal.key) : ExchangePage::tr("missing"),
          TextStyle::Body, hasKey ? Tone::Plain : Tone::Bad, hasKey ? Glyph::Check : Glyph::Cross},
         {ExchangePage::tr("Chain"),
-         ExchangePage::tr("%1 certificates, in order").arg(rehearsal.chain.size())},
+         rehearsal.chain.size() == 1
+             ? ExchangePage::tr("no intermediates")
+             : ExchangePage::tr("%1 certificates, in order").arg(rehearsal.chain.size())},
         {ExchangePage::tr("SHA-256"),
          net::fingerprintText(own.sha256).left(11) + QStringLiteral(" … ")
              + net::fingerprintText(own.sha256).right(5),
@@ -177,6 +179,8 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
     };
     m_save = add(tr("Save report"), "saveRehearsalButton");
     m_restore = add(tr("Former certificate…"), "restoreCertificateButton");
+    m_stop = add(tr("Stop watching"), "stopWatchingButton");
+    connect(m_stop, &QPushButton::clicked, &m_controller, &ExchangeController::stopWatching);
     auto* back = add(tr("Back"), "leaveExchangeButton");
     m_apply = add(tr("Apply"), "applyCertificateButton");
     m_apply->setProperty("kind", QStringLiteral("primary"));
@@ -270,6 +274,10 @@ QString ExchangePage::footerText() const
     if (!preview) {
         return tr("Nothing is sent before you have seen what it changes.");
     }
+    if (!preview->rehearsal.blocking.isEmpty()) {
+        return sentences(
+            {tr("This certificate can't be used"), preview->rehearsal.blocking.front()});
+    }
     if (preview->refusal) {
         return describe(*preview->refusal);
     }
@@ -287,8 +295,12 @@ void ExchangePage::showFooter()
     m_apply->setText(m_controller.isByHand() ? tr("Write the files")
                      : places > 0            ? tr("Apply to %1 endpoints").arg(places)
                                              : tr("Apply"));
+    if (window()->focusWidget() == m_apply && !m_controller.canApply()) {
+        m_table->setFocus(); // it stays where the work is
+    }
     m_apply->setEnabled(m_controller.canApply());
     m_save->setEnabled(m_controller.preview().has_value());
+    m_stop->setVisible(m_controller.phase() == Phase::Applying && m_controller.progress());
     m_restore->setVisible(m_controller.canGoBack());
     m_restore->setEnabled(m_controller.phase() != Phase::Applying);
 }

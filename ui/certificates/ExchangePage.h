@@ -61,6 +61,7 @@ private:
     TextLabel* m_hint = nullptr;
     QPushButton* m_save = nullptr;
     QPushButton* m_restore = nullptr;
+    QPushButton* m_stop = nullptr;
     QPushButton* m_apply = nullptr;
 };
 

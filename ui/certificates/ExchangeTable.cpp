@@ -103,7 +103,8 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
                        .glyph = [](const Row& line) { return endGlyph(line.now.urgency); }});
     columns.push_back({.info = {.id = QStringLiteral("protocol"), .title = tr("Protocol")},
                        .text = [](const Row& line) { return line.now.protocol; }});
-    columns.push_back(
+    columns.insert(
+        columns.begin() + 1, // what matters most, also in a narrow window
         {.info = {.id = QStringLiteral("then"), .title = tr("With the candidate"), .stretch = true},
          .text = [](const Row& line) { return line.text; },
          .tone = [](const Row& line) { return line.tone; },

@@ -35,7 +35,8 @@ protected:
     {
         const QString request = path(name) + text(".csr");
         const auto made = ctl.run(QStringList{text("cert"), text("request")} + names
-                                  + QStringList{text("-o"), request, text("--key-file"),
+                                  + QStringList{text("--key"), text("rsa"), // the nodes' own are EC
+                                                text("-o"), request, text("--key-file"),
                                                 path(name) + text(".key"), text("--key-password"),
                                                 path("passphrase")});
         ASSERT_EQ(made.exitCode, 0) << made.output.toStdString();

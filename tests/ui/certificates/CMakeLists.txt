@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME certificates_ui LABEL ui GUI
   SOURCES PaneTest.cpp
-  LINKS quorate::ui_certificates quorate::fixtures)
+  LINKS quorate::ui_certificates quorate::fixtures quorate::forge)

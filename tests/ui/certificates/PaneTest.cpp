@@ -7,6 +7,7 @@
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"
 #include "tests/ui/common/DialogsFake.h"
+#include "tests/unit/certificate/Forge.h"
 #include "ui/certificates/CertificatesPane.h"
 #include "ui/certificates/ExchangePage.h"
 #include "ui/certificates/JudgeDialog.h"
@@ -71,7 +72,7 @@ protected:
     Theme theme;
     DialogsFake dialogs;
     ManualClock clock{fixtures::sceneTime()};
-    fixtures::FixtureRegistry clusters{{fixtures::gatewayProd()}};
+    fixtures::FixtureRegistry clusters{{fixtures::gatewayProd(), fixtures::hostAccess()}};
     fixtures::FixtureUpgradeService upgrades;
     fixtures::FixtureRunService runs;
     service::ActivityFeed activity{[](int) { return std::vector<store::ActivityEntry>(); }};
@@ -124,6 +125,9 @@ TEST_F(CertificatesPaneTest, NothingIsSentBeforeARehearsalIsGoodAndConfirmed)
     EXPECT_EQ(exchanges.applied, 1);
     EXPECT_FALSE(apply->isEnabled()) << "while it is under way";
     EXPECT_EQ(find<TextLabel>("exchangeHint")->text(), text("2 of 4 endpoints serve it."));
+    find<QPushButton>("stopWatchingButton")->click();
+    const auto* back = find<QPushButton>("restoreCertificateButton");
+    EXPECT_TRUE(test::waitUntil([&] { return back->isVisible() && back->isEnabled(); }));
 }
 
 TEST_F(CertificatesPaneTest, AFileThatIsDroppedOnTheBoardIsRehearsed)
@@ -262,6 +266,38 @@ TEST_F(CertificatesPaneTest, WhatAnEndpointServesIsJudged)
     dialog.controller().judgeText("no certificate at all");
     EXPECT_FALSE(dialog.controller().verdict());
     EXPECT_TRUE(dialog.controller().error());
+}
+
+TEST_F(CertificatesPaneTest, ARehearsalStaysWithItsClusterWhileAnotherIsLookedAt)
+{
+    choose(false);
+    pane->setCluster(&clusters.at(1));
+    EXPECT_TRUE(find<TableView>("boardTable")->isVisible());
+    EXPECT_FALSE(pane->exchange().controller().canApply());
+    pane->setCluster(&clusters.at(0));
+    EXPECT_FALSE(find<TableView>("boardTable")->isVisible());
+    EXPECT_TRUE(pane->exchange().controller().canApply());
+}
+
+TEST_F(CertificatesPaneTest, AnotherCertificateTakesThePlaceOfTheWrongOneAndIsRehearsedAnew)
+{
+    const test::Forged issuer = test::forge(test::authorityWish(text("Issuer")));
+    ExchangeController& controller = pane->exchange().controller();
+    const auto add = [&](const char* name, const QByteArray& more) {
+        const test::Forged server = test::forge({.name = text(name)}, &issuer);
+        controller.addText(server.pem() + server.keyPem() + more);
+        test::drainEvents();
+    };
+    exchanges.nextPreview = fixtures::gatewayExchange(false);
+    add("wrong", issuer.pem());
+    ASSERT_TRUE(controller.canApply());
+    exchanges.nextPreview = fail(cancelledError());
+    add("right", {});
+    const certificate::Bundle& asked = *exchanges.rehearsed.candidate;
+    ASSERT_EQ(asked.certificates.size(), 2U);
+    EXPECT_EQ(asked.certificates.back().name, text("right"));
+    EXPECT_EQ(asked.keys.size(), 1U);
+    EXPECT_FALSE(controller.canApply()) << "the good rehearsal was of the other one";
 }
 
 } // namespace

@@ -143,5 +143,17 @@ TEST_F(CertificateJudge, ARootCountsFromWhenTheSystemHasItUntilItIsGone)
     qunsetenv("SSL_CERT_FILE");
 }
 
+TEST_F(CertificateJudge, ARootThatIsRejectedForServersIsNotTrusted)
+{
+    X509_add1_reject_object(root.x509.get(), OBJ_nid2obj(NID_server_auth));
+    QByteArray der(i2d_X509_AUX(root.x509.get(), nullptr), '\0');
+    auto* at = reinterpret_cast<unsigned char*>(der.data());
+    i2d_X509_AUX(root.x509.get(), &at);
+    const Bundle roots = readBundle(der);
+    ASSERT_EQ(roots.certificates.size(), 1U);
+    EXPECT_FALSE(judge(readBundle(server.pem() + issuer.pem()), {kForged, {}, roots.certificates})
+                     .isTrusted);
+}
+
 } // namespace
 } // namespace quorate::certificate
