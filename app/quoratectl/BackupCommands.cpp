@@ -43,9 +43,9 @@ QJsonObject backupJson(const product::Backup& backup)
 
 void listBackups(Session& session)
 {
-    withBackups(session, [&session](service::ClusterService&, const QString& folder,
+    withBackups(session, [&session](service::ClusterService& cluster, const QString& folder,
                                     const Backups& backups) {
-        const auto state = product::judgeBackups(backups, session.now());
+        const auto state = service::backupState(backups, *cluster.status(), folder, session.now());
         QJsonArray list;
         std::vector<QStringList> rows;
         for (const product::Backup& backup : backups) {

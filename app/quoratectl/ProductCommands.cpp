@@ -61,7 +61,7 @@ QJsonArray productsJson(const Nodes& nodes)
     return list;
 }
 
-void sayMatrix(const product::Matrix& matrix)
+void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
 {
     QStringList head{QStringLiteral(" "), QStringLiteral("PRODUCT"), QStringLiteral("KIND")};
     for (const QString& name : matrix.names) {
@@ -81,6 +81,12 @@ void sayMatrix(const product::Matrix& matrix)
     }
     printTable(head, rows);
     const QStringList odd = matrix.oddNodes();
+    if (!unseen.isEmpty()) {
+        print(QStringLiteral("? What %1 has is not known").arg(unseen.join(QStringLiteral(", "))));
+    }
+    if (odd.isEmpty() && !unseen.isEmpty()) {
+        return;
+    }
     print(odd.isEmpty() ? QStringLiteral("All nodes are alike.")
                         : QStringLiteral("Not like the others: %1. See: product parity")
                               .arg(odd.join(QStringLiteral(", "))));
@@ -180,6 +186,7 @@ void listProducts(Session& session)
 {
     withProducts(session, [&session](service::ClusterService&, const service::StatusPtr& status,
                                      const Nodes& nodes) {
+        const QStringList unseen = product::parityOf(*status->snapshot, nodes).unseen;
         const auto matrix = product::productMatrix(*status->snapshot, nodes, session.now());
         if (session.arguments().json()) {
             printJson(
@@ -187,9 +194,9 @@ void listProducts(Session& session)
                  {QStringLiteral("differences"), matrix.differences()},
                  {QStringLiteral("oddNodes"), QJsonArray::fromStringList(matrix.oddNodes())}});
         } else {
-            sayMatrix(matrix);
+            sayMatrix(matrix, unseen);
         }
-        session.end(kDone);
+        session.end(unseen.isEmpty() ? kDone : kRefused);
     });
 }
 
@@ -223,23 +230,21 @@ void removeProduct(Session& session)
         const QStringList wanted =
             session.arguments().value("--nodes").split(QLatin1Char(','), Qt::SkipEmptyParts);
         const QString keepIn = service::activationFolder(session.services().home());
-        service::Change change;
+        Nodes from;
         for (const product::NodeProducts& node : nodes) {
             const bool has =
                 std::ranges::count(node.activations, file, &product::Activation::file) > 0;
             const bool isMeant =
                 wanted.isEmpty() || wanted.contains(node.name) || wanted.contains(node.node.value);
-            if (!has || !isMeant) {
-                continue;
+            if (isMeant && node.error) {
+                session.endWith(*node.error); // it may have the file
+                return;
             }
-            service::Change one = service::removeActivations(node, {file}, keepIn);
-            if (change.steps.empty()) {
-                change = std::move(one);
-            } else {
-                change.title = QStringLiteral("Remove %1 from several nodes").arg(file);
-                change.steps.push_back(std::move(one.steps.front()));
+            if (isMeant && has) {
+                from.push_back(node);
             }
         }
+        const service::Change change = service::removeActivations(from, {file}, keepIn);
         if (change.steps.empty()) {
             session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("activation-unknown"),
                                       QStringLiteral("No such node has %1").arg(file),

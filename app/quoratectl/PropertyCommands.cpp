@@ -39,13 +39,14 @@ QJsonObject setJson(const product::PropertySet& set)
 {
     QJsonArray properties;
     for (const product::Property& each : set.properties) {
-        properties.append(QJsonObject{
-            {QStringLiteral("key"), each.key},
-            {QStringLiteral("value"), product::isSecretKey(each.key) ? QJsonValue(QJsonValue::Null)
-                                                                     : QJsonValue(each.value)},
-            {QStringLiteral("usual"),
-             each.usual ? QJsonValue(*each.usual) : QJsonValue(QJsonValue::Null)},
-            {QStringLiteral("description"), each.description}});
+        properties.append(
+            QJsonObject{{QStringLiteral("key"), each.key},
+                        {QStringLiteral("value"), product::isSecret(each.key, each.value)
+                                                      ? QJsonValue(QJsonValue::Null)
+                                                      : QJsonValue(each.value)},
+                        {QStringLiteral("usual"),
+                         each.usual ? QJsonValue(*each.usual) : QJsonValue(QJsonValue::Null)},
+                        {QStringLiteral("description"), each.description}});
     }
     return {{QStringLiteral("id"), set.id},
             {QStringLiteral("title"), set.title},
@@ -141,10 +142,11 @@ void showProperties(Session& session)
                                      : QStringLiteral("  --set \"%1\"").arg(set.id));
             std::vector<QStringList> rows;
             for (const product::Property& each : set.properties) {
-                rows.push_back(
-                    {each.key,
-                     product::isSecretKey(each.key) ? QStringLiteral("(not shown)") : each.value,
-                     each.description});
+                rows.push_back({each.key,
+                                product::isSecret(each.key, each.value)
+                                    ? QStringLiteral("(not shown)")
+                                    : each.value,
+                                each.description});
             }
             printTable({QStringLiteral("KEY"), QStringLiteral("VALUE"), QStringLiteral("WHAT")},
                        rows);

@@ -36,13 +36,14 @@ QJsonObject replicationJson(const product::ReplicationState& state)
              peer.testedAt ? QJsonValue(toIso(*peer.testedAt)) : QJsonValue(QJsonValue::Null)},
             {QStringLiteral("outcome"), peer.outcome}});
     }
-    return {{QStringLiteral("node"), state.node.value},
-            {QStringLiteral("role"), toString(state.role)},
-            {QStringLiteral("transport"), state.transport},
-            {QStringLiteral("lockSeconds"), state.lockSeconds},
-            {QStringLiteral("peers"), peers},
-            {QStringLiteral("error"),
-             state.error ? QJsonValue(toJson(*state.error)) : QJsonValue(QJsonValue::Null)}};
+    return {
+        {QStringLiteral("node"), state.node.value},
+        {QStringLiteral("role"), state.error ? QJsonValue() : QJsonValue(toString(state.role))},
+        {QStringLiteral("transport"), state.transport},
+        {QStringLiteral("lockSeconds"), state.error ? QJsonValue() : QJsonValue(state.lockSeconds)},
+        {QStringLiteral("peers"), peers},
+        {QStringLiteral("error"),
+         state.error ? QJsonValue(toJson(*state.error)) : QJsonValue(QJsonValue::Null)}};
 }
 
 Result<std::shared_ptr<const Secret>> readPassphrase(const QString& path)
@@ -73,6 +74,10 @@ void showReplication(Session& session)
         std::vector<QStringList> rows;
         for (const product::ReplicationState& state : states) {
             servers.append(replicationJson(state));
+            if (state.error) {
+                rows.push_back({state.name, QStringLiteral("not known"), {}, {}, {}});
+                continue;
+            }
             const auto passed = std::ranges::count(state.peers, QStringLiteral("passed"),
                                                    &product::ReplicationPeer::outcome);
             rows.push_back({state.name, toString(state.role), product::vendorWord(state.role),
@@ -121,7 +126,7 @@ void setUpReplication(Session& session)
         carryOut(session, cluster,
                  service::changeReplication(
                      QStringLiteral("Let %1 hand its settings to the others").arg(primary->name),
-                     product::setUpSteps(states, primary->node), settings));
+                     states, product::setUpSteps(states, primary->node), settings));
     });
 }
 
@@ -130,7 +135,7 @@ void takeReplicationApart(Session& session)
     withReplication(session, [&session](service::ClusterService& cluster, const States& states) {
         const platform::ReplicationSettings settings{.transport = QStringLiteral("https")};
         carryOut(session, cluster,
-                 service::changeReplication(QStringLiteral("Take the replication apart"),
+                 service::changeReplication(QStringLiteral("Take the replication apart"), states,
                                             product::takeApartSteps(states), settings));
     });
 }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/Workloads.h"
+#include "core/service/StatusWords.h"
 
 #include <QJsonArray>
 
@@ -75,7 +77,11 @@ void sayInventory(Session& session, const Inventory& inventory)
 void listServices(Session& session)
 {
     session.withFreshStatus(
-        [&session](service::ClusterService& cluster, const service::StatusPtr&) {
+        [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
+            const QString silence = service::silenceText(*status);
+            if (!silence.isEmpty() && !factsOf(status->identity.platform).listsWorkloads) {
+                printError(silence);
+            }
             session.whenReady<Inventory>(
                 platform::askOffered<platform::Workloads>(
                     cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); }),

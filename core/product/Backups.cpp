@@ -16,7 +16,7 @@ BackupState judgeBackups(const std::vector<Backup>& backups, TimePoint now)
     }
     if (newest == nullptr) {
         return {Severity::Error,
-                backups.empty() ? QStringLiteral("No backup was ever taken")
+                backups.empty() ? QStringLiteral("No node lists a backup")
                                 : QStringLiteral("No complete backup lies on this computer; if "
                                                  "the nodes are lost, theirs are too")};
     }

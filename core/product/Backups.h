@@ -19,6 +19,7 @@ struct Backup {
     TimePoint createdAt{};
     Version version{}; ///< of the node then: a newer backup is never restored on an older version
     qint64 sizeBytes = 0;
+    QByteArray sha256{};   ///< as the node lists it
     QString path{};        ///< of its copy here; empty: there is none
     bool complete = false; ///< the copy has its key and all its bytes
     bool operator==(const Backup&) const = default;

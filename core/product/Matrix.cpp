@@ -107,11 +107,14 @@ Cell activationCell(const NodeProducts& node, const QString& product, TimePoint 
 void addProducts(Matrix& matrix, const std::vector<NodeProducts>& products, TimePoint now)
 {
     std::map<QString, MatrixRow> rows; // by title
+    std::map<QString, QString> titles; // by product
     for (const NodeProducts& node : products) {
         for (const Activation& each : node.activations) {
-            MatrixRow& row = rows[each.title + QLatin1Char('\n') + each.product];
+            // Versions of one product may spell its title differently.
+            const QString& title = titles.try_emplace(each.product, each.title).first->second;
+            MatrixRow& row = rows[title + QLatin1Char('\n') + each.product];
             row.id = QStringLiteral("product ") + each.product;
-            row.title = each.title;
+            row.title = title;
             row.kind = toString(each.kind);
         }
     }

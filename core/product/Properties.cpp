@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/product/Properties.h"
 
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -121,14 +122,15 @@ PropertyEdits undoOf(const std::vector<PropertyChange>& changes)
     return edits;
 }
 
-bool isSecretKey(const QString& key)
+bool isSecret(const QString& key, const QString& value)
 {
-    static const QStringList words{QStringLiteral("password"),   QStringLiteral("passwd"),
-                                   QStringLiteral("secret"),     QStringLiteral("token"),
-                                   QStringLiteral("credential"), QStringLiteral("private"),
-                                   QStringLiteral("apikey"),     QStringLiteral("api_key")};
-    return std::ranges::any_of(
-        words, [&key](const QString& word) { return key.contains(word, Qt::CaseInsensitive); });
+    static const QString words =
+        QStringLiteral("(?i:passw|passphrase|pwd|secret|token|credential|private|api_?key|"
+                       "(?:pass|key)(?-i:(?![a-z])))");
+    static const QRegularExpression named(words);
+    static const QRegularExpression within(
+        QStringLiteral(R"(://[^/\s@]*:[^\s@]+@|PRIVATE KEY|%1\w*"?\s*[=:])").arg(words));
+    return key.contains(named) || value.contains(within);
 }
 
 QString diffText(const std::vector<PropertyChange>& changes)
@@ -138,7 +140,7 @@ QString diffText(const std::vector<PropertyChange>& changes)
         const auto line = [&change](const char* sign, const QString& value) {
             return QStringLiteral("%1 %2 = %3")
                 .arg(QLatin1String(sign), change.key,
-                     isSecretKey(change.key) ? QStringLiteral("(not shown)") : value);
+                     isSecret(change.key, value) ? QStringLiteral("(not shown)") : value);
         };
         if (change.before) {
             lines.append(line("-", *change.before));

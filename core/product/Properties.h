@@ -66,8 +66,9 @@ struct PropertyChange {
                                   const PropertyEdits& ours);
 /// What takes the changes back, on a set that has them.
 [[nodiscard]] PropertyEdits undoOf(const std::vector<PropertyChange>& changes);
-/// By its name it holds a password, key or token: such values are not written into logs.
-[[nodiscard]] bool isSecretKey(const QString& key);
+/// It holds a password, key or token, by its name or within its value (a URL, a whole file): such
+/// values are not shown or written down.
+[[nodiscard]] bool isSecret(const QString& key, const QString& value);
 /// "- session.timeout.minutes = 30" and "+ session.timeout.minutes = 45", a line each. Secrets are
 /// left out.
 [[nodiscard]] QString diffText(const std::vector<PropertyChange>& changes);

@@ -163,6 +163,11 @@ std::vector<ReplicationStep> setUpSteps(const Servers& servers, const NodeId& pr
     if (first == servers.end()) {
         return steps;
     }
+    if (std::ranges::any_of(servers, [&primary](const ReplicationState& server) {
+            return server.role == ReplicationRole::Primary && server.node != primary;
+        })) {
+        steps = takeApartSteps(servers); // never two primaries
+    }
     steps.push_back(roleStep(*first, ReplicationRole::Primary));
     const auto eachReplica = [&](const auto& add) {
         for (const ReplicationState& server : servers) {
@@ -193,7 +198,8 @@ std::vector<ReplicationStep> takeApartSteps(const Servers& servers)
     std::vector<ReplicationStep> steps;
     for (const auto role : {ReplicationRole::Replica, ReplicationRole::Primary}) {
         for (const ReplicationState& server : servers) {
-            if (!server.error && server.role == role) {
+            if ((server.error ? ReplicationRole::Replica : server.role) == role) { // it may be one
+
                 steps.push_back(roleStep(server, ReplicationRole::Standalone));
             }
         }

@@ -165,13 +165,14 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
                      ++voters, ++ready));
     }
     const bool isOdd = voters % 2 == 1;
-    cautions.add(QStringLiteral("Odd number"), isOdd ? Verdict::Yes : Verdict::Unknown,
-                 isOdd
-                     ? QStringLiteral("%1 voters at the end").arg(voters)
-                     : QStringLiteral("%1 voters at the end stand no more failures than %2: add or "
-                                      "remove another one afterwards")
-                           .arg(voters)
-                           .arg(voters - 1));
+    cautions.add(
+        QStringLiteral("Odd number"), isOdd ? Verdict::Yes : Verdict::Unknown,
+        isOdd
+            ? QStringLiteral("%1 voters at the end").arg(voters)
+            : QStringLiteral(
+                  "%1 voters at the end are no safer than %2: add or remove another one afterwards")
+                  .arg(voters)
+                  .arg(voters - 1));
     if (voters > kVotersMax) {
         cautions.add(QStringLiteral("Size"), Verdict::No,
                      QStringLiteral("More than %1 voters only cost time").arg(kVotersMax));

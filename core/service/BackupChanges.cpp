@@ -2,6 +2,7 @@
 #include "core/service/BackupChanges.h"
 
 #include "core/platform/KeptBackups.h"
+#include "core/service/StatusWords.h"
 
 #include <QRegularExpression>
 
@@ -35,7 +36,7 @@ Async<Backups> lookAtBackups(ClusterService& cluster, const QString& folder)
         }
     }
     Resolver<Backups> out;
-    all<Backups>(std::move(asked)).then([out](const std::vector<Result<Backups>>& answers) {
+    all<Backups>(std::move(asked)).then([out, folder](const std::vector<Result<Backups>>& answers) {
         Backups together;
         std::optional<Error> error;
         for (const Result<Backups>& answer : answers) {
@@ -43,6 +44,7 @@ Async<Backups> lookAtBackups(ClusterService& cluster, const QString& folder)
                 together.insert(together.end(), answer->begin(), answer->end());
             } else {
                 error = answer.error();
+                error->cure = QStringLiteral("Copies on this computer are kept in %1").arg(folder);
             }
         }
         std::ranges::stable_sort(together, std::greater<>{}, &product::Backup::createdAt);
@@ -51,6 +53,20 @@ Async<Backups> lookAtBackups(ClusterService& cluster, const QString& folder)
         out.resolve(nobody && error ? Result<Backups>(fail(*error)) : std::move(together));
     });
     return out.future();
+}
+
+product::BackupState backupState(const Backups& backups, const ClusterStatus& status,
+                                 const QString& folder, TimePoint now)
+{
+    product::BackupState state = product::judgeBackups(backups, now);
+    if (const QString silence = silenceText(status); !silence.isEmpty()) {
+        state.severity = std::max(state.severity, Severity::Warning);
+        state.text =
+            QStringList{state.text, silence,
+                        QStringLiteral("Copies on this computer are kept in %1").arg(folder)}
+                .join(QStringLiteral(". "));
+    }
+    return state;
 }
 
 Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,

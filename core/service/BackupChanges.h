@@ -12,6 +12,10 @@ namespace quorate::service {
 /// Of all nodes that answer, the newest first, with their copies in `folder`.
 [[nodiscard]] Async<std::vector<product::Backup>> lookAtBackups(ClusterService& cluster,
                                                                 const QString& folder);
+/// `product::judgeBackups`, and which nodes' backups are missing from it.
+[[nodiscard]] product::BackupState backupState(const std::vector<product::Backup>& backups,
+                                               const ClusterStatus& status, const QString& folder,
+                                               TimePoint now);
 /// Takes one on each of the nodes and brings it and its key into `folder`.
 [[nodiscard]] Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
                                  const QString& folder);

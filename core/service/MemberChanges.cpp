@@ -12,7 +12,7 @@ QString memberName(const ClusterStatus& status, const NodeId& id)
     return record == nullptr || record->name.isEmpty() ? id.value : record->name;
 }
 
-/// The forecast of this step alone, on what a fresh look has found.
+/// The forecast of what is left to do, on what a fresh look has found.
 std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const MemberWish& wish)
 {
     return [wish](const ClusterStatus& fresh) -> std::optional<Error> {
@@ -26,13 +26,15 @@ std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const Member
     };
 }
 
-ChangeStep removeMemberStep(const NodeId& id, const QString& name, ClusterService& cluster)
+/// Judged by the whole wish: nobody is removed for a newcomer who cannot join.
+ChangeStep removeMemberStep(const MemberWish& wish, const QString& name, ClusterService& cluster)
 {
+    const NodeId id = *wish.leaving;
     const auto members = cluster.platform().offered<platform::Members>();
     ChangeStep step;
     step.title = QStringLiteral("Remove %1 from the cluster").arg(name);
     step.request = members ? (*members)->removalRequests(id) : QString();
-    step.refusal = refusalOf({.leaving = id});
+    step.refusal = refusalOf(wish);
     step.send = [id](platform::Platform& platform, const platform::IdempotencyKey& key,
                      const std::stop_token& stop) {
         return platform::askOffered<platform::Members>(
@@ -85,7 +87,7 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
     if (wish.leaving) {
         name = memberName(status, *wish.leaving);
         change.title = QStringLiteral("Remove %1").arg(name);
-        change.steps.push_back(removeMemberStep(*wish.leaving, name, cluster));
+        change.steps.push_back(removeMemberStep(wish, name, cluster));
     }
     if (wish.newcomer) {
         change.title = wish.leaving

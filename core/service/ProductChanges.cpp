@@ -300,25 +300,34 @@ Change installActivations(const product::ActivationChoice& choice, const Cluster
     return change;
 }
 
-Change removeActivations(const NodeProducts& node, const QStringList& files, const QString& keepIn)
+Change removeActivations(const std::vector<NodeProducts>& nodes, const QStringList& files,
+                         const QString& keepIn)
 {
     Change change;
+    QStringList names;
     QStringList stopped;
-    for (const QString& file : files) {
-        const auto found = std::ranges::find(node.activations, file, &Activation::file);
-        if (found != node.activations.end() && !product::isObsolete(*found, node)) {
-            stopped.append(found->title);
+    QStringList stoppedOn;
+    for (const NodeProducts& node : nodes) {
+        names.append(node.name);
+        for (const QString& file : files) {
+            const auto found = std::ranges::find(node.activations, file, &Activation::file);
+            if (found != node.activations.end() && !product::isObsolete(*found, node)) {
+                stopped.append(found->title);
+                stoppedOn.append(node.name);
+            }
+            change.steps.push_back(removeStep(node, file, keepIn));
         }
-        change.steps.push_back(removeStep(node, file, keepIn));
     }
-    change.title =
-        QStringLiteral("Remove %1 from %2").arg(files.join(QStringLiteral(", ")), node.name);
-    change.consequence =
-        stopped.isEmpty()
-            ? QStringLiteral("The newer version stays, so nobody is cut off.")
-            : QStringLiteral("%1 stops on %2: who works with it there is cut off, and what is set "
-                             "for it there goes with it. The other nodes keep it.")
-                  .arg(stopped.join(QStringLiteral(", ")), node.name);
+    const auto listed = [](QStringList all) {
+        all.removeDuplicates();
+        return all.join(QStringLiteral(", "));
+    };
+    change.title = QStringLiteral("Remove %1 from %2").arg(listed(files), listed(names));
+    change.consequence = stopped.isEmpty()
+                             ? QStringLiteral("The newer version stays, so nobody is cut off.")
+                             : QStringLiteral("%1 stops on %2. Its users there are cut off, and "
+                                              "its settings there are deleted.")
+                                   .arg(listed(stopped), listed(stoppedOn));
     change.consequence += QStringLiteral(" A copy of the file is kept in %1.").arg(keepIn);
     change.destructive = !stopped.isEmpty();
     return change;

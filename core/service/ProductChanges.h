@@ -14,10 +14,10 @@ namespace quorate::service {
 /// Sends the chosen files to the nodes that lack them, node by node.
 [[nodiscard]] Change installActivations(const product::ActivationChoice& choice,
                                         const ClusterStatus& status);
-/// Takes the files from the node. Each is saved in `keepIn` first, so that it can be installed
+/// Takes the files from the nodes. Each is saved in `keepIn` first, so that it can be installed
 /// again.
-[[nodiscard]] Change removeActivations(const product::NodeProducts& node, const QStringList& files,
-                                       const QString& keepIn);
+[[nodiscard]] Change removeActivations(const std::vector<product::NodeProducts>& nodes,
+                                       const QStringList& files, const QString& keepIn);
 /// Carries out what `parityOf` found, but for what is done by hand.
 [[nodiscard]] Change mendParity(const product::Parity& parity,
                                 const std::vector<product::NodeProducts>& nodes,

@@ -43,7 +43,9 @@ Async<ReplicationStates> lookAtReplication(ClusterService& cluster)
     return out.future();
 }
 
-Change changeReplication(const QString& title, const std::vector<product::ReplicationStep>& steps,
+Change changeReplication(const QString& title,
+                         const std::vector<product::ReplicationState>& servers,
+                         const std::vector<product::ReplicationStep>& steps,
                          const platform::ReplicationSettings& settings)
 {
     Change change;
@@ -59,11 +61,21 @@ Change changeReplication(const QString& title, const std::vector<product::Replic
             : QStringLiteral("Nobody is cut off; changes on one server no longer reach the "
                              "others.");
     change.destructive = overwrites;
+    std::optional<Error> refusal;
+    for (const product::ReplicationState& server : servers) {
+        if (server.error) {
+            refusal = makeError(ErrorKind::Precondition, QStringLiteral("replication-unknown"),
+                                QStringLiteral("How %1 replicates is not known: %2")
+                                    .arg(server.name, server.error->message),
+                                QStringLiteral("Bring the server back first"));
+        }
+    }
     for (const product::ReplicationStep& each : steps) {
         ChangeStep step;
         step.title = each.text;
         step.request = each.text;
         step.target.node = each.node;
+        step.refusal = [refusal](const ClusterStatus&) { return refusal; };
         step.send = [each, settings](platform::Platform& platform,
                                      const platform::IdempotencyKey& key,
                                      const std::stop_token& stop) {

@@ -117,4 +117,17 @@ std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records)
     return std::nullopt;
 }
 
+QString silenceText(const ClusterStatus& status)
+{
+    QStringList names;
+    for (const NodeRecord& node : status.snapshot->nodes) {
+        if (!node.address.isEmpty() && !node.isReachable()) {
+            names.append(node.name.isEmpty() ? node.id.value : node.name);
+        }
+    }
+    return names.isEmpty() ? QString()
+                           : QStringLiteral("No answer from %1, so this list is incomplete")
+                                 .arg(names.join(QStringLiteral(", ")));
+}
+
 } // namespace quorate::service

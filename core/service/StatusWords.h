@@ -25,4 +25,8 @@ void addUnlistedMembers(ClusterSnapshot& snapshot);
 /// decided.
 std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records);
 
+/// "No answer from node-3, so this list is incomplete"; empty when all nodes answer. For every list
+/// that is put together from their answers.
+[[nodiscard]] QString silenceText(const ClusterStatus& status);
+
 } // namespace quorate::service

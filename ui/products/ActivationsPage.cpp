@@ -275,7 +275,7 @@ void ActivationsPage::removeFrom(const product::NodeProducts& node, const QStrin
         return;
     }
     const auto change =
-        service::removeActivations(node, files, service::activationFolder(m_context.home));
+        service::removeActivations({node}, files, service::activationFolder(m_context.home));
     askChange(m_context, this, {cluster()->status()->identity.id, change, tr("Remove")},
               [this, title = change.title](const Result<int>& done) { onChanged(title, done); });
 }

@@ -152,7 +152,8 @@ void BackupsPage::showBackups()
         m_state->setText({});
         return;
     }
-    const auto state = product::judgeBackups(shown, m_context.clock.now());
+    const auto state = service::backupState(
+        shown, *cluster()->status(), folderOf(*cluster(), m_context.home), m_context.clock.now());
     m_state->setText(state.text);
     m_state->setTone(state.severity == Severity::Info      ? Tone::Plain
                      : state.severity == Severity::Warning ? Tone::Warn

@@ -56,6 +56,15 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
 
     connect(m_editor, &PropertyEditor::changed, this, &PropertyDialog::refill,
             Qt::QueuedConnection); // the cell that was typed into is still in use
+    connect(&cluster, &service::ClusterService::changeProgressed, this,
+            [this](const service::ChangeProgress& progress) {
+                if (progress.ended) {
+                    refill();
+                    return;
+                }
+                m_diff->setText(tr("Under way: %1").arg(progress.step));
+                m_apply->setEnabled(false);
+            });
     connect(m_sets, &QComboBox::activated, m_editor, &PropertyEditor::choose);
     connect(m_table, &QTableWidget::cellChanged, this, &PropertyDialog::onCellChanged);
     connect(m_notice, &NoticeBar::actionChosen, this, [this] {
@@ -158,7 +167,7 @@ void PropertyDialog::refill()
 
 void PropertyDialog::fillRow(int row, const product::Property& property)
 {
-    const bool isSecret = product::isSecretKey(property.key);
+    const bool isSecret = product::isSecret(property.key, property.value);
     const bool isEdited = m_editor->valueOf(property.key) != property.value;
     const auto put = [this, row](int column, const QString& text, bool editable) {
         auto* item = new QTableWidgetItem(text);

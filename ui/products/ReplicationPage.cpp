@@ -55,7 +55,7 @@ std::vector<ServerColumn> serverColumns()
                                    [](const State& state) { return state.transport.toUpper(); }));
     columns.push_back(
         serverColumn("lock", ReplicationPage::tr("Lock time-out"), [](const State& state) {
-            return ReplicationPage::tr("%1 s").arg(state.lockSeconds);
+            return state.error ? QString() : ReplicationPage::tr("%1 s").arg(state.lockSeconds);
         }));
     columns.push_back(serverColumn("tests", ReplicationPage::tr("Tests"), testsOf));
     columns.back().info.stretch = true;
@@ -105,7 +105,7 @@ ReplicationPage::ReplicationPage(const UiContext& context, QWidget* parent)
     connect(m_table, &TableView::selectedIdsChanged, this, &ReplicationPage::showServers);
     connect(m_setUp, &QPushButton::clicked, this, &ReplicationPage::askPassphrase);
     connect(m_takeApart, &QPushButton::clicked, this, [this] {
-        carryOut(service::changeReplication(tr("Take the replication apart"),
+        carryOut(service::changeReplication(tr("Take the replication apart"), *m_states.value(),
                                             product::takeApartSteps(*m_states.value()),
                                             {.transport = QStringLiteral("https")}),
                  tr("Take apart"));
@@ -161,6 +161,7 @@ void ReplicationPage::askPassphrase()
                 .passphrase = std::make_shared<const Secret>(text.toUtf8())};
             guard->carryOut(service::changeReplication(
                                 tr("Make %1 the primary").arg(primary.value),
+                                *guard->m_states.value(),
                                 product::setUpSteps(*guard->m_states.value(), primary), settings),
                             tr("Make primary"));
         });

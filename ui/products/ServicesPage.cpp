@@ -7,6 +7,7 @@
 #include "core/platform/Properties.h"
 #include "core/platform/Workloads.h"
 #include "core/service/ProductChanges.h"
+#include "core/service/StatusWords.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/Card.h"
 #include "ui/common/FilterBar.h"
@@ -179,8 +180,13 @@ void ServicesPage::onRead()
 {
     m_context.activity.look();
     const std::optional<Error>& error = m_inventory.error();
-    const bool hadError = std::exchange(m_hadError, error.has_value());
-    if (!error) {
+    const QString silence = m_hasWorkloads || cluster() == nullptr
+                                ? QString()
+                                : service::silenceText(*cluster()->status());
+    const bool hadError = std::exchange(m_hadError, error || !silence.isEmpty());
+    if (!error && !silence.isEmpty()) {
+        m_notice->setNotice(Glyph::Triangle, Tone::Warn, silence);
+    } else if (!error) {
         if (hadError) { // what an act came to stays until something else is to be said
             m_notice->setNotice(Glyph::None, Tone::Plain, {});
         }

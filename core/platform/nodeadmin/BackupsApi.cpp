@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/BackupsApi.h"
 
+#include "core/base/PlainFile.h"
 #include "core/platform/nodeadmin/BackupDownload.h"
 
+#include <QCryptographicHash>
+#include <QDateTime>
 #include <QFileInfo>
+#include <QPointer>
+#include <QThreadPool>
+
+#include <mutex>
 
 namespace quorate::platform::nodeadmin {
 namespace {
@@ -19,15 +26,45 @@ product::Backup readBackup(JsonReader& in, const NodeClientPtr& node, const QStr
     backup.createdAt = in.time("createdAt");
     backup.version = Version::parse(in.string("version")).value_or(Version());
     backup.sizeBytes = in.integer("sizeBytes");
+    backup.sha256 = QByteArray::fromHex(in.string("sha256").toLatin1());
     const BackupFiles files = backupFiles(folder, node->id().value, backup.id);
     if (QFileInfo::exists(files.content)) {
         backup.path = files.content;
-        backup.complete = files.exist() && QFileInfo(files.content).size() == backup.sizeBytes;
+        backup.complete =
+            QFileInfo(files.key).size() > 0 && QFileInfo(files.content).size() == backup.sizeBytes;
     }
     return backup;
 }
 
 } // namespace
+
+/// The SHA-256 of copies. A file is read again only when it has changed. Any thread.
+class BackupsApi::Sums {
+public:
+    QByteArray of(const QString& path)
+    {
+        const std::lock_guard lock(m_mutex);
+        auto& [changedAt, sum] = m_known[path];
+        if (const QDateTime now = QFileInfo(path).metadataChangeTime();
+            now != changedAt || sum.isEmpty()) {
+            QFile file(path);
+            QCryptographicHash hash(QCryptographicHash::Sha256);
+            sum = openPlainFile(file, "unreadable-file") && hash.addData(&file) ? hash.result()
+                                                                                : QByteArray();
+            changedAt = now;
+        }
+        return sum;
+    }
+
+private:
+    std::mutex m_mutex;
+    std::map<QString, std::pair<QDateTime, QByteArray>> m_known;
+};
+
+BackupsApi::BackupsApi(std::shared_ptr<Nodes> nodes)
+    : m_nodes(std::move(nodes))
+    , m_sums(std::make_shared<Sums>())
+{}
 
 Async<std::vector<product::Backup>> BackupsApi::backups(NodeId node, QString folder,
                                                         std::stop_token stop)
@@ -37,17 +74,34 @@ Async<std::vector<product::Backup>> BackupsApi::backups(NodeId node, QString fol
     if (!client) {
         return ready<List>(fail(client.error()));
     }
-    return andThen((*client)->getJson(QStringLiteral("/backups?limit=%1").arg(kBackupsListed),
-                                      std::move(stop)),
-                   [client = *client, folder](const QJsonObject& object) -> Result<List> {
-                       JsonReader in(object);
-                       List list;
-                       for (JsonReader& entry : in.objects("items")) {
-                           list.push_back(readBackup(entry, client, folder));
-                           in.absorb(entry);
-                       }
-                       return in.finish(std::move(list));
-                   });
+    auto listed =
+        andThen((*client)->getJson(QStringLiteral("/backups?limit=%1").arg(kBackupsListed),
+                                   std::move(stop)),
+                [client = *client, folder](const QJsonObject& object) -> Result<List> {
+                    JsonReader in(object);
+                    List list;
+                    for (JsonReader& entry : in.objects("items")) {
+                        list.push_back(readBackup(entry, client, folder));
+                        in.absorb(entry);
+                    }
+                    return in.finish(std::move(list));
+                });
+    return andThen(std::move(listed), [sums = m_sums, life = QPointer(&m_life)](List list) {
+        const Resolver<List> done;
+        const Resolver<List> out;
+        if (!life) {
+            return ready<List>(fail(cancelledError()));
+        }
+        deliver(done.future(), life,
+                [out](Result<List> checked) { out.resolve(std::move(checked)); });
+        QThreadPool::globalInstance()->start([done, sums, list = std::move(list)]() mutable {
+            for (product::Backup& backup : list) {
+                backup.complete = backup.complete && sums->of(backup.path) == backup.sha256;
+            }
+            done.resolve(std::move(list));
+        });
+        return out.future();
+    });
 }
 
 Async<QString> BackupsApi::fetchBackup(NodeId node, QString id, QString folder,

@@ -8,9 +8,7 @@ namespace quorate::platform::nodeadmin {
 
 class BackupsApi final : public KeptBackups {
 public:
-    explicit BackupsApi(std::shared_ptr<Nodes> nodes)
-        : m_nodes(std::move(nodes))
-    {}
+    explicit BackupsApi(std::shared_ptr<Nodes> nodes);
     [[nodiscard]] Async<std::vector<product::Backup>> backups(NodeId node, QString folder,
                                                               std::stop_token stop) override;
     [[nodiscard]] Async<QString> fetchBackup(NodeId node, QString id, QString folder,
@@ -19,7 +17,10 @@ public:
                                            std::stop_token stop) override;
 
 private:
+    class Sums;
     std::shared_ptr<Nodes> m_nodes;
+    std::shared_ptr<Sums> m_sums;
+    QObject m_life; ///< answers come back on its thread
 };
 
 } // namespace quorate::platform::nodeadmin

@@ -5,6 +5,7 @@
 
 #include "tests/integration/ctl/Ctl.h"
 
+#include <QFile>
 #include <QJsonArray>
 
 namespace quorate::ctltest {
@@ -46,6 +47,39 @@ TEST(CtlMember, ALostNodeIsReplacedAndTheConsoleFollows)
         ctl.run({test::text("status")}).last().value(test::text("nodes")).toArray();
     ASSERT_EQ(nodes.size(), 3);
     EXPECT_EQ(nodes[2].toObject().value(test::text("id")).toString(), test::text("node-4"));
+}
+
+TEST(CtlMember, NobodyIsRemovedForANewcomerWhoCannotJoin)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 600, 1);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const QStringList replace = test::text("member replace node-3 node-4 --yes").split(u' ');
+    const auto tried = [&] { return ctl.run(replace + QStringList{test::text("--dry-run")}); };
+    ASSERT_TRUE(sandboxtest::eventually([&] { return tried().exitCode == 0; }));
+    cluster.power(4, "off");
+    ASSERT_TRUE(
+        sandboxtest::eventually([&] { return tried().output.contains("node-4 is not ready"); }));
+    EXPECT_EQ(ctl.run(replace).exitCode, 1);
+    EXPECT_EQ(voters(ctl), 3);
+}
+
+TEST(CtlBackup, ADamagedCopyIsNotCompleteAndASilentNodeIsNamed)
+{
+    PracticeCluster cluster(test::text("cm"), 3, 600);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    ASSERT_EQ(ctl.run(test::text("backup take node-3 --yes").split(u' ')).exitCode, 0);
+    const auto list = [&] { return ctl.run({test::text("backup"), test::text("list")}).last(); };
+    const QJsonValue taken = list().value(u"backups")[0];
+    EXPECT_TRUE(taken[u"complete"].toBool());
+    QFile copy(taken[u"path"].toString());
+    ASSERT_TRUE(copy.open(QIODevice::ReadWrite));
+    copy.write("the same size, other bytes");
+    copy.close();
+    EXPECT_FALSE(list().value(u"backups")[0][u"complete"].toBool(true));
+    cluster.power(3, "off");
+    EXPECT_TRUE(list().value(u"sentence").toString().contains(u"No answer from node-3"));
 }
 
 } // namespace

@@ -82,6 +82,13 @@ TEST_F(CtlProduct, WhatOneNodeLacksIsCopiedFromAnother)
     EXPECT_EQ(parity.last().value(test::text("mends")).toArray().size(), 1);
     EXPECT_EQ(run("product parity", {test::text("--mend"), test::text("--yes")}).exitCode, 0);
     EXPECT_TRUE(filesOf(2).contains(file));
+    QStringList words =
+        QStringList{test::text("product"), test::text("remove"), file} + ctl.options();
+    words.removeAll(test::text("--json"));
+    EXPECT_TRUE(test::runProgram(Ctl::program(), words)
+                    .output.contains("stops on node-1, node-2, node-3."));
+    cluster.power(3, "off");
+    EXPECT_EQ(run("product list").exitCode, 1) << "nobody knows whether they are alike";
 }
 
 TEST_F(CtlProduct, WhomOneNodeTrustsTheOthersAreLetTrust)

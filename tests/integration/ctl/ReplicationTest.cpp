@@ -128,5 +128,20 @@ TEST(CtlReplication, AnUpgradeTakesItApartAndOwesItsReturnThroughACrash)
     }
 }
 
+TEST(CtlReplication, GetsAnotherPrimaryAndIsNotChangedWhileAServerIsSilent)
+{
+    PracticeCluster cluster(test::text("msr"), 3);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    QStringList setUp = setUpWords(cluster);
+    ASSERT_EQ(ctl.run(setUp).exitCode, 0);
+    setUp[2] = test::text("node-2");
+    const Said moved = ctl.run(setUp);
+    EXPECT_EQ(moved.exitCode, 0) << moved.output.toStdString();
+    cluster.power(3, "off");
+    EXPECT_EQ(ctl.run(test::text("replication take-apart --yes").split(u' ')).exitCode, 1);
+    EXPECT_EQ(rolesOf(ctl).join(u','), test::text("node-1 replica 1,node-2 primary 2,node-3  0"));
+}
+
 } // namespace
 } // namespace quorate::ctltest

@@ -106,5 +106,12 @@ TEST_F(Nodes, WhoDoesNotAnswerIsNoDifference)
     EXPECT_TRUE(parity.mends.empty());
 }
 
+TEST_F(Nodes, AProductHasOneRowHoweverItsTitleIsSpelt)
+{
+    const auto rows = productMatrix(snapshot, products, {}).rows.size();
+    products[1].activations.front().title = text("another spelling");
+    EXPECT_EQ(productMatrix(snapshot, products, {}).rows.size(), rows);
+}
+
 } // namespace
 } // namespace quorate::product

@@ -69,6 +69,13 @@ TEST(Properties, SecretsAreNotWrittenOut)
 {
     const QString diff = diffText({{text("DB_PASSWORD"), text("hunter2"), text("hunter3")}});
     EXPECT_FALSE(diff.contains(text("hunter"))) << diff.toStdString();
+    for (const char* key : {"db.pwd", "ldap.pass", "sshPassphrase", "AWS_ACCESS_KEY", "tls.key"}) {
+        EXPECT_TRUE(isSecret(text(key), text("x"))) << key;
+    }
+    for (const char* value : {"postgres://u:x@h/d", "host=h;Password=x", "{\"token\": \"x\"}"}) {
+        EXPECT_TRUE(isSecret(text("db"), text(value))) << value;
+    }
+    EXPECT_FALSE(isSecret(text("keyboard.passive"), text("https://host:443/a")));
 }
 
 } // namespace
