@@ -975,10 +975,6 @@
             <translation>%1 Warten auf %2 dauert noch an.</translation>
         </message>
         <message>
-            <source>Choose a certificate to see its chain</source>
-            <translation>Wählen Sie ein Zertifikat, um seine Kette zu sehen</translation>
-        </message>
-        <message>
             <source>Endpoints of your own</source>
             <translation>Eigene Endpunkte</translation>
         </message>
@@ -1119,6 +1115,10 @@
             <translation>fehlt</translation>
         </message>
         <message>
+            <source>no intermediates</source>
+            <translation>keine Zwischenzertifikate</translation>
+        </message>
+        <message>
             <source>%1 certificates, in order</source>
             <translation>%1 Zertifikate, in der richtigen Reihenfolge</translation>
         </message>
@@ -1175,6 +1175,10 @@
             <translation>Früheres Zertifikat…</translation>
         </message>
         <message>
+            <source>Stop watching</source>
+            <translation>Nicht mehr beobachten</translation>
+        </message>
+        <message>
             <source>Back</source>
             <translation>Zurück</translation>
         </message>
@@ -1213,6 +1217,10 @@
         <message>
             <source>Nothing is sent before you have seen what it changes.</source>
             <translation>Nichts wird gesendet, bevor Sie gesehen haben, was es ändert.</translation>
+        </message>
+        <message>
+            <source>This certificate can't be used</source>
+            <translation>Dieses Zertifikat kann nicht verwendet werden</translation>
         </message>
         <message>
             <source>This product takes a certificate only by hand. Quorate writes the files, says where they belong, and watches until every endpoint serves them.</source>
@@ -2281,8 +2289,8 @@ SHA-256 %4</translation>
             <translation>Zur Bestätigung %1 eingeben:</translation>
         </message>
         <message>
-            <source>Nothing was changed on the cluster.</source>
-            <translation>Am Cluster wurde nichts geändert.</translation>
+            <source>This step changed nothing.</source>
+            <translation>Dieser Schritt hat nichts geändert.</translation>
         </message>
         <message>
             <source>The connection failed</source>
@@ -3194,6 +3202,14 @@ SHA-256 %4</translation>
             <translation>Zeile %1: %2.</translation>
         </message>
         <message>
+            <source>The table has more than a million rows</source>
+            <translation>Die Tabelle hat mehr als eine Million Zeilen</translation>
+        </message>
+        <message>
+            <source>Choose a shorter time, or export it with quoratectl meter</source>
+            <translation>Wählen Sie einen kürzeren Zeitraum, oder exportieren Sie mit quoratectl meter</translation>
+        </message>
+        <message>
             <source>Written to %1</source>
             <translation>Nach %1 geschrieben</translation>
         </message>
@@ -3218,12 +3234,236 @@ SHA-256 %4</translation>
             <translation>%1 ausgelassen, weil sie älter sind als das, was aufgehoben wird</translation>
         </message>
         <message>
+            <source>When it is used</source>
+            <translation>Wann genutzt wird</translation>
+        </message>
+        <message>
+            <source>All clusters; in use now: only %1</source>
+            <translation>Alle Cluster; jetzt in Gebrauch: nur %1</translation>
+        </message>
+        <message>
+            <source>Reading the usage data…</source>
+            <translation>Die Nutzungsdaten werden gelesen…</translation>
+        </message>
+        <message>
+            <source>The usage data cannot be read.</source>
+            <translation>Die Nutzungsdaten können nicht gelesen werden.</translation>
+        </message>
+        <message>
+            <source>No usage is known yet.</source>
+            <translation>Noch ist keine Nutzung bekannt.</translation>
+        </message>
+        <message>
+            <source>Import what other programs wrote down: CSV or TSV files, FlexNet logs, or what lmstat prints.</source>
+            <translation>Importieren Sie, was andere Programme aufgezeichnet haben: CSV- oder TSV-Dateien, FlexNet-Protokolle oder die Ausgabe von lmstat.</translation>
+        </message>
+        <message>
+            <source>Import…</source>
+            <translation>Importieren…</translation>
+        </message>
+        <message>
+            <source>available %1</source>
+            <translation>verfügbar %1</translation>
+        </message>
+        <message>
+            <source>Import usage data</source>
+            <translation>Nutzungsdaten importieren</translation>
+        </message>
+        <message>
+            <source>Tables and logs (*.csv *.tsv *.txt *.log)</source>
+            <translation>Tabellen und Protokolle (*.csv *.tsv *.txt *.log)</translation>
+        </message>
+        <message>
+            <source>How are the dates written?</source>
+            <translation>Wie sind die Daten geschrieben?</translation>
+        </message>
+        <message>
+            <source>Day first</source>
+            <translation>Tag zuerst</translation>
+        </message>
+        <message>
+            <source>Month first</source>
+            <translation>Monat zuerst</translation>
+        </message>
+        <message>
+            <source>Year first</source>
+            <translation>Jahr zuerst</translation>
+        </message>
+        <message>
+            <source>Peak in use at once</source>
+            <translation>Höchste gleichzeitige Nutzung</translation>
+        </message>
+        <message>
+            <source>%1: no data</source>
+            <translation>%1: keine Daten</translation>
+        </message>
+        <message>
+            <source>%1 to %2: %3</source>
+            <translation>%1 bis %2: %3</translation>
+        </message>
+        <message>
+            <source>There are no data for this time.</source>
+            <translation>Für diese Zeit gibt es keine Daten.</translation>
+        </message>
+        <message>
+            <source>From %1 to %2.</source>
+            <translation>Von %1 bis %2.</translation>
+        </message>
+        <message>
+            <source>Highest: %1.</source>
+            <translation>Höchstwert: %1.</translation>
+        </message>
+        <message>
+            <source>All %1 licences were in use in %2 of %3 steps.</source>
+            <translation>In %2 von %3 Abschnitten waren alle %1 Lizenzen in Gebrauch.</translation>
+        </message>
+        <message>
+            <source>No data from %1 to %2.</source>
+            <translation>Keine Daten von %1 bis %2.</translation>
+        </message>
+        <message>
+            <source>Licences of %1</source>
+            <translation>Lizenzen von %1</translation>
+        </message>
+        <message>
+            <source>Set</source>
+            <translation>Festlegen</translation>
+        </message>
+        <message>
+            <source>Licences from now on</source>
+            <translation>Lizenzen ab jetzt</translation>
+        </message>
+        <message>
+            <source>Licences, also in the past</source>
+            <translation>Lizenzen, auch rückwirkend</translation>
+        </message>
+        <message>
+            <source>Type</source>
+            <translation>Art</translation>
+        </message>
+        <message>
+            <source>Number</source>
+            <translation>Nummer</translation>
+        </message>
+        <message>
+            <source>Major version</source>
+            <translation>Hauptversion</translation>
+        </message>
+        <message>
+            <source>Enforcement</source>
+            <translation>Durchsetzung</translation>
+        </message>
+        <message>
+            <source>The cluster says it</source>
+            <translation>Das sagt der Cluster</translation>
+        </message>
+        <message>
             <source>Enter a whole number, 1 or more.</source>
             <translation>Geben Sie eine ganze Zahl ab 1 ein.</translation>
         </message>
         <message>
+            <source>The peak was %1; nearly full is from %2 on.</source>
+            <translation>Die Spitze war %1; fast voll ist ab %2.</translation>
+        </message>
+        <message>
+            <source>Nobody would have been refused in the time that is shown.</source>
+            <translation>In der gezeigten Zeit wäre niemand abgewiesen worden.</translation>
+        </message>
+        <message>
+            <source>%1 would have been refused, on %2 days of the time that is shown.</source>
+            <translation>%1 wären abgewiesen worden, an %2 Tagen der gezeigten Zeit.</translation>
+        </message>
+        <message>
+            <source>in use</source>
+            <translation>in Gebrauch</translation>
+        </message>
+        <message>
+            <source>Since</source>
+            <translation>Seit</translation>
+        </message>
+        <message>
+            <source>Lasted</source>
+            <translation>Dauerte</translation>
+        </message>
+        <message>
+            <source>Filter sessions by user, machine, product …</source>
+            <translation>Sitzungen nach Benutzer, Rechner, Produkt … filtern</translation>
+        </message>
+        <message>
+            <source>Sessions</source>
+            <translation>Sitzungen</translation>
+        </message>
+        <message>
+            <source>Leave the password out and put it into ~/.pgpass.</source>
+            <translation>Lassen Sie das Passwort weg und tragen Sie es in ~/.pgpass ein.</translation>
+        </message>
+        <message>
+            <source>Write it like postgresql://user@host/database</source>
+            <translation>Schreiben Sie sie wie postgresql://user@host/database</translation>
+        </message>
+        <message>
+            <source>Reports</source>
+            <translation>Berichte</translation>
+        </message>
+        <message>
+            <source>Privacy</source>
+            <translation>Datenschutz</translation>
+        </message>
+        <message>
+            <source>CSV</source>
+            <translation>CSV</translation>
+        </message>
+        <message>
+            <source>PDF</source>
+            <translation>PDF</translation>
+        </message>
+        <message>
+            <source>Counted back from the end of the data. Time zone: %1</source>
+            <translation>Vom Ende der Daten zurückgerechnet. Zeitzone: %1</translation>
+        </message>
+        <message>
             <source>All pools</source>
             <translation>Alle Pools</translation>
+        </message>
+        <message>
+            <source>%1 sessions</source>
+            <translation>%1 Sitzungen</translation>
+        </message>
+        <message>
+            <source>Month</source>
+            <translation>Monat</translation>
+        </message>
+        <message>
+            <source>Other dates…</source>
+            <translation>Anderer Zeitraum…</translation>
+        </message>
+        <message>
+            <source>Choose the dates</source>
+            <translation>Zeitraum wählen</translation>
+        </message>
+        <message>
+            <source>First day</source>
+            <translation>Erster Tag</translation>
+        </message>
+        <message>
+            <source>Last day included</source>
+            <translation>Letzter Tag, einschließlich</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>Anzeigen</translation>
+        </message>
+        <message>
+            <source>Write the dates like 2026-03-31.</source>
+            <translation>Schreiben Sie das Datum so: 2026-03-31.</translation>
+        </message>
+        <message>
+            <source>The last day is before the first.</source>
+            <translation>Der letzte Tag liegt vor dem ersten.</translation>
+        </message>
+        <message>
+            <source>Clear the filters</source>
+            <translation>Filter zurücksetzen</translation>
         </message>
         <message>
             <source>All</source>
@@ -3248,6 +3488,14 @@ SHA-256 %4</translation>
         <message>
             <source>With more or fewer licences…</source>
             <translation>Mit mehr oder weniger Lizenzen…</translation>
+        </message>
+        <message>
+            <source>Shared database…</source>
+            <translation>Gemeinsame Datenbank…</translation>
+        </message>
+        <message>
+            <source>Delete a saved report</source>
+            <translation>Gespeicherten Bericht löschen</translation>
         </message>
         <message>
             <source>Show codes instead of names</source>
@@ -3298,236 +3546,44 @@ SHA-256 %4</translation>
             <translation>Ausrechnen</translation>
         </message>
         <message>
-            <source>Import usage data</source>
-            <translation>Nutzungsdaten importieren</translation>
-        </message>
-        <message>
-            <source>Tables and logs (*.csv *.tsv *.txt *.log)</source>
-            <translation>Tabellen und Protokolle (*.csv *.tsv *.txt *.log)</translation>
-        </message>
-        <message>
-            <source>How are the dates written?</source>
-            <translation>Wie sind die Daten geschrieben?</translation>
-        </message>
-        <message>
-            <source>Day first</source>
-            <translation>Tag zuerst</translation>
-        </message>
-        <message>
-            <source>Month first</source>
-            <translation>Monat zuerst</translation>
-        </message>
-        <message>
-            <source>Year first</source>
-            <translation>Jahr zuerst</translation>
-        </message>
-        <message>
-            <source>Write a PDF</source>
-            <translation>PDF schreiben</translation>
-        </message>
-        <message>
-            <source>Write peaks as CSV</source>
-            <translation>Spitzen als CSV schreiben</translation>
-        </message>
-        <message>
-            <source>usage</source>
-            <translation>nutzung</translation>
-        </message>
-        <message>
-            <source>Reports</source>
-            <translation>Berichte</translation>
-        </message>
-        <message>
-            <source>Privacy</source>
-            <translation>Datenschutz</translation>
-        </message>
-        <message>
-            <source>Import…</source>
-            <translation>Importieren…</translation>
-        </message>
-        <message>
-            <source>CSV</source>
-            <translation>CSV</translation>
-        </message>
-        <message>
-            <source>PDF</source>
-            <translation>PDF</translation>
-        </message>
-        <message>
-            <source>When it is used</source>
-            <translation>Wann genutzt wird</translation>
+            <source>Peaks</source>
+            <translation>Spitzen</translation>
         </message>
         <message>
             <source>Turned away</source>
             <translation>Abgewiesen</translation>
         </message>
         <message>
-            <source>In use now</source>
-            <translation>Jetzt in Gebrauch</translation>
-        </message>
-        <message>
-            <source>Sessions</source>
-            <translation>Sitzungen</translation>
-        </message>
-        <message>
-            <source>By user</source>
-            <translation>Nach Benutzer</translation>
-        </message>
-        <message>
-            <source>By host</source>
-            <translation>Nach Host</translation>
-        </message>
-        <message>
-            <source>Pools</source>
-            <translation>Pools</translation>
-        </message>
-        <message>
-            <source>Nobody was turned away.</source>
-            <translation>Niemand wurde abgewiesen.</translation>
-        </message>
-        <message>
-            <source>Denials come with licence logs and with files that have a reason.</source>
-            <translation>Abweisungen kommen aus Lizenzprotokollen und aus Dateien, die einen Grund enthalten.</translation>
-        </message>
-        <message>
-            <source>Nobody uses anything at this moment.</source>
-            <translation>Im Moment nutzt niemand etwas.</translation>
-        </message>
-        <message>
-            <source>Use by user</source>
-            <translation>Nutzung nach Benutzer</translation>
+            <source>Usage</source>
+            <translation>Nutzung</translation>
         </message>
         <message>
             <source>Host connections</source>
             <translation>Verbindungen zu Hosts</translation>
         </message>
         <message>
-            <source>No session names its host.</source>
-            <translation>Keine Sitzung nennt ihren Host.</translation>
+            <source>Save as CSV</source>
+            <translation>Als CSV speichern</translation>
         </message>
         <message>
-            <source>Clusters tell it, and files that have a column for it.</source>
-            <translation>Cluster sagen es, und Dateien, die eine Spalte dafür haben.</translation>
+            <source>Save as PDF</source>
+            <translation>Als PDF speichern</translation>
         </message>
         <message>
-            <source>Enter or a double click says how many licences a pool has</source>
-            <translation>Mit der Eingabetaste oder einem Doppelklick geben Sie an, wie viele Lizenzen ein Pool hat</translation>
+            <source>usage</source>
+            <translation>nutzung</translation>
         </message>
         <message>
-            <source>All clusters; in use now: only %1</source>
-            <translation>Alle Cluster; jetzt in Gebrauch: nur %1</translation>
+            <source>Shared database</source>
+            <translation>Gemeinsame Datenbank</translation>
         </message>
         <message>
-            <source>Reading the usage data…</source>
-            <translation>Die Nutzungsdaten werden gelesen…</translation>
+            <source>Address, or nothing for this computer. Data are not moved.</source>
+            <translation>Adresse, oder leer für diesen Computer. Daten werden nicht verschoben.</translation>
         </message>
         <message>
-            <source>No usage is known yet.</source>
-            <translation>Noch ist keine Nutzung bekannt.</translation>
-        </message>
-        <message>
-            <source>Import what other programs wrote down: CSV or TSV files, FlexNet logs, or what lmstat prints.</source>
-            <translation>Importieren Sie, was andere Programme aufgezeichnet haben: CSV- oder TSV-Dateien, FlexNet-Protokolle oder die Ausgabe von lmstat.</translation>
-        </message>
-        <message>
-            <source>%1 sessions</source>
-            <translation>%1 Sitzungen</translation>
-        </message>
-        <message>
-            <source>available %1</source>
-            <translation>verfügbar %1</translation>
-        </message>
-        <message>
-            <source>Peak in use at once</source>
-            <translation>Höchste gleichzeitige Nutzung</translation>
-        </message>
-        <message>
-            <source>%1: no data</source>
-            <translation>%1: keine Daten</translation>
-        </message>
-        <message>
-            <source>%1 to %2: %3</source>
-            <translation>%1 bis %2: %3</translation>
-        </message>
-        <message>
-            <source>There are no data for this time.</source>
-            <translation>Für diese Zeit gibt es keine Daten.</translation>
-        </message>
-        <message>
-            <source>From %1 to %2.</source>
-            <translation>Von %1 bis %2.</translation>
-        </message>
-        <message>
-            <source>Highest: %1.</source>
-            <translation>Höchstwert: %1.</translation>
-        </message>
-        <message>
-            <source>All %1 licences were in use in %2 of %3 steps.</source>
-            <translation>In %2 von %3 Abschnitten waren alle %1 Lizenzen in Gebrauch.</translation>
-        </message>
-        <message>
-            <source>No data from %1 to %2.</source>
-            <translation>Keine Daten von %1 bis %2.</translation>
-        </message>
-        <message>
-            <source>Licences of %1</source>
-            <translation>Lizenzen von %1</translation>
-        </message>
-        <message>
-            <source>Set</source>
-            <translation>Festlegen</translation>
-        </message>
-        <message>
-            <source>Licences from now on</source>
-            <translation>Lizenzen ab jetzt</translation>
-        </message>
-        <message>
-            <source>Type</source>
-            <translation>Art</translation>
-        </message>
-        <message>
-            <source>Number</source>
-            <translation>Nummer</translation>
-        </message>
-        <message>
-            <source>Major version</source>
-            <translation>Hauptversion</translation>
-        </message>
-        <message>
-            <source>Enforcement</source>
-            <translation>Durchsetzung</translation>
-        </message>
-        <message>
-            <source>The cluster says it</source>
-            <translation>Das sagt der Cluster</translation>
-        </message>
-        <message>
-            <source>The peak was %1; nearly full is from %2 on.</source>
-            <translation>Die Spitze war %1; fast voll ist ab %2.</translation>
-        </message>
-        <message>
-            <source>Nobody would have been refused in the time that is shown.</source>
-            <translation>In der gezeigten Zeit wäre niemand abgewiesen worden.</translation>
-        </message>
-        <message>
-            <source>%1 would have been refused, on %2 days of the time that is shown.</source>
-            <translation>%1 wären abgewiesen worden, an %2 Tagen der gezeigten Zeit.</translation>
-        </message>
-        <message>
-            <source>in use</source>
-            <translation>in Gebrauch</translation>
-        </message>
-        <message>
-            <source>Since</source>
-            <translation>Seit</translation>
-        </message>
-        <message>
-            <source>Lasted</source>
-            <translation>Dauerte</translation>
-        </message>
-        <message>
-            <source>Filter sessions by user, machine, product …</source>
-            <translation>Sitzungen nach Benutzer, Rechner, Produkt … filtern</translation>
+            <source>Use it</source>
+            <translation>Verwenden</translation>
         </message>
         <message>
             <source>did not get in</source>
@@ -3594,6 +3650,10 @@ SHA-256 %4</translation>
             <translation>Lizenzen</translation>
         </message>
         <message>
+            <source>From</source>
+            <translation>Ab</translation>
+        </message>
+        <message>
             <source>Hours</source>
             <translation>Stunden</translation>
         </message>
@@ -3610,16 +3670,64 @@ SHA-256 %4</translation>
             <translation>Alle zehn Minuten ist ein Lebenszeichen fällig; sechs fehlen. Wahrscheinlich ist niemand da, und die Lizenz wird umsonst gehalten.</translation>
         </message>
         <message>
+            <source>Licences…</source>
+            <translation>Lizenzen…</translation>
+        </message>
+        <message>
+            <source>In use now</source>
+            <translation>Jetzt in Gebrauch</translation>
+        </message>
+        <message>
+            <source>Hosts</source>
+            <translation>Hosts</translation>
+        </message>
+        <message>
+            <source>Pools</source>
+            <translation>Pools</translation>
+        </message>
+        <message>
+            <source>Nobody was turned away.</source>
+            <translation>Niemand wurde abgewiesen.</translation>
+        </message>
+        <message>
+            <source>Denials come with licence logs and with files that have a reason.</source>
+            <translation>Abweisungen kommen aus Lizenzprotokollen und aus Dateien, die einen Grund enthalten.</translation>
+        </message>
+        <message>
+            <source>Nobody uses anything at this moment.</source>
+            <translation>Im Moment nutzt niemand etwas.</translation>
+        </message>
+        <message>
+            <source>No session names its host.</source>
+            <translation>Keine Sitzung nennt ihren Host.</translation>
+        </message>
+        <message>
+            <source>Clusters tell it, and files that have a column for it.</source>
+            <translation>Cluster sagen es, und Dateien, die eine Spalte dafür haben.</translation>
+        </message>
+        <message>
+            <source>Only the latest %1 are shown. The CSV file has all.</source>
+            <translation>Nur die letzten %1 werden angezeigt. Die CSV-Datei enthält alle.</translation>
+        </message>
+        <message>
+            <source>Only the first %1 of %2 rows are shown. The CSV file has all.</source>
+            <translation>Nur die ersten %1 von %2 Zeilen werden angezeigt. Die CSV-Datei enthält alle.</translation>
+        </message>
+        <message>
             <source>d MMMM yyyy</source>
             <translation>d. MMMM yyyy</translation>
+        </message>
+        <message>
+            <source>Only what the filter lets through is counted</source>
+            <translation>Gezählt wird nur, was zum Filter passt</translation>
         </message>
         <message>
             <source>A forecast needs data of eight whole weeks.</source>
             <translation>Eine Vorhersage braucht Daten aus acht ganzen Wochen.</translation>
         </message>
         <message>
-            <source>That is not enough.</source>
-            <translation>Das reicht nicht.</translation>
+            <source>All %1 were in use in the last whole week.</source>
+            <translation>In der letzten vollen Woche waren alle %1 belegt.</translation>
         </message>
         <message>
             <source>There is no steady growth to make a forecast from.</source>
@@ -3638,8 +3746,8 @@ SHA-256 %4</translation>
             <translation>In dieser Auswahl hat niemand etwas genutzt.</translation>
         </message>
         <message>
-            <source>dddd d MMMM, HH:mm</source>
-            <translation>dddd, d. MMMM, HH:mm</translation>
+            <source>dddd d MMMM yyyy, HH:mm</source>
+            <translation>dddd, d. MMMM yyyy, HH:mm</translation>
         </message>
         <message>
             <source>Peak %1 of %2 licences on %3.</source>
@@ -3650,12 +3758,16 @@ SHA-256 %4</translation>
             <translation>Spitze %1 am %2. Wie viele Lizenzen es gibt, ist nicht bekannt; geben Sie es unter „Pools“ an.</translation>
         </message>
         <message>
-            <source>%1 could not get in that day, %2 in all.</source>
-            <translation>%1 kamen an diesem Tag nicht hinein, %2 insgesamt.</translation>
+            <source>True denials: %1 that day, %2 in all.</source>
+            <translation>Echte Abweisungen: %1 an diesem Tag, %2 insgesamt.</translation>
         </message>
         <message>
-            <source>%1 could not get in.</source>
-            <translation>%1 kamen nicht hinein.</translation>
+            <source>True denials: %1.</source>
+            <translation>Echte Abweisungen: %1.</translation>
+        </message>
+        <message>
+            <source>Pools that were full: %1.</source>
+            <translation>Pools, die voll waren: %1.</translation>
         </message>
         <message>
             <source>Before %1 there are only sums for each hour; %2 sessions and %3 denials were deleted.</source>
@@ -3676,6 +3788,22 @@ SHA-256 %4</translation>
         <message>
             <source>Of the time before %1 it cannot be said.</source>
             <translation>Für die Zeit vor dem %1 lässt es sich nicht sagen.</translation>
+        </message>
+        <message>
+            <source>By hour</source>
+            <translation>Pro Stunde</translation>
+        </message>
+        <message>
+            <source>By day</source>
+            <translation>Pro Tag</translation>
+        </message>
+        <message>
+            <source>By week</source>
+            <translation>Pro Woche</translation>
+        </message>
+        <message>
+            <source>By month</source>
+            <translation>Pro Monat</translation>
         </message>
         <message>
             <source>All data</source>
@@ -4019,6 +4147,10 @@ SHA-256 %4</translation>
             <translation>Welche Eigenschaften</translation>
         </message>
         <message>
+            <source>Under way: %1</source>
+            <translation>Läuft: %1</translation>
+        </message>
+        <message>
             <source>Properties</source>
             <translation>Eigenschaften</translation>
         </message>
@@ -4271,6 +4403,10 @@ SHA-256 %4</translation>
         <message>
             <source>What was done on the cluster of late appears here.</source>
             <translation>Hier erscheint, was in letzter Zeit auf dem Cluster getan wurde.</translation>
+        </message>
+        <message>
+            <source>Done from here</source>
+            <translation>Von hier ausgeführt</translation>
         </message>
         <message>
             <source>Choose a workload first</source>
@@ -5413,6 +5549,10 @@ SHA-256 %4</translation>
         <message>
             <source>Every node is asked afresh.</source>
             <translation>Jeder Knoten wird neu gefragt.</translation>
+        </message>
+        <message>
+            <source>Check &quot;%1&quot;</source>
+            <translation>Prüfung „%1“</translation>
         </message>
         <message>
             <source>Show the first</source>
@@ -9530,8 +9670,8 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie die .jaw-Datei, nicht das Paket des Produkts</translation>
         </message>
         <message>
-            <source>No backup was ever taken</source>
-            <translation>Es wurde noch nie eine Sicherung erstellt</translation>
+            <source>No node lists a backup</source>
+            <translation>Kein Knoten führt eine Sicherung auf</translation>
         </message>
         <message>
             <source>No complete backup lies on this computer; if the nodes are lost, theirs are too</source>
@@ -10377,8 +10517,8 @@ Ausgeliefert von %2</translation>
             <translation>%1 Stimmberechtigte am Ende</translation>
         </message>
         <message>
-            <source>%1 voters at the end stand no more failures than %2: add or remove another one afterwards</source>
-            <translation>%1 Stimmberechtigte am Ende überstehen nicht mehr Ausfälle als %2: Fügen Sie danach noch einen hinzu oder entfernen Sie einen</translation>
+            <source>%1 voters at the end are no safer than %2: add or remove another one afterwards</source>
+            <translation>%1 Stimmberechtigte am Ende sind nicht sicherer als %2: Fügen Sie danach einen weiteren hinzu oder entfernen Sie einen</translation>
         </message>
         <message>
             <source>More than %1 voters only cost time</source>
@@ -10710,6 +10850,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>At the present growth %1 licences are too few from about %2 (between %3 and %4)</source>
             <translation>Beim jetzigen Wachstum reichen %1 Lizenzen etwa ab %2 nicht mehr (zwischen %3 und %4)</translation>
+        </message>
+        <message>
+            <source>Filtered by %1: %2</source>
+            <translation>Gefiltert nach %1: %2</translation>
         </message>
         <message>
             <source>Before %1 there are only sums for each hour; %2 sessions and %3 denials were deleted</source>
@@ -11594,6 +11738,10 @@ Ausgeliefert von %2</translation>
             <source>Upgrade to %1 · %2</source>
             <translation>Upgrade auf %1 · %2</translation>
         </message>
+        <message>
+            <source>This keeps the run from being cancelled cleanly. Solve it and resume, or end the run now and leave the node as it is.</source>
+            <translation>Deshalb lässt sich der Lauf nicht sauber abbrechen. Beheben Sie das und setzen Sie fort, oder beenden Sie den Lauf jetzt und lassen Sie den Knoten, wie er ist.</translation>
+        </message>
     </context>
     <context>
         <name>core/secret</name>
@@ -11795,6 +11943,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Versions are mixed</source>
             <translation>Die Versionen sind gemischt</translation>
+        </message>
+        <message>
+            <source>Copies on this computer are kept in %1</source>
+            <translation>Kopien auf diesem Computer liegen in %1</translation>
         </message>
         <message>
             <source>Take a backup of %1 nodes</source>
@@ -12429,8 +12581,8 @@ Ausgeliefert von %2</translation>
             <translation>Die neuere Version bleibt, niemand wird also abgeschnitten.</translation>
         </message>
         <message>
-            <source>%1 stops on %2: who works with it there is cut off, and what is set for it there goes with it. The other nodes keep it.</source>
-            <translation>%1 stoppt auf %2: Wer dort damit arbeitet, wird abgeschnitten, und was dort dafür eingestellt ist, geht mit verloren. Die anderen Knoten behalten es.</translation>
+            <source>%1 stops on %2. Its users there are cut off, and its settings there are deleted.</source>
+            <translation>%1 wird auf %2 beendet. Seine Benutzer dort werden getrennt und seine Einstellungen dort gelöscht.</translation>
         </message>
         <message>
             <source> A copy of the file is kept in %1.</source>
@@ -12463,6 +12615,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Nobody is cut off; changes on one server no longer reach the others.</source>
             <translation>Niemand wird abgeschnitten; Änderungen auf einem Server erreichen die anderen nicht mehr.</translation>
+        </message>
+        <message>
+            <source>Bring the server back first</source>
+            <translation>Bringen Sie zuerst den Server zurück</translation>
         </message>
         <message>
             <source>No keychain is in use, so there is no key that would last</source>
@@ -12785,6 +12941,10 @@ Ausgeliefert von %2</translation>
             <translation>nichts wurde gesendet</translation>
         </message>
         <message>
+            <source>No answer from %1, so this list is incomplete</source>
+            <translation>Keine Antwort von %1, daher ist diese Liste unvollständig</translation>
+        </message>
+        <message>
             <source>out of reach</source>
             <translation>außer Reichweite</translation>
         </message>
@@ -13071,16 +13231,16 @@ Ausgeliefert von %2</translation>
             <translation>Stellen Sie sie aus einer Sicherung wieder her</translation>
         </message>
         <message>
+            <source>The usage data of day %1 are damaged</source>
+            <translation>Die Nutzungsdaten vom Tag %1 sind beschädigt</translation>
+        </message>
+        <message>
             <source>Cannot open the usage data in %1: %2</source>
             <translation>Die Nutzungsdaten in %1 lassen sich nicht öffnen: %2</translation>
         </message>
         <message>
             <source>it names no database</source>
             <translation>sie nennt keine Datenbank</translation>
-        </message>
-        <message>
-            <source>Write it like postgresql://user@host/database</source>
-            <translation>Schreiben Sie sie wie postgresql://user@host/database</translation>
         </message>
         <message>
             <source>A password in an address can be seen by others</source>
@@ -13121,10 +13281,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Leave a --column out</source>
             <translation>Lassen Sie ein --column weg</translation>
-        </message>
-        <message>
-            <source>The usage data of day %1 are damaged</source>
-            <translation>Die Nutzungsdaten vom Tag %1 sind beschädigt</translation>
         </message>
     </context>
     <context>
@@ -14330,20 +14486,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>--runs und --seed sind ganze Zahlen, --runs mindestens 1</translation>
         </message>
         <message>
+            <source>? What %1 has is not known</source>
+            <translation>? Was %1 hat, ist nicht bekannt</translation>
+        </message>
+        <message>
             <source>All nodes are alike.</source>
             <translation>Alle Knoten sind gleich.</translation>
         </message>
         <message>
             <source>Not like the others: %1. See: product parity</source>
             <translation>Nicht wie die anderen: %1. Siehe: product parity</translation>
-        </message>
-        <message>
-            <source>? What %1 has is not known</source>
-            <translation>? Was %1 hat, ist nicht bekannt</translation>
-        </message>
-        <message>
-            <source>Remove %1 from several nodes</source>
-            <translation>%1 von mehreren Knoten entfernen</translation>
         </message>
         <message>
             <source>No such node has %1</source>

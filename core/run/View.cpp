@@ -269,6 +269,11 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     }
     if (view.phase == RunPhase::Paused) {
         view.attention = state.live.overlay ? state.live.overlay : state.attention;
+        if (view.attention && !state.live.overlay && state.returnTo == RunPhase::Cancelling) {
+            view.attention->next =
+                QStringLiteral("This keeps the run from being cancelled cleanly. Solve it and "
+                               "resume, or end the run now and leave the node as it is.");
+        }
     } else if (state.stage == Stage::Ask) {
         view.attention = detail::attentionFor(plan, state, QStringLiteral("manual"), QString());
         view.attention->title = view.steps[static_cast<std::size_t>(state.current)].title;

@@ -19,7 +19,8 @@ struct KindText {
     QString next;
 };
 
-QString nothingChanged() { return ErrorWords::tr("Nothing was changed on the cluster."); }
+/// Steps before it may have changed much: only a Precondition says that nothing at all was sent.
+QString nothingChanged() { return ErrorWords::tr("This step changed nothing."); }
 
 KindText kindText(ErrorKind kind)
 {
@@ -54,7 +55,8 @@ KindText kindText(ErrorKind kind)
         return {ErrorWords::tr("Not found"), nothingChanged(),
                 ErrorWords::tr("Refresh; it may have been removed meanwhile.")};
     case ErrorKind::Conflict:
-        return {ErrorWords::tr("Not possible now"), nothingChanged(),
+        return {ErrorWords::tr("Not possible now"),
+                ErrorWords::tr("What was done before stays as it is."),
                 ErrorWords::tr(
                     "Wait until the work in progress on the cluster has ended, then try again.")};
     case ErrorKind::Server:

@@ -150,7 +150,7 @@ ProgressRow::ProgressRow(const Theme& theme, QWidget* parent)
     column->setSpacing(theme.px(5));
     auto* row = new QHBoxLayout;
     m_title = new TextLabel(theme, TextStyle::Body, {}, this);
-    m_figures = new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted);
+    m_figures = new ElidedLabel(theme, {}, this);
     m_cancel = new QToolButton(this);
     m_cancel->setIcon(theme.icon(Glyph::Close, Tone::Muted));
     m_cancel->setObjectName(QStringLiteral("progressCancelButton"));

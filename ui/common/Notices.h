@@ -12,6 +12,7 @@ class QToolButton;
 
 namespace quorate::ui {
 
+class ElidedLabel;
 class TextLabel;
 
 /// Why there is nothing here, and what to do about it.
@@ -87,7 +88,7 @@ Q_SIGNALS:
 
 private:
     TextLabel* m_title = nullptr;
-    TextLabel* m_figures = nullptr;
+    ElidedLabel* m_figures = nullptr;
     QProgressBar* m_bar = nullptr;
     QToolButton* m_cancel = nullptr;
 };

@@ -84,6 +84,7 @@ protected:
 private:
     QWidget* grounded(QWidget* content, Surface::Ground ground, Qt::Edges hairlines);
     void makePlaces();
+    [[nodiscard]] static bool worksAlone(const QString& pane); ///< while no cluster is known
     void showPlace();
     void showFirst();
     void refreshHome();

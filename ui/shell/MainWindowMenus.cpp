@@ -139,7 +139,8 @@ void MainWindow::refreshActions()
     findChild<QAction*>(QStringLiteral("homeAction"))->setEnabled(isAny);
     for (int number = 0; number < m_stack->count(); ++number) {
         findChild<QAction*>(m_stack->entry(number).name + QStringLiteral("Action"))
-            ->setEnabled(isAny && m_header->tabs()->isTabVisible(number));
+            ->setEnabled((isAny || worksAlone(m_stack->entry(number).name))
+                         && m_header->tabs()->isTabVisible(number));
     }
 }
 

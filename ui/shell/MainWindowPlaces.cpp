@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window shows, and the ways there: a cluster, all clusters, the welcome, what needs you.
 #include "ui/certificates/JudgeDialog.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/common/Notices.h"
 #include "ui/common/TableView.h"
 #include "ui/home/HomePage.h"
@@ -97,6 +98,7 @@ void MainWindow::resizeEvent(QResizeEvent* event)
 
 void MainWindow::showPlace()
 {
+    m_header->parentWidget()->show();
     if (m_current) {
         m_stack->showPane(m_stack->currentIndex()); // made with the first cluster
         m_places->setCurrentWidget(m_clusterPlace);
@@ -161,7 +163,10 @@ void MainWindow::refreshNeedBar()
         return;
     }
     m_barNeed = *first;
-    QString text = QStringLiteral("%1: %2. %3").arg(first->clusterName, first->title, first->text);
+    const auto* of = m_context.clusters.service(first->cluster);
+    const QString name = of != nullptr ? clusterName(m_context.clusters, of->status()->identity)
+                                       : first->clusterName;
+    QString text = QStringLiteral("%1: %2. %3").arg(name, first->title, first->text);
     if (needs.size() > 1) {
         text += QLatin1Char(' ')
                 + (needs.size() == 2 ? tr("One more thing needs you.")
@@ -189,15 +194,23 @@ std::optional<ClusterId> MainWindow::lastCluster() const
     return ids.empty() ? std::nullopt : std::optional(ids.front());
 }
 
+bool MainWindow::worksAlone(const QString& pane)
+{
+    return pane == QLatin1String("meteringPane") || pane == QLatin1String("certificatesPane");
+}
+
 /// A pane belongs to a cluster: from the page of all clusters it is the last one's.
 void MainWindow::showPaneOfSome(const QString& name)
 {
-    if (!m_current) {
-        const auto last = lastCluster();
-        if (!last) {
+    if (const auto last = lastCluster(); !m_current && last) {
+        showCluster(*last);
+    } else if (!m_current) {
+        if (!worksAlone(name)) {
             return;
         }
-        showCluster(*last);
+        m_header->parentWidget()->hide();
+        m_list->parentWidget()->show(); // the way back
+        m_places->setCurrentWidget(m_clusterPlace);
     }
     const QWidget* focused = focusWidget();
     showPane(name);

@@ -232,7 +232,7 @@ void RunPage::refreshOffers(const run::RunView& view)
     m_offers = view.offers;
     bool hadFocus = false;
     while (QLayoutItem* item = m_offerRow->takeAt(0)) {
-        hadFocus = hadFocus || item->widget()->hasFocus();
+        hadFocus = hadFocus || item->widget() == window()->focusWidget(); // also behind a dialog
         item->widget()->hide();
         item->widget()->deleteLater();
         delete item;

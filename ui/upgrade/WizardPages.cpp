@@ -320,7 +320,8 @@ void ChecksPage::showChosen()
     const CheckRow* row = m_model->find(m_table->chosenId());
     m_chosen->setVisible(row != nullptr);
     if (row != nullptr) {
-        m_chosen->setText(sentences({dotted({row->title, row->node}), row->found, row->cure}));
+        m_chosen->setText(sentences(
+            {tr("Check \"%1\"").arg(dotted({row->title, row->node})), row->found, row->cure}));
     }
 }
 

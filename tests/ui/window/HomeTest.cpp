@@ -256,6 +256,10 @@ TEST_F(Home, AFirstStartIsAWelcomeAndNothingIsEnabledThatDoesNothing)
         EXPECT_FALSE(find<QAction>(action)->isEnabled()) << action;
     }
     EXPECT_TRUE(find<QAction>("connectAction")->isEnabled());
+    find<QAction>("meteringPaneAction")->trigger();
+    EXPECT_TRUE(find<QWidget>("importUsageButton")->isVisible()) << "files need no cluster";
+    window->showHome();
+    EXPECT_TRUE(find<QWidget>("welcomePage")->isVisible());
     const test::TempDir folder;
     window->openFile(folder.write(QStringLiteral("c"), fixtures::serverPem()));
     EXPECT_TRUE(find<NoticeBar>("judgeNotice")->text().startsWith(QStringLiteral("Clients ")));
