@@ -81,6 +81,7 @@ void LaneChart::setData(const LaneChartData& given)
     }
     const bool lanesChanged = data.lanes.size() != m_data.lanes.size();
     m_data = data;
+    measureTitles();
     m_data.end = std::max(m_data.end, m_data.start + kVisibleMin);
     if (m_fit) {
         m_visibleStart = m_data.start;

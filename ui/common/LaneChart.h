@@ -77,6 +77,7 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
     bool event(QEvent* event) override;
+    void onThemeChanged() override;
 
 private:
     struct Position {
@@ -87,6 +88,7 @@ private:
     };
     [[nodiscard]] QRectF plotRect() const;
     [[nodiscard]] QRectF votersRect() const;
+    void measureTitles();
     [[nodiscard]] double titleWidth() const;
     [[nodiscard]] double x(TimePoint at) const;
     [[nodiscard]] QRectF rectOf(const Position& position) const;
@@ -110,6 +112,7 @@ private:
     bool m_fit = true;
     QString m_currentId;
     double m_dragX = 0;
+    double m_widestTitle = 0; ///< kept: every point that is painted needs it
 };
 
 /// "done", "running" … translated.

@@ -53,7 +53,7 @@ TimePoint firstTick(TimePoint start, Millis step)
 
 } // namespace
 
-double LaneChart::titleWidth() const
+void LaneChart::measureTitles()
 {
     const QFontMetricsF metrics(theme().font(TextStyle::Body));
     double widest =
@@ -62,7 +62,18 @@ double LaneChart::titleWidth() const
         const double star = lane.leader ? theme().px(16) : 0;
         widest = std::max(widest, metrics.horizontalAdvance(lane.title) + star);
     }
-    return std::ceil(std::min(widest, width() / 3.0)) + theme().px(kTitleGap);
+    m_widestTitle = widest;
+}
+
+void LaneChart::onThemeChanged()
+{
+    measureTitles();
+    ThemedWidget::onThemeChanged();
+}
+
+double LaneChart::titleWidth() const
+{
+    return std::ceil(std::min(m_widestTitle, width() / 3.0)) + theme().px(kTitleGap);
 }
 
 QRectF LaneChart::plotRect() const
