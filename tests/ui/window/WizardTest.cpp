@@ -132,7 +132,7 @@ TEST_F(Wizard, AWarningIsShownInFullAndOneClickAway)
     ASSERT_EQ(controller().page(), Page::Checks);
     ASSERT_TRUE(test::waitUntil([&] { return !controller().isBusy(); }));
     EXPECT_EQ(find<QLabel>("chosenCheck")->text(),
-              QStringLiteral("Backup. the last one is nine days old. Take a backup."));
+              QStringLiteral("Check \"Backup\". the last one is nine days old. Take a backup."));
     auto& table = *find<TableView>("checkTable");
     table.clearSelection();
     ASSERT_TRUE(press("firstProblemButton"));

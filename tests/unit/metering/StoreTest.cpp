@@ -177,11 +177,11 @@ TEST(UsageStores, TellPoolsOfOneNameApartByTheirClusters)
     ASSERT_TRUE(store->add(toldBy("a", "anna,CAD,P,2024-03-01 09:00,2024-03-01 11:00\n"
                                        "bert,CAD,P,2024-03-01 10:00,\n")));
     ASSERT_TRUE(store->add(toldBy("b", "eve,CAD,P,2024-03-01 09:30,2024-03-01 10:30\n")));
-    EXPECT_EQ(peaksOf(*store), "CAD,a-prod,P,2024-03-01T09:00:00Z,1\n"
-                               "CAD,b-prod,P,2024-03-01T09:00:00Z,1\n"
-                               "CAD,a-prod,P,2024-03-01T10:00:00Z,2\n"
-                               "CAD,b-prod,P,2024-03-01T10:00:00Z,1\n"
-                               "CAD,a-prod,P,2024-03-01T11:00:00Z,1");
+    EXPECT_EQ(peaksOf(*store), "CAD,a-prod,P,2024-03-01T09:00:00Z,1,10\n"
+                               "CAD,b-prod,P,2024-03-01T09:00:00Z,1,10\n"
+                               "CAD,a-prod,P,2024-03-01T10:00:00Z,2,10\n"
+                               "CAD,b-prod,P,2024-03-01T10:00:00Z,1,10\n"
+                               "CAD,a-prod,P,2024-03-01T11:00:00Z,1,10");
     EXPECT_NE(rowsOf(*store).find("bert,,,,P,,CAD,a-prod,2024-03-01T10:00:00Z,"),
               std::string::npos);
     EXPECT_EQ(store->pools()->size(), 2U);
@@ -215,12 +215,12 @@ TEST(UsageStores, TellPoolsApartThatAnOlderProgramHasMixed)
     EXPECT_EQ(peaksOf(*store).substr(0, 6), "CAD,P,") << "as it was, until a cluster tells";
     EXPECT_EQ(store->add(toldBy("a", ofA))->sessions, (metering::MergeCounts{.known = 1}));
     EXPECT_EQ(store->add(toldBy("b", ofB))->sessions, (metering::MergeCounts{.known = 1}));
-    EXPECT_EQ(peaksOf(*store), "CAD,a-prod,P,2024-02-01T09:00:00Z,1\n"
-                               "CAD,a-prod,P,2024-02-01T10:00:00Z,1\n"
-                               "CAD,a-prod,P,2024-03-01T09:00:00Z,1\n"
-                               "CAD,b-prod,P,2024-03-01T09:00:00Z,1\n"
-                               "CAD,a-prod,P,2024-03-01T10:00:00Z,1\n"
-                               "CAD,b-prod,P,2024-03-01T10:00:00Z,1");
+    EXPECT_EQ(peaksOf(*store), "CAD,a-prod,P,2024-02-01T09:00:00Z,1,10\n"
+                               "CAD,a-prod,P,2024-02-01T10:00:00Z,1,10\n"
+                               "CAD,a-prod,P,2024-03-01T09:00:00Z,1,10\n"
+                               "CAD,b-prod,P,2024-03-01T09:00:00Z,1,10\n"
+                               "CAD,a-prod,P,2024-03-01T10:00:00Z,1,10\n"
+                               "CAD,b-prod,P,2024-03-01T10:00:00Z,1,10");
     EXPECT_EQ(store->add(toldBy("a", ofA))->sessions, (metering::MergeCounts{.known = 1}));
 }
 
