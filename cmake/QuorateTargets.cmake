@@ -24,6 +24,9 @@ if(QUORATE_SANITIZE)
   target_compile_options(quorate_flags INTERFACE $<${fast}:-O1>)
   target_link_options(quorate_flags INTERFACE $<$<NOT:${plain}>:-fsanitize=address,undefined>)
 endif()
+# Only what computes gains from -O3. The rest is smaller without it, and the program starts sooner.
+target_compile_options(quorate_flags INTERFACE
+  $<$<AND:$<CONFIG:Release>,$<NOT:$<BOOL:$<TARGET_PROPERTY:QUORATE_OPTIMISED>>>>:-O2>)
 if(QUORATE_FUZZ)
   target_compile_options(quorate_flags INTERFACE -fsanitize=fuzzer-no-link -O1)
 endif()
@@ -244,14 +247,14 @@ function(quorate_link_first target)
   endforeach()
   target_link_options(${target} PRIVATE LINKER:--push-state,--no-as-needed ${files} -lstdc++
     $<$<BOOL:${QUORATE_LIBC}>:${QUORATE_LIBC}> $<TARGET_FILE:OpenSSL::Crypto>
-    $<$<BOOL:${QUORATE_SQLITE}>:${QUORATE_SQLITE}> $<TARGET_FILE:spdlog::spdlog> $<TARGET_FILE:OpenSSL::SSL>
-    $<TARGET_FILE:Qt6::Network> LINKER:--pop-state)
+    $<$<BOOL:${QUORATE_SQLITE}>:${QUORATE_SQLITE}> $<TARGET_FILE:OpenSSL::SSL>
+    $<TARGET_FILE:Qt6::Network> LINKER:--pop-state,--as-needed,--gc-sections)
 endfunction()
 
 # Shared by all tests: QUORATE_SOURCE_DIR and QUORATE_BINARY_DIR, and what the sanitizers may overlook in other people's
 # libraries. Settings and data go below the build folder; the user's own session bus (and so keychain) is out of reach.
 # AddressSanitizer keeps the last 8 MB that were freed apart (256 by default): what is used after its end is used soon after
-# it. Of what is allocated it spoils the first 64 bytes (4096) and notes five callers (30). All that together took more than
+# it. Of what is allocated it spoils the first 64 bytes (4096) and notes one caller (30). All that together took more than
 # half of many a test's time. To see more callers of a failure: ASAN_OPTIONS=malloc_context_size=30 before the program.
 # Every limit of a wait is three times as long as it says: beside other tests some answers are late, and who waits for what
 # comes loses nothing.
@@ -260,7 +263,7 @@ set(quorate_test_environment
   "HOME=${CMAKE_BINARY_DIR}/test-home" "XDG_CONFIG_HOME=${CMAKE_BINARY_DIR}/test-home/config"
   "XDG_DATA_HOME=${CMAKE_BINARY_DIR}/test-home/data" "XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/test-home/cache"
   "LSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/cmake/lsan.supp:print_suppressions=0"
-  "UBSAN_OPTIONS=print_stacktrace=1" "ASAN_OPTIONS=quarantine_size_mb=8:max_malloc_fill_size=64:malloc_context_size=5"
+  "UBSAN_OPTIONS=print_stacktrace=1" "ASAN_OPTIONS=quarantine_size_mb=8:max_malloc_fill_size=64:malloc_context_size=2"
   "QUORATE_TEST_SLOWNESS=3")
 
 # Where tests/lab keeps its Kubernetes, which the folders above would hide.
@@ -284,7 +287,7 @@ file(WRITE ${quorate_test_list} "")
 # DBUS runs it in a session bus of its own (keychain tests).
 # LAB: it starts a Kubernetes lab.
 # SHARDS n makes n tests of it, NAME_1 …, that ctest can run at the same time.
-# PLACES n (1): how many of the places of `ctest -j` it takes. `./dev test` gives two places a core, since most tests
+# PLACES n (1): how many of the places of `ctest -j` it takes. `./dev test` gives three places a core, since most tests
 # wait most of the time; one that computes all the time takes two.
 function(quorate_test)
   cmake_parse_arguments(PARSE_ARGV 0 arg "GUI;DBUS;LAB" "NAME;LABEL;TIMEOUT;SHARDS;PLACES" "SOURCES;LINKS;PROGRAMS")

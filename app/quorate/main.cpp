@@ -9,6 +9,7 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
+#include <QLibrary>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QStatusBar>
@@ -16,6 +17,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <thread>
 
 namespace {
 
@@ -113,6 +115,17 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .requests = &all.requests()};
 }
 
+/// Fontconfig reads some hundred files before the first letter is drawn. It can do that while Qt
+/// opens the display and we open the store.
+void prepareFonts()
+{
+#ifdef Q_OS_LINUX
+    if (const auto init = QLibrary::resolve(QStringLiteral("fontconfig"), 1, "FcInit")) {
+        reinterpret_cast<int (*)()>(init)();
+    }
+#endif
+}
+
 /// What is answered without a window, so that it needs no display.
 bool isForHelp(int argc, char** argv)
 {
@@ -130,6 +143,7 @@ int main(int argc, char** argv)
     if (isForHelp(argc, argv)) {
         parseArguments(QCoreApplication(argc, argv)); // ends the program
     }
+    std::jthread fonts(prepareFonts);
     QApplication app(argc, argv);
     const Arguments arguments = parseArguments(app);
 
@@ -147,6 +161,7 @@ int main(int argc, char** argv)
     const app::WindowHolder* shown = nullptr;
     options.onKeychainWait = [&shown] { sayKeychainWait(shown); };
     auto services = service::Services::open(options);
+    fonts.join();
     ui::Theme theme;
     theme.setMode(static_cast<ui::ThemeMode>(settings.value(QStringLiteral("theme"), 0).toInt()));
     theme.install(app, services ? ui::Theme::Sheet::Later : ui::Theme::Sheet::Now);

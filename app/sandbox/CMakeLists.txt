@@ -12,4 +12,4 @@ quorate_plain_program(NAME quorate-sandbox
           NodeProducts.cpp NodeRecord.cpp NodeReplication.cpp NodeServices.cpp NodeUpgrade.cpp NodeViews.cpp Options.cpp
           Peers.cpp Server.cpp ServiceSettings.cpp Supervisor.cpp Uploads.cpp main.cpp ActivationCommand.cpp
   OF sandbox base
-  LINKS tl::expected spdlog::spdlog fmt::fmt OpenSSL::SSL OpenSSL::Crypto Threads::Threads PkgConfig::HTTPLIB)
+  LINKS tl::expected OpenSSL::SSL OpenSSL::Crypto Threads::Threads PkgConfig::HTTPLIB)

@@ -49,7 +49,7 @@ Scene tabScene(const char* name, int tab, bool isDialog)
 {
     return {QString::fromLatin1(name),
             [=](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
-                QWidget* window = usageScene("", {.days = 60}, 30).build(stage, theme);
+                QWidget* window = usageScene("", {.days = 7}, 7).build(stage, theme);
                 window->findChild<QTabBar*>(QStringLiteral("usageTabs"))->setCurrentIndex(tab);
                 const auto waitFor = [](const std::function<bool()>& isThere) {
                     while (!isThere()) {

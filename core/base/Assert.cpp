@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Assert.h"
 
-#include <spdlog/spdlog.h>
-
+#include <cstdio>
 #include <cstdlib>
 
 namespace quorate {
 
 void assertionFailed(const char* condition, const char* file, int line)
 {
-    spdlog::critical("broken invariant: {} ({}:{})", condition, file, line);
-    spdlog::shutdown();
+    std::fprintf(stderr, "broken invariant: %s (%s:%d)\n", condition, file, line);
     std::abort();
 }
 

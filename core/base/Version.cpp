@@ -21,7 +21,8 @@ Result<Version> Version::parse(const QString& text)
 
 QString Version::toString() const
 {
-    QString text = QStringLiteral("%1.%2.%3").arg(major).arg(minor).arg(patch);
+    QString text =
+        QString::number(major) + u'.' + QString::number(minor) + u'.' + QString::number(patch);
     if (build != 0) {
         text += QStringLiteral("+%1").arg(build);
     }

@@ -100,26 +100,24 @@ void groupSums(Groups& groups, GroupNumbers& numbers, const Usage& usage,
     }
 }
 
+using Changes = std::span<const Usage::Change>;
 /// Moves the `level` of each group through the changes, and raises its `peak` with it.
-void follow(std::span<const Usage::Change> changes, const Groups& groups,
-            std::vector<qint32>& level, qint32* peak)
+using Follow = std::function<void(Changes changes, qint32* level, qint32* peak)>;
+
+/// For one group, as of a chart: its figures stay in registers. `isIn(session)` is 1 or 0.
+template <typename IsIn>
+Follow followOne(IsIn isIn)
 {
-    if (groups.size() == 2) { // one group, as for a chart: its figures stay in registers
+    return [isIn](Changes changes, qint32* level, qint32* peak) {
         qint32 now = level[1];
         qint32 most = peak[1];
         for (const Usage::Change change : changes) {
-            now += groups.ofSession[change.session()] * (2 * int(change.isStart()) - 1);
+            now += isIn(change.session()) * (2 * int(change.isStart()) - 1);
             most = std::max(most, now);
         }
         level[1] = now;
         peak[1] = most;
-        return;
-    }
-    for (const Usage::Change change : changes) {
-        const std::size_t group = groups.ofSession[change.session()];
-        level[group] += change.isStart() ? 1 : -1;
-        peak[group] = std::max(peak[group], level[group]);
-    }
+    };
 }
 
 /// Before `sumsUntil` sums take the place of the sessions, of which few are left.
@@ -151,6 +149,59 @@ void addSums(PeakTable& table, const Usage& usage, const Groups& groups)
             }
         }
     }
+}
+
+PeakTable peaksBy(const Follow& follow, const Usage& usage, const Groups& groups,
+                  std::vector<qint64> bounds)
+{
+    PeakTable table{std::move(bounds), groups.size(), {}};
+    const std::size_t periods = table.periods();
+    const std::size_t width = groups.size();
+    table.peaks.resize(periods * width);
+    if (periods == 0) {
+        return table;
+    }
+    const qint64 first = usage.sums().empty() ? table.bounds.front() : usage.sumsUntil();
+    std::vector<std::size_t> from; // of the changes of each period, and the end of the last one
+    std::ranges::transform(table.bounds, std::back_inserter(from), [&usage, first](qint64 bound) {
+        return usage.changeAt(std::max(bound, first));
+    });
+    const auto changes = [&usage](std::size_t begin, std::size_t end) {
+        return std::span(usage.changes()).subspan(begin, end - begin);
+    };
+    // Each thread follows some periods as if nothing had been in use before; what was is added
+    // then. Part 0 is what was before the first period.
+    const std::size_t parts =
+        std::clamp<std::size_t>((from.back() - from.front()) / kPartChanges, 1, periods);
+    std::vector<std::vector<qint32>> level(parts + 1, std::vector<qint32>(width));
+    std::vector<qint32> most(periods * width);
+    const auto followPart = [&](std::size_t part) {
+        if (part == 0) {
+            std::vector<qint32> unused(width);
+            follow(changes(0, from.front()), level[0].data(), unused.data());
+            return;
+        }
+        for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
+             ++period) {
+            qint32* peak = most.data() + period * width;
+            std::ranges::copy(level[part], peak);
+            follow(changes(from[period], from[period + 1]), level[part].data(), peak);
+        }
+    };
+    eachInParallel(parts + 1, followPart);
+    std::vector<qint32> before = level[0];
+    for (std::size_t part = 1; part <= parts; ++part) {
+        for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
+             ++period) {
+            for (std::size_t group = 1; group < width; ++group) {
+                table.peaks[period * width + group] =
+                    quint32(before[group] + most[period * width + group]);
+            }
+        }
+        std::ranges::transform(before, level[part], before.begin(), std::plus());
+    }
+    addSums(table, usage, groups);
+    return table;
 }
 
 } // namespace
@@ -216,54 +267,44 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
 
 PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bounds)
 {
-    PeakTable table{std::move(bounds), groups.size(), {}};
-    const std::size_t periods = table.periods();
-    const std::size_t width = groups.size();
-    table.peaks.resize(periods * width);
-    if (periods == 0) {
-        return table;
+    const Follow several = [&groups](Changes changes, qint32* level, qint32* peak) {
+        for (const Usage::Change change : changes) {
+            const std::size_t group = groups.ofSession[change.session()];
+            level[group] += change.isStart() ? 1 : -1;
+            peak[group] = std::max(peak[group], level[group]);
+        }
+    };
+    const Follow one = followOne([&groups](std::size_t at) { return groups.ofSession[at]; });
+    return peaksBy(groups.size() == 2 ? one : several, usage, groups, std::move(bounds));
+}
+
+PeakTable totalPeaks(const Usage& usage, const Selection& selection, std::vector<qint64> bounds)
+{
+    const std::vector<Chosen> chosen = chosenOf(usage, selection);
+    Groups groups{.names = {{}}};
+    GroupNumbers numbers(groups);
+    numbers.of({});
+    if (const auto of = sumsFor(selection, {})) {
+        groupSums(groups, numbers, usage, chosen, {}, *of);
     }
-    const qint64 first = usage.sums().empty() ? table.bounds.front() : usage.sumsUntil();
-    std::vector<std::size_t> from; // of the changes of each period, and the end of the last one
-    std::ranges::transform(table.bounds, std::back_inserter(from), [&usage, first](qint64 bound) {
-        return usage.changeAt(std::max(bound, first));
-    });
-    const auto changes = [&usage](std::size_t begin, std::size_t end) {
-        return std::span(usage.changes()).subspan(begin, end - begin);
-    };
-    // Each thread follows some periods as if nothing had been in use before; what was is added
-    // then. Part 0 is what was before the first period.
-    const std::size_t parts =
-        std::clamp<std::size_t>((from.back() - from.front()) / kPartChanges, 1, periods);
-    std::vector<std::vector<qint32>> level(parts + 1, std::vector<qint32>(width));
-    std::vector<qint32> most(periods * width);
-    const auto followPart = [&](std::size_t part) {
-        if (part == 0) {
-            std::vector<qint32> unused(width);
-            follow(changes(0, from.front()), groups, level[0], unused.data());
-            return;
-        }
-        for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
-             ++period) {
-            qint32* peak = most.data() + period * width;
-            std::ranges::copy(level[part], peak);
-            follow(changes(from[period], from[period + 1]), groups, level[part], peak);
-        }
-    };
-    eachInParallel(parts + 1, followPart);
-    std::vector<qint32> before = level[0];
-    for (std::size_t part = 1; part <= parts; ++part) {
-        for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
-             ++period) {
-            for (std::size_t group = 1; group < width; ++group) {
-                table.peaks[period * width + group] =
-                    quint32(before[group] + most[period * width + group]);
+    const Sessions& sessions = usage.sessions();
+    constexpr std::size_t kBits = 32;
+    std::vector<quint32> isIn((sessions.size() + kBits - 1) / kBits, ~0U);
+    for (const Chosen& each : chosen) {
+        inParallel(sessions.size(), [&](std::size_t first, std::size_t last) {
+            for (std::size_t word = (first + kBits - 1) / kBits; word * kBits < last; ++word) {
+                quint32 bits = 0;
+                for (std::size_t at = std::min((word + 1) * kBits, sessions.size());
+                     at-- > word * kBits;) {
+                    bits = 2 * bits + each.ids[sessions.name(each.field, at)];
+                }
+                isIn[word] &= bits;
             }
-        }
-        std::ranges::transform(before, level[part], before.begin(), std::plus());
+        });
     }
-    addSums(table, usage, groups);
-    return table;
+    return peaksBy(
+        followOne([&isIn](std::size_t at) { return int(isIn[at / kBits] >> at % kBits & 1); }),
+        usage, groups, std::move(bounds));
 }
 
 std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection, Period period,

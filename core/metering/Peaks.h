@@ -44,6 +44,11 @@ struct PeakTable {
 /// only sums and a group has several of an hour, it is at most what they are together.
 [[nodiscard]] PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bounds);
 
+/// The same for all of the selection as group 1. Quicker: it needs a bit for each session, not a
+/// group's number.
+[[nodiscard]] PeakTable totalPeaks(const Usage& usage, const Selection& selection,
+                                   std::vector<qint64> bounds);
+
 /// The periods that the selection and the data have in common; empty when there is none. Of a
 /// selection by user, for example, there are no data where only sums are kept. The first and the
 /// last period are cut to the selected time.

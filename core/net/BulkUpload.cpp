@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/BulkUpload.h"
 
+#include "core/base/Owned.h"
+#include "core/net/Curl.h"
 #include "core/net/CurlProxy.h"
 #include "core/net/UploadTransfer.h"
-
-#include <curl/curl.h>
 
 #include <algorithm>
 
@@ -31,8 +31,7 @@ public:
         if (auto opened = m_window.open(m_options.sizeBytes); !opened) {
             return fail(opened.error());
         }
-        const std::unique_ptr<CURLM, decltype(&curl_multi_cleanup)> multi(curl_multi_init(),
-                                                                          &curl_multi_cleanup);
+        const Owned<CURLM, curl_multi_cleanup> multi(curl_multi_init());
         UploadPack pack{m_options, m_window, TlsPolicy::make(m_options.trust), multi.get(), {}, {}};
         pack.clock.start();
         ProxyChoice proxies; // the system's

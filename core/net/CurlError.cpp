@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/CurlError.h"
 
-#include <curl/curl.h>
+#include "core/net/Curl.h"
 
 #include <cerrno>
 

@@ -2,9 +2,8 @@
 // How a request is told to libcurl.
 #include "core/net/HttpExchange.h"
 
+#include "core/net/Curl.h"
 #include "core/net/CurlProxy.h"
-
-#include <curl/curl.h>
 
 namespace quorate::net {
 namespace {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/UploadTransfer.h"
 
+#include "core/net/Curl.h"
 #include "core/net/CurlError.h"
 #include "core/net/CurlProxy.h"
-
-#include <curl/curl.h>
 
 #include <algorithm>
 

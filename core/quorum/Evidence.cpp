@@ -191,10 +191,12 @@ void orderVoters(Evidence& evidence)
 void chooseLeader(Evidence& evidence)
 {
     qint64 term = -1;
-    std::map<NodeId, int> votes;
+    std::vector<std::pair<const NodeId*, int>> votes;
     for (const Observation* answer : evidence.ofMembers) {
         evidence.leaderExpected |= answer->cluster.term > 0;
-        const auto named = leaderNamedBy(*answer);
+        const NodeId* named = answer->self.leader      ? &answer->node
+                              : answer->cluster.leader ? &*answer->cluster.leader
+                                                       : nullptr;
         if (!named || answer->cluster.term < term) {
             continue;
         }
@@ -202,13 +204,15 @@ void chooseLeader(Evidence& evidence)
             term = answer->cluster.term;
             votes.clear();
         }
-        ++votes[*named];
+        const auto known = std::ranges::find_if(
+            votes, [named](const auto& each) { return *each.first == *named; });
+        ++(known != votes.end() ? *known : votes.emplace_back(named, 0)).second;
     }
     int most = 0;
     for (const auto& [node, count] : votes) {
-        if (count > most) {
+        if (count > most || (count == most && *node < *evidence.leader)) {
             most = count;
-            evidence.leader = node;
+            evidence.leader = *node;
         }
     }
 }

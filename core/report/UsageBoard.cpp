@@ -148,12 +148,8 @@ Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question,
 {
     const Usage& usage = data.sessions;
     UsageBoard board{.selection = selectionOf(usage, question, zone)};
-    const auto groups = group(usage, board.selection, {});
-    if (!groups) {
-        return fail(groups.error());
-    }
     board.facts.hourly =
-        peaks(usage, *groups, boundsOf(usage, board.selection, Period::Hour, zone));
+        totalPeaks(usage, board.selection, boundsOf(usage, board.selection, Period::Hour, zone));
     addSteps(board, usage, zone);
     return board;
 }

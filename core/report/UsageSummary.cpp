@@ -123,7 +123,7 @@ Result<UsageFacts> usageFacts(const UsageReport& report)
     const auto bounds = [&](Period period) {
         return boundsOf(usage, report.selection, period, report.zone);
     };
-    facts.hourly = peaks(usage, *all, bounds(Period::Hour));
+    facts.hourly = totalPeaks(usage, report.selection, bounds(Period::Hour));
     facts.week = heatMap(facts.hourly, usage, report.zone);
     for (std::size_t at = 0; all->size() > 1 && at < facts.hourly.periods(); ++at) {
         if (facts.hourly.at(at, 1) > facts.peak) {

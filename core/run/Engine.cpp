@@ -242,7 +242,8 @@ std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)
 
 QString keyOf(const RunState& state, const PlanStep& step)
 {
-    return QStringLiteral("%1/%2/%3").arg(state.id.value, step.id.value).arg(state.generation);
+    return QStringLiteral("%1/%2/%3")
+        .arg(state.id.value, step.id.value, QString::number(state.generation));
 }
 
 QString verbOf(const PlanStep& step)

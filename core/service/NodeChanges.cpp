@@ -29,17 +29,23 @@ QString nodeChange(const std::vector<NodeRecord>& listed)
     std::set<NodeId> voters;
     for (const NodeRecord& record : listed) {
         known.insert(record.id);
+    }
+    bool isAnyNamed = false;
+    for (const NodeRecord& record : listed) {
         if (!record.isReachable()) {
             continue;
         }
         for (const PeerView& member : record.last->cluster.members) {
-            named.insert(member.id);
+            isAnyNamed = true;
+            if (std::ranges::count(listed, member.id, &NodeRecord::id) > 0) { // few of thousands
+                named.insert(member.id);
+            }
             if (member.voter && !member.address.isEmpty()) { // else it could not be asked anyway
                 voters.insert(member.id);
             }
         }
     }
-    if (named.empty()) {
+    if (!isAnyNamed) {
         return !listed.empty() && std::ranges::all_of(listed, isSilent) ? QStringLiteral("silent")
                                                                         : QString();
     }

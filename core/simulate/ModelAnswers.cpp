@@ -74,26 +74,37 @@ void ModelCluster::observe(const ModelNode& node, TimePoint now, const ClusterVi
     self.version = node.version;
     self.leader = m_leader == node.id;
     self.cordoned = node.cordoned;
-    self.bootId = node.bootId;
+    if (self.bootId.constData() != node.bootId.constData()) {
+        self.bootId = node.bootId;
+    }
     self.appliedIndex = node.applied;
     self.diskFreeBytes = node.diskFull ? 0 : kDiskFree;
     self.updatesAvailable = node.updatesAvailable;
     self.rebootNeeded = node.rebootNeeded;
     self.verification =
         node.verificationFailed ? QStringLiteral("failed") : QStringLiteral("passed");
-    self.services.clear();
+    self.services.resize(static_cast<std::size_t>(node.services.size() + m_services.size()));
+    auto next = self.services.begin();
+    const auto tell = [&next](const QString& service, bool running) {
+        if (next->id.constData() != service.constData()) {
+            *next = {service, service};
+        }
+        next++->running = running;
+    };
     for (const QString& service : node.services) {
-        self.services.push_back({service, service, true});
+        tell(service, true);
     }
     for (const QString& service : m_services) {
-        self.services.push_back({service, service, !node.stopped.contains(service)});
+        tell(service, !node.stopped.contains(service));
     }
     self.conditions.clear();
     if (node.verificationFailed) {
         self.conditions.push_back({QStringLiteral("verification-failed"), Severity::Error,
                                    QStringLiteral("the verification of the installation failed")});
     }
-    answer.cluster.leader = seen.leader;
+    if (answer.cluster.leader != seen.leader) {
+        answer.cluster.leader = seen.leader;
+    }
     answer.cluster.term = seen.term;
     answer.cluster.appliedIndex = node.applied;
     for (std::size_t index = 0; index < seen.members.size(); ++index) {

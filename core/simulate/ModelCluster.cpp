@@ -204,7 +204,7 @@ void ModelCluster::judgeTwice(const ModelOperation& operation)
     }
     const QString where =
         operation.target.node ? operation.target.node->value : QStringLiteral("cluster");
-    const QString step = operation.key.section(QLatin1Char('/'), 1, 1);
+    const QString step = operation.key.left(operation.key.lastIndexOf(u'/')); // whichever try
     if (++m_executed[where + QLatin1Char('/') + step] > 1) {
         m_violations.push_back(QStringLiteral("acted-twice"));
     }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Wait.h"
 
+#include <algorithm>
 #include <gtest/gtest.h>
 
 #include <QCoreApplication>
+#include <QElapsedTimer>
 #include <QEventLoop>
 #include <QTimer>
 
@@ -44,6 +46,10 @@ void spinUntilFinished(QFutureWatcherBase& watcher, const std::function<void()>&
 bool waitUntil(const std::function<bool()>& predicate, Millis limit, const Location& at)
 {
     constexpr Millis kLook{5};
+    // One that starts a program or makes a handshake would keep a processor busy, and the server's
+    // too.
+    constexpr int kPauseFactor = 5;
+    constexpr Millis kPauseMax{400};
     QEventLoop loop;
     bool reached = predicate();
     if (reached) {
@@ -51,9 +57,14 @@ bool waitUntil(const std::function<bool()>& predicate, Millis limit, const Locat
     }
     QTimer look;
     QObject::connect(&look, &QTimer::timeout, &loop, [&] {
+        QElapsedTimer cost;
+        cost.start();
         if (predicate()) {
             reached = true;
+            look.stop();
             loop.quit();
+        } else {
+            look.start(std::clamp(Millis(cost.elapsed() * kPauseFactor), kLook, kPauseMax));
         }
     });
     look.start(kLook);

@@ -218,8 +218,8 @@ INSTANTIATE_TEST_SUITE_P(
         Planted{"raw-new", "core/net/A.cpp", "auto* a = new QTimer();"},
         Planted{"raw-new", "core/net/A.cpp", "auto* a = new QTimer;"},
         Planted{"logged-authorization", "core/net/A.cpp",
-                "spdlog::"
-                "info(\"Authorization: {}\", a);"},
+                "q"
+                "Info(\"Authorization: %s\", a);"},
         Planted{"colour", "ui/cluster/A.cpp", "label->setStyleSheet(\"#ff0000\");"},
         Planted{"colour", "ui/cluster/A.cpp", "QColor c(Qt::red);"},
         Planted{"colour", "ui/cluster/A.cpp", "auto c = QColor(12, 3, 4);"},

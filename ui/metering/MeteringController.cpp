@@ -31,6 +31,7 @@ void returnLargeBlocks()
     constexpr int kLargeBytes = 4 << 20; // our own: above a page of an API server's list
     mallopt(M_MMAP_THRESHOLD, kLargeBytes);
     mallopt(M_TRIM_THRESHOLD, kLargeBytes);
+    malloc_trim(0);
 #endif
 }
 
@@ -68,6 +69,7 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     if (!denials) {
         return fail(std::move(denials).error());
     }
+    returnLargeBlocks();
     return std::make_shared<const UsageData>(
         UsageData{*std::move(sessions), *std::move(denials), *days, report::Pseudonyms(*key)});
 }

@@ -218,8 +218,14 @@ Result<product::PropertySet> decodePropertySet(const QJsonObject& object)
 Async<Inventory> ServicesApi::inventory(std::stop_token stop)
 {
     std::vector<Async<NodeServices>> asked;
+    const std::vector<ClusterFileNode> members = m_nodes->members();
     for (const NodeClientPtr& node : m_nodes->all()) {
-        asked.push_back(askNode(node, stop));
+        // One that was removed answers until it is reset. A server that stands alone names only
+        // itself.
+        if (members.size() < 2
+            || std::ranges::count(members, node->id(), &ClusterFileNode::id) > 0) {
+            asked.push_back(askNode(node, stop));
+        }
     }
     return andThen(
         whoAnswers<NodeServices>(std::move(asked)),

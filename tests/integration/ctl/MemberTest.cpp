@@ -82,5 +82,20 @@ TEST(CtlBackup, ADamagedCopyIsNotCompleteAndASilentNodeIsNamed)
     EXPECT_TRUE(list().value(u"sentence").toString().contains(u"No answer from node-3"));
 }
 
+TEST(CtlMember, OneThatWasRemovedIsNotCountedThoughItStillAnswers)
+{
+    PracticeCluster cluster(test::text("mss"), 3, 600);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    ASSERT_EQ(ctl.run(test::text("member remove node-3 --yes").split(u' ')).exitCode, 0);
+    EXPECT_TRUE(sandboxtest::eventually([&] {
+        return ctl.run(test::text("service list").split(u' '))
+                   .last()
+                   .value(u"workloads")[0][u"wanted"]
+                   .toInt()
+               == 2;
+    }));
+}
+
 } // namespace
 } // namespace quorate::ctltest

@@ -3,7 +3,7 @@
 get_property(core GLOBAL PROPERTY QUORATE_CORE)
 quorate_plain_library(NAME plain
   OF ${core} quoratectl
-  LINKS Qt6::Network Qt6::Sql tl::expected spdlog::spdlog fmt::fmt yaml-cpp CURL::libcurl OpenSSL::SSL OpenSSL::Crypto
+  LINKS Qt6::Network Qt6::Sql tl::expected yaml-cpp CURL::libcurl OpenSSL::SSL OpenSSL::Crypto
     LibArchive::LibArchive Qt6Keychain::Qt6Keychain Threads::Threads)
 quorate_add_procedures(quorate_plain)
 quorate_add_translations(quorate_plain)

@@ -194,11 +194,6 @@ TEST(TextTest, SizesArePowersOfTen)
     EXPECT_EQ(toBytesText(2'100'000'000'000), QStringLiteral("2.1 TB"));
 }
 
-TEST(TextTest, QStringInFmt)
-{
-    EXPECT_EQ(fmt::format("{}|{:>6}", QStringLiteral("ä"), QStringLiteral("ab")), "ä|    ab");
-}
-
 TEST(AssertDeathTest, BrokenInvariantEndsTheProgramAndSaysWhere)
 {
     ::testing::FLAGS_gtest_death_test_style = "threadsafe";
