@@ -35,9 +35,9 @@ set(folders
   core/service
   app/sandbox app/quoratectl)
 if(QUORATE_WIDGETS)
-  list(APPEND folders ui/common ui/connect ui/cluster ui/home ui/upgrade ui/activity ui/certificates ui/metering
-    ui/products ui/shell app/quorate
-    tests/fixtures app/screenshots)
+  file(GLOB quorate_ui CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ui/*/CMakeLists.txt)
+  list(TRANSFORM quorate_ui REPLACE "/CMakeLists.txt" "")
+  list(APPEND folders ${quorate_ui} app/quorate tests/fixtures app/screenshots)
 endif()
 foreach(folder IN LISTS folders)
   if(EXISTS ${CMAKE_SOURCE_DIR}/${folder}/CMakeLists.txt)

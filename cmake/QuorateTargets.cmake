@@ -18,7 +18,7 @@ if(QUORATE_SANITIZE)
   set(plain $<BOOL:$<TARGET_PROPERTY:QUORATE_PLAIN>>)
   set(fast $<BOOL:$<TARGET_PROPERTY:QUORATE_OPTIMISED>>)
   foreach(option IN ITEMS -fsanitize=address${undefined} -fno-sanitize=null,alignment,vptr -fno-omit-frame-pointer
-      -fno-sanitize-recover=undefined)
+      -fno-sanitize-recover=undefined $<$<CXX_COMPILER_ID:Clang>:-fsanitize-address-use-after-return=never>)
     target_compile_options(quorate_flags INTERFACE $<$<NOT:${plain}>:${option}>)
   endforeach()
   target_compile_options(quorate_flags INTERFACE $<${fast}:-O1>)
@@ -41,7 +41,12 @@ if(QUORATE_CCACHE AND CMAKE_HOST_SYSTEM_NAME STREQUAL Linux)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_SOURCE_DIR}/cmake/cached)
 endif()
 
-# Eight sources at once, tests too, or most of a build is reading the same headers again. So names in unnamed namespaces
+set(quorate_batch 8)
+if(QUORATE_SANITIZE) # hardly optimised: headers and templates are most of the work
+  set(quorate_batch 24)
+endif()
+
+# Several sources at once, tests too, or most of a build is reading the same headers again. So names in unnamed namespaces
 # must differ within a folder; what two tests both need belongs beside them. `./dev test --full` compiles each source alone,
 # which finds missing includes. A source with
 # a tr() of its own (there are a few, for the words of what is no QObject) or with definitions of its own stays alone.
@@ -60,7 +65,12 @@ function(_quorate_unite target)
       endif()
     endif()
   endforeach()
-  _quorate_write_units(units ${target} 8 ${united})
+  get_target_property(for_tests ${target} QUORATE_FOR_TESTS)
+  set(batch ${quorate_batch})
+  if(for_tests)
+    set(batch 8) # a changed test is compiled in seconds
+  endif()
+  _quorate_write_units(units ${target} ${batch} ${united})
   target_sources(${target} PRIVATE ${units})
   set_source_files_properties(${united} PROPERTIES HEADER_FILE_ONLY ON) # moc still looks at them
 endfunction()
@@ -190,7 +200,7 @@ function(quorate_plain_program)
   cmake_parse_arguments(PARSE_ARGV 0 arg "" "NAME" "SOURCES;OF;LINKS")
   _quorate_reject_unparsed(arg)
   list(TRANSFORM arg_SOURCES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-  _quorate_write_units(units ${arg_NAME} 12 ${arg_SOURCES})
+  _quorate_write_units(units ${arg_NAME} 24 ${arg_SOURCES})
   add_executable(${arg_NAME} ${units})
   set_target_properties(${arg_NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   _quorate_make_plain(${arg_NAME} "${arg_OF}" "${arg_LINKS}")
@@ -211,7 +221,7 @@ function(_quorate_make_plain target libraries links)
     get_target_property(sources quorate_${library} SOURCES)
     list(FILTER sources INCLUDE REGEX "^[^/].*\\.cpp$")
     list(TRANSFORM sources PREPEND ${folder}/)
-    _quorate_write_units(units ${target}_${library} 8 ${sources}) # as in the library
+    _quorate_write_units(units ${target}_${library} ${quorate_batch} ${sources}) # as in the library
     get_target_property(moc quorate_${library} AUTOMOC)
     if(moc) # what moc made serves here, too
       get_target_property(folder quorate_${library} BINARY_DIR)

@@ -28,8 +28,8 @@ Background::Background(ui::MainWindow& window, const ui::UiContext& context)
     connect(&m_tray, &QSystemTrayIcon::messageClicked, this, &Background::showWindow);
     connect(&window, &ui::MainWindow::hiddenWhileRunning, this, &Background::goOn);
     connect(&context.runs, &service::RunService::runChanged, this, &Background::sayWhat);
-    connect(&window, &ui::MainWindow::quitWanted, this, &Background::finished);
-    connect(&window, &ui::MainWindow::workEnded, this, [this] {
+    connect(&window.work(), &ui::WorkWatch::quitWanted, this, &Background::finished);
+    connect(&window.work(), &ui::WorkWatch::workEnded, this, [this] {
         if (m_isClosed) {
             Q_EMIT finished();
         }
@@ -62,7 +62,8 @@ void Background::goOn()
     m_isClosed = true;
     QApplication::setQuitOnLastWindowClosed(false);
     sayWhat();
-    const QString what = m_window.isRunUnderWay() ? tr("The run goes on") : tr("The work goes on");
+    const QString what =
+        m_window.work().isRunUnderWay() ? tr("The run goes on") : tr("The work goes on");
     if (QSystemTrayIcon::isSystemTrayAvailable()) {
         m_tray.show();
         notify(what, tr("Click the icon, or start Quorate again, to see it."));
@@ -134,9 +135,9 @@ void Background::notify(const QString& title, const QString& text)
 /// Again whenever a run changes: it may end while an act, or another run, goes on or waits.
 void Background::sayWhat()
 {
-    m_tray.setToolTip(m_window.isRunUnderWay()   ? tr("Quorate: a run is under way")
-                      : m_window.isActUnderWay() ? tr("Quorate: an action is under way")
-                                                 : tr("Quorate: a run waits for you"));
+    m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is under way")
+                      : m_window.work().isActUnderWay() ? tr("Quorate: an action is under way")
+                                                        : tr("Quorate: a run waits for you"));
 }
 
 } // namespace quorate::app

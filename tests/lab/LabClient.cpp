@@ -49,7 +49,11 @@ QJsonObject LabReply::json() const { return QJsonDocument::fromJson(body).object
 LabReply sendCall(const QString& origin, const LabIdentity& identity, const LabCall& call)
 {
     LabReply reply;
-    const Handle curl(curl_easy_init(), &curl_easy_cleanup);
+    // Whoever polls keeps the connection: a handshake costs both sides more than the answer.
+    thread_local const Handle curl(curl_easy_init(), &curl_easy_cleanup);
+    curl_easy_reset(curl.get());
+    curl_easy_setopt(curl.get(), CURLOPT_MAXAGE_CONN, 1L);
+    curl_easy_setopt(curl.get(), CURLOPT_MAXCONNECTS, 16L);
     const QByteArray type = "Content-Type: " + contentType(call);
     const Headers headers(curl_slist_append(nullptr, type.constData()), &curl_slist_free_all);
     describe(curl.get(), identity, call);

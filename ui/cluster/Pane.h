@@ -27,6 +27,8 @@ public:
 Q_SIGNALS:
     /// A link in a pane that leads to another one: "upgrade", "nodes", "activity", "run:7f3a".
     void linkChosen(const QString& target);
+    /// What kept the program from ending is done.
+    void workEnded();
 
 protected:
     [[nodiscard]] service::ClusterService* cluster() const { return m_cluster; }

@@ -38,7 +38,7 @@ private:
 
 /// A coloured strip across a pane: open obligations, read-only mode, an error that stays. Announced
 /// when it appears.
-class NoticeBar final : public ThemedWidget {
+class NoticeBar : public ThemedWidget {
     Q_OBJECT
 
 public:

@@ -215,6 +215,7 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     int lost = 0;
     int unknown = 0;
     std::optional<TimePoint> oldest;
+    int weakened = 0;
     for (const ClusterId& id : clusters.clusters()) {
         const auto* service = clusters.service(id);
         if (service == nullptr) {
@@ -223,13 +224,15 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
         const auto status = service->status();
         lost += status->assessment.state == quorum::ClusterState::Lost ? 1 : 0;
         unknown += status->assessment.state == quorum::ClusterState::Unknown ? 1 : 0;
+        weakened += status->assessment.state == quorum::ClusterState::AtRisk ? 1 : 0;
         const auto answered = status->snapshot->newestAnswer();
         oldest = oldest && answered ? std::min(oldest, answered) : oldest ? oldest : answered;
     }
     QuorumBannerText text;
-    text.tone = lost > 0 ? Tone::Bad : !needs.empty() ? Tone::Warn : Tone::Ok;
-    text.glyph = lost > 0 ? Glyph::Cross : !needs.empty() ? Glyph::Triangle : Glyph::Dot;
-    text.head = needs.empty()       ? tr("Nothing needs you.")
+    const bool warns = !needs.empty() || weakened + unknown > 0;
+    text.tone = lost > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
+    text.glyph = lost > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
+    text.head = needs.empty() ? (warns ? tr("Nothing waits for you.") : tr("Nothing needs you."))
                 : needs.size() == 1 ? tr("One thing needs you.")
                                     : tr("%1 things need you.").arg(needs.size());
     text.rest =
@@ -242,6 +245,11 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                ? tr("The state of %1 clusters is not known; no other has lost its majority.")
                      .arg(unknown)
                : tr("No cluster has lost its majority."));
+    if (weakened > 0) {
+        text.rest.prepend(QLatin1Char(' ')
+                          + (weakened == 1 ? tr("One cluster is at risk.")
+                                           : tr("%1 clusters are at risk.").arg(weakened)));
+    }
     if (oldest) {
         text.age = tr("oldest answer %1").arg(durationText(now - *oldest));
     }

@@ -2,35 +2,28 @@
 #include "ui/shell/MainWindow.h"
 
 #include "core/base/VisibleText.h"
-#include "core/domain/PlatformFacts.h"
-#include "ui/activity/ActivityPane.h"
-#include "ui/certificates/CertificatesPane.h"
-#include "ui/cluster/NodesPane.h"
-#include "ui/cluster/OverviewPane.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Format.h"
 #include "ui/common/TableView.h"
-#include "ui/connect/ConnectDialog.h"
-#include "ui/metering/MeteringPane.h"
-#include "ui/products/ProductsPane.h"
+#include "ui/home/HomePage.h"
+#include "ui/home/WelcomePage.h"
+#include "ui/shell/ClusterActions.h"
 #include "ui/shell/ClusterHeader.h"
 #include "ui/shell/ClusterList.h"
-#include "ui/shell/EnvironmentMenu.h"
-#include "ui/shell/PaneStack.h"
+#include "ui/shell/MenuBar.h"
+#include "ui/shell/NeedBar.h"
+#include "ui/shell/Panes.h"
 #include "ui/shell/PracticeMenu.h"
+#include "ui/shell/PracticeStart.h"
+#include "ui/shell/StatusStrip.h"
+#include "ui/shell/WindowInput.h"
 #include "ui/upgrade/UpgradePane.h"
 
-#include <QCloseEvent>
+#include <QBoxLayout>
 #include <QDialog>
-#include <QLabel>
 #include <QLineEdit>
-#include <QMenu>
 #include <QScreen>
 #include <QSettings>
-#include <QStatusBar>
 #include <QTabBar>
-#include <QTimer>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -38,6 +31,8 @@ namespace quorate::ui {
 namespace {
 
 constexpr auto kGeometryKey = "window/geometry";
+constexpr int kSideWidth = 232;          ///< pixels at 100 %
+constexpr double kSideShare = 0.27;      ///< of the window at most, with large text
 constexpr QSize kFirstSize{1280, 800};   ///< fits a small laptop
 constexpr Millis kStatusAge{1500};       ///< a service that lives has a new one each second
 constexpr QSize kSmallestSize{800, 560}; ///< below the 1024 × 700 that must fit
@@ -55,14 +50,28 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     m_list = new ClusterList(context, this);
     m_header = new ClusterHeader(context, this);
     m_stack = new PaneStack(this);
+    m_work = new WorkWatch(context, this);
+    m_actions = new ClusterActions(context, this);
+    m_links = new Links(context, *this, *m_actions);
     makePanes();
-
     makePlaces();
-    makeMenus();
-    makeStatusStrip();
-    watchWork();
+    setMenuBar(m_menus = new MenuBar(context, *this, *m_stack, *m_actions));
+    setStatusBar(m_strip = new StatusStrip(context, this));
 
-    connect(m_nodeActions, &NodeActions::logsChosen, this, &MainWindow::showLogs);
+    connect(new WindowInput(this), &WindowInput::fileDropped, m_links, &Links::openFile,
+            Qt::QueuedConnection);
+    connect(&context.runs, &service::RunService::runsChanged, this, &MainWindow::refreshBars);
+    connect(&context.runs, &service::RunService::runChanged, this, &MainWindow::refreshBars);
+    connect(m_actions, &ClusterActions::changed, this, &MainWindow::refreshBars);
+    connect(m_actions, &ClusterActions::connected, this, &MainWindow::showCluster);
+    connect(m_actions, &ClusterActions::message, m_strip, &StatusStrip::tell);
+    connect(m_links, &Links::alertsChosen, m_menus, &MenuBar::showAlerts);
+    connect(m_links, &Links::message, m_strip, &StatusStrip::tell);
+    connect(m_work, &WorkWatch::message, m_strip, &StatusStrip::tell);
+    connect(&m_menus->practice(), &PracticeMenu::busyWith, m_strip, &StatusStrip::tell);
+    connect(m_nodeActions, &NodeActions::started, m_strip, &StatusStrip::tellWithTime);
+    connect(m_nodeActions, &NodeActions::finished, m_strip, &StatusStrip::tellWithTime);
+    connect(m_nodeActions, &NodeActions::logsChosen, m_links, &Links::showLogs);
     connect(m_list, &ClusterList::clusterChosen, this, &MainWindow::showCluster);
     connect(m_list, &ClusterList::homeChosen, this, &MainWindow::showHome);
     connect(m_list, &ClusterList::clusterClicked, this, [this] {
@@ -71,7 +80,7 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
         }
     });
     connect(m_list, &ClusterList::connectRequested, this, [this] { openConnectDialog(); });
-    connect(m_list, &ClusterList::workChosen, this, &MainWindow::followLink);
+    connect(m_list, &ClusterList::workChosen, m_links, &Links::followLink);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this, [this] {
         if (!m_current || m_context.clusters.service(*m_current) == nullptr) {
             showFirst();
@@ -106,56 +115,29 @@ QWidget* MainWindow::grounded(QWidget* content, Surface::Ground ground, Qt::Edge
 
 void MainWindow::makePanes()
 {
-    const auto fillMenu = [this](QMenu& menu, const QStringList& ids) {
-        if (ids.size() == 1) { // which is the chosen node then
-            menu.addAction(m_nodeActions->heading());
-            menu.addActions(m_nodeActions->actions());
-            menu.addSeparator();
-            menu.addActions(m_nodeActions->doors());
-        }
-    };
-    connect(m_stack, &PaneStack::paneMade, this, [this](Pane* pane) {
-        connect(pane, &Pane::linkChosen, this, &MainWindow::followLink);
-    });
-    addPane(QStringLiteral("overviewPane"), tr("Overview"), [this, fillMenu](QWidget* parent) {
-        auto* overview = new OverviewPane(m_context, *m_nodeActions, parent);
-        overview->setRowMenu(fillMenu);
-        return overview;
-    });
-    addPane(QStringLiteral("nodesPane"), tr("Nodes"), [this, fillMenu](QWidget* parent) {
-        auto* nodes = new NodesPane(m_context, *m_nodeActions, parent);
-        nodes->setRowMenu(fillMenu);
-        return nodes;
-    });
-    addPane(QStringLiteral("productsPane"), tr("Products && services"),
-            [this](QWidget* parent) { return new ProductsPane(m_context, parent); });
-    addPane(QStringLiteral("meteringPane"), tr("Metering"),
-            [this](QWidget* parent) { return new MeteringPane(m_context, parent); });
-    addPane(QStringLiteral("upgradePane"), tr("Packages && upgrade"), [this](QWidget* parent) {
-        auto* upgrade = new UpgradePane(m_context, parent);
-        connect(upgrade, &UpgradePane::stagingEnded, this, &MainWindow::tellWhenNothingIsUnderWay);
-        return upgrade;
-    });
-    addPane(QStringLiteral("activityPane"), tr("Activity"),
-            [this](QWidget* parent) { return new ActivityPane(m_context, parent); });
-    if (m_context.certificates != nullptr) {
-        addPane(QStringLiteral("certificatesPane"), tr("Certificates"),
-                [this](QWidget* parent) { return new CertificatesPane(m_context, parent); });
+    for (const PaneStack::Entry& pane : allPanes(m_context, *m_nodeActions)) {
+        m_stack->add(pane);
+        m_header->tabs()->addTab(pane.title);
     }
+    connect(m_stack, &PaneStack::paneMade, this, [this](Pane* pane) {
+        connect(pane, &Pane::linkChosen, m_links, &Links::followLink);
+        connect(pane, &Pane::workEnded, m_work, &WorkWatch::tellWhenNothingIsUnderWay);
+    });
     connect(m_header->tabs(), &QTabBar::currentChanged, this, [this](int index) {
         if (index >= 0) {
             m_stack->showPane(index);
             m_stack->shownPane()->tick();
-            refreshNeedBar();
+            m_needBar->refresh();
         }
     });
 }
 
-void MainWindow::addPane(const QString& name, const QString& title,
-                         std::function<Pane*(QWidget*)> make)
+void MainWindow::openConnectDialog(const QString& file) { m_actions->openConnectDialog(file); }
+
+void MainWindow::refreshBars()
 {
-    m_stack->add({name, title, std::move(make)});
-    m_header->tabs()->addTab(title);
+    m_menus->refresh();
+    m_strip->refresh(cluster());
 }
 
 UpgradePane& MainWindow::upgradePane()
@@ -164,10 +146,7 @@ UpgradePane& MainWindow::upgradePane()
         m_stack->pane(m_stack->indexOfName(QStringLiteral("upgradePane"))));
 }
 
-service::ClusterService* MainWindow::cluster() const
-{
-    return m_current ? m_context.clusters.service(*m_current) : nullptr;
-}
+service::ClusterService* MainWindow::cluster() const { return m_actions->cluster(); }
 
 std::optional<ClusterId> MainWindow::currentCluster() const { return m_current; }
 
@@ -175,6 +154,7 @@ void MainWindow::showCluster(const ClusterId& id)
 {
     m_current = id.isEmpty() ? std::nullopt : std::optional(id);
     m_last = m_current ? m_current : m_last;
+    m_actions->setCluster(id);
     auto* now = cluster();
     // All of them, since a cluster begins in the foreground: a window that opens on five asks one
     // of them often.
@@ -187,16 +167,14 @@ void MainWindow::showCluster(const ClusterId& id)
     m_nodeActions->setCluster(now);
     m_header->setCluster(now);
     m_stack->setCluster(now);
-    m_environment->setCluster(now);
-    refreshActions();
-    m_readOnlyAction->setChecked(now != nullptr && now->status()->readOnly);
+    m_menus->onOtherCluster();
     setWindowTitle(now != nullptr ? tr("%1 — Quorate")
                                         .arg(visibleText(clusterName(m_context.clusters,
                                                                      now->status()->identity)))
                                   : tr("Quorate"));
     showPlace();
-    refreshNeedBar();
-    refreshStatusStrip();
+    m_needBar->refresh();
+    refreshBars();
 }
 
 void MainWindow::showPane(const QString& name)
@@ -204,148 +182,7 @@ void MainWindow::showPane(const QString& name)
     if (const int index = m_stack->indexOfName(name); index >= 0) {
         m_header->tabs()->setCurrentIndex(index);
         m_stack->showPane(index); // it is the first tab already
-        refreshNeedBar();
-    }
-}
-
-ConnectDialog& MainWindow::makeConnectDialog()
-{
-    auto* dialog = new ConnectDialog(m_context, this);
-    connect(dialog, &ConnectDialog::connected, this, &MainWindow::showCluster);
-    return *dialog;
-}
-
-void MainWindow::openConnectDialog(const QString& clusterFile)
-{
-    ConnectDialog& dialog = makeConnectDialog();
-    if (!clusterFile.isEmpty()) {
-        dialog.setClusterFile(clusterFile);
-    }
-    dialog.open();
-}
-
-void MainWindow::decideTrust()
-{
-    auto* service = cluster();
-    if (service == nullptr) {
-        return;
-    }
-    ConnectDialog& dialog = makeConnectDialog();
-    dialog.setKnown(service->clusterFile(), service->status()->user, *m_current);
-    dialog.open();
-}
-
-void MainWindow::askPassword()
-{
-    auto* service = cluster();
-    if (service == nullptr) {
-        return;
-    }
-    const QString user = service->status()->user;
-    m_context.dialogs.askText(
-        {.title =
-             tr("Sign in to %1").arg(clusterName(m_context.clusters, service->status()->identity)),
-         .label = tr("Password of %1").arg(user),
-         .text = {},
-         .action = tr("Sign in"),
-         .secret = true},
-        [this, id = *m_current, user](const QString& password) {
-            auto* asked = password.isNull() ? nullptr : m_context.clusters.service(id);
-            if (asked == nullptr) {
-                return;
-            }
-            deliver(asked->signIn(user, Secret(password.toUtf8()), true), this,
-                    [this](const Result<bool>& done) {
-                        if (!done) {
-                            m_context.dialogs.showError(done.error(), [] {});
-                        }
-                    });
-        });
-}
-
-void MainWindow::removeCluster()
-{
-    auto* service = cluster();
-    if (service == nullptr) {
-        return;
-    }
-    const ClusterId id = *m_current;
-    m_context.dialogs.confirm(
-        {.title = tr("Forget %1").arg(clusterName(m_context.clusters, service->status()->identity)),
-         .action = tr("Forget the cluster"),
-         .quorumSentence = {},
-         .consequence = tr("Quorate forgets its addresses, pins and password. The cluster itself "
-                           "is not touched.")},
-        [this, id](bool yes) {
-            if (!yes) {
-                return;
-            }
-            if (const auto removed = m_context.clusters.remove(id); !removed) {
-                m_context.dialogs.showError(removed.error(), [] {});
-            }
-        });
-}
-
-void MainWindow::watchWork()
-{
-    connect(&m_context.runs, &service::RunService::runChanged, this, &MainWindow::onRunChanged);
-    connect(&m_context.attention, &service::Attention::changed, this, &MainWindow::refreshNeedBar);
-    connect(&m_context.clusters, &service::ClusterRegistry::clustersChanged, this,
-            &MainWindow::watchActs);
-    watchActs();
-}
-
-void MainWindow::watchActs()
-{
-    for (const ClusterId& id : m_context.clusters.clusters()) {
-        if (auto* service = m_context.clusters.service(id)) {
-            connect(service, &service::ClusterService::actChanged, this, &MainWindow::onActChanged,
-                    Qt::UniqueConnection);
-        }
-    }
-}
-
-bool MainWindow::isRunUnderWay() const
-{
-    for (const auto& view : m_context.runs.runs()) {
-        if (view->phase == run::RunPhase::Running || view->phase == run::RunPhase::Resuming
-            || view->phase == run::RunPhase::Pausing || view->phase == run::RunPhase::Cancelling) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool MainWindow::isActUnderWay() const { return !actsUnderWay().empty(); }
-
-bool MainWindow::isStaging() const
-{
-    const auto* pane = findChild<UpgradePane*>();
-    return pane != nullptr && pane->isStaging();
-}
-
-/// Not when one is paused: it waits for a person, who is to be told.
-void MainWindow::onRunChanged(const RunId& id)
-{
-    refreshStatusStrip();
-    const auto view = m_context.runs.view(id);
-    if (view != nullptr && run::isEnded(view->phase)) {
-        tellWhenNothingIsUnderWay();
-    }
-}
-
-void MainWindow::onActChanged(const service::ActProgress& progress)
-{
-    if (progress.ended) {
-        quitWhenStopped();
-        tellWhenNothingIsUnderWay();
-    }
-}
-
-void MainWindow::tellWhenNothingIsUnderWay()
-{
-    if (!isAnythingUnderWay()) {
-        Q_EMIT workEnded();
+        m_needBar->refresh();
     }
 }
 
@@ -364,7 +201,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
         m_context.settings->setValue(QLatin1String(kGeometryKey), saveGeometry());
     }
     QMainWindow::closeEvent(event);
-    if (isAnythingUnderWay()) {
+    if (m_work->isAnythingUnderWay()) {
         Q_EMIT hiddenWhileRunning();
     }
 }
@@ -377,7 +214,7 @@ bool MainWindow::isInUse() const
         return field->isModified() && !field->text().isEmpty();
     };
     const auto isPaneInUse = [](const Pane* pane) { return pane->isInUse(); };
-    return isActUnderWay() || m_practice->isBusy()
+    return m_work->isActUnderWay() || m_menus->practice().isBusy()
            || std::ranges::any_of(findChildren<QDialog*>(), isOpen)
            || std::ranges::any_of(findChildren<QLineEdit*>(), isTyped)
            || std::ranges::any_of(findChildren<Pane*>(), isPaneInUse);
@@ -435,7 +272,149 @@ void MainWindow::tick()
     } else {
         m_list->refreshWork(); // a status that has just come has shown all else
     }
-    refreshStatusStrip();
+    refreshBars();
+}
+
+void MainWindow::makePlaces()
+{
+    auto* central = new QWidget(this);
+    auto* row = new QHBoxLayout(central);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(0);
+    auto* main = new QWidget(central);
+    auto* column = new QVBoxLayout(main);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    m_needBar = new NeedBar(m_context, std::bind_front(&MainWindow::isShown, this), main);
+    connect(m_needBar, &NeedBar::needChosen, m_links, &Links::openNeed);
+    column->addWidget(m_needBar);
+    m_places = new QStackedWidget(main);
+    m_clusterPlace = new QWidget(m_places);
+    auto* place = new QVBoxLayout(m_clusterPlace);
+    place->setContentsMargins(0, 0, 0, 0);
+    place->setSpacing(0);
+    place->addWidget(grounded(m_header, Surface::Ground::Panel, Qt::BottomEdge));
+    place->addWidget(m_stack, 1);
+    m_places->addWidget(m_clusterPlace);
+    column->addWidget(m_places, 1);
+    row->addWidget(grounded(m_list, Surface::Ground::Side, Qt::RightEdge));
+    row->addWidget(main, 1);
+    setCentralWidget(central);
+    connect(&m_context.theme, &Theme::changed, this, &MainWindow::fitSide);
+    fitSide();
+}
+
+void MainWindow::fitSide()
+{
+    m_list->setFixedWidth(
+        std::min(m_context.theme.px(kSideWidth), static_cast<int>(width() * kSideShare)));
+}
+
+void MainWindow::resizeEvent(QResizeEvent* event)
+{
+    QMainWindow::resizeEvent(event);
+    fitSide();
+}
+
+void MainWindow::showPlace()
+{
+    m_header->parentWidget()->show();
+    if (m_current) {
+        m_stack->showPane(m_stack->currentIndex()); // made with the first cluster
+        m_places->setCurrentWidget(m_clusterPlace);
+    } else if (!m_context.clusters.clusters().empty()) {
+        if (m_home == nullptr) {
+            m_home = new HomePage(m_context, m_places);
+            m_places->addWidget(m_home);
+            connect(m_home, &HomePage::needChosen, m_links, &Links::openNeed);
+            connect(m_home, &HomePage::clusterChosen, this, &MainWindow::showCluster);
+        }
+        m_places->setCurrentWidget(m_home);
+    } else {
+        if (m_welcome == nullptr) {
+            m_welcome =
+                new WelcomePage(m_context.theme, PracticeStart::isThere(m_context.home), m_places);
+            m_places->addWidget(m_welcome);
+            connect(m_welcome, &WelcomePage::connectRequested, this,
+                    [this] { openConnectDialog(); });
+            connect(m_welcome, &WelcomePage::fileRequested, m_menus, &MenuBar::askForFile);
+            connect(m_welcome, &WelcomePage::practiceRequested, &m_menus->practice(),
+                    &PracticeMenu::startNew);
+            connect(&m_menus->practice(), &PracticeMenu::busyWith, m_welcome,
+                    &WelcomePage::setBusy);
+            connect(m_welcome, &WelcomePage::guideRequested, m_menus, &MenuBar::showGuide);
+        }
+        m_places->setCurrentWidget(m_welcome);
+    }
+    // Without a cluster there is nothing to choose there.
+    m_list->parentWidget()->setVisible(m_places->currentWidget() != m_welcome);
+}
+
+void MainWindow::refreshHome()
+{
+    if (m_home != nullptr && m_home->isVisible()) {
+        m_home->refresh();
+    }
+}
+
+/// Whether the page that is shown says it already.
+bool MainWindow::isShown(const service::Need& need)
+{
+    if (m_places->currentWidget() != m_clusterPlace) {
+        return m_places->currentWidget() == m_home;
+    }
+    if (need.cluster != m_current) {
+        return false;
+    }
+    if (need.kind != service::Need::Kind::Run) {
+        return need.kind == service::Need::Kind::Quorum || need.kind == service::Need::Kind::Node
+               || need.kind == service::Need::Kind::Obligation; // the header's
+    }
+    return m_stack->currentIndex() == m_stack->indexOfName(QStringLiteral("upgradePane"))
+           && upgradePane().isRunShown();
+}
+
+std::optional<ClusterId> MainWindow::lastCluster() const
+{
+    const auto ids = m_context.clusters.clusters();
+    if (m_last && std::ranges::find(ids, *m_last) != ids.end()) {
+        return m_last;
+    }
+    return ids.empty() ? std::nullopt : std::optional(ids.front());
+}
+
+/// A pane belongs to a cluster: from the page of all clusters it is the last one's.
+void MainWindow::showPaneOfSome(const QString& name)
+{
+    if (const auto last = lastCluster(); !m_current && last) {
+        showCluster(*last);
+    } else if (!m_current) {
+        if (const int at = m_stack->indexOfName(name); at < 0 || !m_stack->entry(at).worksAlone) {
+            return;
+        }
+        m_header->parentWidget()->hide();
+        m_list->parentWidget()->show(); // the way back
+        m_places->setCurrentWidget(m_clusterPlace);
+    }
+    const QWidget* focused = focusWidget();
+    showPane(name);
+    auto* table = m_stack->shownPane()->findChild<TableView*>();
+    if (table != nullptr && (focused == nullptr || !focused->isVisible())) {
+        table->setFocus(Qt::OtherFocusReason); // it stays where the work is
+    }
+}
+
+void MainWindow::showRun(const RunId& id)
+{
+    if (const auto view = m_context.runs.view(id)) {
+        if (m_context.clusters.service(view->cluster.id) != nullptr
+            && m_current != view->cluster.id) {
+            showCluster(view->cluster.id);
+        }
+        showPane(QStringLiteral("upgradePane"));
+        upgradePane().showRun(id);
+        m_needBar->refresh();
+    }
 }
 
 } // namespace quorate::ui

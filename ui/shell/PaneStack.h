@@ -21,6 +21,7 @@ public:
         QString name; ///< object name of the pane, and by which it is asked for
         QString title;
         std::function<Pane*(QWidget* parent)> make{};
+        bool worksAlone = false; ///< also while no cluster is known
     };
 
     explicit PaneStack(QWidget* parent = nullptr);

@@ -126,6 +126,10 @@ QWidget* RunPage::makeHead()
     row->setSpacing(theme.px(8));
     m_offerRow = new FlowLayout(theme.px(8));
     row->addLayout(m_offerRow, 1);
+    m_planAgain = new QPushButton(tr("Plan again…"), head);
+    m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
+    connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planRequested);
+    row->addWidget(m_planAgain);
     m_report = new QPushButton(tr("Save the report…"), head);
     m_report->setObjectName(QStringLiteral("saveReportButton"));
     connect(m_report, &QPushButton::clicked, this, &RunPage::exportReport);
@@ -175,6 +179,9 @@ void RunPage::showRun(const std::optional<RunId>& id)
     refresh();
 }
 
+/// Not to a button: a second Enter would press it.
+void RunPage::takeFocus() { m_table->setFocus(); }
+
 void RunPage::showObligations()
 {
     m_restored->isHidden() ? m_table->setFocus() : m_restored->setFocus();
@@ -204,6 +211,7 @@ void RunPage::refresh()
     }
     meta.append(tr("run %1").arg(view->id.value.left(8)));
     m_meta->setText(dotted(meta));
+    m_planAgain->setVisible(run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded);
     m_report->setVisible(run::isEnded(view->phase));
     auto* cluster = m_context.clusters.service(view->cluster.id);
     const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;

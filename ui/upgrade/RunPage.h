@@ -30,9 +30,11 @@ public:
     void showObligations(); ///< brings into view what is to be undone
     [[nodiscard]] const std::optional<RunId>& run() const { return m_run; }
     void refresh();
+    void takeFocus();
 
 Q_SIGNALS:
     void closed();
+    void planRequested();
 
 private:
     QWidget* makeHead();
@@ -63,6 +65,7 @@ private:
     QPushButton* m_restored = nullptr;
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;
+    QPushButton* m_planAgain = nullptr;
     QString m_followed; ///< the step that the table was scrolled to
 };
 

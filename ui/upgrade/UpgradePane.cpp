@@ -27,11 +27,13 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
     column->addWidget(m_stack);
     connect(m_start, &StartPage::wizardRequested, this, &UpgradePane::startWizard);
     connect(m_start, &StartPage::runChosen, this, &UpgradePane::showRun);
+    connect(m_run, &RunPage::planRequested, this, &UpgradePane::startWizard);
     connect(m_run, &RunPage::closed, this, [this] {
         m_kept[shown()].run.reset();
         m_run->showRun(std::nullopt);
         m_stack->setCurrentWidget(m_start);
         m_start->refresh();
+        m_start->takeFocus();
     });
     connect(&context.runs, &service::RunService::runsChanged, this, &UpgradePane::findRun);
     connect(&context.clusters, &service::ClusterRegistry::clustersChanged, this,
@@ -148,7 +150,7 @@ void UpgradePane::openWizard()
     connect(&wizard->controller(), &UpgradeController::changed, this, [this] {
         const bool stages = isStaging();
         if (std::exchange(m_wasStaging, stages) && !stages) {
-            Q_EMIT stagingEnded();
+            Q_EMIT workEnded();
         }
     });
 }
@@ -192,6 +194,9 @@ void UpgradePane::onStarted(const ClusterId& id, const RunId& run)
     m_kept[id].run = run;
     if (id == shown()) {
         showRun(run);
+        if (isVisible()) {
+            m_run->takeFocus();
+        }
     }
 }
 
@@ -199,12 +204,16 @@ void UpgradePane::showObligations() { m_run->showObligations(); }
 
 void UpgradePane::showRun(const RunId& id)
 {
+    const bool hadFocus = isAncestorOf(window()->focusWidget());
     if (wizard() != nullptr && m_context.runs.activeRun(shown()) == id) {
         closeWizard(shown()); // what it prepared is under way, or cannot be any more
     }
     m_kept[shown()].run = id;
     m_run->showRun(id);
     m_stack->setCurrentWidget(m_run);
+    if (hadFocus) {
+        m_run->takeFocus();
+    }
 }
 
 } // namespace quorate::ui

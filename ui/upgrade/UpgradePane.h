@@ -34,9 +34,6 @@ public:
     [[nodiscard]] bool isStaging() const;  ///< on any cluster
     [[nodiscard]] bool isInUse() const override;
 
-Q_SIGNALS:
-    void stagingEnded(); ///< on every cluster
-
 protected:
     void refresh() override;
     void onOtherCluster() override;

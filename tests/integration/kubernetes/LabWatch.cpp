@@ -7,7 +7,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr std::chrono::milliseconds kPause{400}; ///< an eviction takes seconds
+constexpr std::chrono::milliseconds kPause{200}; ///< an eviction takes seconds
 constexpr long kMemberLimitMs = 2'000;           ///< a member that is only slow is no missing one
 
 bool isReady(const QJsonObject& pod)

@@ -40,7 +40,10 @@ constexpr Look kLooks[] = {{"1024x700", {1024, 700}, 1.0, ui::ThemeMode::Light},
                            {"150 %", {1280, 800}, 1.5, ui::ThemeMode::Dark},
                            {"200 %", {1440, 900}, 2.0, ui::ThemeMode::Light},
                            {"German", {1024, 700}, 1.0, ui::ThemeMode::Light, test::germanTexts},
-                           {"made up", {1024, 700}, 1.0, ui::ThemeMode::Light, test::madeUpTexts}};
+                           {"made up", {1024, 700}, 1.0, ui::ThemeMode::Light, test::madeUpTexts},
+                           {"1024x700 dark", {1024, 700}, 1.0, ui::ThemeMode::Dark},
+                           {"150 % light", {1280, 800}, 1.5, ui::ThemeMode::Light},
+                           {"200 % dark", {1440, 900}, 2.0, ui::ThemeMode::Dark}};
 /// Documents, what the system and Qt say, codes, and names.
 constexpr const char* kOfOthers[] = {"Manage appliance software updates",
                                      "Safely Drain a Node",

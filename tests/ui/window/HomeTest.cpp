@@ -202,7 +202,8 @@ TEST_F(Home, TheWizardItsConsentsAndItsStagingStayWhenAnotherClusterIsLookedAt)
     controller.startStaging();
     window->showCluster(second());
     EXPECT_EQ(window->upgradePane().wizard(), nullptr);
-    EXPECT_TRUE(window->isAnythingUnderWay()) << "closing the window would not end it either";
+    EXPECT_TRUE(window->work().isAnythingUnderWay())
+        << "closing the window would not end it either";
     window->showHome();
     window->showCluster(first());
     EXPECT_EQ(window->upgradePane().wizard(), wizard);
@@ -261,7 +262,7 @@ TEST_F(Home, AFirstStartIsAWelcomeAndNothingIsEnabledThatDoesNothing)
     window->showHome();
     EXPECT_TRUE(find<QWidget>("welcomePage")->isVisible());
     const test::TempDir folder;
-    window->openFile(folder.write(QStringLiteral("c"), fixtures::serverPem()));
+    window->links().openFile(folder.write(QStringLiteral("c"), fixtures::serverPem()));
     EXPECT_TRUE(find<NoticeBar>("judgeNotice")->text().startsWith(QStringLiteral("Clients ")));
     window.reset();
     clusters.reset(); // the fixture would look at the first of them

@@ -156,10 +156,10 @@ TEST_F(RunPageTest, TheProgramIsNeededUntilTheLastRunHasEnded)
     runs.add(second);
     first.phase = run::RunPhase::Succeeded;
     runs.update(first);
-    EXPECT_TRUE(window->isAnythingUnderWay()) << "the other one goes on";
+    EXPECT_TRUE(window->work().isAnythingUnderWay()) << "the other one goes on";
     second.phase = run::RunPhase::Cancelled;
     runs.update(second);
-    EXPECT_FALSE(window->isAnythingUnderWay());
+    EXPECT_FALSE(window->work().isAnythingUnderWay());
 }
 
 TEST_F(RunPageTest, TheProgramIsNeededUntilTheLastActHasEndedToo)
@@ -168,15 +168,15 @@ TEST_F(RunPageTest, TheProgramIsNeededUntilTheLastActHasEndedToo)
     runs.add(run);
     openUnpainted(fixtures::gatewayProdUpgrading(), {fixtures::keysEmea()});
     beginAct(1, act::Drain{});
-    test::ValueSpy<> ended(window.get(), &MainWindow::workEnded);
+    test::ValueSpy<> ended(&window->work(), &WorkWatch::workEnded);
     window->close();
     run.phase = run::RunPhase::Succeeded;
     runs.update(run);
     clusters->at(1).setProgress(QStringLiteral("half of it"));
-    EXPECT_TRUE(window->isAnythingUnderWay()) << "the drain of the other cluster goes on";
+    EXPECT_TRUE(window->work().isAnythingUnderWay()) << "the drain of the other cluster goes on";
     EXPECT_EQ(ended.count(), 0);
     endDrain(1);
-    EXPECT_FALSE(window->isAnythingUnderWay());
+    EXPECT_FALSE(window->work().isAnythingUnderWay());
     EXPECT_EQ(ended.count(), 1);
 }
 
@@ -184,7 +184,7 @@ TEST_F(RunPageTest, ARunThatWaitsForAPersonDoesNotEndTheProgram)
 {
     auto view = fixtures::runAtNodeTwo();
     openRun(view);
-    test::ValueSpy<> ended(window.get(), &MainWindow::workEnded);
+    test::ValueSpy<> ended(&window->work(), &WorkWatch::workEnded);
     view.phase = run::RunPhase::Paused;
     runs.update(view);
     EXPECT_EQ(ended.count(), 0);
@@ -315,6 +315,16 @@ TEST_F(RunPageTest, OnlyWhatNeedsAPersonSaysThatItWaitsForOne)
     EXPECT_EQ(shown(RunPhase::Running, StepKind::Manual, StepState::Waiting), forYou);
     EXPECT_EQ(shown(RunPhase::Paused, StepKind::WaitBack, StepState::Waiting), forYou);
     EXPECT_EQ(shown(RunPhase::Paused, StepKind::Act, StepState::Running), forYou);
+}
+
+TEST_F(RunPageTest, ARunThatWasEndedEarlyLeadsToANewPlan)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    view.phase = run::RunPhase::Cancelled;
+    openRun(view);
+    window->showRun(view.id);
+    ASSERT_TRUE(press("planAgainButton"));
+    EXPECT_NE(window->upgradePane().wizard(), nullptr);
 }
 
 } // namespace

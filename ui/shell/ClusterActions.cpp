@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/ClusterActions.h"
+
+#include "core/service/Environments.h"
+#include "ui/cluster/StateWords.h"
+#include "ui/connect/ConnectDialog.h"
+
+namespace quorate::ui {
+
+ConnectDialog& ClusterActions::makeConnectDialog()
+{
+    auto* dialog = new ConnectDialog(m_context, m_window);
+    connect(dialog, &ConnectDialog::connected, this, &ClusterActions::connected);
+    return *dialog;
+}
+
+void ClusterActions::openConnectDialog(const QString& clusterFile)
+{
+    ConnectDialog& dialog = makeConnectDialog();
+    if (!clusterFile.isEmpty()) {
+        dialog.setClusterFile(clusterFile);
+    }
+    dialog.open();
+}
+
+void ClusterActions::decideTrust()
+{
+    auto* service = cluster();
+    if (service == nullptr) {
+        return;
+    }
+    ConnectDialog& dialog = makeConnectDialog();
+    dialog.setKnown(service->clusterFile(), service->status()->user, m_current);
+    dialog.open();
+}
+
+void ClusterActions::askPassword()
+{
+    auto* service = cluster();
+    if (service == nullptr) {
+        return;
+    }
+    const QString user = service->status()->user;
+    m_context.dialogs.askText(
+        {.title =
+             tr("Sign in to %1").arg(clusterName(m_context.clusters, service->status()->identity)),
+         .label = tr("Password of %1").arg(user),
+         .text = {},
+         .action = tr("Sign in"),
+         .secret = true},
+        [this, id = m_current, user](const QString& password) {
+            auto* asked = password.isNull() ? nullptr : m_context.clusters.service(id);
+            if (asked == nullptr) {
+                return;
+            }
+            deliver(asked->signIn(user, Secret(password.toUtf8()), true), this,
+                    [this](const Result<bool>& done) {
+                        if (!done) {
+                            m_context.dialogs.showError(done.error(), [] {});
+                        }
+                    });
+        });
+}
+
+void ClusterActions::removeCluster()
+{
+    auto* service = cluster();
+    if (service == nullptr) {
+        return;
+    }
+    const ClusterId id = m_current;
+    m_context.dialogs.confirm(
+        {.title = tr("Forget %1").arg(clusterName(m_context.clusters, service->status()->identity)),
+         .action = tr("Forget the cluster"),
+         .quorumSentence = {},
+         .consequence = tr("Quorate forgets its addresses, pins and password. The cluster itself "
+                           "is not touched.")},
+        [this, id](bool yes) {
+            if (!yes) {
+                return;
+            }
+            if (const auto removed = m_context.clusters.remove(id); !removed) {
+                m_context.dialogs.showError(removed.error(), [] {});
+            }
+        });
+}
+
+void ClusterActions::keepReadOnly(service::ClusterService& cluster, bool on)
+{
+    if (const auto kept = cluster.setReadOnly(on); !kept) {
+        m_context.dialogs.showError(kept.error(), {});
+    }
+}
+
+/// On at once; off only after a yes, and on production with the cluster's name typed.
+void ClusterActions::changeReadOnly(bool on)
+{
+    auto* service = cluster();
+    if (service == nullptr || on) {
+        if (service != nullptr) {
+            keepReadOnly(*service, true);
+        }
+        Q_EMIT changed();
+        return;
+    }
+    Q_EMIT changed(); // the tick stays until it is true
+    const ClusterIdentity identity = service->status()->identity;
+    Confirmation question;
+    question.title = tr("Allow changes to %1").arg(identity.name);
+    question.action = tr("Allow changes");
+    question.quorumSentence = service->status()->assessment.sentence.text();
+    question.quorumTone = Tone::Plain;
+    question.consequence =
+        tr("Then nodes can be restarted and upgraded from here. Each change still asks first.");
+    if (service::countsAsProduction(identity.environment)) {
+        question.typedName = identity.name;
+    }
+    m_context.dialogs.confirm(question, [this, id = identity.id](bool yes) {
+        if (auto* asked = yes ? m_context.clusters.service(id) : nullptr) {
+            keepReadOnly(*asked, false);
+        }
+        Q_EMIT changed();
+    });
+}
+
+/// Only some platforms have more than one place for it.
+void ClusterActions::changeLeaseNamespace()
+{
+    auto* service = cluster();
+    if (service == nullptr) {
+        return;
+    }
+    const auto status = service->status();
+    m_context.dialogs.askText(
+        {.title = tr("Maintenance lease of %1").arg(status->identity.name),
+         .label = tr("Namespace of the lease. All consoles of one cluster must use the same one:"),
+         .text = status->leaseNamespace,
+         .action = tr("Keep it there")},
+        [this, id = status->identity.id](const QString& typed) {
+            auto* asked = typed.isNull() ? nullptr : m_context.clusters.service(id);
+            if (asked == nullptr) {
+                return;
+            }
+            deliver(asked->setLeaseNamespace(typed.trimmed()), this,
+                    [this, typed](const Result<bool>& moved) {
+                        if (moved) {
+                            Q_EMIT message(
+                                tr("The maintenance lease is kept in %1").arg(typed.trimmed()));
+                        } else {
+                            m_context.dialogs.showError(moved.error(), {});
+                        }
+                    });
+        });
+}
+
+} // namespace quorate::ui

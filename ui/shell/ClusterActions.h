@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/UiContext.h"
+
+#include <QWidget>
+
+namespace quorate::ui {
+
+class ConnectDialog;
+
+/// What a person does to the connection of the shown cluster. Each asks first; the answer applies
+/// to the cluster that was shown then.
+class ClusterActions final : public QObject {
+    Q_OBJECT
+
+public:
+    ClusterActions(const UiContext& context, QWidget* window)
+        : QObject(window)
+        , m_context(context)
+        , m_window(window)
+    {}
+
+    void setCluster(const ClusterId& id) { m_current = id; } ///< empty: none
+    [[nodiscard]] service::ClusterService* cluster() const
+    {
+        return m_context.clusters.service(m_current);
+    }
+    void openConnectDialog(const QString& clusterFile);
+    void decideTrust(); ///< about a certificate that is not trusted, or no longer
+    void askPassword();
+    void removeCluster();
+    void changeReadOnly(bool on);
+    void changeLeaseNamespace();
+
+Q_SIGNALS:
+    void connected(const ClusterId& id);
+    void changed();
+    void message(const QString& text); ///< for the status strip
+
+private:
+    ConnectDialog& makeConnectDialog(); ///< deletes itself when it is closed
+    void keepReadOnly(service::ClusterService& cluster, bool on);
+
+    const UiContext& m_context;
+    QWidget* m_window;
+    ClusterId m_current;
+};
+
+} // namespace quorate::ui

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/Links.h"
+
+#include "ui/certificates/JudgeDialog.h"
+#include "ui/products/LogDialog.h"
+#include "ui/shell/ClusterActions.h"
+#include "ui/shell/FileKind.h"
+#include "ui/shell/MainWindow.h"
+#include "ui/upgrade/UpgradePane.h"
+
+#include <algorithm>
+
+namespace quorate::ui {
+
+Links::Links(const UiContext& context, MainWindow& window, ClusterActions& actions)
+    : QObject(&window)
+    , m_context(context)
+    , m_window(window)
+    , m_actions(actions)
+{}
+
+void Links::followLink(const QString& target)
+{
+    if (target == QLatin1String("sign-in")) {
+        m_actions.askPassword();
+    } else if (target == QLatin1String("trust")) {
+        m_actions.decideTrust();
+    } else if (target == QLatin1String("refresh")) {
+        if (auto* service = m_actions.cluster()) {
+            deliver(service->refresh(), this, [](const Result<service::StatusPtr>&) {});
+        }
+    } else if (target == QLatin1String("alerts")) {
+        Q_EMIT alertsChosen();
+    } else if (target == QLatin1String("runs")) {
+        openRuns();
+    } else if (target.startsWith(QLatin1String("run:"))) {
+        m_window.showRun(RunId{target.mid(4)});
+    } else if (target == QLatin1String("obligations")) {
+        openObligations();
+    } else if (target.startsWith(QLatin1String("resume:"))) {
+        m_window.nodeActions().setNode(target.mid(7));
+        m_window.nodeActions().trigger(act::Resume{});
+    } else {
+        m_window.showPaneOfSome(target + QStringLiteral("Pane"));
+    }
+}
+
+void Links::openNeed(const service::Need& need)
+{
+    if (m_context.clusters.service(need.cluster) != nullptr) {
+        m_window.showCluster(need.cluster);
+    }
+    followLink(need.target);
+}
+
+/// Runs of every cluster: the one that is under way, or the page of all when there are several.
+void Links::openRuns()
+{
+    std::vector<RunId> active;
+    for (const auto& view : m_context.runs.runs()) {
+        if (!run::isEnded(view->phase)) {
+            active.push_back(view->id);
+        }
+    }
+    if (active.size() == 1) {
+        m_window.showRun(active.front());
+    } else if (active.empty()) {
+        m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+    } else {
+        m_window.showHome();
+    }
+}
+
+/// The newest run that has something open, also while it is under way.
+void Links::openObligations()
+{
+    const auto runs = m_context.runs.runs();
+    for (const auto& view : runs) {
+        const QStringList open = service::openObligations(runs, view->cluster.id);
+        const QStringList own = service::openTitles(*view);
+        if (std::ranges::any_of(own, [&open](const QString& each) { return open.contains(each); })
+            && m_context.clusters.service(view->cluster.id) != nullptr) {
+            m_window.showRun(view->id);
+            m_window.upgradePane().showObligations();
+            return;
+        }
+    }
+    Q_EMIT message(tr("Nothing is left to undo."));
+}
+
+void Links::openFile(const QString& path)
+{
+    const FileKind kind = fileKindOf(path);
+    if (kind == FileKind::Certificate) {
+        judgeCertificate(path);
+        return;
+    }
+    if (kind != FileKind::Package) {
+        m_window.openConnectDialog(path); // which says what is wrong with it
+        return;
+    }
+    if (m_context.clusters.clusters().empty()) {
+        m_context.dialogs.showMessage(
+            {.tone = Tone::Plain,
+             .title = tr("This package needs a cluster"),
+             .text = tr("Connect the cluster that it is for, then drop the package again.")},
+            [] {});
+        return;
+    }
+    m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+    m_window.upgradePane().offerPackage(path);
+}
+
+void Links::judgeCertificate(const QString& path)
+{
+    auto* dialog = new JudgeDialog(m_context, &m_window);
+    dialog->open();
+    if (!path.isEmpty()) {
+        dialog->controller().judgeFiles({path});
+    }
+}
+
+void Links::showLogs(const NodeId& node)
+{
+    if (m_actions.cluster() != nullptr) {
+        auto* dialog = new LogDialog(m_context, *m_actions.cluster(), node, &m_window);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->open();
+    }
+}
+
+} // namespace quorate::ui

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/MenuBar.h"
+
+#include "ui/cluster/EvidenceText.h"
+#include "ui/common/TableView.h"
+#include "ui/shell/AlertsDialog.h"
+#include "ui/shell/ClusterActions.h"
+#include "ui/shell/EnvironmentMenu.h"
+#include "ui/shell/GuideWindow.h"
+#include "ui/shell/LanguageMenu.h"
+#include "ui/shell/MainWindow.h"
+#include "ui/shell/PaneStack.h"
+#include "ui/shell/PracticeMenu.h"
+#include "ui/upgrade/UpgradePane.h"
+
+#include <QActionGroup>
+#include <QApplication>
+#include <QSettings>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace quorate::ui {
+
+namespace {
+
+constexpr Millis kTextScaleDelay{60}; ///< several presses of a key are one change
+constexpr double kTextScaleStep = 0.25;
+constexpr double kTextScaleMin = 0.75;
+constexpr double kTextScaleMax = 2.0; ///< the pictures are checked up to 200 %
+
+QAction* add(QMenu* menu, const QString& text, const QString& name, const QKeySequence& keys = {})
+{
+    QAction* action = menu->addAction(text);
+    action->setObjectName(name);
+    action->setShortcut(keys);
+    return action;
+}
+
+} // namespace
+
+MenuBar::MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
+                 ClusterActions& actions)
+    : QMenuBar(&window)
+    , m_context(context)
+    , m_window(window)
+    , m_panes(panes)
+    , m_actions(actions)
+{
+    NodeActions& nodes = window.nodeActions();
+    makeClusterMenu();
+    makeEditMenu();
+    makeViewMenu();
+    QMenu* node = addMenu(tr("&Node"));
+    node->setToolTipsVisible(true);
+    node->addAction(nodes.heading());
+    node->addSeparator();
+    node->addActions(nodes.actions());
+    node->addSeparator();
+    node->addActions(nodes.doors());
+    QMenu* packages = addMenu(tr("&Packages"));
+    connect(
+        add(packages, tr("&Upgrade…"), QStringLiteral("upgradeAction"), QKeySequence(tr("Ctrl+U"))),
+        &QAction::triggered, this, [this] {
+            m_window.showPaneOfSome(QStringLiteral("upgradePane"));
+            m_window.upgradePane().startWizard();
+        });
+    connect(add(packages, tr("Upgrades and &runs"), QStringLiteral("runsAction")),
+            &QAction::triggered, this,
+            [this] { m_window.showPaneOfSome(QStringLiteral("upgradePane")); });
+    for (const char* name : {"refreshAction", "signInAction", "forgetAction", "upgradeAction",
+                             "runsAction", "filterAction", "readOnlyAction", "leaseAction"}) {
+        m_clusterActions.append(findChild<QAction*>(QLatin1String(name)));
+    }
+    makeHelpMenu();
+}
+
+void MenuBar::makeClusterMenu()
+{
+    QMenu* menu = addMenu(tr("&Cluster"));
+    connect(add(menu, tr("&Connect…"), QStringLiteral("connectAction"), QKeySequence(tr("Ctrl+N"))),
+            &QAction::triggered, this, [this] { m_window.openConnectDialog(); });
+    connect(add(menu, tr("&Open a file…"), QStringLiteral("openAction"), QKeySequence::Open),
+            &QAction::triggered, this, &MenuBar::askForFile);
+    connect(add(menu, tr("&Judge a certificate…"), QStringLiteral("judgeAction")),
+            &QAction::triggered, this, [this] { m_window.links().judgeCertificate({}); });
+    makePracticeMenu(*menu);
+    connect(
+        add(menu, tr("A&ll clusters"), QStringLiteral("homeAction"), QKeySequence(tr("Alt+Home"))),
+        &QAction::triggered, &m_window, &MainWindow::showHome);
+    menu->addSeparator();
+    connect(add(menu, tr("&Ask every node now"), QStringLiteral("refreshAction"),
+                QKeySequence::Refresh),
+            &QAction::triggered, this,
+            [this] { m_window.links().followLink(QStringLiteral("refresh")); });
+    connect(add(menu, tr("&Sign in…"), QStringLiteral("signInAction")), &QAction::triggered,
+            &m_actions, &ClusterActions::askPassword);
+    m_readOnlyAction = add(menu, tr("&Read-only"), QStringLiteral("readOnlyAction"));
+    m_readOnlyAction->setCheckable(true);
+    connect(m_readOnlyAction, &QAction::triggered, &m_actions, &ClusterActions::changeReadOnly);
+    m_environment = new EnvironmentMenu(m_context, menu);
+    menu->addMenu(m_environment);
+    m_leaseAction = add(menu, tr("Maintenance &lease…"), QStringLiteral("leaseAction"));
+    connect(m_leaseAction, &QAction::triggered, &m_actions, &ClusterActions::changeLeaseNamespace);
+    connect(add(menu, tr("&Forget this cluster…"), QStringLiteral("forgetAction")),
+            &QAction::triggered, &m_actions, &ClusterActions::removeCluster);
+    menu->addSeparator();
+    QAction* alerts = add(menu, tr("Al&erts…"), QStringLiteral("alertsAction"));
+    alerts->setVisible(m_context.alerts != nullptr);
+    connect(alerts, &QAction::triggered, this, &MenuBar::showAlerts);
+    connect(add(menu, tr("Close &window"), QStringLiteral("closeAction"), QKeySequence::Close),
+            &QAction::triggered, &m_window, &QWidget::close);
+    connect(add(menu, tr("&Quit"), QStringLiteral("quitAction"), QKeySequence::Quit),
+            &QAction::triggered, &m_window.work(), &WorkWatch::quit);
+}
+
+void MenuBar::makePracticeMenu(QMenu& menu)
+{
+    m_practice = new PracticeMenu(m_context, &menu);
+    menu.addMenu(m_practice);
+    connect(m_practice, &PracticeMenu::started, &m_window, &MainWindow::openConnectDialog);
+    connect(m_practice, &PracticeMenu::changed, this, [this](const ClusterId& id) {
+        if (auto* service = m_context.clusters.service(id)) {
+            deliver(service->refresh(), this, [](const Result<service::StatusPtr>&) {});
+        }
+    });
+}
+
+/// Nothing can be chosen that would do nothing.
+void MenuBar::onOtherCluster()
+{
+    m_environment->setCluster(m_actions.cluster());
+    const bool isCluster = m_actions.cluster() != nullptr;
+    const bool isAny = !m_context.clusters.clusters().empty();
+    for (QAction* action : m_clusterActions) {
+        action->setEnabled(isCluster);
+    }
+    findChild<QAction*>(QStringLiteral("homeAction"))->setEnabled(isAny);
+    for (int number = 0; number < m_panes.count(); ++number) {
+        findChild<QAction*>(m_panes.entry(number).name + QStringLiteral("Action"))
+            ->setEnabled(isAny || m_panes.entry(number).worksAlone);
+    }
+}
+
+void MenuBar::refresh()
+{
+    const auto* cluster = m_actions.cluster();
+    m_readOnlyAction->setChecked(cluster != nullptr && cluster->status()->readOnly);
+    m_leaseAction->setVisible(cluster != nullptr && !cluster->status()->leaseNamespace.isEmpty());
+}
+
+void MenuBar::makeEditMenu()
+{
+    QMenu* menu = addMenu(tr("&Edit"));
+    const auto onTable = [this](auto use) {
+        return [this, use] {
+            auto* table = qobject_cast<TableView*>(m_window.focusWidget());
+            if (table != nullptr) {
+                use(*table);
+            }
+        };
+    };
+    QAction* copy = add(menu, tr("&Copy rows as text"), QStringLiteral("copyAction"));
+    connect(copy, &QAction::triggered, this,
+            onTable([](TableView& table) { table.copyAction()->trigger(); }));
+    QAction* copyCsv = add(menu, tr("Copy rows as C&SV"), QStringLiteral("copyCsvAction"));
+    connect(copyCsv, &QAction::triggered, this,
+            onTable([](TableView& table) { table.copyCsvAction()->trigger(); }));
+    connect(menu, &QMenu::aboutToShow, this, [this, copy, copyCsv] {
+        const bool isTable = qobject_cast<TableView*>(m_window.focusWidget()) != nullptr;
+        copy->setEnabled(isTable);
+        copyCsv->setEnabled(isTable);
+    });
+    menu->addSeparator();
+    connect(add(menu, tr("&Filter"), QStringLiteral("filterAction"), QKeySequence::Find),
+            &QAction::triggered, this, [this] { m_panes.shownPane()->focusFilter(); });
+}
+
+void MenuBar::makeViewMenu()
+{
+    QMenu* menu = addMenu(tr("&View"));
+    for (int number = 0; number < m_panes.count(); ++number) {
+        const PaneStack::Entry& pane = m_panes.entry(number);
+        connect(add(menu, pane.title, pane.name + QStringLiteral("Action"),
+                    QKeySequence(QStringLiteral("Ctrl+%1").arg(number + 1))),
+                &QAction::triggered, this,
+                [this, number] { m_window.showPaneOfSome(m_panes.entry(number).name); });
+    }
+    menu->addSeparator();
+    auto* group = new QActionGroup(this);
+    const std::vector<std::pair<ThemeMode, QString>> modes{
+        {ThemeMode::System, tr("Colours of the &desktop")},
+        {ThemeMode::Light, tr("&Light")},
+        {ThemeMode::Dark, tr("Da&rk")},
+        {ThemeMode::HighContrast, tr("&High contrast")}};
+    for (const auto& [mode, text] : modes) {
+        QAction* action = group->addAction(menu->addAction(text));
+        action->setObjectName(QStringLiteral("theme%1Action").arg(static_cast<int>(mode)));
+        action->setCheckable(true);
+        action->setChecked(m_context.theme.mode() == mode);
+        connect(action, &QAction::triggered, this, [this, chosen = mode] {
+            m_context.theme.setMode(chosen);
+            if (m_context.settings != nullptr) {
+                m_context.settings->setValue(QStringLiteral("theme"), static_cast<int>(chosen));
+            }
+        });
+    }
+    menu->addSeparator();
+    QMenu* size = menu->addMenu(tr("Text &size"));
+    size->menuAction()->setObjectName(QStringLiteral("textSizeAction"));
+    m_scaleSoon = new QTimer(this);
+    m_scaleSoon->setSingleShot(true);
+    connect(m_scaleSoon, &QTimer::timeout, this,
+            [this] { m_context.theme.setTextScale(m_wishedScale); });
+    const auto scale = [this](double by) {
+        const double now = m_scaleSoon->isActive() ? m_wishedScale : m_context.theme.textScale();
+        m_wishedScale = std::clamp(now + by, kTextScaleMin, kTextScaleMax);
+        m_scaleSoon->start(kTextScaleDelay);
+    };
+    connect(add(size, tr("Lar&ger text"), QStringLiteral("largerAction"), QKeySequence::ZoomIn),
+            &QAction::triggered, this, [scale] { scale(kTextScaleStep); });
+    connect(add(size, tr("S&maller text"), QStringLiteral("smallerAction"), QKeySequence::ZoomOut),
+            &QAction::triggered, this, [scale] { scale(-kTextScaleStep); });
+    connect(add(size, tr("Text as the des&ktop has it"), QStringLiteral("normalTextAction"),
+                QKeySequence(tr("Ctrl+0"))),
+            &QAction::triggered, this, [this] {
+                m_scaleSoon->stop();
+                m_context.theme.setTextScale(std::nullopt);
+            });
+    menu->addSeparator();
+    auto* languages = new LanguageMenu(m_context, menu);
+    connect(languages, &LanguageMenu::chosen, &m_window, &MainWindow::changeLanguage);
+    menu->addMenu(languages);
+}
+
+void MenuBar::makeHelpMenu()
+{
+    QMenu* menu = addMenu(tr("&Help"));
+    connect(add(menu, tr("&Guide"), QStringLiteral("guideAction"), QKeySequence::HelpContents),
+            &QAction::triggered, this, &MenuBar::showGuide);
+    connect(add(menu, tr("&About Quorate"), QStringLiteral("aboutAction")), &QAction::triggered,
+            this, &MenuBar::showAbout);
+}
+
+void MenuBar::showAbout()
+{
+    deliver(m_context.evidence(), this, [this](const Result<service::EvidenceIdentity>& identity) {
+        const QString evidence = identity ? evidenceText(*identity) : describe(identity.error());
+        m_context.dialogs.showMessage(
+            {.tone = Tone::Plain,
+             .title = tr("Quorate %1").arg(QApplication::applicationVersion()),
+             .text = tr("A console for clustered appliances. Free software under the GNU "
+                        "General Public License, version 3 or later.")
+                     + QStringLiteral("\n\n") + evidence,
+             .details = {}},
+            [] {});
+    });
+}
+
+void MenuBar::showGuide()
+{
+    if (m_guide == nullptr) {
+        m_guide = new GuideWindow(m_context.theme, &m_window);
+    }
+    m_guide->show();
+    m_guide->raise();
+    m_guide->activateWindow();
+}
+
+void MenuBar::showAlerts()
+{
+    if (m_context.alerts != nullptr) {
+        auto* dialog = new AlertsDialog(m_context, *m_context.alerts, &m_window);
+        dialog->open();
+    }
+}
+
+void MenuBar::askForFile()
+{
+    m_context.dialogs.askOpenFile({.title = tr("Open a cluster file or a kubeconfig"),
+                                   .fileName = {},
+                                   .filters = {tr("All files (*)"), tr("Cluster files (*.json)")}},
+                                  [this](const QString& path) {
+                                      if (!path.isEmpty()) {
+                                          m_window.links().openFile(path);
+                                      }
+                                  });
+}
+
+} // namespace quorate::ui

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/UiContext.h"
+
+#include <QMenuBar>
+#include <QPointer>
+#include <QTimer>
+
+namespace quorate::ui {
+
+class ClusterActions;
+class EnvironmentMenu;
+class GuideWindow;
+class MainWindow;
+class PaneStack;
+class PracticeMenu;
+
+/// The window's menus, and the dialogs that belong to no cluster.
+class MenuBar final : public QMenuBar {
+    Q_OBJECT
+
+public:
+    MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
+            ClusterActions& actions);
+    void onOtherCluster();
+    void refresh(); ///< what changes with the cluster's status
+    [[nodiscard]] PracticeMenu& practice() { return *m_practice; }
+    void askForFile();
+    void showGuide();
+    void showAlerts();
+
+private:
+    void makeClusterMenu();
+    void makePracticeMenu(QMenu& menu);
+    void makeEditMenu();
+    void makeViewMenu();
+    void makeHelpMenu();
+    void showAbout();
+
+    const UiContext& m_context;
+    MainWindow& m_window;
+    PaneStack& m_panes;
+    ClusterActions& m_actions;
+    QPointer<GuideWindow> m_guide;
+    PracticeMenu* m_practice = nullptr;
+    EnvironmentMenu* m_environment = nullptr;
+    QList<QAction*> m_clusterActions; ///< of use only while a cluster is shown
+    QAction* m_readOnlyAction = nullptr;
+    QAction* m_leaseAction = nullptr;
+    QTimer* m_scaleSoon = nullptr; ///< changes the text size to m_wishedScale
+    double m_wishedScale = 1;
+};
+
+} // namespace quorate::ui

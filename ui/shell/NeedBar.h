@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/Attention.h"
+#include "ui/common/Notices.h"
+#include "ui/common/UiContext.h"
+
+namespace quorate::ui {
+
+/// Above every page: the first thing that waits for a person, unless the page shows it already.
+class NeedBar final : public NoticeBar {
+    Q_OBJECT
+
+public:
+    using IsShown = std::function<bool(const service::Need&)>;
+    NeedBar(const UiContext& context, IsShown isShown, QWidget* parent);
+    void refresh();
+
+Q_SIGNALS:
+    void needChosen(const service::Need& need);
+
+private:
+    const UiContext& m_context;
+    IsShown m_isShown;
+    std::optional<service::Need> m_need;
+};
+
+} // namespace quorate::ui

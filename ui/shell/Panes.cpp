@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/Panes.h"
+
+#include "ui/activity/ActivityPane.h"
+#include "ui/certificates/CertificatesPane.h"
+#include "ui/cluster/NodesPane.h"
+#include "ui/cluster/OverviewPane.h"
+#include "ui/metering/MeteringPane.h"
+#include "ui/products/ProductsPane.h"
+#include "ui/upgrade/UpgradePane.h"
+
+#include <QMenu>
+
+namespace quorate::ui {
+
+namespace {
+
+template <typename P>
+auto plainPane(const UiContext& context)
+{
+    return [&context](QWidget* parent) { return new P(context, parent); };
+}
+
+/// Its rows are nodes, and have their menu.
+template <typename P>
+auto paneOfNodes(const UiContext& context, NodeActions& nodes)
+{
+    return [&context, &nodes](QWidget* parent) {
+        auto* pane = new P(context, nodes, parent);
+        pane->setRowMenu([&nodes](QMenu& menu, const QStringList& ids) {
+            if (ids.size() == 1) { // which is the chosen node then
+                menu.addAction(nodes.heading());
+                menu.addActions(nodes.actions());
+                menu.addSeparator();
+                menu.addActions(nodes.doors());
+            }
+        });
+        return pane;
+    };
+}
+
+} // namespace
+
+std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& nodes)
+{
+    constexpr bool kWorksAlone = true;
+    std::vector<PaneStack::Entry> panes;
+    const auto add = [&panes](const char* name, const QString& title, auto make,
+                              bool worksAlone = false) {
+        panes.push_back({QLatin1String(name), title, make, worksAlone});
+    };
+    add("overviewPane", Pane::tr("Overview"), paneOfNodes<OverviewPane>(context, nodes));
+    add("nodesPane", Pane::tr("Nodes"), paneOfNodes<NodesPane>(context, nodes));
+    add("productsPane", Pane::tr("Products && services"), plainPane<ProductsPane>(context));
+    add("meteringPane", Pane::tr("Metering"), plainPane<MeteringPane>(context), kWorksAlone);
+    add("upgradePane", Pane::tr("Packages && upgrade"), plainPane<UpgradePane>(context));
+    add("activityPane", Pane::tr("Activity"), plainPane<ActivityPane>(context));
+    if (context.certificates != nullptr) {
+        add("certificatesPane", Pane::tr("Certificates"), plainPane<CertificatesPane>(context),
+            kWorksAlone);
+    }
+    return panes;
+}
+
+} // namespace quorate::ui

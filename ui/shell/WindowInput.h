@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+namespace quorate::ui {
+
+/// Makes Enter press the focused button in every window, and takes a file wherever it is dropped on
+/// `window`.
+class WindowInput final : public QObject {
+    Q_OBJECT
+
+public:
+    explicit WindowInput(QWidget* window);
+
+Q_SIGNALS:
+    void fileDropped(const QString& path); ///< whoever dragged it waits until this returns
+
+private:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+};
+
+} // namespace quorate::ui

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/UiContext.h"
+
+#include <QWidget>
+
+namespace quorate::ui {
+
+/// Knows what is under way on all clusters, and asks before the program quits in the middle of it.
+class WorkWatch final : public QObject {
+    Q_OBJECT
+
+public:
+    WorkWatch(const UiContext& context, QWidget* window);
+
+    [[nodiscard]] bool isRunUnderWay() const;
+    [[nodiscard]] bool isActUnderWay() const;
+    /// While anything is, the program goes on without a window.
+    [[nodiscard]] bool isAnythingUnderWay() const
+    {
+        return isRunUnderWay() || isActUnderWay() || isStaging();
+    }
+    void tellWhenNothingIsUnderWay();
+    void quit();
+
+Q_SIGNALS:
+    void message(const QString& text); ///< for the status strip
+    void quitWanted();                 ///< may come more than once
+    void workEnded();                  ///< a run or an act has ended, and nothing else is under way
+
+private:
+    [[nodiscard]] bool isStaging() const;
+    [[nodiscard]] std::vector<service::ActProgress> actsUnderWay() const;
+    void watchActs();
+    void onRunChanged(const RunId& id);
+    void onActChanged(const service::ActProgress& progress);
+    void confirmQuit(const QString& why, const QStringList& consequence);
+    void stopActsAndQuit();
+    void quitWhenStopped();
+
+    const UiContext& m_context;
+    QWidget* m_window;
+    bool m_quits = false; ///< as soon as what can be stopped has given back its lease
+};
+
+} // namespace quorate::ui
