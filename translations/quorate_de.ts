@@ -2931,6 +2931,10 @@ SHA-256 %4</translation>
             <translation>Letzte Sicherung</translation>
         </message>
         <message>
+            <source>Nothing waits for you.</source>
+            <translation>Nichts wartet auf Sie.</translation>
+        </message>
+        <message>
             <source>Nothing needs you.</source>
             <translation>Nichts wartet auf Sie.</translation>
         </message>
@@ -2961,6 +2965,14 @@ SHA-256 %4</translation>
         <message>
             <source>No cluster has lost its majority.</source>
             <translation>Kein Cluster hat seine Mehrheit verloren.</translation>
+        </message>
+        <message>
+            <source>One cluster is at risk.</source>
+            <translation>Ein Cluster ist gefährdet.</translation>
+        </message>
+        <message>
+            <source>%1 clusters are at risk.</source>
+            <translation>%1 Cluster sind gefährdet.</translation>
         </message>
         <message>
             <source>oldest answer %1</source>
@@ -4492,6 +4504,50 @@ SHA-256 %4</translation>
             <translation>Gesendet.</translation>
         </message>
         <message>
+            <source>Password of %1</source>
+            <translation>Passwort von %1</translation>
+        </message>
+        <message>
+            <source>Forget %1</source>
+            <translation>%1 vergessen</translation>
+        </message>
+        <message>
+            <source>Forget the cluster</source>
+            <translation>Cluster vergessen</translation>
+        </message>
+        <message>
+            <source>Quorate forgets its addresses, pins and password. The cluster itself is not touched.</source>
+            <translation>Quorate vergisst Adressen, angeheftete Zertifikate und Passwort. Der Cluster selbst wird nicht berührt.</translation>
+        </message>
+        <message>
+            <source>Allow changes to %1</source>
+            <translation>Änderungen an %1 erlauben</translation>
+        </message>
+        <message>
+            <source>Allow changes</source>
+            <translation>Änderungen erlauben</translation>
+        </message>
+        <message>
+            <source>Then nodes can be restarted and upgraded from here. Each change still asks first.</source>
+            <translation>Dann lassen sich Knoten von hier aus neu starten und aktualisieren. Vor jeder Änderung wird weiterhin gefragt.</translation>
+        </message>
+        <message>
+            <source>Maintenance lease of %1</source>
+            <translation>Wartungssperre von %1</translation>
+        </message>
+        <message>
+            <source>Namespace of the lease. All consoles of one cluster must use the same one:</source>
+            <translation>Namespace der Sperre. Alle Konsolen eines Clusters müssen denselben verwenden:</translation>
+        </message>
+        <message>
+            <source>Keep it there</source>
+            <translation>Dort führen</translation>
+        </message>
+        <message>
+            <source>The maintenance lease is kept in %1</source>
+            <translation>Die Wartungssperre liegt in %1</translation>
+        </message>
+        <message>
             <source>Panes</source>
             <translation>Bereiche</translation>
         </message>
@@ -4596,40 +4652,20 @@ SHA-256 %4</translation>
             <translation>Die des &amp;Desktops (%1)</translation>
         </message>
         <message>
-            <source>Overview</source>
-            <translation>Übersicht</translation>
+            <source>Nothing is left to undo.</source>
+            <translation>Nichts ist mehr zurückzunehmen.</translation>
         </message>
         <message>
-            <source>Products &amp;&amp; services</source>
-            <translation>Produkte &amp;&amp; Dienste</translation>
+            <source>This package needs a cluster</source>
+            <translation>Dieses Paket braucht einen Cluster</translation>
         </message>
         <message>
-            <source>Metering</source>
-            <translation>Nutzung</translation>
-        </message>
-        <message>
-            <source>Packages &amp;&amp; upgrade</source>
-            <translation>Pakete &amp;&amp; Upgrade</translation>
+            <source>Connect the cluster that it is for, then drop the package again.</source>
+            <translation>Verbinden Sie den Cluster, für den es bestimmt ist, und ziehen Sie das Paket dann noch einmal hierher.</translation>
         </message>
         <message>
             <source>%1 — Quorate</source>
             <translation>%1 — Quorate</translation>
-        </message>
-        <message>
-            <source>Password of %1</source>
-            <translation>Passwort von %1</translation>
-        </message>
-        <message>
-            <source>Forget %1</source>
-            <translation>%1 vergessen</translation>
-        </message>
-        <message>
-            <source>Forget the cluster</source>
-            <translation>Cluster vergessen</translation>
-        </message>
-        <message>
-            <source>Quorate forgets its addresses, pins and password. The cluster itself is not touched.</source>
-            <translation>Quorate vergisst Adressen, angeheftete Zertifikate und Passwort. Der Cluster selbst wird nicht berührt.</translation>
         </message>
         <message>
             <source>Language</source>
@@ -4716,98 +4752,6 @@ SHA-256 %4</translation>
             <translation>&amp;Beenden</translation>
         </message>
         <message>
-            <source>What was sent to a node goes on there.</source>
-            <translation>Was an einen Knoten gesendet wurde, läuft dort weiter.</translation>
-        </message>
-        <message>
-            <source>Quorate asks every node and offers to resume the run when it is started again.</source>
-            <translation>Quorate fragt jeden Knoten und bietet beim nächsten Start an, den Lauf fortzusetzen.</translation>
-        </message>
-        <message>
-            <source>Until then %1 may stay drained and take no users.</source>
-            <translation>Bis dahin bleibt %1 vielleicht geräumt und nimmt keine Benutzer an.</translation>
-        </message>
-        <message>
-            <source>A drain stops where it is: its node takes no new work until it is resumed.</source>
-            <translation>Das Räumen bleibt stehen, wo es ist: Der Knoten nimmt keine neue Arbeit an, bis er freigegeben wird.</translation>
-        </message>
-        <message>
-            <source>Quorate stops watching what is done by hand on a node.</source>
-            <translation>Quorate beobachtet nicht mehr, was an einem Knoten von Hand getan wird.</translation>
-        </message>
-        <message>
-            <source>An action that can't be stopped goes on unwatched. For up to 3 minutes no other change is possible.</source>
-            <translation>Eine Aktion, die sich nicht stoppen lässt, läuft unbeobachtet weiter. Bis zu 3 Minuten lang ist keine andere Änderung möglich.</translation>
-        </message>
-        <message>
-            <source>Putting a package on the nodes stops; a later staging goes on from there.</source>
-            <translation>Das Verteilen eines Pakets auf die Knoten stoppt; ein späteres Bereitstellen macht dort weiter.</translation>
-        </message>
-        <message>
-            <source>A package is being put on the nodes</source>
-            <translation>Ein Paket wird auf die Knoten verteilt</translation>
-        </message>
-        <message>
-            <source>Closing the window instead lets both go on.</source>
-            <translation>Schließen Sie stattdessen das Fenster, läuft beides weiter.</translation>
-        </message>
-        <message>
-            <source>Closing the window instead lets the run go on.</source>
-            <translation>Schließen Sie stattdessen das Fenster, geht der Lauf weiter.</translation>
-        </message>
-        <message>
-            <source>Closing the window instead lets the action go on.</source>
-            <translation>Schließen Sie stattdessen das Fenster, geht die Aktion weiter.</translation>
-        </message>
-        <message>
-            <source>A run and an action are under way</source>
-            <translation>Ein Lauf und eine Aktion sind im Gange</translation>
-        </message>
-        <message>
-            <source>A run is under way</source>
-            <translation>Ein Lauf ist im Gange</translation>
-        </message>
-        <message>
-            <source>An action is under way</source>
-            <translation>Eine Aktion ist im Gange</translation>
-        </message>
-        <message>
-            <source>Quit</source>
-            <translation>Beenden</translation>
-        </message>
-        <message>
-            <source>Stopping</source>
-            <translation>Wird gestoppt</translation>
-        </message>
-        <message>
-            <source>Allow changes to %1</source>
-            <translation>Änderungen an %1 erlauben</translation>
-        </message>
-        <message>
-            <source>Allow changes</source>
-            <translation>Änderungen erlauben</translation>
-        </message>
-        <message>
-            <source>Then nodes can be restarted and upgraded from here. Each change still asks first.</source>
-            <translation>Dann lassen sich Knoten von hier aus neu starten und aktualisieren. Vor jeder Änderung wird weiterhin gefragt.</translation>
-        </message>
-        <message>
-            <source>Maintenance lease of %1</source>
-            <translation>Wartungssperre von %1</translation>
-        </message>
-        <message>
-            <source>Namespace of the lease. All consoles of one cluster must use the same one:</source>
-            <translation>Namespace der Sperre. Alle Konsolen eines Clusters müssen denselben verwenden:</translation>
-        </message>
-        <message>
-            <source>Keep it there</source>
-            <translation>Dort führen</translation>
-        </message>
-        <message>
-            <source>The maintenance lease is kept in %1</source>
-            <translation>Die Wartungssperre liegt in %1</translation>
-        </message>
-        <message>
             <source>&amp;Edit</source>
             <translation>&amp;Bearbeiten</translation>
         </message>
@@ -4884,24 +4828,12 @@ SHA-256 %4</translation>
             <translation>Eine Konsole für Appliances im Cluster. Freie Software unter der GNU General Public License, Version 3 oder später.</translation>
         </message>
         <message>
-            <source>Not connected</source>
-            <translation>Nicht verbunden</translation>
+            <source>Open a cluster file or a kubeconfig</source>
+            <translation>Clusterdatei oder kubeconfig öffnen</translation>
         </message>
         <message>
-            <source>Connected to %1 of %2 nodes</source>
-            <translation>Mit %1 von %2 Knoten verbunden</translation>
-        </message>
-        <message>
-            <source>%1, step %2 of %3</source>
-            <translation>%1, Schritt %2 von %3</translation>
-        </message>
-        <message>
-            <source>read only</source>
-            <translation>nur lesen</translation>
-        </message>
-        <message>
-            <source>read and write</source>
-            <translation>lesen und schreiben</translation>
+            <source>Cluster files (*.json)</source>
+            <translation>Clusterdateien (*.json)</translation>
         </message>
         <message>
             <source>One more thing needs you.</source>
@@ -4912,24 +4844,20 @@ SHA-256 %4</translation>
             <translation>Noch %1 Dinge warten auf Sie.</translation>
         </message>
         <message>
-            <source>Nothing is left to undo.</source>
-            <translation>Nichts ist mehr zurückzunehmen.</translation>
+            <source>Overview</source>
+            <translation>Übersicht</translation>
         </message>
         <message>
-            <source>This package needs a cluster</source>
-            <translation>Dieses Paket braucht einen Cluster</translation>
+            <source>Products &amp;&amp; services</source>
+            <translation>Produkte &amp;&amp; Dienste</translation>
         </message>
         <message>
-            <source>Connect the cluster that it is for, then drop the package again.</source>
-            <translation>Verbinden Sie den Cluster, für den es bestimmt ist, und ziehen Sie das Paket dann noch einmal hierher.</translation>
+            <source>Metering</source>
+            <translation>Nutzung</translation>
         </message>
         <message>
-            <source>Open a cluster file or a kubeconfig</source>
-            <translation>Clusterdatei oder kubeconfig öffnen</translation>
-        </message>
-        <message>
-            <source>Cluster files (*.json)</source>
-            <translation>Clusterdateien (*.json)</translation>
+            <source>Packages &amp;&amp; upgrade</source>
+            <translation>Pakete &amp;&amp; Upgrade</translation>
         </message>
         <message>
             <source>&amp;Practice clusters</source>
@@ -4978,6 +4906,90 @@ SHA-256 %4</translation>
         <message>
             <source>Look at the logs in %1</source>
             <translation>Sehen Sie sich die Protokolle in %1 an</translation>
+        </message>
+        <message>
+            <source>Not connected</source>
+            <translation>Nicht verbunden</translation>
+        </message>
+        <message>
+            <source>Connected to %1 of %2 nodes</source>
+            <translation>Mit %1 von %2 Knoten verbunden</translation>
+        </message>
+        <message>
+            <source>%1, step %2 of %3</source>
+            <translation>%1, Schritt %2 von %3</translation>
+        </message>
+        <message>
+            <source>read only</source>
+            <translation>nur lesen</translation>
+        </message>
+        <message>
+            <source>read and write</source>
+            <translation>lesen und schreiben</translation>
+        </message>
+        <message>
+            <source>What was sent to a node goes on there.</source>
+            <translation>Was an einen Knoten gesendet wurde, läuft dort weiter.</translation>
+        </message>
+        <message>
+            <source>Quorate asks every node and offers to resume the run when it is started again.</source>
+            <translation>Quorate fragt jeden Knoten und bietet beim nächsten Start an, den Lauf fortzusetzen.</translation>
+        </message>
+        <message>
+            <source>Until then %1 may stay drained and take no users.</source>
+            <translation>Bis dahin bleibt %1 vielleicht geräumt und nimmt keine Benutzer an.</translation>
+        </message>
+        <message>
+            <source>A drain stops where it is: its node takes no new work until it is resumed.</source>
+            <translation>Das Räumen bleibt stehen, wo es ist: Der Knoten nimmt keine neue Arbeit an, bis er freigegeben wird.</translation>
+        </message>
+        <message>
+            <source>Quorate stops watching what is done by hand on a node.</source>
+            <translation>Quorate beobachtet nicht mehr, was an einem Knoten von Hand getan wird.</translation>
+        </message>
+        <message>
+            <source>An action that can't be stopped goes on unwatched. For up to 3 minutes no other change is possible.</source>
+            <translation>Eine Aktion, die sich nicht stoppen lässt, läuft unbeobachtet weiter. Bis zu 3 Minuten lang ist keine andere Änderung möglich.</translation>
+        </message>
+        <message>
+            <source>Putting a package on the nodes stops; a later staging goes on from there.</source>
+            <translation>Das Verteilen eines Pakets auf die Knoten stoppt; ein späteres Bereitstellen macht dort weiter.</translation>
+        </message>
+        <message>
+            <source>A package is being put on the nodes</source>
+            <translation>Ein Paket wird auf die Knoten verteilt</translation>
+        </message>
+        <message>
+            <source>Closing the window instead lets both go on.</source>
+            <translation>Schließen Sie stattdessen das Fenster, läuft beides weiter.</translation>
+        </message>
+        <message>
+            <source>Closing the window instead lets the run go on.</source>
+            <translation>Schließen Sie stattdessen das Fenster, geht der Lauf weiter.</translation>
+        </message>
+        <message>
+            <source>Closing the window instead lets the action go on.</source>
+            <translation>Schließen Sie stattdessen das Fenster, geht die Aktion weiter.</translation>
+        </message>
+        <message>
+            <source>A run and an action are under way</source>
+            <translation>Ein Lauf und eine Aktion sind im Gange</translation>
+        </message>
+        <message>
+            <source>A run is under way</source>
+            <translation>Ein Lauf ist im Gange</translation>
+        </message>
+        <message>
+            <source>An action is under way</source>
+            <translation>Eine Aktion ist im Gange</translation>
+        </message>
+        <message>
+            <source>Quit</source>
+            <translation>Beenden</translation>
+        </message>
+        <message>
+            <source>Stopping</source>
+            <translation>Wird gestoppt</translation>
         </message>
     </context>
     <context>
@@ -5177,6 +5189,10 @@ SHA-256 %4</translation>
         <message>
             <source>Steps</source>
             <translation>Schritte</translation>
+        </message>
+        <message>
+            <source>Plan again…</source>
+            <translation>Neu planen…</translation>
         </message>
         <message>
             <source>Save the report…</source>
@@ -5657,6 +5673,10 @@ SHA-256 %4</translation>
     <context>
         <name>core/base</name>
         <message>
+            <source>%s. Install the package that has %s.</source>
+            <translation>%s. Installieren Sie das Paket, das %s enthält.</translation>
+        </message>
+        <message>
             <source>The answer is larger than %1 bytes</source>
             <translation>Die Antwort ist größer als %1 Bytes</translation>
         </message>
@@ -5990,18 +6010,6 @@ Ausgeliefert von %2</translation>
             <translation>Nennen Sie die Datei mit dem Zertifikat der Zertifizierungsstelle</translation>
         </message>
         <message>
-            <source>Its password is worked on in more than %1 rounds</source>
-            <translation>Sein Passwort wird in mehr als %1 Runden bearbeitet</translation>
-        </message>
-        <message>
-            <source>Export it again with fewer</source>
-            <translation>Exportieren Sie es noch einmal mit weniger</translation>
-        </message>
-        <message>
-            <source>private key</source>
-            <translation>privater Schlüssel</translation>
-        </message>
-        <message>
             <source>Copy the whole text again from where it came</source>
             <translation>Kopieren Sie den ganzen Text noch einmal von dort, woher er kam</translation>
         </message>
@@ -6028,6 +6036,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Leave it out, or look for the right file</source>
             <translation>Lassen Sie ihn weg oder suchen Sie die richtige Datei</translation>
+        </message>
+        <message>
+            <source>private key</source>
+            <translation>privater Schlüssel</translation>
         </message>
         <message>
             <source>This is a signing request, not a certificate</source>
@@ -6080,6 +6092,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Take a file in PEM, DER, PKCS#7 or PKCS#12 form</source>
             <translation>Nehmen Sie eine Datei in der Form PEM, DER, PKCS#7 oder PKCS#12</translation>
+        </message>
+        <message>
+            <source>Its password is worked on in more than %1 rounds</source>
+            <translation>Sein Passwort wird in mehr als %1 Runden bearbeitet</translation>
+        </message>
+        <message>
+            <source>Export it again with fewer</source>
+            <translation>Exportieren Sie es noch einmal mit weniger</translation>
         </message>
         <message>
             <source>It has more than %1 MB, which no certificate has</source>
@@ -8096,6 +8116,22 @@ Ausgeliefert von %2</translation>
             <translation>%1: Das Feld %2 ist nicht bekannt und wird nicht verwendet</translation>
         </message>
         <message>
+            <source>must be a map (name: value)</source>
+            <translation>muss eine Zuordnung sein (name: wert)</translation>
+        </message>
+        <message>
+            <source>must be the name of a variable</source>
+            <translation>muss der Name einer Variablen sein</translation>
+        </message>
+        <message>
+            <source>is not base64</source>
+            <translation>ist kein base64</translation>
+        </message>
+        <message>
+            <source>Encode the PEM file again (base64 -w0 FILE), or name the file with the field without -data</source>
+            <translation>Kodieren Sie die PEM-Datei noch einmal (base64 -w0 DATEI) oder nennen Sie die Datei im Feld ohne -data</translation>
+        </message>
+        <message>
             <source>Correct the file at this place</source>
             <translation>Berichtigen Sie die Datei an dieser Stelle</translation>
         </message>
@@ -8286,22 +8322,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>context %1: there is no user &quot;%2&quot;</source>
             <translation>Kontext %1: Den Benutzer „%2“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>must be a map (name: value)</source>
-            <translation>muss eine Zuordnung sein (name: wert)</translation>
-        </message>
-        <message>
-            <source>must be the name of a variable</source>
-            <translation>muss der Name einer Variablen sein</translation>
-        </message>
-        <message>
-            <source>is not base64</source>
-            <translation>ist kein base64</translation>
-        </message>
-        <message>
-            <source>Encode the PEM file again (base64 -w0 FILE), or name the file with the field without -data</source>
-            <translation>Kodieren Sie die PEM-Datei noch einmal (base64 -w0 DATEI) oder nennen Sie die Datei im Feld ohne -data</translation>
         </message>
         <message>
             <source>Kubernetes takes no packages</source>
@@ -12197,74 +12217,6 @@ Ausgeliefert von %2</translation>
             <translation>Endet nach diesem Schritt</translation>
         </message>
         <message>
-            <source>A run of this cluster has not ended</source>
-            <translation>Ein Lauf dieses Clusters ist noch nicht beendet</translation>
-        </message>
-        <message>
-            <source>Let it end, or cancel it first</source>
-            <translation>Lassen Sie ihn enden oder brechen Sie ihn zuerst ab</translation>
-        </message>
-        <message>
-            <source>This cluster is just being changed from here</source>
-            <translation>Dieser Cluster wird gerade von hier aus geändert</translation>
-        </message>
-        <message>
-            <source>Wait until that has ended</source>
-            <translation>Warten Sie, bis das beendet ist</translation>
-        </message>
-        <message>
-            <source>%1: done, as was found when Quorate looked again</source>
-            <translation>%1: getan, wie sich zeigte, als Quorate noch einmal nachsah</translation>
-        </message>
-        <message>
-            <source>A run of this cluster has not ended, and its lease is kept in the namespace &quot;%1&quot;</source>
-            <translation>Ein Lauf dieses Clusters ist noch nicht beendet, und seine Sperre liegt im Namespace „%1“</translation>
-        </message>
-        <message>
-            <source>An act on this cluster is under way, and its lease is kept in the namespace &quot;%1&quot;</source>
-            <translation>Eine Aktion an diesem Cluster ist im Gange, und ihre Sperre liegt im Namespace „%1“</translation>
-        </message>
-        <message>
-            <source>Wait until it has ended</source>
-            <translation>Warten Sie, bis sie beendet ist</translation>
-        </message>
-        <message>
-            <source>The lease of this cluster has but one place</source>
-            <translation>Die Sperre dieses Clusters hat nur einen Ort</translation>
-        </message>
-        <message>
-            <source>There is nothing to choose</source>
-            <translation>Es gibt nichts zu wählen</translation>
-        </message>
-        <message>
-            <source>who holds the lease in the namespace &quot;%1&quot; is not known</source>
-            <translation>wer die Sperre im Namespace „%1“ hält, ist nicht bekannt</translation>
-        </message>
-        <message>
-            <source>%1 holds the lease in the namespace &quot;%2&quot;, and would not be seen from another one</source>
-            <translation>%1 hält die Sperre im Namespace „%2“ und wäre von einem anderen aus nicht zu sehen</translation>
-        </message>
-        <message>
-            <source>Wait until it is given back</source>
-            <translation>Warten Sie, bis sie zurückgegeben ist</translation>
-        </message>
-        <message>
-            <source>The maintenance lease is kept in the namespace %1, before in %2</source>
-            <translation>Die Wartungssperre liegt im Namespace %1, vorher in %2</translation>
-        </message>
-        <message>
-            <source>Accepted the certificate of %1: SHA-256 %2</source>
-            <translation>Zertifikat von %1 angenommen: SHA-256 %2</translation>
-        </message>
-        <message>
-            <source>Connected %1 as %2</source>
-            <translation>%1 als %2 verbunden</translation>
-        </message>
-        <message>
-            <source>Removed %1</source>
-            <translation>%1 entfernt</translation>
-        </message>
-        <message>
             <source>Ask the administrator of the cluster for these rights</source>
             <translation>Bitten Sie die Verwaltung des Clusters um diese Rechte</translation>
         </message>
@@ -12275,6 +12227,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source> It was begun at %1 and has not been seen to end: first it is asked whether it was done.</source>
             <translation> Es wurde um %1 begonnen, und sein Ende wurde nicht gesehen: Zuerst wird gefragt, ob es getan ist.</translation>
+        </message>
+        <message>
+            <source>Let it end, or cancel it first</source>
+            <translation>Lassen Sie ihn enden oder brechen Sie ihn zuerst ab</translation>
         </message>
         <message>
             <source>Cancel the run: that brings %1 back, and with it the majority</source>
@@ -12301,12 +12257,40 @@ Ausgeliefert von %2</translation>
             <translation>Listen Sie die Knoten auf, um ihre Namen zu sehen</translation>
         </message>
         <message>
+            <source>A run of this cluster has not ended</source>
+            <translation>Ein Lauf dieses Clusters ist noch nicht beendet</translation>
+        </message>
+        <message>
             <source>Another node is being taken out right now</source>
             <translation>Gerade wird ein anderer Knoten herausgenommen</translation>
         </message>
         <message>
             <source>Wait until it is back</source>
             <translation>Warten Sie, bis er zurück ist</translation>
+        </message>
+        <message>
+            <source>This cluster is just being changed from here</source>
+            <translation>Dieser Cluster wird gerade von hier aus geändert</translation>
+        </message>
+        <message>
+            <source>Wait until that has ended</source>
+            <translation>Warten Sie, bis das beendet ist</translation>
+        </message>
+        <message>
+            <source>%1: done, as was found when Quorate looked again</source>
+            <translation>%1: getan, wie sich zeigte, als Quorate noch einmal nachsah</translation>
+        </message>
+        <message>
+            <source>A run of this cluster has not ended, and its lease is kept in the namespace &quot;%1&quot;</source>
+            <translation>Ein Lauf dieses Clusters ist noch nicht beendet, und seine Sperre liegt im Namespace „%1“</translation>
+        </message>
+        <message>
+            <source>An act on this cluster is under way, and its lease is kept in the namespace &quot;%1&quot;</source>
+            <translation>Eine Aktion an diesem Cluster ist im Gange, und ihre Sperre liegt im Namespace „%1“</translation>
+        </message>
+        <message>
+            <source>Wait until it has ended</source>
+            <translation>Warten Sie, bis sie beendet ist</translation>
         </message>
         <message>
             <source>Read-only mode on</source>
@@ -12319,6 +12303,46 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The environment is %1, before %2</source>
             <translation>Die Umgebung ist %1, vorher %2</translation>
+        </message>
+        <message>
+            <source>The cluster has other nodes than before: %1</source>
+            <translation>Der Cluster hat andere Knoten als vorher: %1</translation>
+        </message>
+        <message>
+            <source>Accepted the certificate of %1: SHA-256 %2</source>
+            <translation>Zertifikat von %1 angenommen: SHA-256 %2</translation>
+        </message>
+        <message>
+            <source>Connected %1 as %2</source>
+            <translation>%1 als %2 verbunden</translation>
+        </message>
+        <message>
+            <source>Removed %1</source>
+            <translation>%1 entfernt</translation>
+        </message>
+        <message>
+            <source>The lease of this cluster has but one place</source>
+            <translation>Die Sperre dieses Clusters hat nur einen Ort</translation>
+        </message>
+        <message>
+            <source>There is nothing to choose</source>
+            <translation>Es gibt nichts zu wählen</translation>
+        </message>
+        <message>
+            <source>who holds the lease in the namespace &quot;%1&quot; is not known</source>
+            <translation>wer die Sperre im Namespace „%1“ hält, ist nicht bekannt</translation>
+        </message>
+        <message>
+            <source>%1 holds the lease in the namespace &quot;%2&quot;, and would not be seen from another one</source>
+            <translation>%1 hält die Sperre im Namespace „%2“ und wäre von einem anderen aus nicht zu sehen</translation>
+        </message>
+        <message>
+            <source>Wait until it is given back</source>
+            <translation>Warten Sie, bis sie zurückgegeben ist</translation>
+        </message>
+        <message>
+            <source>The maintenance lease is kept in the namespace %1, before in %2</source>
+            <translation>Die Wartungssperre liegt im Namespace %1, vorher in %2</translation>
         </message>
         <message>
             <source>The cluster file lists no nodes</source>
@@ -12459,10 +12483,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Join %1</source>
             <translation>%1 aufnehmen</translation>
-        </message>
-        <message>
-            <source>The cluster has other nodes than before: %1</source>
-            <translation>Der Cluster hat andere Knoten als vorher: %1</translation>
         </message>
         <message>
             <source>cut off</source>
@@ -12641,90 +12661,6 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie einen anderen Ordner</translation>
         </message>
         <message>
-            <source>Run %1 does not wait for a person here</source>
-            <translation>Lauf %1 wartet hier nicht auf eine Person</translation>
-        </message>
-        <message>
-            <source>There is no run &quot;%1&quot;</source>
-            <translation>Den Lauf „%1“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>List the runs to see their names</source>
-            <translation>Listen Sie die Läufe auf, um ihre Namen zu sehen</translation>
-        </message>
-        <message>
-            <source>Run %1 cannot be read here, and another program carries it out</source>
-            <translation>Lauf %1 ist hier nicht lesbar, und ein anderes Programm führt ihn aus</translation>
-        </message>
-        <message>
-            <source>Use that one, or end it first</source>
-            <translation>Verwenden Sie jenes oder beenden Sie es zuerst</translation>
-        </message>
-        <message>
-            <source>. %1 says that the obligations were restored by hand</source>
-            <translation>. %1 sagt, dass alles Vorübergehende von Hand wiederhergestellt wurde</translation>
-        </message>
-        <message>
-            <source>Run %1 is just being left</source>
-            <translation>Lauf %1 wird gerade abgegeben</translation>
-        </message>
-        <message>
-            <source>Ask again in a moment</source>
-            <translation>Fragen Sie gleich noch einmal</translation>
-        </message>
-        <message>
-            <source>Run %1 has ended: %2</source>
-            <translation>Lauf %1 ist beendet: %2</translation>
-        </message>
-        <message>
-            <source>Run %1 was given up: %2</source>
-            <translation>Lauf %1 wurde aufgegeben: %2</translation>
-        </message>
-        <message>
-            <source>Run %1 has not ended</source>
-            <translation>Lauf %1 ist noch nicht beendet</translation>
-        </message>
-        <message>
-            <source>Go on with it or cancel it: it undoes what it has open</source>
-            <translation>Setzen Sie ihn fort oder brechen Sie ihn ab: Er nimmt zurück, was er offen hat</translation>
-        </message>
-        <message>
-            <source>Run %1 has left nothing open</source>
-            <translation>Lauf %1 hat nichts offen gelassen</translation>
-        </message>
-        <message>
-            <source>%1 says that what run %2 left open was restored by hand: %3</source>
-            <translation>%1 sagt, dass von Hand wiederhergestellt wurde, was Lauf %2 offen ließ: %3</translation>
-        </message>
-        <message>
-            <source>%1 has ended (run %2). %3</source>
-            <translation>%1 ist beendet (Lauf %2). %3</translation>
-        </message>
-        <message>
-            <source>This build writes no reports</source>
-            <translation>Diese Programmfassung schreibt keine Berichte</translation>
-        </message>
-        <message>
-            <source>asked to pause</source>
-            <translation>um Anhalten gebeten</translation>
-        </message>
-        <message>
-            <source>the step is tried again</source>
-            <translation>der Schritt wird noch einmal versucht</translation>
-        </message>
-        <message>
-            <source>the step was skipped</source>
-            <translation>der Schritt wurde übersprungen</translation>
-        </message>
-        <message>
-            <source>the step was confirmed as done</source>
-            <translation>der Schritt wurde als erledigt bestätigt</translation>
-        </message>
-        <message>
-            <source>the step was said not to be done</source>
-            <translation>der Schritt wurde als nicht erledigt angegeben</translation>
-        </message>
-        <message>
             <source>Choose another one, or check your rights</source>
             <translation>Wählen Sie einen anderen oder prüfen Sie Ihre Rechte</translation>
         </message>
@@ -12765,6 +12701,94 @@ Ausgeliefert von %2</translation>
             <translation>Lösen Sie das und starten Sie dann noch einmal; nichts wurde gesendet</translation>
         </message>
         <message>
+            <source>There is no run &quot;%1&quot;</source>
+            <translation>Den Lauf „%1“ gibt es nicht</translation>
+        </message>
+        <message>
+            <source>List the runs to see their names</source>
+            <translation>Listen Sie die Läufe auf, um ihre Namen zu sehen</translation>
+        </message>
+        <message>
+            <source>. %1 says that the obligations were restored by hand</source>
+            <translation>. %1 sagt, dass alles Vorübergehende von Hand wiederhergestellt wurde</translation>
+        </message>
+        <message>
+            <source>Run %1 was given up: %2</source>
+            <translation>Lauf %1 wurde aufgegeben: %2</translation>
+        </message>
+        <message>
+            <source>Run %1 has not ended</source>
+            <translation>Lauf %1 ist noch nicht beendet</translation>
+        </message>
+        <message>
+            <source>Go on with it or cancel it: it undoes what it has open</source>
+            <translation>Setzen Sie ihn fort oder brechen Sie ihn ab: Er nimmt zurück, was er offen hat</translation>
+        </message>
+        <message>
+            <source>Run %1 has left nothing open</source>
+            <translation>Lauf %1 hat nichts offen gelassen</translation>
+        </message>
+        <message>
+            <source>%1 says that what run %2 left open was restored by hand: %3</source>
+            <translation>%1 sagt, dass von Hand wiederhergestellt wurde, was Lauf %2 offen ließ: %3</translation>
+        </message>
+        <message>
+            <source>This build writes no reports</source>
+            <translation>Diese Programmfassung schreibt keine Berichte</translation>
+        </message>
+        <message>
+            <source>Run %1 cannot be read here, and another program carries it out</source>
+            <translation>Lauf %1 ist hier nicht lesbar, und ein anderes Programm führt ihn aus</translation>
+        </message>
+        <message>
+            <source>Use that one, or end it first</source>
+            <translation>Verwenden Sie jenes oder beenden Sie es zuerst</translation>
+        </message>
+        <message>
+            <source>asked to pause</source>
+            <translation>um Anhalten gebeten</translation>
+        </message>
+        <message>
+            <source>the step is tried again</source>
+            <translation>der Schritt wird noch einmal versucht</translation>
+        </message>
+        <message>
+            <source>the step was skipped</source>
+            <translation>der Schritt wurde übersprungen</translation>
+        </message>
+        <message>
+            <source>the step was confirmed as done</source>
+            <translation>der Schritt wurde als erledigt bestätigt</translation>
+        </message>
+        <message>
+            <source>the step was said not to be done</source>
+            <translation>der Schritt wurde als nicht erledigt angegeben</translation>
+        </message>
+        <message>
+            <source>it was asked of who carried the run out before</source>
+            <translation>darum wurde gebeten, wer den Lauf vorher ausführte</translation>
+        </message>
+        <message>
+            <source>it was asked %1 before</source>
+            <translation>darum wurde vor %1 gebeten</translation>
+        </message>
+        <message>
+            <source>Run %1 is just being left</source>
+            <translation>Lauf %1 wird gerade abgegeben</translation>
+        </message>
+        <message>
+            <source>Ask again in a moment</source>
+            <translation>Fragen Sie gleich noch einmal</translation>
+        </message>
+        <message>
+            <source>Run %1 has ended: %2</source>
+            <translation>Lauf %1 ist beendet: %2</translation>
+        </message>
+        <message>
+            <source>%1 has ended (run %2). %3</source>
+            <translation>%1 ist beendet (Lauf %2). %3</translation>
+        </message>
+        <message>
             <source>%1 was started (run %2)</source>
             <translation>%1 wurde gestartet (Lauf %2)</translation>
         </message>
@@ -12793,12 +12817,8 @@ Ausgeliefert von %2</translation>
             <translation>%1 (Lauf %2): %3</translation>
         </message>
         <message>
-            <source>it was asked of who carried the run out before</source>
-            <translation>darum wurde gebeten, wer den Lauf vorher ausführte</translation>
-        </message>
-        <message>
-            <source>it was asked %1 before</source>
-            <translation>darum wurde vor %1 gebeten</translation>
+            <source>Run %1 does not wait for a person here</source>
+            <translation>Lauf %1 wartet hier nicht auf eine Person</translation>
         </message>
         <message>
             <source>Run %1 pauses: its cluster is read-only now</source>
@@ -13107,6 +13127,34 @@ Ausgeliefert von %2</translation>
             <translation>Vergleichen Sie es mit einer Sicherung von %1</translation>
         </message>
         <message>
+            <source>Cannot open the store %1: %2</source>
+            <translation>Der Speicher %1 lässt sich nicht öffnen: %2</translation>
+        </message>
+        <message>
+            <source>Check that the folder exists and can be written, or choose another one with --home</source>
+            <translation>Prüfen Sie, ob der Ordner existiert und beschreibbar ist, oder wählen Sie mit --home einen anderen</translation>
+        </message>
+        <message>
+            <source>its rights cannot be limited to its owner</source>
+            <translation>seine Rechte lassen sich nicht auf den Besitzer beschränken</translation>
+        </message>
+        <message>
+            <source>Qt's SQLite driver is not installed</source>
+            <translation>Der SQLite-Treiber von Qt ist nicht installiert</translation>
+        </message>
+        <message>
+            <source>opening the store</source>
+            <translation>Öffnen des Speichers</translation>
+        </message>
+        <message>
+            <source>The store %1 was deleted or moved away</source>
+            <translation>Der Speicher %1 wurde gelöscht oder verschoben</translation>
+        </message>
+        <message>
+            <source>Put the folder back where it was</source>
+            <translation>Legen Sie den Ordner zurück, wo er war</translation>
+        </message>
+        <message>
             <source>%1 is a database of another program</source>
             <translation>%1 ist eine Datenbank eines anderen Programms</translation>
         </message>
@@ -13195,34 +13243,6 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie die Platte und die Rechte des Ordners</translation>
         </message>
         <message>
-            <source>Cannot open the store %1: %2</source>
-            <translation>Der Speicher %1 lässt sich nicht öffnen: %2</translation>
-        </message>
-        <message>
-            <source>Check that the folder exists and can be written, or choose another one with --home</source>
-            <translation>Prüfen Sie, ob der Ordner existiert und beschreibbar ist, oder wählen Sie mit --home einen anderen</translation>
-        </message>
-        <message>
-            <source>its rights cannot be limited to its owner</source>
-            <translation>seine Rechte lassen sich nicht auf den Besitzer beschränken</translation>
-        </message>
-        <message>
-            <source>Qt's SQLite driver is not installed</source>
-            <translation>Der SQLite-Treiber von Qt ist nicht installiert</translation>
-        </message>
-        <message>
-            <source>opening the store</source>
-            <translation>Öffnen des Speichers</translation>
-        </message>
-        <message>
-            <source>The store %1 was deleted or moved away</source>
-            <translation>Der Speicher %1 wurde gelöscht oder verschoben</translation>
-        </message>
-        <message>
-            <source>Put the folder back where it was</source>
-            <translation>Legen Sie den Ordner zurück, wo er war</translation>
-        </message>
-        <message>
             <source>The usage data are damaged</source>
             <translation>Die Nutzungsdaten sind beschädigt</translation>
         </message>
@@ -13285,14 +13305,6 @@ Ausgeliefert von %2</translation>
     </context>
     <context>
         <name>app/quoratectl</name>
-        <message>
-            <source>%1 goes with %2</source>
-            <translation>%1 gehört zu %2</translation>
-        </message>
-        <message>
-            <source>Of a cluster that is connected, quoratectl cluster lease-namespace NAME changes the namespace</source>
-            <translation>Bei einem verbundenen Cluster ändert quoratectl cluster lease-namespace NAME den Namespace</translation>
-        </message>
         <message>
             <source>the cluster: a cluster file, or one that was connected before</source>
             <translation>der Cluster: eine Clusterdatei oder einer, der schon verbunden war</translation>
@@ -14768,6 +14780,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Compare it with what the node itself shows, then repeat with --accept-certificate SHA256.</source>
             <translation>Vergleichen Sie es mit dem, was der Knoten selbst zeigt, und wiederholen Sie es dann mit --accept-certificate SHA256.</translation>
+        </message>
+        <message>
+            <source>%1 goes with %2</source>
+            <translation>%1 gehört zu %2</translation>
+        </message>
+        <message>
+            <source>Of a cluster that is connected, quoratectl cluster lease-namespace NAME changes the namespace</source>
+            <translation>Bei einem verbundenen Cluster ändert quoratectl cluster lease-namespace NAME den Namespace</translation>
         </message>
         <message>
             <source>not asked yet</source>

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME quoratectl
-  SOURCES AccessSession.cpp Arguments.cpp CertificateCommands.cpp ClusterCommands.cpp Commands.cpp EvidenceCommands.cpp Follow.cpp Json.cpp NodeCommands.cpp Output.cpp
+  SOURCES Arguments.cpp CertificateCommands.cpp ClusterCommands.cpp Commands.cpp EvidenceCommands.cpp Follow.cpp Json.cpp NodeCommands.cpp Output.cpp
     MeterCommands.cpp MeterReport.cpp
     PackageCommands.cpp PlanCommands.cpp RunCommands.cpp ServiceCommands.cpp Session.cpp Signals.cpp StatusCommands.cpp StopWish.cpp
     BoardCommands.cpp CertificateText.cpp ExchangeCommands.cpp RequestCommands.cpp TrustCommands.cpp

@@ -7,7 +7,7 @@ namespace quorate::ctl {
 
 void listClusters(Session& session)
 {
-    const auto profiles = session.services().store().profiles();
+    const auto profiles = session.services().store().clusters().profiles();
     if (!profiles) {
         session.endWith(profiles.error());
         return;

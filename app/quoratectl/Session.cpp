@@ -27,6 +27,20 @@ bool isStillListing(const service::ClusterStatus& status)
     });
 }
 
+/// The options of all platforms for which `fits` says yes.
+QStringList optionsThat(bool (*fits)(const platform::Option&))
+{
+    QStringList names;
+    for (const platform::Registration& each : platform::accessRegistrations()) {
+        for (const platform::Option& option : each.options) {
+            if (fits(option)) {
+                names.append(QString::fromLatin1(option.name));
+            }
+        }
+    }
+    return names;
+}
+
 } // namespace
 
 Session::Session(Arguments arguments, service::Services& services)
@@ -73,7 +87,7 @@ bool Session::wantsConnect() const
 
 Result<std::optional<store::ClusterProfile>> Session::known(const QString& reference)
 {
-    const auto profiles = m_services.store().profiles();
+    const auto profiles = m_services.store().clusters().profiles();
     if (!profiles) {
         return fail(profiles.error());
     }
@@ -307,6 +321,82 @@ void Session::look(service::ClusterService& cluster, int left,
                                           use(cluster, std::move(status));
                                       }
                                   });
+}
+
+QString accessOptions()
+{
+    return optionsThat([](const platform::Option& option) { return option.namesCluster; })
+        .join(QStringLiteral(" or "));
+}
+
+/// What only goes with access data, and is there without any.
+std::optional<Error> Session::strayOption() const
+{
+    const QStringList more =
+        optionsThat([](const platform::Option& option) { return *option.label != '\0'; });
+    for (const QString& option : QStringList{QStringLiteral("--lease-namespace")} + more) {
+        if (m_arguments.options().contains(option)) {
+            return makeError(ErrorKind::Validation, QStringLiteral("usage"),
+                             QStringLiteral("%1 goes with %2").arg(option, accessOptions()),
+                             QStringLiteral("Of a cluster that is connected, quoratectl cluster "
+                                            "lease-namespace NAME changes the namespace"));
+        }
+    }
+    return std::nullopt;
+}
+
+/// A cluster that was connected before is not asked who it is again.
+void Session::connectAccess(const platform::Registration& access,
+                            std::function<void(const ClusterId&)> use)
+{
+    auto opened = access.open({}, {}, m_arguments.options());
+    if (!opened || opened->question) {
+        endWith(opened ? opened->question->refusal : opened.error());
+        return;
+    }
+    const QString leaseNamespace = m_arguments.value("--lease-namespace");
+    if (m_arguments.has("--lease-namespace") && access.checkLeaseNamespace != nullptr) {
+        if (const auto checked = access.checkLeaseNamespace(leaseNamespace); !checked) {
+            endWith(checked.error());
+            return;
+        }
+    }
+    for (const QString& warning : opened->warnings) {
+        printError(QStringLiteral("quoratectl: ") + warning);
+    }
+    const bool isAnew = wantsConnect() || m_arguments.command() == QLatin1String("connect");
+    if (!isAnew) {
+        if (const auto known = m_services.clusters().reuse(opened->file, opened->user,
+                                                           opened->password, opened->etcd)) {
+            reuse(*known, std::move(use));
+            return;
+        }
+    }
+    service::ConnectRequest connect;
+    connect.file = std::move(opened->file);
+    connect.user = opened->user;
+    connect.password = std::move(opened->password);
+    connect.acceptFingerprints = acceptedFingerprints();
+    connect.acceptedBy = m_services.userName();
+    connect.leaseNamespace = leaseNamespace;
+    connect.etcd = std::move(opened->etcd);
+    whenReady<service::ConnectOutcome>(
+        m_services.clusters().connectCluster(std::move(connect)),
+        [this, use = std::move(use)](const service::ConnectOutcome& outcome) {
+            onOutcome(outcome, use);
+        });
+}
+
+/// A cluster that is known: only the wish for another namespace is new.
+void Session::reuse(const ClusterId& id, std::function<void(const ClusterId&)> use)
+{
+    const QString leaseNamespace = m_arguments.value("--lease-namespace");
+    if (leaseNamespace.isEmpty()) {
+        use(id);
+        return;
+    }
+    whenReady<bool>(m_services.clusters().service(id)->setLeaseNamespace(leaseNamespace),
+                    [id, use = std::move(use)](bool) { use(id); });
 }
 
 } // namespace quorate::ctl

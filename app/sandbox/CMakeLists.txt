@@ -6,9 +6,8 @@ quorate_library(NAME sandbox
   SOURCES ActivationFile.cpp Authority.cpp Files.cpp PackageFile.cpp Processes.cpp Settings.cpp
   LINKS quorate::base OpenSSL::Crypto)
 quorate_plain_program(NAME quorate-sandbox
-  SOURCES Api.cpp ApiCertificates.cpp ApiMembers.cpp ApiMetering.cpp ApiNode.cpp ApiPackages.cpp ApiProducts.cpp ApiReplication.cpp
-          ApiSupport.cpp ClusterCertificate.cpp Commands.cpp CommandsControl.cpp Consensus.cpp
-          ConsensusMessages.cpp EventHub.cpp Faults.cpp Lease.cpp Node.cpp NodeMembers.cpp NodeOperations.cpp
+  SOURCES Routes.cpp CertificateRoutes.cpp MemberRoutes.cpp MeteringRoutes.cpp NodeRoutes.cpp PackageRoutes.cpp ProductRoutes.cpp ReplicationRoutes.cpp
+          Api.cpp ClusterCertificate.cpp Commands.cpp CommandsControl.cpp Consensus.cpp EventHub.cpp Faults.cpp LeaseRoutes.cpp Node.cpp NodeMembers.cpp NodeOperations.cpp
           NodeProducts.cpp NodeRecord.cpp NodeReplication.cpp NodeServices.cpp NodeUpgrade.cpp NodeViews.cpp Options.cpp
           Peers.cpp Server.cpp ServiceSettings.cpp Supervisor.cpp Uploads.cpp main.cpp ActivationCommand.cpp
   OF sandbox base

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/sandbox/Supervisor.h"
 
-#include "app/sandbox/Api.h"
 #include "app/sandbox/ClusterCertificate.h"
 #include "app/sandbox/Files.h"
 #include "app/sandbox/Peers.h"
 #include "app/sandbox/Processes.h"
+#include "app/sandbox/Routes.h"
 #include "app/sandbox/Server.h"
 
 #include <csignal>
@@ -111,7 +111,7 @@ int runNode(const Settings& settings, const QString& id, bool fast)
             [&peers](const QString& peer, const QString& path, const QJsonObject& body) {
                 return peers.call(peer, path, body);
             });
-    api.install(server.http());
+    installRoutes(api, server.http());
     if (const Result<void> bound = server.bind(settings.find(id)->port); !bound) {
         return explain(bound.error());
     }

@@ -2,7 +2,7 @@
 quorate_library(NAME net
   SOURCES BulkUpload.cpp Certificates.cpp CurlError.cpp CurlLoop.cpp CurlProxy.cpp CurlTrust.cpp
     FileWindow.cpp Http.cpp
-    HttpClient.cpp HttpExchange.cpp HttpPrepare.cpp TrustStore.cpp
+    HttpClient.cpp HttpExchange.cpp TrustStore.cpp
     UploadTransfer.cpp
     Handshake.cpp Opening.cpp Visits.cpp
   LINKS quorate::base Qt6::Network

@@ -38,7 +38,7 @@ QString wholeText(const Need& need)
                                : QStringLiteral("%1. %2").arg(headOf(need), need.text);
 }
 
-QJsonObject factsOf(const Need& need)
+QJsonObject alertFacts(const Need& need)
 {
     return {{QStringLiteral("kind"), kindText(need)},
             {QStringLiteral("cluster"), need.clusterName},
@@ -80,7 +80,7 @@ public:
             return answer;
         }
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        const QJsonObject facts = factsOf(need);
+        const QJsonObject facts = alertFacts(need);
         for (auto fact = facts.begin(); fact != facts.end(); ++fact) {
             environment.insert(QStringLiteral("QUORATE_ALERT_") + fact.key().toUpper(),
                                visibleText(fact.value().toString()));
@@ -137,7 +137,7 @@ private:
 
 } // namespace
 
-QByteArray toJson(const Need& need) { return visibleJson(factsOf(need)); }
+QByteArray toJson(const Need& need) { return visibleJson(alertFacts(need)); }
 
 Async<bool> runAlertCommand(const QString& command, const Need& need, QObject* owner)
 {

@@ -36,7 +36,7 @@ ClusterRegistryImpl::~ClusterRegistryImpl()
 
 Result<std::unique_ptr<ClusterRegistryImpl>> ClusterRegistryImpl::open(Context& context)
 {
-    auto profiles = context.store.profiles();
+    auto profiles = context.store.clusters().profiles();
     if (!profiles) {
         return fail(std::move(profiles).error());
     }
@@ -174,7 +174,8 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
         profile.readOnly = before->readOnly;
         profile.reserve = before->reserve;
         profile.keepsEtcd = before->keepsEtcd;
-        const QString kept = m_context.store.leaseNamespace(profile.id).value_or(QString());
+        const QString kept =
+            m_context.store.clusters().leaseNamespace(profile.id).value_or(QString());
         if (!kept.isEmpty() || !request.leaseNamespace.isEmpty()) {
             profile.leaseNamespace = kept; // `finish` moves to another one
         }
@@ -255,7 +256,7 @@ Async<bool> ClusterRegistryImpl::keepEtcd(const ClusterId& id, const Secret& etc
             if (!self) {
                 return fail(cancelledError());
             }
-            if (auto kept = self->m_context.store.setKeepsEtcd(id, true); !kept) {
+            if (auto kept = self->m_context.store.clusters().setKeepsEtcd(id, true); !kept) {
                 return fail(std::move(kept).error());
             }
             const auto known = std::ranges::find(self->m_profiles, id, &store::ClusterProfile::id);
@@ -272,9 +273,9 @@ Async<bool> ClusterRegistryImpl::keepEtcd(const ClusterId& id, const Secret& etc
 Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterProfile& profile)
 {
     for (const store::PinnedCertificate& pin : flow.connected().pins) {
-        auto kept = m_context.store.savePin(pin);
+        auto kept = m_context.store.clusters().savePin(pin);
         if (kept) {
-            kept = m_context.store.addActivity(
+            kept = m_context.store.log().addActivity(
                 pin.acceptedBy, profile.id, QStringLiteral("trust"),
                 QStringLiteral("Accepted the certificate of %1: SHA-256 %2")
                     .arg(pin.hostPort, net::fingerprintText(pin.sha256)));
@@ -284,19 +285,19 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
         }
     }
     for (const QString& note : flow.connected().trustNotes) {
-        if (auto kept = m_context.store.addActivity(m_context.actor(), profile.id,
-                                                    QStringLiteral("trust"), note);
+        if (auto kept = m_context.store.log().addActivity(m_context.actor(), profile.id,
+                                                          QStringLiteral("trust"), note);
             !kept) {
             return kept;
         }
     }
-    if (auto kept = m_context.store.saveProfile(profile); !kept) {
+    if (auto kept = m_context.store.clusters().saveProfile(profile); !kept) {
         return kept;
     }
     if (this->profile(profile.id)) {
-        return m_context.store.setLeaseNamespace(profile.id, profile.leaseNamespace);
+        return m_context.store.clusters().setLeaseNamespace(profile.id, profile.leaseNamespace);
     }
-    return m_context.store.addActivity(
+    return m_context.store.log().addActivity(
         m_context.actor(), profile.id, QStringLiteral("connect"),
         QStringLiteral("Connected %1 as %2").arg(profile.file.name, profile.user));
 }
@@ -331,7 +332,7 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
                     QStringLiteral("Let it end, or cancel it first"));
     }
     const store::ClusterProfile profile = *found;
-    if (auto removed = m_context.store.removeProfile(id); !removed) {
+    if (auto removed = m_context.store.clusters().removeProfile(id); !removed) {
         return removed;
     }
     m_profiles.erase(found);
@@ -349,8 +350,9 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     if (profile.keepsEtcd) {
         deliver(m_context.secrets.remove(etcdKeyOf(id)), this, [](const Result<bool>&) {});
     }
-    auto noted = m_context.store.addActivity(m_context.actor(), id, QStringLiteral("connect"),
-                                             QStringLiteral("Removed %1").arg(profile.file.name));
+    auto noted =
+        m_context.store.log().addActivity(m_context.actor(), id, QStringLiteral("connect"),
+                                          QStringLiteral("Removed %1").arg(profile.file.name));
     Q_EMIT clustersChanged();
     return noted;
 }
@@ -367,7 +369,7 @@ Result<void> ClusterRegistryImpl::removePinsOf(const store::ClusterProfile& prof
         if (shared) {
             continue;
         }
-        if (auto removed = m_context.store.removePin(hostPort); !removed) {
+        if (auto removed = m_context.store.clusters().removePin(hostPort); !removed) {
             return removed;
         }
     }

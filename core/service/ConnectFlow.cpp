@@ -82,7 +82,7 @@ void ConnectFlow::begin()
 /// is asked before anything else. False when that, or an error, has ended the attempt.
 bool ConnectFlow::mayTrust()
 {
-    const auto profiles = m_context.store.profiles();
+    const auto profiles = m_context.store.clusters().profiles();
     if (!profiles) {
         finish(fail(profiles.error()));
         return false;

@@ -471,7 +471,8 @@ void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)
 void ExchangeServiceImpl::note(const ClusterId& cluster, const QString& text)
 {
     // What was sent is sent, whether or not it can be written down.
-    (void)m_context.store.addActivity(m_context.actor(), cluster, QStringLiteral("act"), text);
+    (void)m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
+                                            text);
 }
 
 } // namespace quorate::service

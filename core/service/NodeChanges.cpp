@@ -2,16 +2,11 @@
 // The nodes of a cluster change: by a rolling replacement all of them, behind the same address.
 #include "core/service/NodeChanges.h"
 
-#include "core/service/ClusterServiceImpl.h"
-
 #include <algorithm>
 #include <set>
 
 namespace quorate::service {
 namespace {
-
-/// While nobody answers, the nodes are searched for again after this. Our own choice.
-constexpr Millis kSearchPause{60'000};
 
 bool isSilent(const NodeRecord& record)
 {
@@ -61,61 +56,6 @@ QString nodeChange(const std::vector<NodeRecord>& listed)
         }
     }
     return changes.join(QLatin1Char(' '));
-}
-
-/// Not while anything is under way: it goes by the nodes that it began with.
-bool ClusterServiceImpl::shouldSearchNodes()
-{
-    const QString change = nodeChange(m_polls->records());
-    const TimePoint now = m_context.clock->now();
-    const bool isOld =
-        change == m_nodeChange && (m_polls->isAnyReachable() || now < m_searchedAt + kSearchPause);
-    if (change.isEmpty() || isOld || !m_acts.empty() || m_change != nullptr
-        || (m_context.hasActiveRun && m_context.hasActiveRun(m_profile.id))) {
-        return false;
-    }
-    m_nodeChange = change;
-    m_searchedAt = now;
-    return true;
-}
-
-std::optional<Async<bool>> ClusterServiceImpl::searchNodes()
-{
-    if (!m_nodeSearch && shouldSearchNodes()) {
-        const Resolver<bool> out;
-        m_nodeSearch = out.future();
-        deliver(m_platform.findNodes({}), this,
-                [this, out](Result<std::vector<ClusterFileNode>> found) {
-                    m_nodeSearch.reset();
-                    out.resolve(found && adoptNodes(*std::move(found)));
-                });
-    }
-    return m_nodeSearch;
-}
-
-bool ClusterServiceImpl::adoptNodes(std::vector<ClusterFileNode> nodes)
-{
-    if (nodes.empty() || nodes == m_profile.file.nodes) {
-        return false;
-    }
-    QStringList names;
-    std::ranges::transform(nodes, std::back_inserter(names), &ClusterFileNode::name);
-    m_profile.file.nodes = std::move(nodes);
-    auto kept = changeProfile([this](auto& stored) { stored.file.nodes = m_profile.file.nodes; });
-    if (kept) {
-        kept = m_context.store.addActivity(
-            m_context.actor(), m_profile.id, QStringLiteral("connect"),
-            QStringLiteral("The cluster has other nodes than before: %1")
-                .arg(names.join(QStringLiteral(", "))));
-    }
-    if (!kept) { // they are found again the next time
-        qWarning("%s", qUtf8Printable(describe(kept.error())));
-    }
-    makePolls();
-    makePlatform();
-    m_polls->start();
-    askRightsLater();
-    return true;
 }
 
 } // namespace quorate::service

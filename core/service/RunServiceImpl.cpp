@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/RunServiceImpl.h"
 
-#include "core/base/PlainFile.h"
 #include "core/procedure/Planner.h"
-#include "core/run/Machine.h"
-#include "core/run/Replay.h"
-#include "core/service/ReportGlue.h"
 #include "core/service/Runner.h"
 #include "core/service/StatusWords.h"
 #include "core/service/UpgradeServiceImpl.h"
 
-#include <QDir>
-#include <QSysInfo>
+#include <QFile>
+#include <QUuid>
 
 #include <algorithm>
 
@@ -21,16 +17,6 @@ namespace {
 constexpr Millis kCommandsInterval{
     500}; ///< how soon another process's wish is heard; our own choice
 constexpr Millis kElsewhereInterval = Seconds(2); ///< as quick as nodes are polled
-/// Lines looked through for those of a run. Our own choice: a year of busy operation.
-constexpr int kActivityMax = 20'000;
-constexpr qint64 kLockBytesMax = 4096; ///< some short lines
-
-Error unknownRun(const RunId& id)
-{
-    return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                     QStringLiteral("There is no run \"%1\"").arg(id.value),
-                     QStringLiteral("List the runs to see their names"));
-}
 
 Error unreadableElsewhere(const RunId& id)
 {
@@ -41,17 +27,43 @@ Error unreadableElsewhere(const RunId& id)
         QStringLiteral("Use that one, or end it first"));
 }
 
-/// What was restored by hand is closed. The journal does not know of it.
-RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
+constexpr int kRunIdDigits =
+    8; ///< enough to tell runs of one installation apart, short enough to type
+
+bool stagesPackage(const procedure::Plan& plan)
 {
-    if (!view || !row.restoredAt || openTitles(*view).isEmpty()) {
-        return view;
+    return std::ranges::any_of(plan.steps, [](const procedure::PlanStep& step) {
+        return step.act && std::holds_alternative<act::StagePackage>(*step.act);
+    });
+}
+
+/// What a person did to a run, for the activity.
+QString doneText(run::RunCommand command)
+{
+    switch (command) {
+    case run::RunCommand::Resume: return QStringLiteral("resumed");
+    case run::RunCommand::Pause: return QStringLiteral("asked to pause");
+    case run::RunCommand::Cancel: return QStringLiteral("cancelled");
+    case run::RunCommand::RetryStep: return QStringLiteral("the step is tried again");
+    case run::RunCommand::SkipStep: return QStringLiteral("the step was skipped");
+    case run::RunCommand::ConfirmDone: return QStringLiteral("the step was confirmed as done");
+    case run::RunCommand::ConfirmNotDone: return QStringLiteral("the step was said not to be done");
     }
-    auto shown = std::make_shared<run::RunView>(*view);
-    run::closeObligations(*shown, *row.restoredAt);
-    shown->sentence +=
-        QStringLiteral(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
-    return shown;
+    return {};
+}
+
+/// Why nobody reckons with a wish any longer; empty when somebody may. Of a clock that was set back
+/// nothing is known but by how much.
+QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
+{
+    if (wish.number <= wishesBefore) {
+        return QStringLiteral("it was asked of who carried the run out before");
+    }
+    if (std::chrono::abs(wish.age) >= kTakenUpLimit) {
+        return QStringLiteral("it was asked %1 before")
+            .arg(toDurationText(std::chrono::abs(wish.age)));
+    }
+    return {};
 }
 
 } // namespace
@@ -62,9 +74,12 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     , m_registry(registry)
     , m_pool(pool)
     , m_journal(journal)
+    , m_book(context, journal, *this, [this](const RunId& id) { return m_driven.contains(id); })
+    , m_admission(context, registry, pool, m_book, std::bind_front(&RunServiceImpl::begin, this))
+    , m_leases(context, registry, m_book)
 {
     m_context.hasActiveRun = [this](const ClusterId& cluster) {
-        return activeInStore(cluster).has_value();
+        return m_book.activeInStore(cluster).has_value();
     };
     m_context.backByCancel = [this](const ClusterId& cluster) {
         const auto active = activeRun(cluster);
@@ -74,161 +89,19 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
     m_elsewhere.setInterval(kElsewhereInterval);
     m_elsewhere.setTimerType(Qt::VeryCoarseTimer);
     connect(&m_commands, &QTimer::timeout, this, &RunServiceImpl::takeCommands);
-    connect(&m_elsewhere, &QTimer::timeout, this, &RunServiceImpl::lookElsewhere);
-    reload();
+    connect(&m_elsewhere, &QTimer::timeout, this, [this] {
+        static_cast<void>(m_leases.release());
+        m_book.lookElsewhere();
+    });
+    m_book.reload();
     m_elsewhere.start();
 }
 
 RunServiceImpl::~RunServiceImpl() { m_context.hasActiveRun = {}; }
 
-void RunServiceImpl::reload()
-{
-    auto rows = m_context.store.runs();
-    if (!rows) {
-        qWarning("%s", qUtf8Printable(describe(rows.error())));
-        return;
-    }
-    std::vector<Entry> entries;
-    for (store::RunRow& row : *rows) {
-        const auto known =
-            std::ranges::find(m_entries, row.id, [](const Entry& entry) { return entry.row.id; });
-        const bool settled = known != m_entries.end() && known->view
-                             && (m_driven.contains(row.id) || known->row.ended);
-        // Asked before the journal is read: whoever lets go of a run has written its last record.
-        // Not of those that have ended: there may be many, and each question is a file.
-        const bool elsewhere = !settled && !row.ended && isDrivenElsewhere(row.id);
-        Result<RunViewPtr> read =
-            settled ? Result<RunViewPtr>(known->view) : viewFromJournal(row, elsewhere);
-        const RunViewPtr view = shownView(row, read.value_or(RunViewPtr()));
-        if (!read && (known == m_entries.end() || known->problem != read.error())) {
-            qWarning("%s", qUtf8Printable(describe(read.error())));
-        }
-        const bool nobodys = !elsewhere && !m_driven.contains(row.id);
-        if (view && view->phase == run::RunPhase::Ready && !row.ended && nobodys) {
-            // Its program ended before the first record: nothing was ever sent, and nothing can be
-            // gone on with.
-            static_cast<void>(m_context.store.endRun(row.id, QStringLiteral("failed")));
-            row.ended = true;
-            row.outcome = QStringLiteral("failed");
-        } else if (view && run::isEnded(view->phase) && !row.ended && nobodys) {
-            // Its program ended right after the last record: without this the cluster would wait
-            // for ever for a run that nobody can go on with.
-            row.outcome = run::toString(view->phase);
-            row.ended = m_context.store.endRun(row.id, row.outcome).has_value();
-        }
-        entries.push_back({std::move(row), view,
-                           read ? std::nullopt : std::optional(std::move(read).error()),
-                           elsewhere});
-    }
-    m_entries = std::move(entries);
-}
-
-Result<RunViewPtr> RunServiceImpl::viewFromJournal(const store::RunRow& row,
-                                                   bool drivenElsewhere) const
-{
-    const QString name = QStringLiteral("run %1").arg(row.id.value);
-    const auto plan = procedure::planFromYaml(row.planYaml, name);
-    const auto records = m_journal.read(row.id);
-    if (!plan || !records) {
-        return fail((plan ? records.error() : plan.error()).withContext(name));
-    }
-    auto state = run::replay(*plan, row.id, *records);
-    if (!state) {
-        return fail(std::move(state).error().withContext(name));
-    }
-    const TimePoint now = m_context.clock->now();
-    if (!run::isEnded(state->phase) && !drivenElsewhere) {
-        *state = run::step(*plan, *std::move(state),
-                           {.at = now, .body = run::event::Interrupted{}, .memory = {}})
-                     .state;
-    }
-    auto view = std::make_shared<run::RunView>(run::viewOf(*plan, *state, now));
-    view->planHash = row.planHash;
-    return RunViewPtr(std::move(view));
-}
-
-QString RunServiceImpl::lockPath(const RunId& id) const
-{
-    return m_context.home + QStringLiteral("/run-%1.lock").arg(id.value);
-}
-
-bool RunServiceImpl::isDrivenElsewhere(const RunId& id) const
-{
-    if (m_driven.contains(id)) {
-        return false;
-    }
-    const auto lock = lockOf(id);
-    // Not so when it merely cannot be written, on a full disk for example.
-    return !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
-}
-
-/// One that another machine has made came here with a copy of the folder, and nobody would ever
-/// take it away. Should that machine still drive the run, it has the cluster's lease.
-std::unique_ptr<QLockFile> RunServiceImpl::lockOf(const RunId& id) const
-{
-    constexpr qsizetype kMachineLine = 3; // of process, program, host, machine, boot
-    const QString path = lockPath(id);
-    const auto text = readPlainFile(path, kLockBytesMax);
-    const QList<QByteArray> lines = text ? text->split('\n') : QList<QByteArray>();
-    if (const QByteArray machine = lines.value(kMachineLine);
-        !machine.isEmpty() && machine != QSysInfo::machineUniqueId()) {
-        QFile::remove(path);
-    }
-    auto lock = std::make_unique<QLockFile>(path);
-    lock->setStaleLockTime(0); // only a process that is gone makes it stale, never age
-    return lock;
-}
-
-RunServiceImpl::Entry* RunServiceImpl::entryOf(const RunId& id)
-{
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
-    return found == m_entries.end() ? nullptr : &*found;
-}
-
-std::vector<RunViewPtr> RunServiceImpl::runs() const
-{
-    std::vector<RunViewPtr> list;
-    for (const Entry& entry : m_entries) {
-        if (entry.view) {
-            list.push_back(entry.view);
-        }
-    }
-    return list;
-}
-
-RunViewPtr RunServiceImpl::view(const RunId& id) const
-{
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
-    return found == m_entries.end() ? RunViewPtr() : found->view;
-}
-
-std::optional<RunId> RunServiceImpl::activeRun(const ClusterId& cluster) const
-{
-    const auto found = std::ranges::find_if(m_entries, [&cluster](const Entry& entry) {
-        return entry.row.cluster == cluster && !entry.row.ended && entry.view;
-    });
-    return found == m_entries.end() ? std::nullopt : std::optional(found->row.id);
-}
-
-std::optional<RunId> RunServiceImpl::activeInStore(const ClusterId& cluster) const
-{
-    const auto rows = m_context.store.runs();
-    if (!rows) {
-        return std::nullopt;
-    }
-    for (const store::RunRow& row : *rows) {
-        if (row.cluster == cluster && !row.ended) {
-            return row.id;
-        }
-    }
-    return std::nullopt;
-}
-
 Result<void> RunServiceImpl::command(const RunId& id, run::RunCommand command)
 {
-    Entry* entry = entryOf(id);
+    Entry* entry = m_book.entryOf(id);
     if (!entry) {
         return fail(unknownRun(id));
     }
@@ -249,110 +122,18 @@ Result<void> RunServiceImpl::command(const RunId& id, run::RunCommand command)
         return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
                     QStringLiteral("Run %1 has ended: %2").arg(id.value, entry->row.outcome));
     }
-    if (isDrivenElsewhere(id)) {
+    if (m_book.isDrivenElsewhere(id)) {
         return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command);
     }
     if (!entry->view && entry->problem) {
-        return commandUnreadable(*entry, command);
+        return m_book.commandUnreadable(*entry, command);
     }
     return takeOver(entry->row, command);
 }
 
-/// It cannot be gone on with, only given up; else its cluster would be closed to new runs for ever.
-Result<void> RunServiceImpl::commandUnreadable(Entry& entry, run::RunCommand command)
-{
-    if (command != run::RunCommand::Cancel) {
-        return fail(*entry.problem);
-    }
-    const QString outcome = run::toString(run::RunPhase::Failed);
-    Result<void> done = m_context.store.endRun(entry.row.id, outcome);
-    if (done) {
-        entry.row.ended = true;
-        entry.row.outcome = outcome;
-        done =
-            m_context.store.addActivity(m_context.actor(), entry.row.cluster, QStringLiteral("run"),
-                                        QStringLiteral("Run %1 was given up: %2")
-                                            .arg(entry.row.id.value, entry.problem->message));
-        Q_EMIT runsChanged();
-    }
-    return done;
-}
-
-/// Of the row only this: whether the run has ended is told by the view that goes with it.
-Result<void> RunServiceImpl::readRestored(Entry& entry)
-{
-    auto row = m_context.store.run(entry.row.id);
-    if (!row) {
-        return fail(std::move(row).error());
-    }
-    entry.row.restoredAt = row->restoredAt;
-    entry.row.restoredBy = row->restoredBy;
-    const RunViewPtr before = entry.view;
-    entry.view = shownView(entry.row, before);
-    if (entry.view != before) {
-        Q_EMIT runChanged(row->id);
-    }
-    return {};
-}
-
-Result<void> RunServiceImpl::confirmRestored(const RunId& id)
-{
-    Entry* entry = entryOf(id);
-    if (!entry || !entry->view) {
-        return fail(entry && entry->problem ? *entry->problem : unknownRun(id));
-    }
-    if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
-        return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
-                    QStringLiteral("Run %1 has not ended").arg(id.value),
-                    QStringLiteral("Go on with it or cancel it: it undoes what it has open"));
-    }
-    const ClusterId cluster = entry->row.cluster;    // who is told of a change may ask for more
-    if (auto known = readRestored(*entry); !known) { // another process may just have said so
-        return known;
-    }
-    entry = entryOf(id);
-    const QStringList titles = entry && entry->view ? openTitles(*entry->view) : QStringList();
-    if (titles.isEmpty()) {
-        return fail(ErrorKind::Precondition, QStringLiteral("nothing-open"),
-                    QStringLiteral("Run %1 has left nothing open").arg(id.value));
-    }
-    const QString actor = m_context.actor();
-    if (auto kept = m_context.store.setRestored(id, actor); !kept) {
-        return kept;
-    }
-    const auto noted = m_context.store.addActivity(
-        actor, cluster, QStringLiteral("run"),
-        QStringLiteral("%1 says that what run %2 left open was restored by hand: %3")
-            .arg(actor, id.value, titles.join(QStringLiteral("; "))));
-    const auto known = readRestored(*entry);
-    return noted ? known : noted;
-}
-
-void RunServiceImpl::lookElsewhere()
-{
-    static_cast<void>(releaseLeftLeases());
-    const std::vector<Entry> before = m_entries;
-    reload();
-    const bool sameRuns =
-        std::ranges::equal(before, m_entries, [](const Entry& left, const Entry& right) {
-            return left.row.id == right.row.id && left.isDamaged() == right.isDamaged();
-        });
-    for (const Entry& entry : m_entries) {
-        const auto old =
-            std::ranges::find(before, entry.row.id, [](const Entry& each) { return each.row.id; });
-        if (old != before.end() && old->view != entry.view
-            && !(old->view && entry.view && *old->view == *entry.view)) {
-            Q_EMIT runChanged(entry.row.id);
-        }
-    }
-    if (!sameRuns) {
-        Q_EMIT runsChanged();
-    }
-}
-
 void RunServiceImpl::onRunnerChanged(const RunId& id)
 {
-    Entry* entry = entryOf(id);
+    Entry* entry = m_book.entryOf(id);
     const auto driven = m_driven.find(id);
     if (!entry || driven == m_driven.end()) {
         return;
@@ -364,9 +145,9 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
         const QString outcome = run::toString(entry->view->phase);
         entry->row.ended = true;
         entry->row.outcome = outcome;
-        auto kept = m_context.store.endRun(id, outcome);
+        auto kept = m_context.store.journal().endRun(id, outcome);
         if (kept) {
-            kept = m_context.store.addActivity(
+            kept = m_context.store.log().addActivity(
                 m_context.actor(), entry->row.cluster, QStringLiteral("run"),
                 QStringLiteral("%1 has ended (run %2). %3")
                     .arg(shortTitle(entry->view->title), id.value, entry->view->sentence));
@@ -385,7 +166,7 @@ void RunServiceImpl::onRunnerEnded(const RunId& id)
         return;
     }
     if (!driven->second.runner->hasLeftLease()) {
-        m_released.insert(id);
+        m_leases.markReleased(id);
     }
     const std::vector<Resolver<bool>> left = std::move(driven->second.left);
     forget(id);
@@ -395,104 +176,303 @@ void RunServiceImpl::onRunnerEnded(const RunId& id)
     }
 }
 
-std::optional<Error> RunServiceImpl::problemOf(const RunId& id) const
+Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<Package> package)
 {
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
-    return found == m_entries.end() ? std::optional(unknownRun(id)) : found->problem;
+    store::RunRow row{.id = RunId{QUuid::createUuid().toString(QUuid::Id128).left(kRunIdDigits)},
+                      .cluster = request.plan.cluster.id,
+                      .planYaml = procedure::toYaml(request.plan),
+                      .planHash = procedure::planHash(request.plan),
+                      .startedBy =
+                          request.startedBy.isEmpty() ? m_context.actor() : request.startedBy,
+                      .createdAt = m_context.clock->now()};
+    row.title =
+        run::viewOf(request.plan, run::initialState(request.plan, row.id), row.createdAt).title;
+    // Locked before it is in the store: whoever sees it there sees that it is driven.
+    auto driven = drive(row, request.plan, std::move(package));
+    if (!driven) {
+        return fail(std::move(driven).error());
+    }
+    Result<void> started = m_context.store.journal().createRun(row);
+    m_book.entries().insert(m_book.entries().begin(), {row, {}});
+    if (started) {
+        started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy);
+    }
+    if (!started) {
+        m_driven.erase(row.id);
+        m_book.entries().erase(m_book.entries().begin());
+        static_cast<void>(m_context.store.journal().endRun(
+            row.id, QStringLiteral("failed"))); // the first error is told
+        return fail(std::move(started).error());
+    }
+    auto noted = m_context.store.log().addActivity(
+        row.startedBy, row.cluster, QStringLiteral("run"),
+        QStringLiteral("%1 was started (run %2)").arg(shortTitle(row.title), row.id.value));
+    if (!noted) {
+        qWarning("%s", qUtf8Printable(describe(noted.error())));
+    }
+    onRunnerChanged(row.id);
+    Q_EMIT runsChanged();
+    return row.id;
 }
 
-std::vector<RunId> RunServiceImpl::damagedRuns(const ClusterId& cluster) const
+Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
+                                                      procedure::Plan plan,
+                                                      std::optional<Package> package)
 {
-    std::vector<RunId> list;
-    for (const Entry& entry : m_entries) {
-        if (entry.row.cluster == cluster && entry.isDamaged()) {
-            list.push_back(entry.row.id);
+    ClusterService* service = m_registry.service(row.cluster);
+    if (!service) {
+        return fail(unknownCluster(row.cluster));
+    }
+    // Asked before it is locked: what is asked for from then on is meant for us.
+    const auto wishesBefore = m_context.store.journal().lastRunCommand(row.id);
+    if (!wishesBefore) {
+        return fail(wishesBefore.error());
+    }
+    auto lock = m_book.lockOf(row.id);
+    if (!lock->tryLock(0) && lock->error() != QLockFile::LockFailedError) {
+        return fail(ErrorKind::Storage, QStringLiteral("run-not-locked"),
+                    QStringLiteral("Cannot write %1, which keeps other programs off the run")
+                        .arg(m_book.lockPath(row.id)),
+                    QStringLiteral("Make room on the disk, and check the rights of the folder"));
+    }
+    if (!lock->isLocked()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
+                    QStringLiteral("Another program drives run %1").arg(row.id.value),
+                    QStringLiteral("Use that one, or end it first"));
+    }
+    std::vector<NodeRecord> nodes;
+    for (const NodeRecord& known : service->status()->snapshot->nodes) {
+        NodeRecord record;
+        record.id = known.id;
+        record.name = known.name;
+        record.address = known.address;
+        if (!record.address.isEmpty()) {
+            nodes.push_back(std::move(record));
         }
     }
-    return list;
+    auto runner = std::make_unique<Runner>(Runner::Options{.platform = service->platform(),
+                                                           .journal = m_journal,
+                                                           .clock = *m_context.clock,
+                                                           .nodes = std::move(nodes),
+                                                           .package = std::move(package),
+                                                           .home = m_context.store.copyMark()},
+                                           std::move(plan), row.id);
+    const RunId id = row.id;
+    connect(runner.get(), &Runner::changed, this, [this, id] { onRunnerChanged(id); });
+    connect(runner.get(), &Runner::ended, this, [this, id] { onRunnerEnded(id); });
+    Driven& driven = m_driven[id];
+    driven = {std::move(lock), std::move(runner), *wishesBefore};
+    m_commands.start();
+    return &driven;
 }
 
-/// A report says what the journal proves, as the evidence beside it does.
-RunViewPtr RunServiceImpl::reportedView(const Entry& entry) const
+Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command)
 {
-    return entry.row.restoredAt ? viewFromJournal(entry.row, false).value_or(entry.view)
-                                : entry.view;
-}
-
-namespace {
-
-/// What another run left there is never written over: then this one gets a folder of its own.
-QString ownFolder(const QString& folder, const RunId& id)
-{
-    const QDir into(folder);
-    const bool isTaken = into.exists(QStringLiteral("report.html"))
-                         || into.exists(QStringLiteral("report.json"))
-                         || into.exists(QStringLiteral("evidence.zip"));
-    return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;
-}
-
-} // namespace
-
-Async<QStringList> RunServiceImpl::exportReport(RunId id, QString folder)
-{
-    const Entry* entry = entryOf(id);
-    if (!entry || !entry->view) {
-        return ready<QStringList>(fail(unknownRun(id)));
+    auto plan = procedure::planFromYaml(row.planYaml, QStringLiteral("run %1").arg(row.id.value));
+    if (!plan) {
+        return fail(std::move(plan).error());
     }
-    if (!m_context.reports) {
-        return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
-                                       QStringLiteral("This build writes no reports")));
+    const RunViewPtr seen = view(row.id);
+    const StepId step = seen ? run::currentStepId(*seen) : StepId{};
+    if (!stagesPackage(*plan) || !plan->package) {
+        return takeOverNow(row, *plan, std::nullopt, command, step);
     }
-    auto plan =
-        procedure::planFromYaml(entry->row.planYaml, QStringLiteral("run %1").arg(id.value));
-    auto records = m_journal.read(id);
-    if (!plan || !records) {
-        return ready<QStringList>(fail(plan ? records.error() : plan.error()));
-    }
-    ReportInput input{.row = entry->row,
-                      .plan = *std::move(plan),
-                      .view = *reportedView(*entry),
-                      .journal = *std::move(records)};
-    auto activity = m_context.store.activity(kActivityMax);
-    if (!activity) {
-        return ready<QStringList>(fail(std::move(activity).error()));
-    }
-    input.activity = *std::move(activity);
-    const Resolver<QStringList> out;
-    deliver(evidenceKey(m_context.secrets, m_context.actor(), m_context.clock->now()), this,
-            [this, out, folder = ownFolder(folder, id),
-             input = std::move(input)](const Result<EvidenceKey>& key) mutable {
-                input.signer = key ? key->signer : nullptr;
-                input.unsignedBecause = key ? key->unsignedBecause : key.error().message;
-                if (input.signer) {
-                    rememberSigner(m_context.store, *input.signer);
+    // The file is read again first; what then goes wrong is told by `commandFailed`.
+    deliver(inspectOnPool(m_pool, m_context, m_registry, plan->package->path, row.cluster, {}, {}),
+            this, [this, row, plan = *plan, command, step](Result<Package> package) {
+                std::optional<Package> file;
+                if (package && package->sha256 == plan.package->sha256) {
+                    file = *std::move(package);
                 }
-                auto work = [input = std::move(input), folder, reports = m_context.reports](
-                                const std::stop_token&) { return reports->write(input, folder); };
-                deliver(m_pool.run<QStringList>(std::move(work), {}), this,
-                        [out](Result<QStringList> paths) { out.resolve(std::move(paths)); });
+                if (auto taken = takeOverNow(row, plan, std::move(file), command, step); !taken) {
+                    Q_EMIT commandFailed(row.id, taken.error());
+                }
+            });
+    return {};
+}
+
+Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedure::Plan& plan,
+                                         std::optional<Package> package, run::RunCommand command,
+                                         const StepId& step)
+{
+    auto driven = drive(row, plan, std::move(package));
+    if (!driven) {
+        return fail(std::move(driven).error());
+    }
+    Runner& runner = *(*driven)->runner;
+    Result<void> taken = runner.load();
+    if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
+        taken = fail(ErrorKind::Precondition,
+                     QStringLiteral("other-step"), // another program has carried it on meanwhile
+                     QStringLiteral("Run %1 is at another step by now").arg(row.id.value),
+                     QStringLiteral("Look at the run again"));
+    }
+    if (taken) {
+        taken = runner.command(command, m_context.actor());
+    }
+    if (!taken) {
+        m_driven.erase(row.id);
+        return taken;
+    }
+    auto noted = m_context.store.log().addActivity(
+        m_context.actor(), row.cluster, QStringLiteral("run"),
+        QStringLiteral("%1 (run %2): %3")
+            .arg(shortTitle(row.title), row.id.value, doneText(command)));
+    onRunnerChanged(row.id);
+    return noted;
+}
+
+/// Its runner may be just telling us something.
+void RunServiceImpl::forget(const RunId& id)
+{
+    const auto driven = m_driven.find(id);
+    driven->second.runner->disconnect(this);
+    driven->second.runner.release()->deleteLater();
+    m_driven.erase(driven);
+    QFile::remove(m_book.lockPath(id));
+    if (m_driven.empty()) {
+        m_commands.stop();
+    }
+}
+
+Async<bool> RunServiceImpl::leave(RunId id)
+{
+    const auto driven = m_driven.find(id);
+    const Entry* entry = m_book.entryOf(id);
+    if (entry && entry->view && run::isEnded(entry->view->phase)) {
+        if (driven == m_driven.end()) {
+            return ready<bool>(true);
+        }
+        return driven->second.left.emplace_back().future(); // its runner gives the lease back
+    }
+    if (driven == m_driven.end() || driven->second.leaving
+        || driven->second.runner->view().phase != run::RunPhase::Paused) {
+        return ready<bool>(
+            fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
+                 QStringLiteral("Run %1 does not wait for a person here").arg(id.value)));
+    }
+    driven->second.leaving = true;
+    const Resolver<bool> out;
+    // Only then it is let go: whoever resumes it takes the lease under the same name.
+    deliver(driven->second.runner->giveLeaseBack(), this,
+            [this, id, out](const Result<bool>& given) {
+                forget(id);
+                m_book.reload();
+                Q_EMIT runChanged(id);
+                out.resolve(given);
             });
     return out.future();
 }
 
-QString RunServiceImpl::reportHtml(const RunId& id) const
+Result<void> RunServiceImpl::askElsewhere(const RunId& id, run::RunCommand command)
 {
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
-    if (found == m_entries.end() || !found->view || !m_context.reports) {
-        return {};
+    const Entry* entry = m_book.entryOf(id);
+    const StepId step = entry && entry->view ? run::currentStepId(*entry->view) : StepId{};
+    const auto number = m_context.store.journal().addRunCommand(id, run::toString(command), step,
+                                                                m_context.actor());
+    if (!number) {
+        return fail(number.error());
     }
-    auto plan =
-        procedure::planFromYaml(found->row.planYaml, QStringLiteral("run %1").arg(id.value));
-    auto records = m_journal.read(id);
-    if (!plan || !records) {
-        return {};
+    m_asked[id].push_back(*number);
+    return {};
+}
+
+Result<bool> RunServiceImpl::withdraw(const RunId& id)
+{
+    bool waited = false;
+    for (const qint64 number : std::exchange(m_asked[id], {})) {
+        const auto removed = m_context.store.journal().removeRunCommand(number);
+        if (!removed) {
+            return removed; // it is not taken later than kTakenUpLimit either
+        }
+        waited = waited || *removed;
     }
-    return m_context.reports->html({.row = found->row,
-                                    .plan = *std::move(plan),
-                                    .view = *reportedView(*found),
-                                    .journal = *std::move(records)});
+    return waited;
+}
+
+void RunServiceImpl::takeCommands()
+{
+    std::vector<RunId> ids; // what a command leads to may change the list of runs
+    for (const auto& [id, driven] : m_driven) {
+        if (!driven.leaving) {
+            ids.push_back(id);
+        }
+    }
+    for (const RunId& id : ids) {
+        const auto wishes = m_context.store.journal().takeRunCommands(id);
+        if (!wishes) {
+            qWarning("%s", qUtf8Printable(describe(wishes.error())));
+            return;
+        }
+        for (const store::RunCommandRow& wish : *wishes) {
+            takeWish(id, wish);
+        }
+        pauseIfReadOnly(id);
+    }
+}
+
+/// Whoever sets a cluster read-only wants nothing more to change there, by a run neither.
+void RunServiceImpl::pauseIfReadOnly(const RunId& id)
+{
+    const Entry* entry = m_book.entryOf(id);
+    const auto driven = m_driven.find(id);
+    if (!entry || driven == m_driven.end()) {
+        return;
+    }
+    const ClusterService* cluster = m_registry.service(entry->row.cluster);
+    const std::vector<run::CommandOffer> offers = driven->second.runner->view().offers;
+    if (!cluster || !cluster->status()->readOnly
+        || std::ranges::find(offers, run::RunCommand::Pause, &run::CommandOffer::command)
+               == offers.end()) {
+        return;
+    }
+    const ClusterId where = entry->row.cluster;
+    auto done = driven->second.runner->command(run::RunCommand::Pause, m_context.actor());
+    if (done) {
+        done = m_context.store.log().addActivity(
+            m_context.actor(), where, QStringLiteral("run"),
+            QStringLiteral("Run %1 pauses: its cluster is read-only now").arg(id.value));
+    }
+    if (!done) {
+        qWarning("%s", qUtf8Printable(describe(done.error())));
+    }
+}
+
+/// Whoever asked may be gone: the activity says what did not come true.
+void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
+{
+    const auto driven = m_driven.find(id);
+    QString refusal = QStringLiteral("the run was just being left");
+    if (driven != m_driven.end() && !driven->second.leaving) {
+        const run::RunView view = driven->second.runner->view();
+        const auto offer =
+            std::ranges::find(view.offers, wish.command, [](const run::CommandOffer& each) {
+                return run::toString(each.command);
+            });
+        refusal = staleness(wish, driven->second.wishesBefore);
+        if (refusal.isEmpty() && offer == view.offers.end()) {
+            refusal = QStringLiteral("it was not possible then");
+        }
+        if (refusal.isEmpty() && run::answersStep(offer->command)
+            && run::currentStepId(view) != wish.step) {
+            refusal = QStringLiteral("the run was at another step by then");
+        }
+        if (refusal.isEmpty()) {
+            const auto done = driven->second.runner->command(offer->command, wish.actor);
+            refusal = done ? QString() : describe(done.error());
+        }
+    }
+    const Entry* entry = m_book.entryOf(id);
+    if (refusal.isEmpty() || !entry) {
+        return;
+    }
+    const auto noted = m_context.store.log().addActivity(
+        wish.actor, entry->row.cluster, QStringLiteral("run"),
+        QStringLiteral("Run %1: \"%2\", asked by %3, was not carried out: %4")
+            .arg(id.value, wish.command, wish.actor, refusal));
+    if (!noted) {
+        qWarning("%s", qUtf8Printable(describe(noted.error())));
+    }
 }
 
 } // namespace quorate::service

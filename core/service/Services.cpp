@@ -56,7 +56,7 @@ struct Services::Parts {
     std::shared_ptr<const Clock> clock;
     std::unique_ptr<store::Store> store;
     ActivityFeed activity{[this](int countMax) {
-        return store->activity(countMax).value_or(std::vector<store::ActivityEntry>{});
+        return store->log().activity(countMax).value_or(std::vector<store::ActivityEntry>{});
     }};
     QObject root;
     std::unique_ptr<secret::SecretStore> secrets;
@@ -114,8 +114,8 @@ Result<std::unique_ptr<Services>> Services::open(const Options& options)
     }
     parts->registry = *std::move(registry);
     parts->upgrades = std::make_unique<UpgradeServiceImpl>(context, *parts->registry, *parts->pool);
-    run::Journal& journal =
-        options.wrapJournal ? options.wrapJournal(*parts->store) : *parts->store;
+    run::Journal& journal = options.wrapJournal ? options.wrapJournal(parts->store->journal())
+                                                : parts->store->journal();
     parts->runs =
         std::make_unique<RunServiceImpl>(context, *parts->registry, *parts->pool, journal);
     parts->certificates = std::make_unique<CertificateServiceImpl>(context, *parts->registry);

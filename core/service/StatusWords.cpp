@@ -31,7 +31,7 @@ Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& f
                         QStringLiteral("Give it as PEM text in the field \"ca\""));
         }
     }
-    auto pins = store.pins();
+    auto pins = store.clusters().pins();
     if (!pins) {
         return fail(std::move(pins).error());
     }

@@ -365,12 +365,16 @@ Timeline::Keep keptIn(store::Store& store)
     return {
         .incidents =
             [&store](TimePoint since) {
-                return store.incidents(since).value_or(std::vector<store::Incident>{});
+                return store.timeline().incidents(since).value_or(std::vector<store::Incident>{});
             },
         .lastKnown =
-            [&store] { return store.lastKnown().value_or(std::vector<store::LastKnown>{}); },
-        .add = [&store, tell](const store::Incident& each) { tell(store.addIncident(each)); },
-        .know = [&store, tell](const store::LastKnown& each) { tell(store.setLastKnown(each)); }};
+            [&store] {
+                return store.timeline().lastKnown().value_or(std::vector<store::LastKnown>{});
+            },
+        .add = [&store,
+                tell](const store::Incident& each) { tell(store.timeline().addIncident(each)); },
+        .know = [&store, tell](
+                    const store::LastKnown& each) { tell(store.timeline().setLastKnown(each)); }};
 }
 
 } // namespace quorate::service

@@ -239,8 +239,8 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
         QStringLiteral("Put %1 on %2 nodes").arg(package.id().value).arg(nodes.size());
     const QString sha = QString::fromLatin1(package.sha256.toHex());
     auto noted =
-        m_context.store.addActivity(m_context.actor(), cluster, QStringLiteral("act"),
-                                    QStringLiteral("%1: begun (SHA-256 %2)").arg(title, sha));
+        m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
+                                          QStringLiteral("%1: begun (SHA-256 %2)").arg(title, sha));
     if (!noted) {
         return ready<Staged>(fail(std::move(noted).error()));
     }
@@ -248,7 +248,7 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
     deliver((*service)->platform().stage(std::move(package), std::move(nodes), std::move(listener),
                                          std::move(stop)),
             this, [this, out, cluster, title](Result<Staged> staged) {
-                auto ended = m_context.store.addActivity(
+                auto ended = m_context.store.log().addActivity(
                     m_context.actor(), cluster, QStringLiteral("act"),
                     staged ? title + QStringLiteral(": done")
                            : QStringLiteral("%1: failed: %2").arg(title, staged.error().message));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/Activity.h"
+
 #include "core/store/Sql.h"
-#include "core/store/Store.h"
 
 #include <QCryptographicHash>
 
@@ -45,10 +46,10 @@ ActivityEntry entryOf(const QSqlQuery& query)
 
 } // namespace
 
-Result<void> Store::addActivity(const QString& actor, const std::optional<ClusterId>& cluster,
-                                const QString& kind, const QString& text)
+Result<void> Activity::addActivity(const QString& actor, const std::optional<ClusterId>& cluster,
+                                   const QString& kind, const QString& text)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto last = detail::execute(
             connection,
@@ -58,7 +59,7 @@ Result<void> Store::addActivity(const QString& actor, const std::optional<Cluste
         }
         QByteArray previous(kHashBytes, '\0');
         ActivityEntry entry{.sequence = 1,
-                            .at = m_clock.now(),
+                            .at = m_file.now(),
                             .actor = actor,
                             .cluster = cluster,
                             .kind = kind,
@@ -71,7 +72,7 @@ Result<void> Store::addActivity(const QString& actor, const std::optional<Cluste
         last->finish();
         const QVariant clusterValue =
             cluster ? QVariant(cluster->value) : QVariant(QMetaType::fromType<QString>());
-        return write(
+        return m_file.write(
             QStringLiteral("INSERT INTO activity (sequence, at, actor, cluster, kind, text, hash) "
                            "VALUES (?, ?, ?, ?, ?, ?, ?)"),
             {entry.sequence, detail::toNumber(entry.at), actor, clusterValue, kind, text,
@@ -79,10 +80,10 @@ Result<void> Store::addActivity(const QString& actor, const std::optional<Cluste
     });
 }
 
-Result<std::vector<ActivityEntry>> Store::activity(int countMax)
+Result<std::vector<ActivityEntry>> Activity::activity(int countMax)
 {
-    QSqlDatabase connection = database();
-    auto query = m_statements->execute( // asked each second, by a window that is left alone
+    QSqlDatabase connection = m_file.database();
+    auto query = m_file.statements().execute( // asked each second, by a window that is left alone
         connection,
         QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash FROM activity "
                        "ORDER BY sequence DESC LIMIT ?"),
@@ -98,9 +99,9 @@ Result<std::vector<ActivityEntry>> Store::activity(int countMax)
     return list;
 }
 
-Result<void> Store::verifyActivity()
+Result<void> Activity::verifyActivity()
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection,
         QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash FROM activity "
@@ -126,25 +127,25 @@ Result<void> Store::verifyActivity()
     return {};
 }
 
-Result<void> Store::addHistory(const ClusterId& cluster, const HistoryPoint& point)
+Result<void> Activity::addHistory(const ClusterId& cluster, const HistoryPoint& point)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
-        auto written = write(
+        auto written = m_file.write(
             QStringLiteral("INSERT OR REPLACE INTO history (cluster, at, ready, voters, state) "
                            "VALUES (?, ?, ?, ?, ?)"),
             {cluster.value, detail::toNumber(point.at), point.ready, point.voters, point.state});
         if (!written) {
             return written;
         }
-        return write(QStringLiteral("DELETE FROM history WHERE cluster = ? AND at < ?"),
-                     {cluster.value, detail::toNumber(point.at - kHistoryMax)});
+        return m_file.write(QStringLiteral("DELETE FROM history WHERE cluster = ? AND at < ?"),
+                            {cluster.value, detail::toNumber(point.at - kHistoryMax)});
     });
 }
 
-Result<std::vector<HistoryPoint>> Store::history(const ClusterId& cluster, TimePoint since)
+Result<std::vector<HistoryPoint>> Activity::history(const ClusterId& cluster, TimePoint since)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(connection,
                                  QStringLiteral("SELECT at, ready, voters, state FROM history "
                                                 "WHERE cluster = ? AND at >= ? ORDER BY at"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/Incidents.h"
+
 #include "core/store/Sql.h"
-#include "core/store/Store.h"
 
 namespace quorate::store {
 namespace {
@@ -10,26 +11,26 @@ constexpr Millis kIncidentsMax = std::chrono::hours(24 * 366);
 
 } // namespace
 
-Result<void> Store::addIncident(const Incident& incident)
+Result<void> Incidents::addIncident(const Incident& incident)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
-        auto written =
-            write(QStringLiteral("INSERT INTO incidents (cluster, at, known_until, node, name, "
-                                 "state_before, state, seen_by, planned_by) "
-                                 "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"),
-                  {incident.cluster.value, detail::toNumber(incident.at),
-                   detail::toNumber(incident.knownUntil), incident.node.value, incident.name,
-                   incident.from, incident.to, incident.seenBy, incident.plannedBy});
-        return written ? write(QStringLiteral("DELETE FROM incidents WHERE at < ?"),
-                               {detail::toNumber(incident.at - kIncidentsMax)})
+        auto written = m_file.write(
+            QStringLiteral("INSERT INTO incidents (cluster, at, known_until, node, name, "
+                           "state_before, state, seen_by, planned_by) "
+                           "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"),
+            {incident.cluster.value, detail::toNumber(incident.at),
+             detail::toNumber(incident.knownUntil), incident.node.value, incident.name,
+             incident.from, incident.to, incident.seenBy, incident.plannedBy});
+        return written ? m_file.write(QStringLiteral("DELETE FROM incidents WHERE at < ?"),
+                                      {detail::toNumber(incident.at - kIncidentsMax)})
                        : written;
     });
 }
 
-Result<std::vector<Incident>> Store::incidents(TimePoint since)
+Result<std::vector<Incident>> Incidents::incidents(TimePoint since)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection,
         QStringLiteral("SELECT cluster, at, known_until, node, name, state_before, state, seen_by, "
@@ -53,17 +54,18 @@ Result<std::vector<Incident>> Store::incidents(TimePoint since)
     return list;
 }
 
-Result<void> Store::setLastKnown(const LastKnown& known)
+Result<void> Incidents::setLastKnown(const LastKnown& known)
 {
-    return write(QStringLiteral("INSERT OR REPLACE INTO last_known (cluster, node, name, state, "
-                                "version, at) VALUES (?, ?, ?, ?, ?, ?)"),
-                 {known.cluster.value, known.node.value, known.name, known.state, known.version,
-                  detail::toNumber(known.at)});
+    return m_file.write(
+        QStringLiteral("INSERT OR REPLACE INTO last_known (cluster, node, name, state, "
+                       "version, at) VALUES (?, ?, ?, ?, ?, ?)"),
+        {known.cluster.value, known.node.value, known.name, known.state, known.version,
+         detail::toNumber(known.at)});
 }
 
-Result<std::vector<LastKnown>> Store::lastKnown()
+Result<std::vector<LastKnown>> Incidents::lastKnown()
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query =
         detail::execute(connection, QStringLiteral("SELECT cluster, node, name, state, version, at "
                                                    "FROM last_known ORDER BY cluster, node"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/OpenActs.h"
+
 #include "core/store/Sql.h"
-#include "core/store/Store.h"
 
 #include <QJsonDocument>
 
@@ -12,29 +13,29 @@ constexpr Millis kOpenActMax = std::chrono::hours(24);
 
 } // namespace
 
-Result<void> Store::keepAct(const OpenAct& open)
+Result<void> OpenActs::keepAct(const OpenAct& open)
 {
     const QByteArray act = QJsonDocument(toJson(open.act)).toJson(QJsonDocument::Compact);
-    return write(QStringLiteral("INSERT OR REPLACE INTO open_acts (cluster, node, act, key, "
-                                "boot_id, owner, at) VALUES (?, ?, ?, ?, ?, ?, ?)"),
-                 {open.cluster.value, open.node.value, QString::fromUtf8(act), open.key,
-                  open.bootId, open.owner, detail::toNumber(open.at)});
+    return m_file.write(QStringLiteral("INSERT OR REPLACE INTO open_acts (cluster, node, act, key, "
+                                       "boot_id, owner, at) VALUES (?, ?, ?, ?, ?, ?, ?)"),
+                        {open.cluster.value, open.node.value, QString::fromUtf8(act), open.key,
+                         open.bootId, open.owner, detail::toNumber(open.at)});
 }
 
-Result<void> Store::forgetAct(const ClusterId& cluster, const NodeId& node)
+Result<void> OpenActs::forgetAct(const ClusterId& cluster, const NodeId& node)
 {
-    return write(QStringLiteral("DELETE FROM open_acts WHERE cluster = ? AND node = ?"),
-                 {cluster.value, node.value});
+    return m_file.write(QStringLiteral("DELETE FROM open_acts WHERE cluster = ? AND node = ?"),
+                        {cluster.value, node.value});
 }
 
-Result<std::vector<OpenAct>> Store::openActs(const ClusterId& cluster)
+Result<std::vector<OpenAct>> OpenActs::openActs(const ClusterId& cluster)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query =
         detail::execute(connection,
                         QStringLiteral("SELECT node, act, key, boot_id, owner, at FROM open_acts "
                                        "WHERE cluster = ? AND at >= ? ORDER BY at"),
-                        {cluster.value, detail::toNumber(m_clock.now() - kOpenActMax)});
+                        {cluster.value, detail::toNumber(m_file.now() - kOpenActMax)});
     if (!query) {
         return fail(std::move(query).error());
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/Profiles.h"
+
 #include "core/store/Sql.h"
-#include "core/store/Store.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -82,9 +83,9 @@ Result<ClusterProfile> profileOf(const QSqlQuery& row)
 
 } // namespace
 
-Result<std::vector<ClusterProfile>> Store::profiles()
+Result<std::vector<ClusterProfile>> Profiles::profiles()
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("SELECT %1 ORDER BY position").arg(profileSource()));
     if (!query) {
@@ -101,9 +102,9 @@ Result<std::vector<ClusterProfile>> Store::profiles()
     return list;
 }
 
-Result<ClusterProfile> Store::profile(const ClusterId& id)
+Result<ClusterProfile> Profiles::profile(const ClusterId& id)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("SELECT %1 WHERE id = ?").arg(profileSource()), {id.value});
     if (!query) {
@@ -117,12 +118,12 @@ Result<ClusterProfile> Store::profile(const ClusterId& id)
     return profileOf(*query);
 }
 
-Result<void> Store::saveProfile(const ClusterProfile& profile)
+Result<void> Profiles::saveProfile(const ClusterProfile& profile)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto saved = writeProfile(profile);
-        return saved ? write(
+        return saved ? m_file.write(
                    QStringLiteral("INSERT INTO identities (cluster, server, own_id, environment) "
                                   "VALUES (?, ?, ?, ?) ON CONFLICT (cluster) DO UPDATE SET "
                                   "server = ifnull(nullif(excluded.server, ''), server), "
@@ -133,9 +134,9 @@ Result<void> Store::saveProfile(const ClusterProfile& profile)
     });
 }
 
-Result<void> Store::writeProfile(const ClusterProfile& profile)
+Result<void> Profiles::writeProfile(const ClusterProfile& profile)
 {
-    return write(
+    return m_file.write(
         QStringLiteral(
             "INSERT INTO profiles (id, position, file, user, read_only, reserve, "
             "lease_namespace, keeps_etcd) "
@@ -147,15 +148,15 @@ Result<void> Store::writeProfile(const ClusterProfile& profile)
          profile.reserve, profile.leaseNamespace, profile.keepsEtcd});
 }
 
-Result<void> Store::setLeaseNamespace(const ClusterId& id, const QString& nameSpace)
+Result<void> Profiles::setLeaseNamespace(const ClusterId& id, const QString& nameSpace)
 {
-    return write(QStringLiteral("UPDATE profiles SET lease_namespace = ? WHERE id = ?"),
-                 {nameSpace, id.value});
+    return m_file.write(QStringLiteral("UPDATE profiles SET lease_namespace = ? WHERE id = ?"),
+                        {nameSpace, id.value});
 }
 
-Result<QString> Store::leaseNamespace(const ClusterId& id)
+Result<QString> Profiles::leaseNamespace(const ClusterId& id)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("SELECT lease_namespace FROM profiles WHERE id = ?"),
         {id.value});
@@ -165,17 +166,18 @@ Result<QString> Store::leaseNamespace(const ClusterId& id)
     return query->next() ? query->value(0).toString() : QString();
 }
 
-Result<void> Store::setEnvironment(const ClusterId& id, Environment environment)
+Result<void> Profiles::setEnvironment(const ClusterId& id, Environment environment)
 {
-    return write(QStringLiteral("INSERT INTO identities (cluster, server, own_id, environment) "
-                                "VALUES (?, '', '', ?) ON CONFLICT (cluster) DO UPDATE SET "
-                                "environment = excluded.environment"),
-                 {id.value, toString(environment)});
+    return m_file.write(
+        QStringLiteral("INSERT INTO identities (cluster, server, own_id, environment) "
+                       "VALUES (?, '', '', ?) ON CONFLICT (cluster) DO UPDATE SET "
+                       "environment = excluded.environment"),
+        {id.value, toString(environment)});
 }
 
-Result<Environment> Store::environment(const ClusterId& id)
+Result<Environment> Profiles::environment(const ClusterId& id)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("SELECT environment FROM identities WHERE cluster = ?"),
         {id.value});
@@ -186,32 +188,32 @@ Result<Environment> Store::environment(const ClusterId& id)
     return environmentFrom(text).value_or(Environment::Untagged);
 }
 
-Result<void> Store::setKeepsEtcd(const ClusterId& id, bool keeps)
+Result<void> Profiles::setKeepsEtcd(const ClusterId& id, bool keeps)
 {
-    return write(QStringLiteral("UPDATE profiles SET keeps_etcd = ? WHERE id = ?"),
-                 {keeps, id.value});
+    return m_file.write(QStringLiteral("UPDATE profiles SET keeps_etcd = ? WHERE id = ?"),
+                        {keeps, id.value});
 }
 
-Result<void> Store::removeProfile(const ClusterId& id)
+Result<void> Profiles::removeProfile(const ClusterId& id)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         for (const QString& statement :
              {QStringLiteral("DELETE FROM identities WHERE cluster = ?"),
               QStringLiteral("DELETE FROM last_known WHERE cluster = ?"),
               QStringLiteral("DELETE FROM incidents WHERE cluster = ?"),
               QStringLiteral("DELETE FROM open_acts WHERE cluster = ?")}) {
-            if (auto removed = write(statement, {id.value}); !removed) {
+            if (auto removed = m_file.write(statement, {id.value}); !removed) {
                 return removed;
             }
         }
-        return write(QStringLiteral("DELETE FROM profiles WHERE id = ?"), {id.value});
+        return m_file.write(QStringLiteral("DELETE FROM profiles WHERE id = ?"), {id.value});
     });
 }
 
-Result<std::vector<PinnedCertificate>> Store::pins()
+Result<std::vector<PinnedCertificate>> Profiles::pins()
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection,
         QStringLiteral(
@@ -229,17 +231,17 @@ Result<std::vector<PinnedCertificate>> Store::pins()
     return list;
 }
 
-Result<void> Store::savePin(const PinnedCertificate& pin)
+Result<void> Profiles::savePin(const PinnedCertificate& pin)
 {
-    return write(
+    return m_file.write(
         QStringLiteral("INSERT OR REPLACE INTO pins (host_port, sha256, accepted_at, accepted_by) "
                        "VALUES (?, ?, ?, ?)"),
         {pin.hostPort, pin.sha256, detail::toNumber(pin.acceptedAt), pin.acceptedBy});
 }
 
-Result<void> Store::removePin(const QString& hostPort)
+Result<void> Profiles::removePin(const QString& hostPort)
 {
-    return write(QStringLiteral("DELETE FROM pins WHERE host_port = ?"), {hostPort});
+    return m_file.write(QStringLiteral("DELETE FROM pins WHERE host_port = ?"), {hostPort});
 }
 
 } // namespace quorate::store

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/Runs.h"
+
 #include "core/store/Sql.h"
-#include "core/store/Store.h"
 
 #include <QJsonDocument>
 
@@ -87,12 +88,12 @@ Result<void> checkContinues(detail::Statements& statements, QSqlDatabase& databa
 
 } // namespace
 
-Result<void> Store::createRun(const RunRow& row)
+Result<void> Runs::createRun(const RunRow& row)
 {
-    if (auto placed = checkPlace(); !placed) {
+    if (auto placed = m_file.checkPlace(); !placed) {
         return placed;
     }
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     // In one statement: two programs may begin at the same moment.
     auto query = detail::execute(
         connection,
@@ -115,25 +116,26 @@ Result<void> Store::createRun(const RunRow& row)
     return {};
 }
 
-Result<void> Store::endRun(const RunId& id, const QString& outcome)
+Result<void> Runs::endRun(const RunId& id, const QString& outcome)
 {
-    return write(QStringLiteral("UPDATE runs SET ended = 1, outcome = ? WHERE id = ?"),
-                 {outcome, id.value});
+    return m_file.write(QStringLiteral("UPDATE runs SET ended = 1, outcome = ? WHERE id = ?"),
+                        {outcome, id.value});
 }
 
-Result<void> Store::setRestored(const RunId& id, const QString& actor)
+Result<void> Runs::setRestored(const RunId& id, const QString& actor)
 {
-    return write(QStringLiteral("INSERT INTO obligations_restored (run, restored_at, restored_by) "
-                                "VALUES (?, ?, ?) ON CONFLICT (run) DO NOTHING"),
-                 {id.value, detail::toNumber(m_clock.now()), actor});
+    return m_file.write(
+        QStringLiteral("INSERT INTO obligations_restored (run, restored_at, restored_by) "
+                       "VALUES (?, ?, ?) ON CONFLICT (run) DO NOTHING"),
+        {id.value, detail::toNumber(m_file.now()), actor});
 }
 
-Result<std::vector<RunRow>> Store::runs()
+Result<std::vector<RunRow>> Runs::runs()
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     static const QString statement =
         QStringLiteral("SELECT %1 FROM %2 ORDER BY number DESC").arg(runColumns(), runTables());
-    auto query = m_statements->execute(connection, statement); // asked as often as activity()
+    auto query = m_file.statements().execute(connection, statement); // asked as often as activity()
     if (!query) {
         return fail(std::move(query).error());
     }
@@ -145,9 +147,9 @@ Result<std::vector<RunRow>> Store::runs()
     return list;
 }
 
-Result<RunRow> Store::run(const RunId& id)
+Result<RunRow> Runs::run(const RunId& id)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("SELECT %1 FROM %2 WHERE id = ?").arg(runColumns(), runTables()),
         {id.value});
@@ -160,22 +162,23 @@ Result<RunRow> Store::run(const RunId& id)
     return rowOf(*query);
 }
 
-Result<void> Store::append(const RunId& run, const std::vector<run::JournalRecord>& records)
+Result<void> Runs::append(const RunId& run, const std::vector<run::JournalRecord>& records)
 {
     if (records.empty()) {
         return {};
     }
-    QSqlDatabase connection = database();
-    auto done = detail::inTransaction(*m_statements, connection, [&]() -> Result<void> {
-        if (auto placed = checkPlace(); !placed) {
+    QSqlDatabase connection = m_file.database();
+    auto done = detail::inTransaction(m_file.statements(), connection, [&]() -> Result<void> {
+        if (auto placed = m_file.checkPlace(); !placed) {
             return placed;
         }
-        if (auto fits = checkContinues(*m_statements, connection, run, records.front()); !fits) {
+        if (auto fits = checkContinues(m_file.statements(), connection, run, records.front());
+            !fits) {
             return fits;
         }
         for (const run::JournalRecord& record : records) {
             const QByteArray payload = QJsonDocument(record.payload).toJson(QJsonDocument::Compact);
-            auto written = m_statements->execute(
+            auto written = m_file.statements().execute(
                 connection,
                 QStringLiteral(
                     "INSERT INTO journal (run, sequence, at, kind, payload, previous, hash) "
@@ -195,9 +198,9 @@ Result<void> Store::append(const RunId& run, const std::vector<run::JournalRecor
     return {};
 }
 
-Result<std::vector<run::JournalRecord>> Store::read(const RunId& run)
+Result<std::vector<run::JournalRecord>> Runs::read(const RunId& run)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection,
         QStringLiteral("SELECT sequence, at, kind, payload, previous, hash FROM journal "
@@ -227,10 +230,10 @@ Result<std::vector<run::JournalRecord>> Store::read(const RunId& run)
     return list;
 }
 
-Result<qint64> Store::addRunCommand(const RunId& run, const QString& command, const StepId& step,
-                                    const QString& actor)
+Result<qint64> Runs::addRunCommand(const RunId& run, const QString& command, const StepId& step,
+                                   const QString& actor)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     static const QString statement =
         QStringLiteral(
             "INSERT INTO run_commands (run, command, step, actor, at) VALUES (?, ?, ?, ?, %1)")
@@ -242,9 +245,9 @@ Result<qint64> Store::addRunCommand(const RunId& run, const QString& command, co
     return query->lastInsertId().toLongLong();
 }
 
-Result<qint64> Store::lastRunCommand(const RunId& run)
+Result<qint64> Runs::lastRunCommand(const RunId& run)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("SELECT ifnull(max(number), 0) FROM run_commands WHERE run = ?"),
         {run.value});
@@ -254,9 +257,9 @@ Result<qint64> Store::lastRunCommand(const RunId& run)
     return query->next() ? query->value(0).toLongLong() : 0;
 }
 
-Result<bool> Store::removeRunCommand(qint64 number)
+Result<bool> Runs::removeRunCommand(qint64 number)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     auto query = detail::execute(
         connection, QStringLiteral("DELETE FROM run_commands WHERE number = ?"), {number});
     if (!query) {
@@ -265,9 +268,9 @@ Result<bool> Store::removeRunCommand(qint64 number)
     return query->numRowsAffected() > 0;
 }
 
-Result<std::vector<RunCommandRow>> Store::takeRunCommands(const RunId& run)
+Result<std::vector<RunCommandRow>> Runs::takeRunCommands(const RunId& run)
 {
-    QSqlDatabase connection = database();
+    QSqlDatabase connection = m_file.database();
     std::vector<RunCommandRow> list;
     // Looked at without the write lock first: this is asked twice a second and is nearly always
     // empty.
@@ -297,7 +300,7 @@ Result<std::vector<RunCommandRow>> Store::takeRunCommands(const RunId& run)
                             .age = Millis(query->value(4).toLongLong())});
         }
         query->finish();
-        return write(QStringLiteral("DELETE FROM run_commands WHERE run = ?"), {run.value});
+        return m_file.write(QStringLiteral("DELETE FROM run_commands WHERE run = ?"), {run.value});
     });
     if (!done) {
         return fail(std::move(done).error());

@@ -18,7 +18,7 @@ namespace quorate::store::detail {
 [[nodiscard]] Result<void> makePrivateFile(const QString& path);
 
 /// The Storage error of a failed statement or connection, with the file's path. Code "store-busy"
-/// when another program held the file for longer than Store::kBusyMax, otherwise "store-failed".
+/// when another program held the file for longer than Database::kBusyMax, otherwise "store-failed".
 Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QString& doing);
 
 /// Prepares, binds in order, and executes one statement.

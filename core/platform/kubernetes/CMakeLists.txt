@@ -18,7 +18,6 @@ quorate_library(NAME platform_kubernetes
     Kubeconfig.cpp
     KubeconfigReader.cpp
     KubeconfigResolve.cpp
-    KubeconfigUser.cpp
     Access.cpp
     DrainPlan.cpp
     Fields.cpp

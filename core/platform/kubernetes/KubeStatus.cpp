@@ -11,7 +11,7 @@ namespace {
 constexpr int kMessageMax = 1000; // of a server's own words: a few lines for a person
 constexpr int kWordMax = 253;     // the longest name that Kubernetes allows
 constexpr int kCausesMax = 32;    // of an invalid object; nobody reads more
-constexpr Seconds kRetryAfterMax{3600};
+constexpr Seconds kStatusRetryMax{3600};
 
 /// One line of printable text, however hostile the server.
 QString tamed(const QJsonValue& value, int most)
@@ -109,7 +109,7 @@ KubeStatus statusFrom(const QJsonObject& object, int code)
     out.kind = tamed(details.value(QStringLiteral("kind")), kWordMax);
     out.name = tamed(details.value(QStringLiteral("name")), kWordMax);
     const int seconds = details.value(QStringLiteral("retryAfterSeconds")).toInt();
-    out.retryAfter = std::clamp<Seconds>(Seconds(seconds), Seconds(0), kRetryAfterMax);
+    out.retryAfter = std::clamp<Seconds>(Seconds(seconds), Seconds(0), kStatusRetryMax);
     for (const QJsonValue value : details.value(QStringLiteral("causes")).toArray()) {
         if (out.causes.size() >= kCausesMax) {
             break;

@@ -80,7 +80,7 @@ void journalRecord(benchmark::State& state)
     auto store = store::Store::open(folder.filePath(QStringLiteral("store.sqlite")), clock);
     const RunId run{QStringLiteral("bench")};
     if (!store
-        || !(*store)->createRun(
+        || !(*store)->journal().createRun(
             {.id = run, .cluster = ClusterId{QStringLiteral("c")}, .createdAt = clock.now()})) {
         state.SkipWithError("the store does not open");
         return;
@@ -93,7 +93,7 @@ void journalRecord(benchmark::State& state)
         record.kind = QStringLiteral("event");
         record.payload = payload();
         record.hash = run::hashOf(record);
-        if (!(*store)->append(run, {record})) {
+        if (!(*store)->journal().append(run, {record})) {
             state.SkipWithError("the store refuses a record");
             break;
         }

@@ -25,7 +25,7 @@ protected:
             profile.file.platform = text("nodeadmin");
             profile.file.nodes = {{NodeId{text("node-1")}, text("node-1"), QUrl(text(address))}};
             profile.id = service::clusterIdOf(profile.file);
-            ASSERT_TRUE((*store)->saveProfile(profile));
+            ASSERT_TRUE((*store)->clusters().saveProfile(profile));
             ids.append(profile.id.value);
         }
     }

@@ -141,7 +141,7 @@ private:
         m_ended = true;
         QJsonObject line{{QStringLiteral("phase"), phase}, {QStringLiteral("sentence"), sentence}};
         if (m_id) {
-            const auto records = m_services.store().read(*m_id);
+            const auto records = m_services.store().journal().read(*m_id);
             line[QStringLiteral("records")] = records ? static_cast<int>(records->size()) : -1;
             line[QStringLiteral("chain")] = records && run::verifyChain(*records).has_value();
         }

@@ -54,7 +54,8 @@ protected:
     }
     [[nodiscard]] bool nothingIsKept()
     {
-        return services().clusters().clusters().empty() && services().store().pins()->empty();
+        return services().clusters().clusters().empty()
+               && services().store().clusters().pins()->empty();
     }
 };
 
@@ -85,7 +86,7 @@ TEST_F(LiveConnect, AnUnknownCertificateIsShownAndAWrongPasswordSaysSo)
     signIn(password());
     ASSERT_TRUE(test::waitUntil([&] { return hasReady(3); }, kStepLimit));
     EXPECT_TRUE(test::waitUntil([&] { return connectDialog() == nullptr; }));
-    EXPECT_EQ(services().store().pins()->size(), 3U);
+    EXPECT_EQ(services().store().clusters().pins()->size(), 3U);
     EXPECT_EQ(window().findChild<QuorumBanner*>(QStringLiteral("quorumBanner"))->sentence(),
               service()->status()->assessment.sentence.text());
 }

@@ -175,15 +175,15 @@ TEST_F(ClusterIdentityTest, WhatAnEarlierVersionConnectedIsLearnedAndKeepsItsId)
 {
     const ClusterId id = connect(kHere);
     ASSERT_TRUE(registry->service(id)->setReadOnly(false));
-    store::ClusterProfile before = store->profiles()->front();
-    ASSERT_TRUE(store->removeProfile(id));
+    store::ClusterProfile before = store->clusters().profiles()->front();
+    ASSERT_TRUE(store->clusters().removeProfile(id));
     before.server.clear();
     before.ownId.clear();
-    ASSERT_TRUE(store->saveProfile(before));
+    ASSERT_TRUE(store->clusters().saveProfile(before));
     restart();
     EXPECT_EQ(connect(kHere), id);
     EXPECT_FALSE(registry->service(id)->status()->readOnly);
-    EXPECT_EQ(store->profiles()->front().ownId, text("uid-a"));
+    EXPECT_EQ(store->clusters().profiles()->front().ownId, text("uid-a"));
 }
 
 TEST_F(ClusterIdentityTest, UntilItIsKnownWhatItIsForItCountsAsProduction)
@@ -195,10 +195,11 @@ TEST_F(ClusterIdentityTest, UntilItIsKnownWhatItIsForItCountsAsProduction)
     EXPECT_TRUE(wantsName());
     ASSERT_TRUE(cluster.setEnvironment(Environment::Test));
     EXPECT_FALSE(wantsName());
-    EXPECT_TRUE(store->activity(1)->front().text.contains(text("test")));
+    EXPECT_TRUE(store->log().activity(1)->front().text.contains(text("test")));
     connect(kHere); // says nothing of it
     EXPECT_FALSE(wantsName());
-    ASSERT_TRUE(store->setEnvironment(id, Environment::Production)); // by another process
+    ASSERT_TRUE(
+        store->clusters().setEnvironment(id, Environment::Production)); // by another process
     ASSERT_TRUE(test::waitFor(cluster.refresh()));
     EXPECT_TRUE(wantsName());
     EXPECT_EQ(cluster.status()->identity.environment, Environment::Production);

@@ -109,13 +109,13 @@ TEST_F(ClusterSettings, NodesThatTookThePlaceOfTheKnownOnesAreFoundAndKept)
     ASSERT_EQ((*status)->snapshot->nodes.size(), 1U);
     EXPECT_EQ((*status)->snapshot->nodes.front().id, NodeId{text("n7")});
     EXPECT_EQ((*status)->nodesReachable, 1);
-    EXPECT_EQ(m_store->profiles()->front().file.nodes, world.found);
+    EXPECT_EQ(m_store->clusters().profiles()->front().file.nodes, world.found);
 }
 
 TEST_F(ClusterSettings, WithoutAChoiceItStaysWhereTheFirstContextHadIt)
 {
     ASSERT_TRUE(connect(request()));
-    EXPECT_EQ(m_store->profiles()->front().leaseNamespace, text("default"));
+    EXPECT_EQ(m_store->clusters().profiles()->front().leaseNamespace, text("default"));
     EXPECT_EQ(place(), text("default"));
 }
 
@@ -164,7 +164,7 @@ TEST_F(ClusterSettings, ItCanBeMovedAndIsMovedByConnectingWithAnother)
     EXPECT_EQ(place(), text("ops2"));
     restart();
     EXPECT_EQ(place(), text("ops2"));
-    EXPECT_TRUE(m_store->activity(1)->front().text.contains(text("ops2")));
+    EXPECT_TRUE(m_store->log().activity(1)->front().text.contains(text("ops2")));
 }
 
 TEST_F(ClusterSettings, ARunKeepsItWhereItIs)
@@ -227,12 +227,12 @@ TEST_F(ClusterSettings, WhatAnotherProcessChoseIsTakenOver)
 {
     ASSERT_TRUE(connect(request("ops")));
     EXPECT_EQ(place(), text("ops"));
-    ASSERT_TRUE(m_store->setLeaseNamespace(registry->clusters().front(), text("other")));
+    ASSERT_TRUE(m_store->clusters().setLeaseNamespace(registry->clusters().front(), text("other")));
     EXPECT_EQ(place(), text("other"));
     EXPECT_EQ(world.made.back().leaseNamespace, text("other"));
     ASSERT_TRUE(cluster().setReadOnly(false)); // writes the profile
-    EXPECT_EQ(m_store->profiles()->front().leaseNamespace, text("other"));
-    ASSERT_TRUE(m_store->setLeaseNamespace(registry->clusters().front(), text("third")));
+    EXPECT_EQ(m_store->clusters().profiles()->front().leaseNamespace, text("other"));
+    ASSERT_TRUE(m_store->clusters().setLeaseNamespace(registry->clusters().front(), text("third")));
     runIsActive = true;
     EXPECT_EQ(place(), text("other")) << "a run of ours holds its lease there";
 }
@@ -243,24 +243,25 @@ TEST_F(ClusterSettings, WhatAnotherProgramWasToldCountsHereAndIsNotUndone)
     ASSERT_TRUE(connect(request()));
     ASSERT_TRUE(cluster().setReadOnly(false));
     (void)place();
-    store::ClusterProfile changed = m_store->profiles()->front();
+    store::ClusterProfile changed = m_store->clusters().profiles()->front();
     changed.readOnly = true;
     changed.file.publisherCertificate = "another";
-    ASSERT_TRUE(m_store->saveProfile(changed));
+    ASSERT_TRUE(m_store->clusters().saveProfile(changed));
     const auto refused = test::waitFor(cluster().perform(NodeId{text("n1")}, act::Cordon{}));
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, text("read-only"));
     EXPECT_EQ(cluster().clusterFile().publisherCertificate, QByteArray("another"));
     changed.file.publisherCertificate = "a third";
-    ASSERT_TRUE(m_store->saveProfile(changed));
+    ASSERT_TRUE(m_store->clusters().saveProfile(changed));
     ASSERT_TRUE(cluster().setReadOnly(false));
-    EXPECT_EQ(m_store->profiles()->front().file.publisherCertificate, QByteArray("a third"));
-    ASSERT_TRUE(m_store->removeProfile(changed.id));
+    EXPECT_EQ(m_store->clusters().profiles()->front().file.publisherCertificate,
+              QByteArray("a third"));
+    ASSERT_TRUE(m_store->clusters().removeProfile(changed.id));
     const auto gone = cluster().setReadOnly(true);
     ASSERT_FALSE(gone);
     EXPECT_EQ(gone.error().code, text("cluster-removed"));
     EXPECT_FALSE(cluster().status()->readOnly);
-    EXPECT_TRUE(m_store->profiles()->empty()) << "it is not there again";
+    EXPECT_TRUE(m_store->clusters().profiles()->empty()) << "it is not there again";
 }
 
 TEST_F(ClusterSettings, WithoutTheRightToALeaseNothingIsDone)
@@ -330,7 +331,7 @@ TEST_F(ClusterSettings, AnActThatACrashCutShortIsFoundWhenNobodyHoldsItsLease)
     (void)place();
     const NodeId node{text("n1")};
     const auto outcome = cluster().perform(node, act::Cordon{});
-    const auto kept = [this] { return *m_store->openActs(registry->clusters().front()); };
+    const auto kept = [this] { return *m_store->acts().openActs(registry->clusters().front()); };
     ASSERT_TRUE(test::waitUntil([&] { return kept().size() == 1; }));
     const store::OpenAct open = kept().front();
     restart();
@@ -407,7 +408,7 @@ TEST_F(ClusterSettings, WithoutAKeychainItLastsAsLongAsTheProgram)
     keychain.lasting = false;
     ASSERT_TRUE(connect(request("", "etcd-seal")));
     EXPECT_EQ(etcdInUse(), QByteArray("etcd-seal"));
-    EXPECT_FALSE(m_store->profiles()->front().keepsEtcd);
+    EXPECT_FALSE(m_store->clusters().profiles()->front().keepsEtcd);
     ASSERT_TRUE(connect(request())); // without: as it was
     EXPECT_EQ(etcdInUse(), QByteArray("etcd-seal"));
     EXPECT_TRUE(cluster().status()->asksEtcd);

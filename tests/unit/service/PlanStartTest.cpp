@@ -99,7 +99,7 @@ protected:
         ASSERT_TRUE(known);
         registry = *std::move(known);
         upgrades = std::make_unique<UpgradeServiceImpl>(*context, *registry, pool);
-        runs = std::make_unique<RunServiceImpl>(*context, *registry, pool, *store);
+        runs = std::make_unique<RunServiceImpl>(*context, *registry, pool, store->journal());
     }
     void writeProcedure(const QByteArray& yaml)
     {

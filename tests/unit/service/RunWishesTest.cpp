@@ -59,14 +59,14 @@ protected:
         for (const NodeId& node : plan.order) {
             profile.file.nodes.push_back({node, node.value, QUrl(text("https://") + node.value)});
         }
-        ASSERT_TRUE(store->saveProfile(profile));
-        ASSERT_TRUE(store->createRun({.id = kRun,
-                                      .cluster = plan.cluster.id,
-                                      .planYaml = procedure::toYaml(plan),
-                                      .planHash = procedure::planHash(plan)}));
+        ASSERT_TRUE(store->clusters().saveProfile(profile));
+        ASSERT_TRUE(store->journal().createRun({.id = kRun,
+                                                .cluster = plan.cluster.id,
+                                                .planYaml = procedure::toYaml(plan),
+                                                .planHash = procedure::planHash(plan)}));
         test::ModelPlatform platform(plan, time);
         Runner first(Runner::Options{.platform = platform,
-                                     .journal = *store,
+                                     .journal = store->journal(),
                                      .clock = time.clock,
                                      .scheduler = time.scheduler(),
                                      .nodes = {},
@@ -77,7 +77,7 @@ protected:
         ASSERT_TRUE(known);
         registry = *std::move(known);
         ASSERT_TRUE(test::waitFor(registry->service(plan.cluster.id)->refresh()));
-        runs = std::make_unique<RunServiceImpl>(*context, *registry, pool, *store);
+        runs = std::make_unique<RunServiceImpl>(*context, *registry, pool, store->journal());
         ASSERT_NE(runs->view(kRun), nullptr);
     }
     void resume()
@@ -97,12 +97,14 @@ protected:
     void ask(RunCommand command) { askAt(run::currentStepId(*runs->view(kRun)), command); }
     void askAt(const StepId& step, RunCommand command)
     {
-        ASSERT_TRUE(store->addRunCommand(kRun, run::toString(command), step, text("ops2@there")));
+        ASSERT_TRUE(
+            store->journal().addRunCommand(kRun, run::toString(command), step, text("ops2@there")));
     }
     /// Until all that was asked has been taken.
     bool taken()
     {
-        return test::waitUntil([this] { return store->lastRunCommand(kRun).value_or(-1) == 0; });
+        return test::waitUntil(
+            [this] { return store->journal().lastRunCommand(kRun).value_or(-1) == 0; });
     }
     /// As if everything that waits had been asked earlier.
     void age(Millis by)
@@ -121,7 +123,7 @@ protected:
     QString refusals()
     {
         QStringList lines;
-        const auto entries = store->activity(100);
+        const auto entries = store->log().activity(100);
         for (const store::ActivityEntry& entry : *entries) {
             if (entry.text.contains(text("not carried out"))) {
                 lines.append(entry.text);
@@ -263,7 +265,7 @@ TEST_F(RunWishesByHand, AnAnswerToAnEarlierQuestionDoesNotTakeTheRunOver)
 {
     resume();
     ASSERT_TRUE(test::waitUntil([this] { return isOffered(RunCommand::ConfirmDone); }));
-    RunServiceImpl other(*context, *registry, pool, *store);
+    RunServiceImpl other(*context, *registry, pool, store->journal());
     ASSERT_TRUE(runs->command(kRun, RunCommand::ConfirmDone));
     const StepId next = run::currentStepId(*runs->view(kRun));
     runs.reset(); // nobody carries it out any longer
@@ -280,9 +282,9 @@ TEST_F(RunWishesByHand, NameTheStepThatWhoeverAsksSees)
 {
     resume();
     ASSERT_TRUE(test::waitUntil([this] { return isOffered(RunCommand::ConfirmDone); }));
-    RunServiceImpl other(*context, *registry, pool, *store);
+    RunServiceImpl other(*context, *registry, pool, store->journal());
     ASSERT_TRUE(other.command(kRun, RunCommand::ConfirmDone));
-    const auto wishes = store->takeRunCommands(kRun);
+    const auto wishes = store->journal().takeRunCommands(kRun);
     ASSERT_EQ(wishes->size(), 1U);
     EXPECT_EQ(wishes->front().step, plan.steps[1].id);
 }
@@ -290,12 +292,12 @@ TEST_F(RunWishesByHand, NameTheStepThatWhoeverAsksSees)
 TEST_F(RunWishes, AreTakenBackByWhoHasGivenUpWaiting)
 {
     resume();
-    RunServiceImpl other(*context, *registry, pool, *store);
+    RunServiceImpl other(*context, *registry, pool, store->journal());
     ASSERT_TRUE(other.command(kRun, RunCommand::Pause));
     ask(RunCommand::Resume);
     EXPECT_TRUE(other.withdraw(kRun).value());
     EXPECT_FALSE(other.withdraw(kRun).value()) << "nothing of its own waits any longer";
-    const auto left = store->takeRunCommands(kRun);
+    const auto left = store->journal().takeRunCommands(kRun);
     ASSERT_EQ(left->size(), 1U);
     EXPECT_EQ(left->front().command, run::toString(RunCommand::Resume));
 

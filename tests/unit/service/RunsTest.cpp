@@ -56,10 +56,10 @@ protected:
 
 TEST_F(Runs, OneThatAnotherProgramHasJustBegunIsHonouredBeforeItIsShown)
 {
-    RunServiceImpl runs(*context, *registry, pool, *store);
+    RunServiceImpl runs(*context, *registry, pool, store->journal());
     const ClusterId cluster{text("c1")};
-    ASSERT_TRUE(
-        store->createRun({.id = RunId{text("r1")}, .cluster = cluster, .title = text("Theirs")}));
+    ASSERT_TRUE(store->journal().createRun(
+        {.id = RunId{text("r1")}, .cluster = cluster, .title = text("Theirs")}));
     EXPECT_TRUE(context->hasActiveRun(cluster)) << "an act would be let through beside it";
     // Whoever shows the run asks for its view, which is not there yet.
     const auto shown = runs.activeRun(cluster);
@@ -70,9 +70,9 @@ TEST_F(Runs, OneThatAnotherProgramHasJustBegunIsHonouredBeforeItIsShown)
 TEST_F(Runs, OneWhosePlanCannotBeReadKeepsItsClusterButIsNotShown)
 {
     const ClusterId cluster{text("c1")};
-    ASSERT_TRUE(
-        store->createRun({.id = RunId{text("r1")}, .cluster = cluster, .planYaml = "not: a plan"}));
-    const RunServiceImpl runs(*context, *registry, pool, *store);
+    ASSERT_TRUE(store->journal().createRun(
+        {.id = RunId{text("r1")}, .cluster = cluster, .planYaml = "not: a plan"}));
+    const RunServiceImpl runs(*context, *registry, pool, store->journal());
     EXPECT_TRUE(context->hasActiveRun(cluster));
     EXPECT_EQ(runs.activeRun(cluster), std::nullopt);
 }
@@ -81,8 +81,9 @@ TEST_F(Runs, OneWhosePlanCannotBeReadIsListedAsDamagedUntilItIsGivenUp)
 {
     const ClusterId cluster{text("c1")};
     const RunId id{text("r1")};
-    ASSERT_TRUE(store->createRun({.id = id, .cluster = cluster, .planYaml = "not: a plan"}));
-    RunServiceImpl runs(*context, *registry, pool, *store);
+    ASSERT_TRUE(
+        store->journal().createRun({.id = id, .cluster = cluster, .planYaml = "not: a plan"}));
+    RunServiceImpl runs(*context, *registry, pool, store->journal());
     EXPECT_EQ(runs.damagedRuns(cluster), std::vector{id});
     EXPECT_TRUE(runs.damagedRuns(ClusterId{text("c2")}).empty());
     EXPECT_NE(runs.problemOf(id), std::nullopt);
@@ -99,18 +100,20 @@ TEST_F(Runs, OneThatOnlyAnotherProgramCanReadIsNotGivenUpWhileThatCarriesItOut)
 {
     const ClusterId cluster{text("c1")};
     const RunId id{text("r1")};
-    ASSERT_TRUE(store->createRun({.id = id, .cluster = cluster, .planYaml = "schema: newer"}));
+    ASSERT_TRUE(
+        store->journal().createRun({.id = id, .cluster = cluster, .planYaml = "schema: newer"}));
     QLockFile theirs(context->home + text("/run-r1.lock"));
     theirs.setStaleLockTime(0);
     ASSERT_TRUE(theirs.tryLock(0));
-    RunServiceImpl runs(*context, *registry, pool, *store);
+    RunServiceImpl runs(*context, *registry, pool, store->journal());
     EXPECT_TRUE(runs.damagedRuns(cluster).empty());
     const Result<void> refused = runs.command(id, run::RunCommand::Cancel);
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().kind, ErrorKind::Precondition);
     EXPECT_EQ(refused.error().code, text("run-driven-elsewhere"));
     EXPECT_FALSE(refused.error().cure.isEmpty());
-    EXPECT_EQ(store->lastRunCommand(id).value_or(-1), 0) << "the other program was asked to";
+    EXPECT_EQ(store->journal().lastRunCommand(id).value_or(-1), 0)
+        << "the other program was asked to";
     EXPECT_TRUE(context->hasActiveRun(cluster));
     theirs.unlock();
     EXPECT_TRUE(test::waitUntil([&] { return runs.damagedRuns(cluster) == std::vector{id}; }));
@@ -136,18 +139,20 @@ TEST_F(Runs, ALockThatCameWithACopyOfTheHomeHoldsNobodyOff)
 {
     const ClusterId cluster{text("c1")};
     const RunId id{text("r1")};
-    ASSERT_TRUE(store->createRun({.id = id, .cluster = cluster, .planYaml = "not: a plan"}));
+    ASSERT_TRUE(
+        store->journal().createRun({.id = id, .cluster = cluster, .planYaml = "not: a plan"}));
     QLockFile ours(context->home + text("/run-r1.lock"));
     ASSERT_TRUE(ours.tryLock(0));
     QFile file(context->home + text("/run-r1.lock"));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     QByteArray theirs = file.readAll();
-    EXPECT_FALSE(RunServiceImpl(*context, *registry, pool, *store).damagedRuns(cluster).size())
+    EXPECT_FALSE(
+        RunServiceImpl(*context, *registry, pool, store->journal()).damagedRuns(cluster).size())
         << "a living program of this machine has it";
     ours.unlock();
     ASSERT_TRUE(theirs.contains(QSysInfo::machineUniqueId()));
     folder.write(text("run-r1.lock"), theirs.replace(QSysInfo::machineUniqueId(), "another"));
-    EXPECT_EQ(RunServiceImpl(*context, *registry, pool, *store).damagedRuns(cluster),
+    EXPECT_EQ(RunServiceImpl(*context, *registry, pool, store->journal()).damagedRuns(cluster),
               std::vector{id});
 }
 
@@ -156,9 +161,10 @@ TEST_F(Runs, OneWhoseLockCannotBeWrittenIsNotTakenForAnotherPrograms)
 {
     const ClusterId cluster{text("c1")};
     const RunId id{text("r1")};
-    ASSERT_TRUE(store->createRun({.id = id, .cluster = cluster, .planYaml = "not: a plan"}));
+    ASSERT_TRUE(
+        store->journal().createRun({.id = id, .cluster = cluster, .planYaml = "not: a plan"}));
     context->home += text("/no-such-folder");
-    RunServiceImpl runs(*context, *registry, pool, *store);
+    RunServiceImpl runs(*context, *registry, pool, store->journal());
     EXPECT_EQ(runs.damagedRuns(cluster), std::vector{id});
     EXPECT_TRUE(runs.command(id, run::RunCommand::Cancel));
 }
@@ -196,17 +202,17 @@ protected:
         const test::RunBench bench = endedWithSsh();
         ASSERT_TRUE(run::isEnded(bench.state.phase)) << bench.attention().toStdString();
         add(id, bench, bench.journal.size());
-        ASSERT_TRUE(store->endRun(id, run::toString(bench.state.phase)));
+        ASSERT_TRUE(store->journal().endRun(id, run::toString(bench.state.phase)));
         add(begun, bench, 2);
         cluster = bench.plan.cluster.id;
     }
     /// A run with the first so many events of the bench.
     void add(const RunId& run, const test::RunBench& bench, std::size_t events)
     {
-        ASSERT_TRUE(store->createRun({.id = run,
-                                      .cluster = bench.plan.cluster.id,
-                                      .planYaml = procedure::toYaml(bench.plan),
-                                      .planHash = procedure::planHash(bench.plan)}));
+        ASSERT_TRUE(store->journal().createRun({.id = run,
+                                                .cluster = bench.plan.cluster.id,
+                                                .planYaml = procedure::toYaml(bench.plan),
+                                                .planHash = procedure::planHash(bench.plan)}));
         std::vector<run::JournalRecord> records;
         for (std::size_t at = 0; at < events; ++at) {
             run::RunEvent happened = bench.journal[at];
@@ -217,11 +223,11 @@ protected:
                 run::recordsFor(records.empty() ? nullptr : &records.back(), happened, {});
             records.insert(records.end(), more.begin(), more.end());
         }
-        ASSERT_TRUE(store->append(run, records));
+        ASSERT_TRUE(store->journal().append(run, records));
     }
     QString newestActivity()
     {
-        const auto lines = store->activity(1);
+        const auto lines = store->log().activity(1);
         return lines && !lines->empty() ? lines->front().text : QString();
     }
 
@@ -232,8 +238,9 @@ protected:
 
 TEST_F(RestoredRuns, WhatWasRestoredByHandIsShownClosedFromThenOn)
 {
-    RunServiceImpl runs(*context, *registry, pool, *store);
-    const RunServiceImpl other(*context, *registry, pool, *store); // as another program has it
+    RunServiceImpl runs(*context, *registry, pool, store->journal());
+    const RunServiceImpl other(*context, *registry, pool,
+                               store->journal()); // as another program has it
     ASSERT_NE(runs.view(id), nullptr) << runs.problemOf(id)->message.toStdString();
     ASSERT_EQ(openObligations(runs.runs(), cluster), QStringList(text("SSH is running (node-1)")));
     test::ValueSpy<RunId> changed(&runs, &RunService::runChanged);
@@ -247,14 +254,14 @@ TEST_F(RestoredRuns, WhatWasRestoredByHandIsShownClosedFromThenOn)
     EXPECT_TRUE(newestActivity().contains(text("SSH is running")));
     EXPECT_TRUE(newestActivity().startsWith(text("ops1@here says")));
     EXPECT_TRUE(test::waitUntil([&] { return openObligations(other.runs(), cluster).isEmpty(); }));
-    const RunServiceImpl later(*context, *registry, pool, *store);
+    const RunServiceImpl later(*context, *registry, pool, store->journal());
     EXPECT_EQ(*later.view(id), *runs.view(id));
 }
 
 TEST_F(RestoredRuns, OnlyAnEndedRunWithSomethingOpenCanBeRestored)
 {
-    RunServiceImpl runs(*context, *registry, pool, *store);
-    RunServiceImpl other(*context, *registry, pool, *store);
+    RunServiceImpl runs(*context, *registry, pool, store->journal());
+    RunServiceImpl other(*context, *registry, pool, store->journal());
     const auto code = [](const Result<void>& done) { return done ? QString() : done.error().code; };
     ASSERT_NE(runs.view(begun), nullptr) << runs.problemOf(begun)->message.toStdString();
     EXPECT_EQ(code(runs.confirmRestored(begun)), text("not-ended"));

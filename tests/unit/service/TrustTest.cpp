@@ -86,7 +86,7 @@ public:
     QStringList trustActivity()
     {
         QStringList out;
-        const auto entries = store->activity(100).value();
+        const auto entries = store->log().activity(100).value();
         for (const store::ActivityEntry& entry : entries) {
             if (entry.kind == text("trust")) {
                 out.append(entry.text);
@@ -188,7 +188,7 @@ TEST_F(Trust, AnotherPublisherIsAskedAboutToo)
     EXPECT_EQ(asked.need, Need::Trust);
     ASSERT_EQ(asked.hostPorts.size(), 1U);
     EXPECT_EQ(asked.hostPorts[0], text("publisher of packages for lab"));
-    EXPECT_EQ(home.store->profiles()->front().file.publisherCertificate, pem(ours));
+    EXPECT_EQ(home.store->clusters().profiles()->front().file.publisherCertificate, pem(ours));
 }
 
 TEST_F(Trust, AClusterThatIsRecognisedOnlyByItsAnswerIsAskedAboutToo)
@@ -203,9 +203,9 @@ TEST_F(Trust, AClusterThatIsRecognisedOnlyByItsAnswerIsAskedAboutToo)
     ASSERT_EQ(home.connect(kubernetes(pem(ours), "n2")).need, Need::Nothing);
     const ConnectRequest other = kubernetes(pem(strangers), "n3"); // other addresses, the same id
     EXPECT_EQ(home.connect(other).need, Need::Trust);
-    EXPECT_EQ(home.store->profiles()->front().file.caPem, pem(ours));
+    EXPECT_EQ(home.store->clusters().profiles()->front().file.caPem, pem(ours));
     EXPECT_EQ(home.connect(accepting(other, strangers)).need, Need::Nothing);
-    EXPECT_EQ(home.store->profiles()->size(), 1U);
+    EXPECT_EQ(home.store->clusters().profiles()->size(), 1U);
 }
 
 TEST_F(Trust, WhatAFileLeavesOutStaysAsItWas)
@@ -214,7 +214,7 @@ TEST_F(Trust, WhatAFileLeavesOutStaysAsItWas)
     first.file.publisherCertificate = pem(ours);
     ASSERT_EQ(home.connect(first).need, Need::Nothing);
     EXPECT_EQ(home.connect(request({})).need, Need::Nothing);
-    const ClusterFile kept = home.store->profiles()->front().file;
+    const ClusterFile kept = home.store->clusters().profiles()->front().file;
     EXPECT_EQ(kept.caPem, pem(ours)) << "not the authorities of the system";
     EXPECT_EQ(kept.publisherCertificate, pem(ours));
 }
@@ -225,7 +225,8 @@ TEST_F(Trust, PasswordsOfEarlierVersionsAreFoundWhereTheTrustIsUnchanged)
         const ConnectRequest old = request(pem(ours));
         const ClusterId id = clusterIdOf(old.file);
         EXPECT_TRUE(where.store->setSetting(text("old-passwords-marked"), {}));
-        EXPECT_TRUE(where.store->saveProfile({.id = id, .file = old.file, .user = old.user}));
+        EXPECT_TRUE(
+            where.store->clusters().saveProfile({.id = id, .file = old.file, .user = old.user}));
         EXPECT_TRUE(test::waitFor(keychain.write(secretKeyOf(id), Secret("old"))));
         where.start();
     };
@@ -276,7 +277,7 @@ TEST_F(Trust, NoFileMakesRealNodesAPracticeCluster)
     ConnectRequest wanted = request(pem(ours), "pw");
     wanted.file.environment = Environment::Practice;
     ASSERT_EQ(home.connect(wanted).need, Need::Nothing);
-    EXPECT_EQ(home.store->profiles()->front().file.environment, Environment::Untagged);
+    EXPECT_EQ(home.store->clusters().profiles()->front().file.environment, Environment::Untagged);
 }
 
 TEST_F(Trust, AKeychainThatNobodyUnlocksHoldsNobodyUp)

@@ -134,7 +134,7 @@ TEST_F(StoreTest, AStoreOfTheFirstSchemaKeepsItsClusters)
                    QUrl(QStringLiteral("https://10.0.0.1:6443"))}};
     const ClusterProfile before{
         .id = ClusterId{QStringLiteral("c1")}, .file = file, .user = QStringLiteral("ops")};
-    ASSERT_TRUE(m_store->saveProfile(before));
+    ASSERT_TRUE(m_store->clusters().saveProfile(before));
     m_store.reset();
     {
         Peek peek(path()); // as the first schema was
@@ -151,18 +151,19 @@ TEST_F(StoreTest, AStoreOfTheFirstSchemaKeepsItsClusters)
         peek.value(QStringLiteral("PRAGMA user_version = 1"));
     }
     reopen();
-    const auto profiles = m_store->profiles();
+    const auto profiles = m_store->clusters().profiles();
     ASSERT_TRUE(profiles) << describe(profiles.error()).toStdString();
     EXPECT_EQ(*profiles, std::vector<ClusterProfile>{before});
-    ASSERT_TRUE(m_store->setLeaseNamespace(before.id, QStringLiteral("ops")));
-    EXPECT_EQ(m_store->leaseNamespace(before.id).value(), QStringLiteral("ops"));
+    ASSERT_TRUE(m_store->clusters().setLeaseNamespace(before.id, QStringLiteral("ops")));
+    EXPECT_EQ(m_store->clusters().leaseNamespace(before.id).value(), QStringLiteral("ops"));
 }
 
 TEST_F(StoreTest, AStoreOfTheSecondSchemaKeepsItsWishes)
 {
     const RunId run{QStringLiteral("r1")};
     createRun(run.value);
-    ASSERT_TRUE(m_store->addRunCommand(run, QStringLiteral("pause"), {}, QStringLiteral("ops")));
+    ASSERT_TRUE(
+        m_store->journal().addRunCommand(run, QStringLiteral("pause"), {}, QStringLiteral("ops")));
     m_store.reset();
     {
         Peek peek(path()); // as the second schema was
@@ -175,8 +176,8 @@ TEST_F(StoreTest, AStoreOfTheSecondSchemaKeepsItsWishes)
     }
     reopen();
     const StepId step{QStringLiteral("0007")};
-    ASSERT_TRUE(m_store->addRunCommand(run, QStringLiteral("skip-step"), step, {}));
-    const auto wishes = m_store->takeRunCommands(run);
+    ASSERT_TRUE(m_store->journal().addRunCommand(run, QStringLiteral("skip-step"), step, {}));
+    const auto wishes = m_store->journal().takeRunCommands(run);
     ASSERT_TRUE(wishes) << describe(wishes.error()).toStdString();
     ASSERT_EQ(wishes->size(), 2U);
     EXPECT_EQ((*wishes)[0].command, QStringLiteral("pause"));
@@ -189,7 +190,7 @@ TEST_F(StoreTest, AStoreFromBeforeRestoredObligationsKeepsItsRuns)
 {
     createRun(QStringLiteral("r1"));
     const RunId id{QStringLiteral("r1")};
-    ASSERT_TRUE(m_store->endRun(id, QStringLiteral("cancelled")));
+    ASSERT_TRUE(m_store->journal().endRun(id, QStringLiteral("cancelled")));
     m_store.reset();
     {
         Peek peek(path()); // as the third schema was
@@ -200,12 +201,12 @@ TEST_F(StoreTest, AStoreFromBeforeRestoredObligationsKeepsItsRuns)
         peek.value(QStringLiteral("PRAGMA user_version = 3"));
     }
     reopen();
-    const auto before = m_store->run(id);
+    const auto before = m_store->journal().run(id);
     ASSERT_TRUE(before) << describe(before.error()).toStdString();
     EXPECT_EQ(before->outcome, QStringLiteral("cancelled"));
     EXPECT_EQ(before->restoredAt, std::nullopt);
-    ASSERT_TRUE(m_store->setRestored(id, QStringLiteral("ops1@here")));
-    EXPECT_TRUE(m_store->run(id)->restoredAt);
+    ASSERT_TRUE(m_store->journal().setRestored(id, QStringLiteral("ops1@here")));
+    EXPECT_TRUE(m_store->journal().run(id)->restoredAt);
 }
 
 } // namespace

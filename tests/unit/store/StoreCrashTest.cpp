@@ -24,7 +24,7 @@ TEST(StoreCrash, KilledWriterLeavesOnlyCompleteBatches)
         const ManualClock clock;
         auto store = Store::open(path, clock);
         ASSERT_TRUE(store) << describe(store.error()).toStdString();
-        const auto records = (*store)->read(RunId{QStringLiteral("r1")});
+        const auto records = (*store)->journal().read(RunId{QStringLiteral("r1")});
         ASSERT_TRUE(records);
         EXPECT_EQ(records->size() % 3, 0U);
         EXPECT_GE(static_cast<qint64>(records->size()), lines.last().toLongLong());

@@ -11,7 +11,7 @@ TEST_F(StoreTest, RunsAreListedNewestFirst)
 {
     createRun(QStringLiteral("r1"));
     createRun(QStringLiteral("r0"));
-    const auto runs = m_store->runs();
+    const auto runs = m_store->journal().runs();
     ASSERT_TRUE(runs);
     ASSERT_EQ(runs->size(), 2U);
     EXPECT_EQ((*runs)[0].id.value, QStringLiteral("r0"));
@@ -23,23 +23,24 @@ TEST_F(StoreTest, AClusterHasOneRunThatHasNotEnded)
 {
     const ClusterId cluster{QStringLiteral("c1")};
     const auto create = [&](const char* id) {
-        return m_store->createRun({.id = RunId{QString::fromLatin1(id)}, .cluster = cluster});
+        return m_store->journal().createRun(
+            {.id = RunId{QString::fromLatin1(id)}, .cluster = cluster});
     };
     ASSERT_TRUE(create("r1"));
     const auto second = create("r2");
     ASSERT_FALSE(second);
     EXPECT_EQ(second.error().code, QStringLiteral("run-active"));
-    EXPECT_EQ(m_store->runs()->size(), 1U);
-    ASSERT_TRUE(m_store->endRun(kRun, QStringLiteral("succeeded")));
+    EXPECT_EQ(m_store->journal().runs()->size(), 1U);
+    ASSERT_TRUE(m_store->journal().endRun(kRun, QStringLiteral("succeeded")));
     EXPECT_TRUE(create("r2"));
 }
 
 TEST_F(StoreTest, EndedRunKeepsItsOutcome)
 {
     createRun(QStringLiteral("r1"));
-    ASSERT_TRUE(m_store->endRun(kRun, QStringLiteral("succeeded")));
+    ASSERT_TRUE(m_store->journal().endRun(kRun, QStringLiteral("succeeded")));
     reopen();
-    const auto row = m_store->run(kRun);
+    const auto row = m_store->journal().run(kRun);
     ASSERT_TRUE(row);
     EXPECT_TRUE(row->ended);
     EXPECT_EQ(row->outcome, QStringLiteral("succeeded"));
@@ -50,23 +51,24 @@ TEST_F(StoreTest, WhoFirstSaidThatARunIsRestoredStays)
     createRun(QStringLiteral("r1"));
     createRun(QStringLiteral("r2"));
     const TimePoint first = m_clock.now();
-    ASSERT_TRUE(m_store->setRestored(kRun, QStringLiteral("ops1@here")));
+    ASSERT_TRUE(m_store->journal().setRestored(kRun, QStringLiteral("ops1@here")));
     m_clock.set(first + Seconds(5));
-    ASSERT_TRUE(m_store->setRestored(kRun, QStringLiteral("ops2@there")));
+    ASSERT_TRUE(m_store->journal().setRestored(kRun, QStringLiteral("ops2@there")));
     reopen();
-    const auto runs = m_store->runs();
+    const auto runs = m_store->journal().runs();
     ASSERT_TRUE(runs);
     ASSERT_EQ(runs->size(), 2U);
     EXPECT_EQ((*runs)[0].restoredAt, std::nullopt);
     EXPECT_EQ((*runs)[1].restoredAt, first);
     EXPECT_EQ((*runs)[1].restoredBy, QStringLiteral("ops1@here"));
-    EXPECT_EQ(*m_store->run(kRun), (*runs)[1]);
-    EXPECT_FALSE(m_store->setRestored(RunId{QStringLiteral("none")}, QStringLiteral("ops1@here")));
+    EXPECT_EQ(*m_store->journal().run(kRun), (*runs)[1]);
+    EXPECT_FALSE(
+        m_store->journal().setRestored(RunId{QStringLiteral("none")}, QStringLiteral("ops1@here")));
 }
 
 TEST_F(StoreTest, UnknownRunIsNotFound)
 {
-    const auto row = m_store->run(kRun);
+    const auto row = m_store->journal().run(kRun);
     ASSERT_FALSE(row);
     EXPECT_EQ(row.error().kind, ErrorKind::NotFound);
 }
@@ -76,19 +78,19 @@ TEST_F(StoreTest, JournalComesBackAsItWasWritten)
     createRun(QStringLiteral("r1"));
     const auto first = recordsAfter(0, noHash(), 3);
     const auto second = recordsAfter(3, first.back().hash, 2);
-    ASSERT_TRUE(m_store->append(kRun, first));
-    ASSERT_TRUE(m_store->append(kRun, second));
+    ASSERT_TRUE(m_store->journal().append(kRun, first));
+    ASSERT_TRUE(m_store->journal().append(kRun, second));
     reopen();
     auto expected = first;
     expected.insert(expected.end(), second.begin(), second.end());
-    const auto read = m_store->read(kRun);
+    const auto read = m_store->journal().read(kRun);
     ASSERT_TRUE(read);
     EXPECT_EQ(*read, expected);
 }
 
 TEST_F(StoreTest, JournalOfAnUnknownRunIsRefused)
 {
-    const auto done = m_store->append(kRun, recordsAfter(0, noHash(), 1));
+    const auto done = m_store->journal().append(kRun, recordsAfter(0, noHash(), 1));
     ASSERT_FALSE(done);
     EXPECT_EQ(done.error().kind, ErrorKind::Storage);
 }
@@ -97,19 +99,19 @@ TEST_F(StoreTest, BatchThatDoesNotContinueIsRefusedAsAWhole)
 {
     createRun(QStringLiteral("r1"));
     const auto first = recordsAfter(0, noHash(), 2);
-    ASSERT_TRUE(m_store->append(kRun, first));
+    ASSERT_TRUE(m_store->journal().append(kRun, first));
 
-    const auto gap = m_store->append(kRun, recordsAfter(3, first.back().hash, 2));
+    const auto gap = m_store->journal().append(kRun, recordsAfter(3, first.back().hash, 2));
     ASSERT_FALSE(gap);
     EXPECT_EQ(gap.error().code, QStringLiteral("journal-conflict"));
-    const auto otherChain = m_store->append(kRun, recordsAfter(2, noHash(), 2));
+    const auto otherChain = m_store->journal().append(kRun, recordsAfter(2, noHash(), 2));
     ASSERT_FALSE(otherChain);
     EXPECT_EQ(otherChain.error().kind, ErrorKind::Conflict);
 
     auto brokenBatch = recordsAfter(2, first.back().hash, 3);
     brokenBatch[2].sequence = brokenBatch[1].sequence; // fails at its last record
-    EXPECT_FALSE(m_store->append(kRun, brokenBatch));
-    EXPECT_EQ(m_store->read(kRun)->size(), 2U);
+    EXPECT_FALSE(m_store->journal().append(kRun, brokenBatch));
+    EXPECT_EQ(m_store->journal().read(kRun)->size(), 2U);
 }
 
 TEST_F(StoreTest, SecondProcessCannotContinueARunThatMovedOn)
@@ -117,8 +119,8 @@ TEST_F(StoreTest, SecondProcessCannotContinueARunThatMovedOn)
     createRun(QStringLiteral("r1"));
     auto other = Store::open(path(), m_clock);
     ASSERT_TRUE(other);
-    ASSERT_TRUE(m_store->append(kRun, recordsAfter(0, noHash(), 1)));
-    const auto late = (*other)->append(kRun, recordsAfter(0, noHash(), 1));
+    ASSERT_TRUE(m_store->journal().append(kRun, recordsAfter(0, noHash(), 1)));
+    const auto late = (*other)->journal().append(kRun, recordsAfter(0, noHash(), 1));
     ASSERT_FALSE(late);
     EXPECT_EQ(late.error().code, QStringLiteral("journal-conflict"));
 }
@@ -127,39 +129,39 @@ TEST_F(StoreTest, RunCommandsAreTakenOnceInOrder)
 {
     createRun(QStringLiteral("r1"));
     createRun(QStringLiteral("r2"));
-    ASSERT_TRUE(
-        m_store->addRunCommand(kRun, QStringLiteral("pause"), kStep, QStringLiteral("ops1")));
-    ASSERT_TRUE(
-        m_store->addRunCommand(RunId{QStringLiteral("r2")}, QStringLiteral("cancel"), kStep, {}));
-    ASSERT_TRUE(
-        m_store->addRunCommand(kRun, QStringLiteral("cancel"), kStep, QStringLiteral("ops2")));
-    const auto taken = m_store->takeRunCommands(kRun);
+    ASSERT_TRUE(m_store->journal().addRunCommand(kRun, QStringLiteral("pause"), kStep,
+                                                 QStringLiteral("ops1")));
+    ASSERT_TRUE(m_store->journal().addRunCommand(RunId{QStringLiteral("r2")},
+                                                 QStringLiteral("cancel"), kStep, {}));
+    ASSERT_TRUE(m_store->journal().addRunCommand(kRun, QStringLiteral("cancel"), kStep,
+                                                 QStringLiteral("ops2")));
+    const auto taken = m_store->journal().takeRunCommands(kRun);
     ASSERT_TRUE(taken);
     ASSERT_EQ(taken->size(), 2U);
     EXPECT_EQ((*taken)[0].command, QStringLiteral("pause"));
     EXPECT_EQ((*taken)[1].actor, QStringLiteral("ops2"));
     EXPECT_EQ((*taken)[1].step, kStep);
-    EXPECT_TRUE(m_store->takeRunCommands(kRun)->empty());
-    EXPECT_EQ(m_store->takeRunCommands(RunId{QStringLiteral("r2")})->size(), 1U);
+    EXPECT_TRUE(m_store->journal().takeRunCommands(kRun)->empty());
+    EXPECT_EQ(m_store->journal().takeRunCommands(RunId{QStringLiteral("r2")})->size(), 1U);
 }
 
 TEST_F(StoreTest, RunCommandsAreTakenBackByTheirNumber)
 {
     createRun(QStringLiteral("r1"));
-    EXPECT_EQ(m_store->lastRunCommand(kRun).value(), 0);
-    const auto pause = m_store->addRunCommand(kRun, QStringLiteral("pause"), kStep, {});
-    const auto cancel = m_store->addRunCommand(kRun, QStringLiteral("cancel"), kStep, {});
+    EXPECT_EQ(m_store->journal().lastRunCommand(kRun).value(), 0);
+    const auto pause = m_store->journal().addRunCommand(kRun, QStringLiteral("pause"), kStep, {});
+    const auto cancel = m_store->journal().addRunCommand(kRun, QStringLiteral("cancel"), kStep, {});
     ASSERT_TRUE(pause && cancel);
     EXPECT_LT(*pause, *cancel);
-    EXPECT_EQ(m_store->lastRunCommand(kRun).value(), *cancel);
-    EXPECT_TRUE(m_store->removeRunCommand(*pause).value());
-    EXPECT_FALSE(m_store->removeRunCommand(*pause).value());
-    const auto taken = m_store->takeRunCommands(kRun);
+    EXPECT_EQ(m_store->journal().lastRunCommand(kRun).value(), *cancel);
+    EXPECT_TRUE(m_store->journal().removeRunCommand(*pause).value());
+    EXPECT_FALSE(m_store->journal().removeRunCommand(*pause).value());
+    const auto taken = m_store->journal().takeRunCommands(kRun);
     ASSERT_TRUE(taken);
     ASSERT_EQ(taken->size(), 1U);
     EXPECT_EQ(taken->front().number, *cancel);
-    EXPECT_FALSE(m_store->removeRunCommand(*cancel).value()) << "it was taken";
-    const auto later = m_store->addRunCommand(kRun, QStringLiteral("pause"), {}, {});
+    EXPECT_FALSE(m_store->journal().removeRunCommand(*cancel).value()) << "it was taken";
+    const auto later = m_store->journal().addRunCommand(kRun, QStringLiteral("pause"), {}, {});
     EXPECT_GT(later.value(), *cancel) << "a number is never used twice";
 }
 
@@ -167,9 +169,9 @@ TEST_F(StoreTest, RunCommandsAreTakenBackByTheirNumber)
 TEST_F(StoreTest, RunCommandsAreAsOldAsTheMachineSays)
 {
     createRun(QStringLiteral("r1"));
-    ASSERT_TRUE(m_store->addRunCommand(kRun, QStringLiteral("pause"), kStep, {}));
+    ASSERT_TRUE(m_store->journal().addRunCommand(kRun, QStringLiteral("pause"), kStep, {}));
     m_clock.advance(std::chrono::hours(8));
-    const auto taken = m_store->takeRunCommands(kRun);
+    const auto taken = m_store->journal().takeRunCommands(kRun);
     ASSERT_TRUE(taken);
     ASSERT_EQ(taken->size(), 1U);
     EXPECT_GE(taken->front().age, Millis(0));
@@ -182,19 +184,19 @@ TEST_F(StoreTest, NothingIsKeptInAFileThatIsNotThereAnyMore)
 {
     createRun(QStringLiteral("r1"));
     const auto records = recordsAfter(0, noHash(), 2);
-    ASSERT_TRUE(m_store->append(kRun, {records[0]}));
+    ASSERT_TRUE(m_store->journal().append(kRun, {records[0]}));
     const QString elsewhere = m_folder.path(QStringLiteral("moved.db"));
     ASSERT_TRUE(QFile::rename(path(), elsewhere));
     const auto expectGone = [&](const char* state) {
-        const auto appended = m_store->append(kRun, {records[1]});
+        const auto appended = m_store->journal().append(kRun, {records[1]});
         ASSERT_FALSE(appended) << state;
         EXPECT_EQ(appended.error().code, QStringLiteral("store-gone")) << state;
-        const auto noted = m_store->addActivity({}, {}, QStringLiteral("act"), {});
+        const auto noted = m_store->log().addActivity({}, {}, QStringLiteral("act"), {});
         EXPECT_FALSE(noted) << state;
     };
     expectGone("moved away");
     ASSERT_TRUE(QFile::rename(elsewhere, path()));
-    EXPECT_TRUE(m_store->addActivity({}, {}, QStringLiteral("act"), {})) << "put back";
+    EXPECT_TRUE(m_store->log().addActivity({}, {}, QStringLiteral("act"), {})) << "put back";
     ASSERT_TRUE(QFile::remove(path()));
     expectGone("deleted");
     m_folder.write(QStringLiteral("quorate.db"), {});

@@ -45,13 +45,14 @@ protected:
     }
     void createRun(const QString& id)
     {
-        const auto done = m_store->createRun({.id = RunId{id},
-                                              .cluster = ClusterId{QStringLiteral("of ") + id},
-                                              .title = QStringLiteral("Upgrade to 14.2.0"),
-                                              .planYaml = "format: 1\n",
-                                              .planHash = QStringLiteral("abc"),
-                                              .startedBy = QStringLiteral("ops1"),
-                                              .createdAt = m_clock.now()});
+        const auto done =
+            m_store->journal().createRun({.id = RunId{id},
+                                          .cluster = ClusterId{QStringLiteral("of ") + id},
+                                          .title = QStringLiteral("Upgrade to 14.2.0"),
+                                          .planYaml = "format: 1\n",
+                                          .planHash = QStringLiteral("abc"),
+                                          .startedBy = QStringLiteral("ops1"),
+                                          .createdAt = m_clock.now()});
         ASSERT_TRUE(done) << describe(done.error()).toStdString();
     }
     [[nodiscard]] QString path() const { return m_folder.path(QStringLiteral("quorate.db")); }

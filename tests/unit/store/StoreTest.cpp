@@ -30,29 +30,29 @@ ClusterProfile sampleProfile(const QString& id)
 
 TEST_F(StoreTest, ProfilesComeBackInTheirOrder)
 {
-    ASSERT_TRUE(m_store->profiles()->empty());
+    ASSERT_TRUE(m_store->clusters().profiles()->empty());
     ClusterProfile first = sampleProfile(QStringLiteral("b"));
     ClusterProfile second = sampleProfile(QStringLiteral("a"));
     second.file.practice.reset();
     second.file.caPem.clear();
     second.file.environment = Environment::Production;
-    ASSERT_TRUE(m_store->saveProfile(first));
-    ASSERT_TRUE(m_store->saveProfile(second));
+    ASSERT_TRUE(m_store->clusters().saveProfile(first));
+    ASSERT_TRUE(m_store->clusters().saveProfile(second));
     first.user = QStringLiteral("ops");
     first.readOnly = false;
-    ASSERT_TRUE(m_store->saveProfile(first)); // keeps its place
+    ASSERT_TRUE(m_store->clusters().saveProfile(first)); // keeps its place
     reopen();
-    const auto profiles = m_store->profiles();
+    const auto profiles = m_store->clusters().profiles();
     ASSERT_TRUE(profiles) << describe(profiles.error()).toStdString();
     EXPECT_EQ(*profiles, (std::vector<ClusterProfile>{first, second}));
-    ASSERT_TRUE(m_store->removeProfile(first.id));
-    EXPECT_EQ(m_store->profiles()->size(), 1U);
+    ASSERT_TRUE(m_store->clusters().removeProfile(first.id));
+    EXPECT_EQ(m_store->clusters().profiles()->size(), 1U);
 }
 
 TEST_F(StoreTest, WhatHappenedAndWhatWasKnownLastOutliveTheProgramAndGoWithTheCluster)
 {
     const ClusterProfile profile = sampleProfile(QStringLiteral("a"));
-    ASSERT_TRUE(m_store->saveProfile(profile));
+    ASSERT_TRUE(m_store->clusters().saveProfile(profile));
     Incident incident{.cluster = profile.id,
                       .at = TimePoint(Millis(5000)),
                       .knownUntil = TimePoint(Millis(4000)),
@@ -68,17 +68,17 @@ TEST_F(StoreTest, WhatHappenedAndWhatWasKnownLastOutliveTheProgramAndGoWithTheCl
                     .state = QStringLiteral("ready"),
                     .version = QStringLiteral("14.1.0"),
                     .at = incident.at};
-    ASSERT_TRUE(m_store->addIncident(incident));
-    ASSERT_TRUE(m_store->setLastKnown(known));
+    ASSERT_TRUE(m_store->timeline().addIncident(incident));
+    ASSERT_TRUE(m_store->timeline().setLastKnown(known));
     known.state = incident.to;
-    ASSERT_TRUE(m_store->setLastKnown(known));
+    ASSERT_TRUE(m_store->timeline().setLastKnown(known));
     reopen();
-    EXPECT_EQ(m_store->incidents(incident.at).value(), std::vector{incident});
-    EXPECT_TRUE(m_store->incidents(incident.at + Millis(1))->empty());
-    EXPECT_EQ(m_store->lastKnown().value(), std::vector{known});
-    ASSERT_TRUE(m_store->removeProfile(profile.id));
-    EXPECT_TRUE(m_store->incidents({})->empty());
-    EXPECT_TRUE(m_store->lastKnown()->empty());
+    EXPECT_EQ(m_store->timeline().incidents(incident.at).value(), std::vector{incident});
+    EXPECT_TRUE(m_store->timeline().incidents(incident.at + Millis(1))->empty());
+    EXPECT_EQ(m_store->timeline().lastKnown().value(), std::vector{known});
+    ASSERT_TRUE(m_store->clusters().removeProfile(profile.id));
+    EXPECT_TRUE(m_store->timeline().incidents({})->empty());
+    EXPECT_TRUE(m_store->timeline().lastKnown()->empty());
 }
 
 TEST_F(StoreTest, AnActThatIsUnderWayIsFoundUntilItEndsOrForADay)
@@ -93,51 +93,56 @@ TEST_F(StoreTest, AnActThatIsUnderWayIsFoundUntilItEndsOrForADay)
                  .bootId = QStringLiteral("b1"),
                  .owner = QStringLiteral("ops1@here, act 1"),
                  .at = m_clock.now()};
-    ASSERT_TRUE(m_store->keepAct(open));
+    ASSERT_TRUE(m_store->acts().keepAct(open));
     open.key = QStringLiteral("k2");
-    ASSERT_TRUE(m_store->keepAct(open));
-    EXPECT_EQ(*m_store->openActs(cluster), std::vector{open}) << "one for each node";
-    EXPECT_TRUE(m_store->openActs(ClusterId{QStringLiteral("c2")})->empty());
+    ASSERT_TRUE(m_store->acts().keepAct(open));
+    EXPECT_EQ(*m_store->acts().openActs(cluster), std::vector{open}) << "one for each node";
+    EXPECT_TRUE(m_store->acts().openActs(ClusterId{QStringLiteral("c2")})->empty());
     m_clock.advance(std::chrono::hours(25));
-    EXPECT_TRUE(m_store->openActs(cluster)->empty());
+    EXPECT_TRUE(m_store->acts().openActs(cluster)->empty());
     open.at = m_clock.now();
-    ASSERT_TRUE(m_store->keepAct(open));
-    ASSERT_TRUE(m_store->forgetAct(cluster, open.node));
-    EXPECT_TRUE(m_store->openActs(cluster)->empty());
+    ASSERT_TRUE(m_store->acts().keepAct(open));
+    ASSERT_TRUE(m_store->acts().forgetAct(cluster, open.node));
+    EXPECT_TRUE(m_store->acts().openActs(cluster)->empty());
 }
 
 TEST_F(StoreTest, SavingAProfileLeavesWhatHasAWayOfItsOwn)
 {
     ClusterProfile profile = sampleProfile(QStringLiteral("a"));
     profile.leaseNamespace = QStringLiteral("ops");
-    ASSERT_TRUE(m_store->saveProfile(profile));
-    EXPECT_EQ(m_store->profiles()->front(), profile);
-    ASSERT_TRUE(m_store->setLeaseNamespace(profile.id, QStringLiteral("kube-system")));
-    ASSERT_TRUE(m_store->setKeepsEtcd(profile.id, true));
-    ASSERT_TRUE(m_store->saveProfile(profile)); // of somebody who has not heard of it yet
+    ASSERT_TRUE(m_store->clusters().saveProfile(profile));
+    EXPECT_EQ(m_store->clusters().profiles()->front(), profile);
+    ASSERT_TRUE(m_store->clusters().setLeaseNamespace(profile.id, QStringLiteral("kube-system")));
+    ASSERT_TRUE(m_store->clusters().setKeepsEtcd(profile.id, true));
+    ASSERT_TRUE(
+        m_store->clusters().saveProfile(profile)); // of somebody who has not heard of it yet
     reopen();
-    EXPECT_EQ(m_store->profiles()->front().leaseNamespace, QStringLiteral("kube-system"));
-    EXPECT_TRUE(m_store->profiles()->front().keepsEtcd);
-    EXPECT_EQ(m_store->leaseNamespace(profile.id).value(), QStringLiteral("kube-system"));
-    EXPECT_EQ(m_store->leaseNamespace(ClusterId{QStringLiteral("none")}).value(), QString());
+    EXPECT_EQ(m_store->clusters().profiles()->front().leaseNamespace,
+              QStringLiteral("kube-system"));
+    EXPECT_TRUE(m_store->clusters().profiles()->front().keepsEtcd);
+    EXPECT_EQ(m_store->clusters().leaseNamespace(profile.id).value(),
+              QStringLiteral("kube-system"));
+    EXPECT_EQ(m_store->clusters().leaseNamespace(ClusterId{QStringLiteral("none")}).value(),
+              QString());
 }
 
 TEST_F(StoreTest, TheEnvironmentIsWhatTheOperatorSaidLast)
 {
     const ClusterProfile profile = sampleProfile(QStringLiteral("a")); // with practice settings
-    ASSERT_TRUE(m_store->saveProfile(profile));
-    EXPECT_EQ(m_store->environment(profile.id).value(), Environment::Practice);
-    ASSERT_TRUE(m_store->setEnvironment(profile.id, Environment::Production));
-    ASSERT_TRUE(m_store->saveProfile(profile)); // of somebody who has not heard of it yet
+    ASSERT_TRUE(m_store->clusters().saveProfile(profile));
+    EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Practice);
+    ASSERT_TRUE(m_store->clusters().setEnvironment(profile.id, Environment::Production));
+    ASSERT_TRUE(
+        m_store->clusters().saveProfile(profile)); // of somebody who has not heard of it yet
     reopen();
-    const auto known = m_store->profiles();
+    const auto known = m_store->clusters().profiles();
     ASSERT_TRUE(known) << describe(known.error()).toStdString();
     EXPECT_EQ(known->front().file.environment, Environment::Production);
-    EXPECT_EQ(m_store->environment(profile.id).value(), Environment::Production);
-    ASSERT_TRUE(m_store->saveProfile(known->front()));
-    EXPECT_EQ(*m_store->profiles(), *known);
-    ASSERT_TRUE(m_store->removeProfile(profile.id));
-    EXPECT_EQ(m_store->environment(profile.id).value(), Environment::Untagged);
+    EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Production);
+    ASSERT_TRUE(m_store->clusters().saveProfile(known->front()));
+    EXPECT_EQ(*m_store->clusters().profiles(), *known);
+    ASSERT_TRUE(m_store->clusters().removeProfile(profile.id));
+    EXPECT_EQ(m_store->clusters().environment(profile.id).value(), Environment::Untagged);
 }
 
 TEST_F(StoreTest, WhoAClusterIsIsNotForgottenByThoseWhoDoNotKnow)
@@ -145,10 +150,10 @@ TEST_F(StoreTest, WhoAClusterIsIsNotForgottenByThoseWhoDoNotKnow)
     ClusterProfile profile = sampleProfile(QStringLiteral("a"));
     profile.server = QStringLiteral("https://lb.example.com:6443");
     profile.ownId = QStringLiteral("5d6c");
-    ASSERT_TRUE(m_store->saveProfile(profile));
-    ASSERT_TRUE(m_store->saveProfile(sampleProfile(QStringLiteral("a"))));
+    ASSERT_TRUE(m_store->clusters().saveProfile(profile));
+    ASSERT_TRUE(m_store->clusters().saveProfile(sampleProfile(QStringLiteral("a"))));
     reopen();
-    EXPECT_EQ(m_store->profiles()->front(), profile);
+    EXPECT_EQ(m_store->clusters().profiles()->front(), profile);
 }
 
 TEST_F(StoreTest, PinsAreReplacedByHostAndPort)
@@ -157,13 +162,13 @@ TEST_F(StoreTest, PinsAreReplacedByHostAndPort)
                           .sha256 = QByteArray(32, 'a'),
                           .acceptedAt = m_clock.now(),
                           .acceptedBy = QStringLiteral("ops1")};
-    ASSERT_TRUE(m_store->savePin(pin));
+    ASSERT_TRUE(m_store->clusters().savePin(pin));
     pin.sha256 = QByteArray(32, '\0');
-    ASSERT_TRUE(m_store->savePin(pin));
+    ASSERT_TRUE(m_store->clusters().savePin(pin));
     reopen();
-    EXPECT_EQ(*m_store->pins(), std::vector<PinnedCertificate>{pin});
-    ASSERT_TRUE(m_store->removePin(pin.hostPort));
-    EXPECT_TRUE(m_store->pins()->empty());
+    EXPECT_EQ(*m_store->clusters().pins(), std::vector<PinnedCertificate>{pin});
+    ASSERT_TRUE(m_store->clusters().removePin(pin.hostPort));
+    EXPECT_TRUE(m_store->clusters().pins()->empty());
 }
 
 TEST_F(StoreTest, SettingsFallBack)
@@ -180,29 +185,29 @@ TEST_F(StoreTest, HistoryIsOldestFirstAndPruned)
     const ClusterId cluster{QStringLiteral("c1")};
     const TimePoint start = m_clock.now();
     for (const int day : {0, 1, 31}) {
-        ASSERT_TRUE(m_store->addHistory(cluster, {.at = start + std::chrono::hours(24 * day),
-                                                  .ready = 3,
-                                                  .voters = 3,
-                                                  .state = QStringLiteral("quorate")}));
+        ASSERT_TRUE(m_store->log().addHistory(cluster, {.at = start + std::chrono::hours(24 * day),
+                                                        .ready = 3,
+                                                        .voters = 3,
+                                                        .state = QStringLiteral("quorate")}));
     }
-    ASSERT_TRUE(m_store->addHistory(ClusterId{QStringLiteral("c2")}, {.at = start}));
-    const auto points = m_store->history(cluster, start);
+    ASSERT_TRUE(m_store->log().addHistory(ClusterId{QStringLiteral("c2")}, {.at = start}));
+    const auto points = m_store->log().history(cluster, start);
     ASSERT_EQ(points->size(), 2U); // day 0 is older than a month by then
     EXPECT_LT(points->front().at, points->back().at);
-    EXPECT_EQ(m_store->history(cluster, start + std::chrono::hours(48))->size(), 1U);
+    EXPECT_EQ(m_store->log().history(cluster, start + std::chrono::hours(48))->size(), 1U);
 }
 
 TEST_F(StoreTest, ActivityIsChainedAndTamperingShows)
 {
     for (const int n : {1, 2, 3}) {
         m_clock.advance(Seconds(1));
-        ASSERT_TRUE(m_store->addActivity(
+        ASSERT_TRUE(m_store->log().addActivity(
             QStringLiteral("ops1"),
             n == 2 ? std::optional<ClusterId>() : ClusterId{QStringLiteral("c1")},
             QStringLiteral("act"), QStringLiteral("Drained node-%1").arg(n)));
     }
-    ASSERT_TRUE(m_store->verifyActivity());
-    const auto newest = m_store->activity(2);
+    ASSERT_TRUE(m_store->log().verifyActivity());
+    const auto newest = m_store->log().activity(2);
     ASSERT_EQ(newest->size(), 2U);
     EXPECT_EQ((*newest)[0].text, QStringLiteral("Drained node-3"));
     EXPECT_EQ((*newest)[1].cluster, std::nullopt);
@@ -218,14 +223,14 @@ TEST_F(StoreTest, ActivityIsChainedAndTamperingShows)
         QSqlDatabase::removeDatabase(QStringLiteral("tamper"));
     };
     tamper(QStringLiteral("UPDATE activity SET actor = 'someone' WHERE sequence = 2"));
-    const auto changed = m_store->verifyActivity();
+    const auto changed = m_store->log().verifyActivity();
     ASSERT_FALSE(changed);
     EXPECT_EQ(changed.error().code, QStringLiteral("activity-broken"));
     EXPECT_TRUE(changed.error().message.contains(QStringLiteral("entry 2")));
     tamper(QStringLiteral("UPDATE activity SET actor = 'ops1' WHERE sequence = 2"));
-    EXPECT_TRUE(m_store->verifyActivity());
+    EXPECT_TRUE(m_store->log().verifyActivity());
     tamper(QStringLiteral("DELETE FROM activity WHERE sequence = 2"));
-    EXPECT_FALSE(m_store->verifyActivity());
+    EXPECT_FALSE(m_store->log().verifyActivity());
 }
 
 TEST_F(StoreTest, TwoProcessesAddToOneChain)
@@ -233,13 +238,13 @@ TEST_F(StoreTest, TwoProcessesAddToOneChain)
     auto other = Store::open(path(), m_clock);
     ASSERT_TRUE(other);
     for (int i = 0; i < 5; ++i) {
-        ASSERT_TRUE(m_store->addActivity(QStringLiteral("a"), {}, QStringLiteral("act"),
-                                         QStringLiteral("one")));
-        ASSERT_TRUE((*other)->addActivity(QStringLiteral("b"), {}, QStringLiteral("act"),
-                                          QStringLiteral("two")));
+        ASSERT_TRUE(m_store->log().addActivity(QStringLiteral("a"), {}, QStringLiteral("act"),
+                                               QStringLiteral("one")));
+        ASSERT_TRUE((*other)->log().addActivity(QStringLiteral("b"), {}, QStringLiteral("act"),
+                                                QStringLiteral("two")));
     }
-    EXPECT_EQ(m_store->activity(100)->size(), 10U);
-    EXPECT_TRUE(m_store->verifyActivity());
+    EXPECT_EQ(m_store->log().activity(100)->size(), 10U);
+    EXPECT_TRUE(m_store->log().verifyActivity());
 }
 
 } // namespace

@@ -15,7 +15,9 @@ int main(int argc, char** argv)
     const SystemClock clock;
     auto store = store::Store::open(application.arguments().value(1), clock);
     const RunId run{QStringLiteral("r1")};
-    if (!store || !(*store)->createRun({.id = run, .cluster = ClusterId{QStringLiteral("c1")}})) {
+    if (!store
+        || !(*store)->journal().createRun(
+            {.id = run, .cluster = ClusterId{QStringLiteral("c1")}})) {
         return 1;
     }
     QByteArray previous(32, '\0');
@@ -31,7 +33,7 @@ int main(int argc, char** argv)
                 .hash = QByteArray::number(sequence + i + 1).rightJustified(32, '.')};
             previous = batch[static_cast<std::size_t>(i)].hash;
         }
-        if (!(*store)->append(run, batch)) {
+        if (!(*store)->journal().append(run, batch)) {
             return 1;
         }
         std::printf("%lld\n", static_cast<long long>(sequence + 3));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/sandbox/Api.h"
+#include "app/sandbox/Routes.h"
 
 #include "core/base/Json.h"
 
@@ -92,19 +92,20 @@ QJsonObject answerBody(const QJsonObject& lease)
 } // namespace
 
 /// On the leader.
-Result<Answer> Api::changeLease(const QString& verb, const QJsonObject& body)
+Result<Answer> changeLease(Api& api, const QString& verb, const QJsonObject& body)
 {
     if (verb == QLatin1String("GET")) {
-        return Answer{200, answerBody(holding(m_node.document(), m_node.clock().now())), {}, false};
+        return Answer{
+            200, answerBody(holding(api.node().document(), api.node().clock().now())), {}, false};
     }
     const Result<Wish> wish = wishFrom(verb, body);
     if (!wish) {
         return fail(wish.error());
     }
-    const TimePoint now = m_node.clock().now();
+    const TimePoint now = api.node().clock().now();
     bool renewed = false;
     QJsonObject lease;
-    const Result<void> changed = m_node.changeDocument([&](const QJsonObject& document) {
+    const Result<void> changed = api.node().changeDocument([&](const QJsonObject& document) {
         renewed = !holding(document, now).isEmpty();
         Result<QJsonObject> made = apply(*wish, document, now);
         lease = made ? made->value(QStringLiteral("lease")).toObject() : QJsonObject();
@@ -113,7 +114,7 @@ Result<Answer> Api::changeLease(const QString& verb, const QJsonObject& body)
     if (!changed) {
         return fail(changed.error());
     }
-    m_node.events().publish("lease", answerBody(lease));
+    api.node().events().publish("lease", answerBody(lease));
     if (verb == QLatin1String("DELETE")) {
         return Answer{204, {}, {}, true};
     }
@@ -121,20 +122,19 @@ Result<Answer> Api::changeLease(const QString& verb, const QJsonObject& body)
         verb == QLatin1String("POST") && !renewed ? 201 : 200, answerBody(lease), {}, true};
 }
 
-void Api::installLease(Http& server)
+void installLease(Api& api, Http& server)
 {
-    const auto throughLeader = [this](const QString& verb,
-                                      const QJsonObject& body) -> Result<Answer> {
-        const QString leader = m_node.leader();
-        if (leader == m_node.id()) {
-            return changeLease(verb, body);
+    const auto askLeader = [&api](const QString& verb, const QJsonObject& body) -> Result<Answer> {
+        const QString leader = api.node().leader();
+        if (leader == api.node().id()) {
+            return changeLease(api, verb, body);
         }
         if (leader.isEmpty()) {
             return refuse(503, "no-quorum", QStringLiteral("The cluster has no leader now"));
         }
         const Result<QJsonObject> answer =
-            m_callPeer(leader, QStringLiteral("lease"),
-                       {{QStringLiteral("verb"), verb}, {QStringLiteral("request"), body}});
+            api.callPeer(leader, QStringLiteral("lease"),
+                         {{QStringLiteral("verb"), verb}, {QStringLiteral("request"), body}});
         if (!answer) {
             return fail(answer.error());
         }
@@ -144,24 +144,24 @@ void Api::installLease(Http& server)
                       true};
     };
     server.Get("/api/v1/cluster/lease",
-               reading([throughLeader](const httplib::Request& in, httplib::Response& out) {
-                   const Result<Answer> answer = throughLeader(QStringLiteral("GET"), {});
+               api.reading([askLeader](const httplib::Request& in, httplib::Response& out) {
+                   const Result<Answer> answer = askLeader(QStringLiteral("GET"), {});
                    if (answer) {
                        sendJson(out, 200, answer->body);
                    } else {
                        sendError(in, out, answer.error());
                    }
                }));
-    const auto change = [throughLeader](const httplib::Request& in, const Request& request) {
+    const auto change = [askLeader](const httplib::Request& in, const Request& request) {
         QJsonObject body = request.body;
         if (in.method == "DELETE") {
             body = {{QStringLiteral("owner"), query(in, "owner")}};
         }
-        return throughLeader(QString::fromStdString(in.method), body);
+        return askLeader(QString::fromStdString(in.method), body);
     };
-    server.Post("/api/v1/cluster/lease", acting(change));
-    server.Put("/api/v1/cluster/lease", acting(change));
-    server.Delete("/api/v1/cluster/lease", acting(change));
+    server.Post("/api/v1/cluster/lease", api.acting(change));
+    server.Put("/api/v1/cluster/lease", api.acting(change));
+    server.Delete("/api/v1/cluster/lease", api.acting(change));
 }
 
 } // namespace quorate::sandbox

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of RunServiceImpl that lets runs go, and gives back what they held of their cluster.
+#include "core/service/LeftLeases.h"
+
 #include "core/run/Machine.h"
-#include "core/service/RunServiceImpl.h"
 #include "core/service/Runner.h"
 
-#include <QFile>
 #include <QPointer>
 
 namespace quorate::service {
+
 namespace {
 
 /// The life of a lease: no longer can one remain. Source: docs/limits.md.
@@ -36,59 +36,17 @@ Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
 
 } // namespace
 
-/// Its runner may be just telling us something.
-void RunServiceImpl::forget(const RunId& id)
-{
-    const auto driven = m_driven.find(id);
-    driven->second.runner->disconnect(this);
-    driven->second.runner.release()->deleteLater();
-    m_driven.erase(driven);
-    QFile::remove(lockPath(id));
-    if (m_driven.empty()) {
-        m_commands.stop();
-    }
-}
-
-Async<bool> RunServiceImpl::leave(RunId id)
-{
-    const auto driven = m_driven.find(id);
-    const Entry* entry = entryOf(id);
-    if (entry && entry->view && run::isEnded(entry->view->phase)) {
-        if (driven == m_driven.end()) {
-            return ready<bool>(true);
-        }
-        return driven->second.left.emplace_back().future(); // its runner gives the lease back
-    }
-    if (driven == m_driven.end() || driven->second.leaving
-        || driven->second.runner->view().phase != run::RunPhase::Paused) {
-        return ready<bool>(
-            fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
-                 QStringLiteral("Run %1 does not wait for a person here").arg(id.value)));
-    }
-    driven->second.leaving = true;
-    const Resolver<bool> out;
-    // Only then it is let go: whoever resumes it takes the lease under the same name.
-    deliver(driven->second.runner->giveLeaseBack(), this,
-            [this, id, out](const Result<bool>& given) {
-                forget(id);
-                reload();
-                Q_EMIT runChanged(id);
-                out.resolve(given);
-            });
-    return out.future();
-}
-
 /// No lease outlives its run for longer than it lives by itself.
-bool RunServiceImpl::mayHaveLeftLease(const Entry& entry) const
+bool LeftLeases::mayHaveLeftLease(const Entry& entry) const
 {
     const bool ended = entry.row.ended && entry.view && entry.view->endedAt;
     return ended && m_context.clock->now() - *entry.view->endedAt < kLeaseLife
            && !m_released.contains(entry.row.id) && !m_askedForLease.contains(entry.row.id)
-           && !m_driven.contains(entry.row.id) && !isDrivenElsewhere(entry.row.id);
+           && !m_book.isOurs(entry.row.id) && !m_book.isDrivenElsewhere(entry.row.id);
 }
 
 /// A cluster that could not answer is asked again with the next call.
-void RunServiceImpl::askForLeftLease(const Entry& entry, ClusterService& service)
+void LeftLeases::askForLeftLease(const Entry& entry, ClusterService& service)
 {
     const RunId id = entry.row.id;
     run::RunState ended;
@@ -106,7 +64,7 @@ void RunServiceImpl::askForLeftLease(const Entry& entry, ClusterService& service
             });
 }
 
-void RunServiceImpl::tellLeases()
+void LeftLeases::tellLeases()
 {
     if (!m_askedForLease.empty()) {
         return;
@@ -118,9 +76,9 @@ void RunServiceImpl::tellLeases()
 }
 
 /// Who asks while clusters are being asked waits for those answers too.
-Async<int> RunServiceImpl::releaseLeftLeases()
+Async<int> LeftLeases::release()
 {
-    for (const Entry& entry : m_entries) {
+    for (const Entry& entry : m_book.entries()) {
         ClusterService* service = m_registry.service(entry.row.cluster);
         if (service && mayHaveLeftLease(entry)) {
             askForLeftLease(entry, *service);

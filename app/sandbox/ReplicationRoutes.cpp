@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Replication between stand-alone servers. The contract is
 // resources/api/node-admin-replication-v1.yaml.
-#include "app/sandbox/Api.h"
+#include "app/sandbox/Routes.h"
 #include "core/base/Json.h"
 
 #include <algorithm>
@@ -52,21 +52,19 @@ QJsonObject roundOf(const char* what, const char* role)
     return {{QLatin1String(what), QLatin1String(role)}};
 }
 
-} // namespace
-
 /// A primary that goes before its replicas would leave them without settings.
-Result<void> Api::admitRole(const QJsonObject& body) const
+Result<void> admitRole(Api& api, const QJsonObject& body)
 {
-    const QJsonObject own = m_node.replication(false);
+    const QJsonObject own = api.node().replication(false);
     if (fieldOf(own, "role") != QLatin1String("primary")
         || fieldOf(body, "role") == QLatin1String("primary")) {
         return {};
     }
     for (const QJsonValue& peer : own.value(QStringLiteral("peers")).toArray()) {
         const QString id = fieldOf(peer.toObject(), "id");
-        const Result<QJsonObject> other = m_callPeer(id, QStringLiteral("replication"), {});
+        const Result<QJsonObject> other = api.callPeer(id, QStringLiteral("replication"), {});
         if (other && fieldOf(*other, "role") == QLatin1String("replica")
-            && knows(*other, m_node.id())) {
+            && knows(*other, api.node().id())) {
             return refuse(409, "replicas-first",
                           QStringLiteral("%1 still gets its settings from here").arg(id));
         }
@@ -74,26 +72,26 @@ Result<void> Api::admitRole(const QJsonObject& body) const
     return {};
 }
 
-QJsonObject Api::testPeer(const QString& id)
+QJsonObject testPeer(Api& api, const QString& id)
 {
-    const auto [outcome, text] =
-        compareServers(m_node.replication(true), m_callPeer(id, QStringLiteral("replication"), {}));
-    return m_node.noteReplicationTest(id, QLatin1String(outcome), text);
+    const auto [outcome, text] = compareServers(
+        api.node().replication(true), api.callPeer(id, QStringLiteral("replication"), {}));
+    return api.node().noteReplicationTest(id, QLatin1String(outcome), text);
 }
 
 /// What this server is asked for by another one, or by itself; answers how it replicates then.
-Result<QJsonObject> Api::replicationOf(const QJsonObject& round)
+Result<QJsonObject> replicationOf(Api& api, const QJsonObject& round)
 {
     if (const QString role = fieldOf(round, "leaves"); !role.isEmpty()) {
-        m_node.leaveReplication(role);
+        api.node().leaveReplication(role);
     }
     if (const QString role = fieldOf(round, "rejoins"); !role.isEmpty()) {
-        m_node.rejoinReplication(role);
+        api.node().rejoinReplication(role);
     }
     if (round.contains(QStringLiteral("tests"))) {
         for (const QJsonValue& peer :
-             m_node.replication(false).value(QStringLiteral("peers")).toArray()) {
-            const QJsonObject tested = testPeer(fieldOf(peer.toObject(), "id"));
+             api.node().replication(false).value(QStringLiteral("peers")).toArray()) {
+            const QJsonObject tested = testPeer(api, fieldOf(peer.toObject(), "id"));
             if (fieldOf(tested, "outcome") != QLatin1String("passed")) {
                 return refuse(409, "test-failed",
                               QStringLiteral("The way to %1 does not work. %2")
@@ -101,15 +99,16 @@ Result<QJsonObject> Api::replicationOf(const QJsonObject& round)
             }
         }
     }
-    return m_node.replication(true);
+    return api.node().replication(true);
 }
 
-Result<void> Api::takeRound(const QJsonObject& round)
+Result<void> takeRound(Api& api, const QJsonObject& round)
 {
-    for (const NodeEntry& server : m_node.settings().nodes) {
+    for (const NodeEntry& server : api.node().settings().nodes) {
         const Result<QJsonObject> done =
-            server.id == m_node.id() ? replicationOf(round)
-                                     : m_callPeer(server.id, QStringLiteral("replication"), round);
+            server.id == api.node().id()
+                ? replicationOf(api, round)
+                : api.callPeer(server.id, QStringLiteral("replication"), round);
         if (!done) {
             Error error = done.error();
             error.message.prepend(server.id + QStringLiteral(": "));
@@ -119,89 +118,94 @@ Result<void> Api::takeRound(const QJsonObject& round)
     return {};
 }
 
-Api::Act Api::replicationRounds(const char* kind, std::vector<QJsonObject> rounds)
+Act replicationRounds(Api& api, const char* kind, std::vector<QJsonObject> rounds)
 {
-    return [this, name = QString::fromLatin1(kind), rounds = std::move(rounds)](
+    return [&api, name = QString::fromLatin1(kind), rounds = std::move(rounds)](
                const httplib::Request&, const Request& request) -> Result<Answer> {
         for (const QJsonObject& round : rounds) {
-            if (const Result<void> taken = takeRound(round); !taken) {
+            if (const Result<void> taken = takeRound(api, round); !taken) {
                 return fail(taken.error());
             }
         }
-        return begun(m_node.begin(name, {}, request));
+        return begun(api.node().begin(name, {}, request));
     };
 }
 
-Api::WithBody Api::replicating(Act act)
+WithBody replicating(Api& api, Act act)
 {
-    return acting([this, act = std::move(act)](const httplib::Request& in,
-                                               const Request& request) -> Result<Answer> {
-        return m_node.replicates()
+    return api.acting([&api, act = std::move(act)](const httplib::Request& in,
+                                                   const Request& request) -> Result<Answer> {
+        return api.node().replicates()
                    ? act(in, request)
                    : refuse(404, "replication-unknown",
                             QStringLiteral("This system is one cluster and replicates nothing"));
     });
 }
 
-void Api::installReplication(Http& server)
+} // namespace
+
+void installReplication(Api& api, Http& server)
 {
-    const auto shown = [this](const Result<void>& done) -> Result<Answer> {
-        return done ? Result<Answer>(Answer{200, m_node.replication(false), {}, true})
+    const auto shown = [&api](const Result<void>& done) -> Result<Answer> {
+        return done ? Result<Answer>(Answer{200, api.node().replication(false), {}, true})
                     : fail(done.error());
     };
     server.Get("/api/v1/replication",
-               reading([this](const httplib::Request& in, httplib::Response& out) {
-                   if (m_node.replicates()) {
-                       sendJson(out, 200, m_node.replication(false));
+               api.reading([&api](const httplib::Request& in, httplib::Response& out) {
+                   if (api.node().replicates()) {
+                       sendJson(out, 200, api.node().replication(false));
                    } else {
                        sendProblem(in, out, 404, QStringLiteral("replication-unknown"),
                                    QStringLiteral("This system replicates nothing"));
                    }
                }));
     server.Put("/api/v1/replication",
-               replicating([this, shown](const httplib::Request&, const Request& request) {
-                   const Result<void> admitted = admitRole(request.body);
-                   return shown(admitted ? m_node.setReplication(request.body) : admitted);
+               replicating(api, [&api, shown](const httplib::Request&, const Request& request) {
+                   const Result<void> admitted = admitRole(api, request.body);
+                   return shown(admitted ? api.node().setReplication(request.body) : admitted);
                }));
     server.Post("/api/v1/replication/peers",
-                replicating([this, shown](const httplib::Request&, const Request& request) {
-                    return shown(m_node.addReplicationPeer(fieldOf(request.body, "id")));
+                replicating(api, [&api, shown](const httplib::Request&, const Request& request) {
+                    return shown(api.node().addReplicationPeer(fieldOf(request.body, "id")));
                 }));
-    server.Post("/api/v1/replication/peers/([^/]+)/test",
-                replicating([this](const httplib::Request& in, const Request&) -> Result<Answer> {
-                    const QString id = matched(in, 1);
-                    if (!knows(m_node.replication(false), id)) {
-                        return refuse(404, "node-unknown", QStringLiteral("Add the server first"));
-                    }
-                    return Answer{200, testPeer(id), {}, true};
-                }));
-    server.Post("/api/v1/replication/package-data",
-                replicating([this, shown](const httplib::Request&,
-                                          const Request& request) -> Result<Answer> {
-                    const Result<QJsonObject> other =
-                        m_callPeer(fieldOf(request.body, "id"), QStringLiteral("replication"), {});
-                    if (!other) {
-                        return fail(other.error());
-                    }
-                    const QJsonArray files = other->value(QStringLiteral("packageData")).toArray();
-                    m_node.takePackageData(fieldOf(files.first().toObject(), "sha256"));
-                    return shown({});
-                }));
+    server.Post(
+        "/api/v1/replication/peers/([^/]+)/test",
+        replicating(api, [&api](const httplib::Request& in, const Request&) -> Result<Answer> {
+            const QString id = matched(in, 1);
+            if (!knows(api.node().replication(false), id)) {
+                return refuse(404, "node-unknown", QStringLiteral("Add the server first"));
+            }
+            return Answer{200, testPeer(api, id), {}, true};
+        }));
+    server.Post(
+        "/api/v1/replication/package-data",
+        replicating(
+            api, [&api, shown](const httplib::Request&, const Request& request) -> Result<Answer> {
+                const Result<QJsonObject> other =
+                    api.callPeer(fieldOf(request.body, "id"), QStringLiteral("replication"), {});
+                if (!other) {
+                    return fail(other.error());
+                }
+                const QJsonArray files = other->value(QStringLiteral("packageData")).toArray();
+                api.node().takePackageData(fieldOf(files.first().toObject(), "sha256"));
+                return shown({});
+            }));
     const QJsonObject test{{QStringLiteral("tests"), true}};
-    server.Post("/api/v1/replication/split",
-                replicating(replicationRounds(
-                    "split-replication", {roundOf("leaves", "replica"), // in the vendor's order
-                                          roundOf("leaves", "primary")})));
+    server.Post(
+        "/api/v1/replication/split",
+        replicating(api, replicationRounds(api, "split-replication",
+                                           {roundOf("leaves", "replica"), // in the vendor's order
+                                            roundOf("leaves", "primary")})));
     server.Post("/api/v1/replication/restore",
-                replicating(replicationRounds(
-                    "restore-replication",
-                    {roundOf("rejoins", "primary"), roundOf("rejoins", "replica"), test})));
+                replicating(api, replicationRounds(api, "restore-replication",
+                                                   {roundOf("rejoins", "primary"),
+                                                    roundOf("rejoins", "replica"), test})));
     server.Post(
         "/internal/replication",
-        writing(
-            [this](const httplib::Request& in, httplib::Response& out, const Reader& reader) {
+        api.writing(
+            [&api](const httplib::Request& in, httplib::Response& out, const Reader& reader) {
                 const auto body = parseJsonObject(readBody(in, reader).value_or(QByteArray()));
-                const auto state = replicationOf(body.value_or(QJsonObject()));
+                const auto state = replicationOf(api, body.value_or(QJsonObject()));
                 if (state) {
                     sendJson(out, 200, *state);
                 } else {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/sandbox/Api.h"
+#include "app/sandbox/Routes.h"
 
 #include <algorithm>
 
@@ -100,21 +100,20 @@ std::vector<QJsonObject> denials(TimePoint now)
 
 } // namespace
 
-void Api::installMetering(Http& server)
+void installMetering(Api& api, Http& server)
 {
     server.Get("/api/v1/metering/sessions",
-               reading([this](const httplib::Request& in, httplib::Response& out) {
+               api.reading([&api](const httplib::Request& in, httplib::Response& out) {
                    const bool openOnly = query(in, "open") == QLatin1String("true");
-                   answerList(in, out, sessionChanges(m_node.clock().now(), openOnly));
+                   api.answerList(in, out, sessionChanges(api.node().clock().now(), openOnly));
                }));
     server.Get("/api/v1/metering/denials",
-               reading([this](const httplib::Request& in, httplib::Response& out) {
-                   answerList(in, out, denials(m_node.clock().now()));
+               api.reading([&api](const httplib::Request& in, httplib::Response& out) {
+                   api.answerList(in, out, denials(api.node().clock().now()));
                }));
-    server.Get("/api/v1/metering/pools",
-               reading([this](const httplib::Request& in, httplib::Response& out) {
-                   answerList(
-                       in, out,
+    server.Get("/api/v1/metering/pools", api.reading([&api](const httplib::Request& in,
+                                                            httplib::Response& out) {
+        api.answerList(in, out,
                        {{{QStringLiteral("id"), QStringLiteral("Terminal emulator, practice")},
                          {QStringLiteral("product"), QStringLiteral("Terminal emulator")},
                          {QStringLiteral("licences"), kLicences},
@@ -122,7 +121,7 @@ void Api::installMetering(Http& server)
                          {QStringLiteral("majorVersion"), 14},
                          {QStringLiteral("enforcement"), QStringLiteral("concurrent")},
                          {QStringLiteral("since"), toIso(TimePoint{})}}});
-               }));
+    }));
 }
 
 } // namespace quorate::sandbox

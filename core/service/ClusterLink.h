@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/quorum/Quorum.h"
+#include "core/service/Account.h"
+#include "core/service/Context.h"
+#include "core/service/NodePolls.h"
+#include "core/service/PlatformHandle.h"
+
+#include <functional>
+
+namespace quorate::service {
+
+/// How one cluster is reached: its stored profile, the account, and the platform and polls made
+/// from them. Follows what other processes change in the store. Finds the password when made.
+class ClusterLink final : public QObject {
+    Q_OBJECT
+public:
+    /// `isAtWork`: an act or a change is under way, so that nodes, trust and the lease's place must
+    /// stay.
+    ClusterLink(Context& context, store::ClusterProfile profile, std::function<bool()> isAtWork);
+    ~ClusterLink() override;
+
+    [[nodiscard]] const store::ClusterProfile& profile() const { return m_profile; }
+    [[nodiscard]] quorum::Policy policy() const { return {.reserve = m_profile.reserve}; }
+    [[nodiscard]] const Account& account() const { return m_account; }
+    [[nodiscard]] const std::optional<Error>& accountError() const { return m_accountError; }
+    [[nodiscard]] const std::optional<Error>& etcdError() const { return m_etcdError; }
+    [[nodiscard]] bool isLookingForAccount() const { return m_lookingForAccount; }
+    [[nodiscard]] bool knowsRights() const { return m_rightsKnown; }
+    [[nodiscard]] bool isForeground() const { return m_foreground; }
+    [[nodiscard]] PlatformHandle& platform() { return m_platform; }
+    [[nodiscard]] NodePolls* polls() const
+    {
+        return m_polls.get();
+    } ///< new when the nodes are others
+
+    void setForeground(bool foreground);
+    void onPrepared(); ///< the platform has asked what this user may do
+    void etcdIsKept() { m_profile.keepsEtcd = true; }
+    void reconnect(store::ClusterProfile profile, const Account& account);
+    [[nodiscard]] Async<bool> signInTried();
+    void setAccount(const Account& account);
+    /// Looks for the nodes of a cluster whose known ones have gone; true: others are known now.
+    /// nullopt: there is no reason to.
+    std::optional<Async<bool>> searchNodes();
+    [[nodiscard]] std::optional<Error> leaseMoveRefusal() const;
+    void adoptLeaseNamespace();
+    void adoptSettings();
+    [[nodiscard]] Result<void>
+    changeProfile(const std::function<void(store::ClusterProfile&)>& change);
+    [[nodiscard]] Result<void> setReadOnly(bool readOnly);
+    [[nodiscard]] Result<void> setEnvironment(Environment environment);
+
+Q_SIGNALS:
+    void changed();
+    void leaseNamespaceChanged();
+
+private:
+    void findPassword();
+    void findEtcd(Account account);
+    void makePlatform();
+    void makePolls();
+    [[nodiscard]] bool shouldSearchNodes();
+    [[nodiscard]] bool adoptNodes(std::vector<ClusterFileNode> nodes);
+    void followTrust(const ClusterFile& stored);
+    void learnOwnId();
+    void askRightsLater();
+
+    Context& m_context;
+    store::ClusterProfile m_profile;
+    std::function<bool()> m_isAtWork;
+    Account m_account;
+    PlatformHandle m_platform{[this] { return signInTried(); }};
+    std::unique_ptr<NodePolls> m_polls;
+    std::vector<Resolver<bool>> m_accountWaiters;
+    std::optional<Error> m_accountError;
+    std::optional<Error> m_etcdError;
+    std::optional<Async<bool>> m_nodeSearch; ///< under way
+    QString m_nodeChange;                    ///< why nodes were searched for last
+    TimePoint m_searchedAt{};
+    bool m_lookingForAccount = true; ///< until the first account is set
+    bool m_accountGiven = false;     ///< by who connected: the keychain is not asked for it
+    bool m_rightsKnown = false;      ///< the platform was asked what this user may do
+    bool m_foreground = true;
+};
+
+} // namespace quorate::service

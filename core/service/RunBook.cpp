@@ -1,0 +1,376 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/RunBook.h"
+
+#include "core/base/PlainFile.h"
+#include "core/procedure/Planner.h"
+#include "core/run/Machine.h"
+#include "core/run/Replay.h"
+#include "core/service/ReportGlue.h"
+#include "core/service/UpgradeServiceImpl.h"
+
+#include <QDir>
+#include <QSysInfo>
+
+#include <algorithm>
+
+namespace quorate::service {
+
+namespace {
+
+/// Lines looked through for those of a run. Our own choice: a year of busy operation.
+constexpr int kActivityMax = 20'000;
+constexpr qint64 kLockBytesMax = 4096; ///< some short lines
+
+/// What another run left there is never written over: then this one gets a folder of its own.
+QString ownFolder(const QString& folder, const RunId& id)
+{
+    const QDir into(folder);
+    const bool isTaken = into.exists(QStringLiteral("report.html"))
+                         || into.exists(QStringLiteral("report.json"))
+                         || into.exists(QStringLiteral("evidence.zip"));
+    return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;
+}
+
+} // namespace
+
+Error unknownRun(const RunId& id)
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
+                     QStringLiteral("There is no run \"%1\"").arg(id.value),
+                     QStringLiteral("List the runs to see their names"));
+}
+
+RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
+{
+    if (!view || !row.restoredAt || openTitles(*view).isEmpty()) {
+        return view;
+    }
+    auto shown = std::make_shared<run::RunView>(*view);
+    run::closeObligations(*shown, *row.restoredAt);
+    shown->sentence +=
+        QStringLiteral(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
+    return shown;
+}
+
+void RunBook::reload()
+{
+    auto rows = m_context.store.journal().runs();
+    if (!rows) {
+        qWarning("%s", qUtf8Printable(describe(rows.error())));
+        return;
+    }
+    std::vector<Entry> entries;
+    for (store::RunRow& row : *rows) {
+        const auto known =
+            std::ranges::find(m_entries, row.id, [](const Entry& entry) { return entry.row.id; });
+        const bool settled =
+            known != m_entries.end() && known->view && (isOurs(row.id) || known->row.ended);
+        // Asked before the journal is read: whoever lets go of a run has written its last record.
+        // Not of those that have ended: there may be many, and each question is a file.
+        const bool elsewhere = !settled && !row.ended && isDrivenElsewhere(row.id);
+        Result<RunViewPtr> read =
+            settled ? Result<RunViewPtr>(known->view) : viewFromJournal(row, elsewhere);
+        const RunViewPtr view = shownView(row, read.value_or(RunViewPtr()));
+        if (!read && (known == m_entries.end() || known->problem != read.error())) {
+            qWarning("%s", qUtf8Printable(describe(read.error())));
+        }
+        const bool nobodys = !elsewhere && !isOurs(row.id);
+        if (view && view->phase == run::RunPhase::Ready && !row.ended && nobodys) {
+            // Its program ended before the first record: nothing was ever sent, and nothing can be
+            // gone on with.
+            static_cast<void>(m_context.store.journal().endRun(row.id, QStringLiteral("failed")));
+            row.ended = true;
+            row.outcome = QStringLiteral("failed");
+        } else if (view && run::isEnded(view->phase) && !row.ended && nobodys) {
+            // Its program ended right after the last record: without this the cluster would wait
+            // for ever for a run that nobody can go on with.
+            row.outcome = run::toString(view->phase);
+            row.ended = m_context.store.journal().endRun(row.id, row.outcome).has_value();
+        }
+        entries.push_back({std::move(row), view,
+                           read ? std::nullopt : std::optional(std::move(read).error()),
+                           elsewhere});
+    }
+    m_entries = std::move(entries);
+}
+
+Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
+{
+    const QString name = QStringLiteral("run %1").arg(row.id.value);
+    const auto plan = procedure::planFromYaml(row.planYaml, name);
+    const auto records = m_journal.read(row.id);
+    if (!plan || !records) {
+        return fail((plan ? records.error() : plan.error()).withContext(name));
+    }
+    auto state = run::replay(*plan, row.id, *records);
+    if (!state) {
+        return fail(std::move(state).error().withContext(name));
+    }
+    const TimePoint now = m_context.clock->now();
+    if (!run::isEnded(state->phase) && !drivenElsewhere) {
+        *state = run::step(*plan, *std::move(state),
+                           {.at = now, .body = run::event::Interrupted{}, .memory = {}})
+                     .state;
+    }
+    auto view = std::make_shared<run::RunView>(run::viewOf(*plan, *state, now));
+    view->planHash = row.planHash;
+    return RunViewPtr(std::move(view));
+}
+
+QString RunBook::lockPath(const RunId& id) const
+{
+    return m_context.home + QStringLiteral("/run-%1.lock").arg(id.value);
+}
+
+bool RunBook::isDrivenElsewhere(const RunId& id) const
+{
+    if (isOurs(id)) {
+        return false;
+    }
+    const auto lock = lockOf(id);
+    // Not so when it merely cannot be written, on a full disk for example.
+    return !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
+}
+
+/// One that another machine has made came here with a copy of the folder, and nobody would ever
+/// take it away. Should that machine still drive the run, it has the cluster's lease.
+std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
+{
+    constexpr qsizetype kMachineLine = 3; // of process, program, host, machine, boot
+    const QString path = lockPath(id);
+    const auto text = readPlainFile(path, kLockBytesMax);
+    const QList<QByteArray> lines = text ? text->split('\n') : QList<QByteArray>();
+    if (const QByteArray machine = lines.value(kMachineLine);
+        !machine.isEmpty() && machine != QSysInfo::machineUniqueId()) {
+        QFile::remove(path);
+    }
+    auto lock = std::make_unique<QLockFile>(path);
+    lock->setStaleLockTime(0); // only a process that is gone makes it stale, never age
+    return lock;
+}
+
+RunBook::Entry* RunBook::entryOf(const RunId& id)
+{
+    const auto found =
+        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    return found == m_entries.end() ? nullptr : &*found;
+}
+
+std::vector<RunViewPtr> RunBook::runs() const
+{
+    std::vector<RunViewPtr> list;
+    for (const Entry& entry : m_entries) {
+        if (entry.view) {
+            list.push_back(entry.view);
+        }
+    }
+    return list;
+}
+
+RunViewPtr RunBook::view(const RunId& id) const
+{
+    const auto found =
+        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    return found == m_entries.end() ? RunViewPtr() : found->view;
+}
+
+std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
+{
+    const auto found = std::ranges::find_if(m_entries, [&cluster](const Entry& entry) {
+        return entry.row.cluster == cluster && !entry.row.ended && entry.view;
+    });
+    return found == m_entries.end() ? std::nullopt : std::optional(found->row.id);
+}
+
+std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
+{
+    const auto rows = m_context.store.journal().runs();
+    if (!rows) {
+        return std::nullopt;
+    }
+    for (const store::RunRow& row : *rows) {
+        if (row.cluster == cluster && !row.ended) {
+            return row.id;
+        }
+    }
+    return std::nullopt;
+}
+
+/// It cannot be gone on with, only given up; else its cluster would be closed to new runs for ever.
+Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
+{
+    if (command != run::RunCommand::Cancel) {
+        return fail(*entry.problem);
+    }
+    const QString outcome = run::toString(run::RunPhase::Failed);
+    Result<void> done = m_context.store.journal().endRun(entry.row.id, outcome);
+    if (done) {
+        entry.row.ended = true;
+        entry.row.outcome = outcome;
+        done = m_context.store.log().addActivity(
+            m_context.actor(), entry.row.cluster, QStringLiteral("run"),
+            QStringLiteral("Run %1 was given up: %2")
+                .arg(entry.row.id.value, entry.problem->message));
+        Q_EMIT m_service.runsChanged();
+    }
+    return done;
+}
+
+/// Of the row only this: whether the run has ended is told by the view that goes with it.
+Result<void> RunBook::readRestored(Entry& entry)
+{
+    auto row = m_context.store.journal().run(entry.row.id);
+    if (!row) {
+        return fail(std::move(row).error());
+    }
+    entry.row.restoredAt = row->restoredAt;
+    entry.row.restoredBy = row->restoredBy;
+    const RunViewPtr before = entry.view;
+    entry.view = shownView(entry.row, before);
+    if (entry.view != before) {
+        Q_EMIT m_service.runChanged(row->id);
+    }
+    return {};
+}
+
+Result<void> RunBook::confirmRestored(const RunId& id)
+{
+    Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return fail(entry && entry->problem ? *entry->problem : unknownRun(id));
+    }
+    if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
+                    QStringLiteral("Run %1 has not ended").arg(id.value),
+                    QStringLiteral("Go on with it or cancel it: it undoes what it has open"));
+    }
+    const ClusterId cluster = entry->row.cluster;    // who is told of a change may ask for more
+    if (auto known = readRestored(*entry); !known) { // another process may just have said so
+        return known;
+    }
+    entry = entryOf(id);
+    const QStringList titles = entry && entry->view ? openTitles(*entry->view) : QStringList();
+    if (titles.isEmpty()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("nothing-open"),
+                    QStringLiteral("Run %1 has left nothing open").arg(id.value));
+    }
+    const QString actor = m_context.actor();
+    if (auto kept = m_context.store.journal().setRestored(id, actor); !kept) {
+        return kept;
+    }
+    const auto noted = m_context.store.log().addActivity(
+        actor, cluster, QStringLiteral("run"),
+        QStringLiteral("%1 says that what run %2 left open was restored by hand: %3")
+            .arg(actor, id.value, titles.join(QStringLiteral("; "))));
+    const auto known = readRestored(*entry);
+    return noted ? known : noted;
+}
+
+void RunBook::lookElsewhere()
+{
+    const std::vector<Entry> before = m_entries;
+    reload();
+    const bool sameRuns =
+        std::ranges::equal(before, m_entries, [](const Entry& left, const Entry& right) {
+            return left.row.id == right.row.id && left.isDamaged() == right.isDamaged();
+        });
+    for (const Entry& entry : m_entries) {
+        const auto old =
+            std::ranges::find(before, entry.row.id, [](const Entry& each) { return each.row.id; });
+        if (old != before.end() && old->view != entry.view
+            && !(old->view && entry.view && *old->view == *entry.view)) {
+            Q_EMIT m_service.runChanged(entry.row.id);
+        }
+    }
+    if (!sameRuns) {
+        Q_EMIT m_service.runsChanged();
+    }
+}
+
+std::optional<Error> RunBook::problemOf(const RunId& id) const
+{
+    const auto found =
+        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    return found == m_entries.end() ? std::optional(unknownRun(id)) : found->problem;
+}
+
+std::vector<RunId> RunBook::damagedRuns(const ClusterId& cluster) const
+{
+    std::vector<RunId> list;
+    for (const Entry& entry : m_entries) {
+        if (entry.row.cluster == cluster && entry.isDamaged()) {
+            list.push_back(entry.row.id);
+        }
+    }
+    return list;
+}
+
+/// A report says what the journal proves, as the evidence beside it does.
+RunViewPtr RunBook::reportedView(const Entry& entry) const
+{
+    return entry.row.restoredAt ? viewFromJournal(entry.row, false).value_or(entry.view)
+                                : entry.view;
+}
+
+Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
+{
+    const Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return ready<QStringList>(fail(unknownRun(id)));
+    }
+    if (!m_context.reports) {
+        return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
+                                       QStringLiteral("This build writes no reports")));
+    }
+    auto plan =
+        procedure::planFromYaml(entry->row.planYaml, QStringLiteral("run %1").arg(id.value));
+    auto records = m_journal.read(id);
+    if (!plan || !records) {
+        return ready<QStringList>(fail(plan ? records.error() : plan.error()));
+    }
+    ReportInput input{.row = entry->row,
+                      .plan = *std::move(plan),
+                      .view = *reportedView(*entry),
+                      .journal = *std::move(records)};
+    auto activity = m_context.store.log().activity(kActivityMax);
+    if (!activity) {
+        return ready<QStringList>(fail(std::move(activity).error()));
+    }
+    input.activity = *std::move(activity);
+    const Resolver<QStringList> out;
+    deliver(evidenceKey(m_context.secrets, m_context.actor(), m_context.clock->now()), &m_service,
+            [this, &pool, out, folder = ownFolder(folder, id),
+             input = std::move(input)](const Result<EvidenceKey>& key) mutable {
+                input.signer = key ? key->signer : nullptr;
+                input.unsignedBecause = key ? key->unsignedBecause : key.error().message;
+                if (input.signer) {
+                    rememberSigner(m_context.store, *input.signer);
+                }
+                auto work = [input = std::move(input), folder, reports = m_context.reports](
+                                const std::stop_token&) { return reports->write(input, folder); };
+                deliver(pool.run<QStringList>(std::move(work), {}), &m_service,
+                        [out](Result<QStringList> paths) { out.resolve(std::move(paths)); });
+            });
+    return out.future();
+}
+
+QString RunBook::reportHtml(const RunId& id) const
+{
+    const auto found =
+        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    if (found == m_entries.end() || !found->view || !m_context.reports) {
+        return {};
+    }
+    auto plan =
+        procedure::planFromYaml(found->row.planYaml, QStringLiteral("run %1").arg(id.value));
+    auto records = m_journal.read(id);
+    if (!plan || !records) {
+        return {};
+    }
+    return m_context.reports->html({.row = found->row,
+                                    .plan = *std::move(plan),
+                                    .view = *reportedView(*found),
+                                    .journal = *std::move(records)});
+}
+
+} // namespace quorate::service

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/Context.h"
+#include "core/service/Pool.h"
+#include "core/service/RunService.h"
+
+#include <QLockFile>
+
+namespace quorate::service {
+
+[[nodiscard]] Error unknownRun(const RunId& id);
+/// With what was restored by hand closed. The journal does not know of that.
+[[nodiscard]] RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view);
+
+/// The runs of the store as their journals have them, and which process drives each.
+class RunBook {
+public:
+    struct Entry {
+        store::RunRow row;
+        RunViewPtr view;                ///< null while its journal could not be read
+        std::optional<Error> problem{}; ///< why
+        bool drivenElsewhere = false;   ///< as last looked; a newer program may read what we cannot
+        [[nodiscard]] bool isDamaged() const
+        {
+            return !row.ended && !view && problem && !drivenElsewhere;
+        }
+    };
+
+    /// Changes are told by the signals of `service`. `isOurs`: this process drives the run.
+    RunBook(Context& context, run::Journal& journal, RunService& service,
+            std::function<bool(const RunId&)> isOurs)
+        : m_context(context)
+        , m_journal(journal)
+        , m_service(service)
+        , m_isOurs(std::move(isOurs))
+    {}
+
+    void reload();
+    void lookElsewhere(); ///< reloads, and tells what other processes have changed
+    [[nodiscard]] std::vector<Entry>& entries() { return m_entries; } ///< newest first
+    [[nodiscard]] Entry* entryOf(const RunId& id); ///< null: unknown; valid until the next reload
+    /// Of the store, not of what is shown: another process may have begun one a moment ago.
+    [[nodiscard]] std::optional<RunId> activeInStore(const ClusterId& cluster) const;
+    [[nodiscard]] bool isOurs(const RunId& id) const { return m_isOurs(id); }
+    [[nodiscard]] bool isDrivenElsewhere(const RunId& id) const;
+    [[nodiscard]] std::unique_ptr<QLockFile> lockOf(const RunId& id) const; ///< not locked yet
+    [[nodiscard]] QString lockPath(const RunId& id) const;
+    [[nodiscard]] Result<void> commandUnreadable(Entry& entry, run::RunCommand command);
+
+    // As in RunService.
+    [[nodiscard]] std::vector<RunViewPtr> runs() const;
+    [[nodiscard]] RunViewPtr view(const RunId& id) const;
+    [[nodiscard]] std::optional<RunId> activeRun(const ClusterId& cluster) const;
+    [[nodiscard]] std::optional<Error> problemOf(const RunId& id) const;
+    [[nodiscard]] std::vector<RunId> damagedRuns(const ClusterId& cluster) const;
+    [[nodiscard]] Result<void> confirmRestored(const RunId& id);
+    [[nodiscard]] Async<QStringList> exportReport(RunId id, QString folder, Pool& pool);
+    [[nodiscard]] QString reportHtml(const RunId& id) const;
+
+private:
+    [[nodiscard]] Result<RunViewPtr> viewFromJournal(const store::RunRow& row,
+                                                     bool drivenElsewhere) const;
+    [[nodiscard]] Result<void> readRestored(Entry& entry);
+    [[nodiscard]] RunViewPtr reportedView(const Entry& entry) const;
+
+    Context& m_context;
+    run::Journal& m_journal;
+    RunService& m_service;
+    std::function<bool(const RunId&)> m_isOurs;
+    std::vector<Entry> m_entries;
+};
+
+} // namespace quorate::service

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Ids.h"
+#include "core/store/Database.h"
+
+namespace quorate::store {
+
+struct ActivityEntry {
+    qint64 sequence = 0;
+    TimePoint at{};
+    QString actor{};
+    std::optional<ClusterId> cluster{};
+    QString kind{};    ///< "act", "run", "trust", "connect", "setting"
+    QString text{};    ///< one sentence, no secrets
+    QByteArray hash{}; ///< chain
+    bool operator==(const ActivityEntry&) const = default;
+};
+
+/// One point of the margin history ("Voters ready, last 24 h").
+struct HistoryPoint {
+    TimePoint at{};
+    int ready = 0;
+    int voters = 0;
+    QString state{}; ///< quorum::toString
+    bool operator==(const HistoryPoint&) const = default;
+};
+
+/// What people did, as a hash chain, and how many voters were ready over time. Part of a Store.
+class Activity final {
+public:
+    explicit Activity(Database& file)
+        : m_file(file)
+    {}
+
+    [[nodiscard]] Result<void> addActivity(const QString& actor,
+                                           const std::optional<ClusterId>& cluster,
+                                           const QString& kind, const QString& text);
+    [[nodiscard]] Result<std::vector<ActivityEntry>> activity(int countMax); ///< newest first
+    [[nodiscard]] Result<void> verifyActivity();
+
+    [[nodiscard]] Result<void> addHistory(const ClusterId& cluster,
+                                          const HistoryPoint& point); ///< on change, and each 5 min
+    [[nodiscard]] Result<std::vector<HistoryPoint>> history(const ClusterId& cluster,
+                                                            TimePoint since);
+
+private:
+    Database& m_file;
+};
+
+} // namespace quorate::store
