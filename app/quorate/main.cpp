@@ -115,6 +115,14 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .requests = &all.requests()};
 }
 
+int showFailure(const ui::Theme& theme, const Error& error)
+{
+    QTextStream(stderr) << shownText(describe(error)) << Qt::endl;
+    ui::WidgetDialogs dialogs(theme, nullptr);
+    dialogs.showError(error, [] { QApplication::exit(1); });
+    return QApplication::exec();
+}
+
 /// Fontconfig reads some hundred files before the first letter is drawn. It can do that while Qt
 /// opens the display and we open the store.
 void prepareFonts()
@@ -166,10 +174,7 @@ int main(int argc, char** argv)
     theme.setMode(static_cast<ui::ThemeMode>(settings.value(QStringLiteral("theme"), 0).toInt()));
     theme.install(app, services ? ui::Theme::Sheet::Later : ui::Theme::Sheet::Now);
     if (!services) {
-        QTextStream(stderr) << shownText(describe(services.error())) << Qt::endl;
-        ui::WidgetDialogs dialogs(theme, nullptr);
-        dialogs.showError(services.error(), [&app] { app.exit(1); });
-        return QApplication::exec();
+        return showFailure(theme, services.error());
     }
 
     service::Services& all = **services;

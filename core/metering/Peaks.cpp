@@ -9,6 +9,7 @@ namespace quorate::metering {
 namespace {
 
 constexpr std::size_t kGroupsMax = 65'535;
+constexpr std::size_t kPartPeriods = 1000;    ///< of one thread
 constexpr std::size_t kPartChanges = 100'000; ///< of one thread, at least
 
 /// Which numbers of a field are chosen.
@@ -104,15 +105,17 @@ using Changes = std::span<const Usage::Change>;
 /// Moves the `level` of each group through the changes, and raises its `peak` with it.
 using Follow = std::function<void(Changes changes, qint32* level, qint32* peak)>;
 
-/// For one group, as of a chart: its figures stay in registers. `isIn(session)` is 1 or 0.
-template <typename IsIn>
-Follow followOne(IsIn isIn)
+/// For one group, as of a chart: its figures stay in registers. `step(change)` is 1, 0 or -1.
+template <typename Step>
+Follow followOne(Step step)
 {
-    return [isIn](Changes changes, qint32* level, qint32* peak) {
+    return [step](Changes changes, qint32* level, qint32* peak) {
         qint32 now = level[1];
         qint32 most = peak[1];
+
+#pragma GCC unroll 4
         for (const Usage::Change change : changes) {
-            now += isIn(change.session()) * (2 * int(change.isStart()) - 1);
+            now += step(change);
             most = std::max(most, now);
         }
         level[1] = now;
@@ -162,9 +165,12 @@ PeakTable peaksBy(const Follow& follow, const Usage& usage, const Groups& groups
         return table;
     }
     const qint64 first = usage.sums().empty() ? table.bounds.front() : usage.sumsUntil();
-    std::vector<std::size_t> from; // of the changes of each period, and the end of the last one
-    std::ranges::transform(table.bounds, std::back_inserter(from), [&usage, first](qint64 bound) {
-        return usage.changeAt(std::max(bound, first));
+    std::vector<std::size_t> from(periods
+                                  + 1); // of the changes of each period, and the last one's end
+    eachInParallel(periods / kPartPeriods + 1, [&](std::size_t part) {
+        for (auto at = part * kPartPeriods; at < (part + 1) * kPartPeriods && at <= periods; ++at) {
+            from[at] = usage.changeAt(std::max(table.bounds[at], first));
+        }
     });
     const auto changes = [&usage](std::size_t begin, std::size_t end) {
         return std::span(usage.changes()).subspan(begin, end - begin);
@@ -232,7 +238,12 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
         }
         std::vector<quint16> quick(combinations <= kTableMax ? combinations : 0);
         std::vector<quint32> names(by.size());
+        const bool isByOne = by.size() == 1 && !quick.empty(); // the usual question
         for (std::size_t at = first; at < last; ++at) {
+            if (const quint16 known = isByOne ? quick[sessions.name(by.front(), at)] : 0) {
+                marks[at] *= known;
+                continue;
+            }
             if (marks[at] == 0) {
                 continue;
             }
@@ -274,7 +285,9 @@ PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bo
             peak[group] = std::max(peak[group], level[group]);
         }
     };
-    const Follow one = followOne([&groups](std::size_t at) { return groups.ofSession[at]; });
+    const Follow one = followOne([&groups](Usage::Change change) {
+        return groups.ofSession[change.session()] * (2 * int(change.isStart()) - 1);
+    });
     return peaksBy(groups.size() == 2 ? one : several, usage, groups, std::move(bounds));
 }
 
@@ -288,23 +301,29 @@ PeakTable totalPeaks(const Usage& usage, const Selection& selection, std::vector
         groupSums(groups, numbers, usage, chosen, {}, *of);
     }
     const Sessions& sessions = usage.sessions();
-    constexpr std::size_t kBits = 32;
-    std::vector<quint32> isIn((sessions.size() + kBits - 1) / kBits, ~0U);
+    // What each change adds, as two bits with a sign, by Change::bits: -1 and +1 for each chosen
+    // session.
+    constexpr std::size_t kPerWord = 8;
+    constexpr quint32 kAllChosen = 0xDDDD'DDDD;
+    std::vector<quint32> steps((sessions.size() + kPerWord - 1) / kPerWord, kAllChosen);
     for (const Chosen& each : chosen) {
-        inParallel(sessions.size(), [&](std::size_t first, std::size_t last) {
-            for (std::size_t word = (first + kBits - 1) / kBits; word * kBits < last; ++word) {
-                quint32 bits = 0;
-                for (std::size_t at = std::min((word + 1) * kBits, sessions.size());
-                     at-- > word * kBits;) {
-                    bits = 2 * bits + each.ids[sessions.name(each.field, at)];
+        inParallel(steps.size(), [&, last = sessions.size() - 1](std::size_t first,
+                                                                 std::size_t end) {
+            for (std::size_t word = first; word < end; ++word) {
+                quint32 isIn = 0;
+                for (std::size_t at = 0; at < kPerWord; ++at) {
+                    isIn =
+                        isIn << 4
+                        | each.ids[sessions.name(each.field, std::min(word * kPerWord + at, last))];
                 }
-                isIn[word] &= bits;
+                steps[word] &= isIn * 0xF;
             }
         });
     }
-    return peaksBy(
-        followOne([&isIn](std::size_t at) { return int(isIn[at / kBits] >> at % kBits & 1); }),
-        usage, groups, std::move(bounds));
+    const auto step = [words = steps.data()](Usage::Change change) {
+        return qint32(words[change.bits / 16] << (change.bits * 2 % 32)) >> 30;
+    };
+    return peaksBy(followOne(step), usage, groups, std::move(bounds));
 }
 
 std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection, Period period,

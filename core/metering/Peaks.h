@@ -44,8 +44,8 @@ struct PeakTable {
 /// only sums and a group has several of an hour, it is at most what they are together.
 [[nodiscard]] PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bounds);
 
-/// The same for all of the selection as group 1. Quicker: it needs a bit for each session, not a
-/// group's number.
+/// The same for all of the selection as group 1. Quicker: it needs four bits for each session, not
+/// a group's number.
 [[nodiscard]] PeakTable totalPeaks(const Usage& usage, const Selection& selection,
                                    std::vector<qint64> bounds);
 

@@ -136,4 +136,19 @@ Result<RunState> replay(const procedure::Plan& plan, const RunId& id,
     return fold(plan, id, records);
 }
 
+Result<RunState> ReplayCache::replay(const procedure::Plan& plan, const RunId& id,
+                                     const std::vector<JournalRecord>& records)
+{
+    if (m_state && m_state->id == id && plan == m_plan && records == m_records) {
+        return *m_state;
+    }
+    Result<RunState> state = run::replay(plan, id, records);
+    if (state) {
+        m_plan = plan;
+        m_records = records;
+        m_state = *state;
+    }
+    return state;
+}
+
 } // namespace quorate::run

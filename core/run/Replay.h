@@ -16,4 +16,18 @@ std::vector<JournalRecord> recordsFor(const JournalRecord* last, const RunEvent&
 [[nodiscard]] Result<RunState> replay(const procedure::Plan& plan, const RunId& id,
                                       const std::vector<JournalRecord>& records);
 
+/// Remembers its last replay. A run that waits is read every few seconds, and again when it is
+/// taken up; nearly always its journal is the same.
+class ReplayCache {
+public:
+    /// As `replay`. A plan or a record that differs in anything is checked and folded anew.
+    [[nodiscard]] Result<RunState> replay(const procedure::Plan& plan, const RunId& id,
+                                          const std::vector<JournalRecord>& records);
+
+private:
+    procedure::Plan m_plan;
+    std::vector<JournalRecord> m_records;
+    std::optional<RunState> m_state;
+};
+
 } // namespace quorate::run

@@ -272,7 +272,7 @@ Async<bool> ClusterServiceImpl::signIn(QString user, Secret password, bool remem
             secretKeyOf(m_link.profile().id),
             sealPassword(trustMarkOf(*trust, m_link.profile().file), *account.password));
         deliver(keptInTime(std::move(written), this), this,
-                [out](Result<bool> kept) { out.resolve(std::move(kept)); });
+                [out](Result<bool> stored) { out.resolve(std::move(stored)); });
     });
     return out.future();
 }

@@ -102,7 +102,7 @@ Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drive
     if (!plan || !records) {
         return fail((plan ? records.error() : plan.error()).withContext(name));
     }
-    auto state = run::replay(*plan, row.id, *records);
+    auto state = m_replays.replay(*plan, row.id, *records);
     if (!state) {
         return fail(std::move(state).error().withContext(name));
     }

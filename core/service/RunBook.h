@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/run/Replay.h"
 #include "core/service/Context.h"
 #include "core/service/Pool.h"
 #include "core/service/RunService.h"
@@ -42,6 +43,7 @@ public:
     [[nodiscard]] Entry* entryOf(const RunId& id); ///< null: unknown; valid until the next reload
     /// Of the store, not of what is shown: another process may have begun one a moment ago.
     [[nodiscard]] std::optional<RunId> activeInStore(const ClusterId& cluster) const;
+    [[nodiscard]] run::ReplayCache& replays() { return m_replays; }
     [[nodiscard]] bool isOurs(const RunId& id) const { return m_isOurs(id); }
     [[nodiscard]] bool isDrivenElsewhere(const RunId& id) const;
     [[nodiscard]] std::unique_ptr<QLockFile> lockOf(const RunId& id) const; ///< not locked yet
@@ -69,6 +71,7 @@ private:
     RunService& m_service;
     std::function<bool(const RunId&)> m_isOurs;
     std::vector<Entry> m_entries;
+    mutable run::ReplayCache m_replays;
 };
 
 } // namespace quorate::service

@@ -300,7 +300,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
         return fail(std::move(driven).error());
     }
     Runner& runner = *(*driven)->runner;
-    Result<void> taken = runner.load();
+    Result<void> taken = runner.load(&m_book.replays());
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
                      QStringLiteral("other-step"), // another program has carried it on meanwhile

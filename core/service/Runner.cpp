@@ -3,7 +3,6 @@
 
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/Planner.h"
-#include "core/run/Replay.h"
 
 #include <QPointer>
 
@@ -86,7 +85,7 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
     return {};
 }
 
-Result<void> Runner::load()
+Result<void> Runner::load(run::ReplayCache* cache)
 {
     Result<std::vector<run::JournalRecord>> records = m_journal.read(m_state.id);
     if (!records) {
@@ -96,7 +95,8 @@ Result<void> Runner::load()
         return fail(ErrorKind::NotFound, QStringLiteral("no-journal"),
                     QStringLiteral("Run %1 has no journal").arg(m_state.id.value));
     }
-    Result<run::RunState> state = run::replay(m_plan, m_state.id, *records);
+    Result<run::RunState> state = cache ? cache->replay(m_plan, m_state.id, *records)
+                                        : run::replay(m_plan, m_state.id, *records);
     if (!state) {
         return fail(std::move(state).error());
     }

@@ -6,6 +6,7 @@
 #include "core/platform/Platform.h"
 #include "core/run/Journal.h"
 #include "core/run/Machine.h"
+#include "core/run/Replay.h"
 
 #include <QObject>
 
@@ -49,7 +50,7 @@ public:
                                      const QString& startedBy);
     /// Reads a journal and shows the run as nobody carries it out, without touching the cluster.
     /// Storage errors "journal-broken" and "journal-of-another-plan", NotFound "no-journal".
-    [[nodiscard]] Result<void> load();
+    [[nodiscard]] Result<void> load(run::ReplayCache* cache = nullptr);
     /// Goes on with an interrupted run (loads it when that was not done): observes and probes
     /// before anything else. Precondition "run-ended".
     [[nodiscard]] Result<void> resume(const QString& by);

@@ -71,6 +71,7 @@ PageScroll::PageScroll(QWidget* page, QWidget* parent)
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::NoFocus); // the controls in it are the stops
     viewport()->setAutoFillBackground(false);
+    page->setAttribute(Qt::WA_Resized); // or it is measured now, and again when it is shown
     setWidget(page);
     widget()->setAutoFillBackground(false); // setWidget switched it on
     widget()->installEventFilter(this);

@@ -136,6 +136,15 @@ public:
         default: return QProxyStyle::pixelMetric(metric, option, widget);
         }
     }
+    QIcon standardIcon(StandardPixmap icon, const QStyleOption* option,
+                       const QWidget* widget) const override
+    {
+        // Every menu bar asks for it, and Qt's own would load all image plugins before the first
+        // window.
+        return m_theme && icon == SP_ToolBarHorizontalExtensionButton
+                   ? m_theme->icon(Glyph::ChevronRight, Tone::Plain)
+                   : QProxyStyle::standardIcon(icon, option, widget);
+    }
     void drawPrimitive(PrimitiveElement element, const QStyleOption* option, QPainter* painter,
                        const QWidget* widget) const override
     {

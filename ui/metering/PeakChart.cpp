@@ -91,11 +91,12 @@ void PeakChart::setSteps(const std::vector<report::UsageStep>& steps, int availa
 void PeakChart::addLine(const QList<QPointF>& points, const QPen& pen)
 {
     auto* series = new QLineSeries(chart());
-    series->replace(points);
+
     series->setPen(pen);
     chart()->addSeries(series);
     series->attachAxis(m_times);
     series->attachAxis(m_counts);
+    series->replace(points); // last: each step before would lay them out anew
 }
 
 /// Steps without a gap between them.
@@ -108,8 +109,6 @@ void PeakChart::drawRun(std::size_t first, std::size_t last)
     }
     auto* upper = new QLineSeries(this);
     auto* lower = new QLineSeries(this);
-    upper->replace(points);
-    lower->replace({QPointF(points.front().x(), 0), QPointF(points.back().x(), 0)});
     auto* area = new QAreaSeries(upper, lower);
     upper->setParent(area); // an area does not own its borders
     lower->setParent(area);
@@ -120,6 +119,9 @@ void PeakChart::drawRun(std::size_t first, std::size_t last)
     chart()->addSeries(area);
     area->attachAxis(m_times);
     area->attachAxis(m_counts);
+    lower->replace({QPointF(points.front().x(), 0), QPointF(points.back().x(), 0)});
+    upper->replace(points);
+
     addLine(points,
             QPen(m_theme.color(Tone::Accent), 1, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
 }
@@ -132,11 +134,21 @@ void PeakChart::draw()
     if (m_steps.empty()) {
         return;
     }
-    double most = std::max(m_available, 1);
+    const double most =
+        std::max({m_available, 1, std::ranges::max(m_steps, {}, &report::UsageStep::peak).peak});
+    const qint64 from = m_steps.front().from;
+    const qint64 until = m_steps.back().until;
+    m_times->setRange(QDateTime::fromMSecsSinceEpoch(from), QDateTime::fromMSecsSinceEpoch(until));
+    m_times->setFormat(until - from > 400 * metering::kDayMs ? QStringLiteral("MMM yyyy")
+                       : until - from > 3 * metering::kDayMs ? QStringLiteral("d MMM")
+                                                             : QStringLiteral("ddd HH:mm"));
+    m_counts->setRange(0, most * kHeadroom);
+    m_counts->setTickInterval(tickFor(most));
+
     for (std::size_t first = 0; first < m_steps.size();) {
         std::size_t last = first;
         while (last < m_steps.size() && m_steps[last].peak >= 0) {
-            most = std::max(most, double(m_steps[last].peak));
+
             ++last;
         }
         if (last > first) {
@@ -144,19 +156,11 @@ void PeakChart::draw()
         }
         first = last + 1;
     }
-    const qint64 from = m_steps.front().from;
-    const qint64 until = m_steps.back().until;
     if (m_available > 0) {
         QPen limit(m_theme.color(Tone::Bad), 1);
         limit.setDashPattern({4, 3});
         addLine({QPointF(double(from), m_available), QPointF(double(until), m_available)}, limit);
     }
-    m_times->setRange(QDateTime::fromMSecsSinceEpoch(from), QDateTime::fromMSecsSinceEpoch(until));
-    m_times->setFormat(until - from > 400 * metering::kDayMs ? QStringLiteral("MMM yyyy")
-                       : until - from > 3 * metering::kDayMs ? QStringLiteral("d MMM")
-                                                             : QStringLiteral("ddd HH:mm"));
-    m_counts->setRange(0, most * kHeadroom);
-    m_counts->setTickInterval(tickFor(most));
 }
 
 QString PeakChart::stepText(const report::UsageStep& step) const

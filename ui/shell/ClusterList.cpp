@@ -228,6 +228,9 @@ int ClusterList::openObligations() const
 /// As high as its rows.
 void ClusterList::fitWork()
 {
+    if (!testAttribute(Qt::WA_WState_Polished)) {
+        return; // it is resized before it is shown
+    }
     int height = m_context.theme.px(4);
     for (int row = 0; row < m_work->count(); ++row) {
         height += m_work->sizeHintForRow(row);

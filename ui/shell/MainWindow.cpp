@@ -186,15 +186,6 @@ void MainWindow::showPane(const QString& name)
     }
 }
 
-void MainWindow::paintEvent(QPaintEvent* event)
-{
-    QMainWindow::paintEvent(event);
-    if (!m_wasPainted) {
-        m_wasPainted = true;
-        QTimer::singleShot(0, m_stack, &PaneStack::makeRest);
-    }
-}
-
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     if (m_context.settings != nullptr) {
@@ -295,7 +286,7 @@ void MainWindow::makePlaces()
     place->setSpacing(0);
     place->addWidget(grounded(m_header, Surface::Ground::Panel, Qt::BottomEdge));
     place->addWidget(m_stack, 1);
-    m_places->addWidget(m_clusterPlace);
+    m_clusterPlace->hide();
     column->addWidget(m_places, 1);
     row->addWidget(grounded(m_list, Surface::Ground::Side, Qt::RightEdge));
     row->addWidget(main, 1);
@@ -316,12 +307,21 @@ void MainWindow::resizeEvent(QResizeEvent* event)
     fitSide();
 }
 
+/// Until it is needed it is kept out of the layout, which would measure it.
+void MainWindow::showClusterPlace()
+{
+    if (m_places->indexOf(m_clusterPlace) < 0) {
+        m_places->addWidget(m_clusterPlace);
+    }
+    m_places->setCurrentWidget(m_clusterPlace);
+}
+
 void MainWindow::showPlace()
 {
     m_header->parentWidget()->show();
     if (m_current) {
         m_stack->showPane(m_stack->currentIndex()); // made with the first cluster
-        m_places->setCurrentWidget(m_clusterPlace);
+        showClusterPlace();
     } else if (!m_context.clusters.clusters().empty()) {
         if (m_home == nullptr) {
             m_home = new HomePage(m_context, m_places);
@@ -394,7 +394,7 @@ void MainWindow::showPaneOfSome(const QString& name)
         }
         m_header->parentWidget()->hide();
         m_list->parentWidget()->show(); // the way back
-        m_places->setCurrentWidget(m_clusterPlace);
+        showClusterPlace();
     }
     const QWidget* focused = focusWidget();
     showPane(name);

@@ -60,7 +60,6 @@ Q_SIGNALS:
     void languageChanged();
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -69,6 +68,7 @@ private:
     void makePanes();
     void makePlaces();
     void showPlace();
+    void showClusterPlace();
     void showFirst();
     void refreshHome();
     void refreshBars();
@@ -96,8 +96,7 @@ private:
     QStackedWidget* m_places = nullptr; ///< a cluster, all clusters, or the welcome
     HomePage* m_home = nullptr;         ///< made when first shown
     WelcomePage* m_welcome = nullptr;   ///< likewise
-    bool m_wasPainted = false;
-    bool m_isLanguageChosen = false; ///< and not spoken yet
+    bool m_isLanguageChosen = false;    ///< and not spoken yet
     std::optional<ClusterId> m_current;
     std::optional<ClusterId> m_last; ///< shown last
 };

@@ -3,8 +3,6 @@
 
 #include "ui/common/PageScroll.h"
 
-#include <QTimer>
-
 #include <algorithm>
 
 namespace quorate::ui {
@@ -59,15 +57,6 @@ void PaneStack::setCluster(service::ClusterService* cluster)
         if (pane != nullptr) {
             pane->setCluster(cluster);
         }
-    }
-}
-
-void PaneStack::makeRest()
-{
-    const auto missing = std::ranges::find(m_panes, nullptr);
-    if (missing != m_panes.end()) {
-        pane(static_cast<int>(missing - m_panes.begin()));
-        QTimer::singleShot(0, this, &PaneStack::makeRest);
     }
 }
 

@@ -10,9 +10,7 @@
 
 namespace quorate::ui {
 
-/// The panes of the window, one page each. A pane is made when it is first asked for, or when the
-/// window has been painted and has nothing else to do: a window with all its panes is there twice
-/// as late as one with the first of them.
+/// The panes of the window, one page each. A pane is made when it is first asked for.
 class PaneStack final : public QStackedWidget {
     Q_OBJECT
 
@@ -41,8 +39,6 @@ public:
     [[nodiscard]] Pane* shownPane() { return count() == 0 ? nullptr : pane(currentIndex()); }
     /// Of all panes, also of those that are made later; null: none.
     void setCluster(service::ClusterService* cluster);
-    /// Makes what is not made yet, one pane in each turn of the event loop.
-    void makeRest();
 
 Q_SIGNALS:
     void paneMade(Pane* pane);

@@ -80,7 +80,7 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     m_lanes->setObjectName(QStringLiteral("runLanes"));
     lanesCard->add(m_lanes, 1);
     column->addWidget(lanesCard, 5);
-    auto* row = new AdaptiveRow(theme, 700, this);
+    auto* row = new AdaptiveRow(theme, 900, this);
     auto* tableCard = new Card(theme, {}, this, Card::Padding::Flush);
     m_model = makeRunTableModel(this);
     m_table = new TableView(theme, tableCard);

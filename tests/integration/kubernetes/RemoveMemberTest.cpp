@@ -7,6 +7,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
+#include <condition_variable>
 #include <set>
 #include <thread>
 
@@ -32,7 +33,11 @@ public:
 private:
     void write(const std::stop_token& stop)
     {
+        constexpr Millis kBetween{40}; // without it etcd has a processor to itself
+        std::mutex mutex;
+        std::unique_lock lock(mutex);
         for (int number = 0; !stop.stop_requested(); ++number) {
+            std::condition_variable_any().wait_for(lock, stop, kBetween, [] { return false; });
             const QByteArray key = (kPrefix + QByteArray::number(number)).toBase64();
             const auto reply = m_lab.etcd(1, QStringLiteral("/v3/kv/put"),
                                           "{\"key\":\"" + key + "\",\"value\":\"" + key + "\"}");

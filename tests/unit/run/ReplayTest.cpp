@@ -95,6 +95,21 @@ void expectReplayed(const RunBench& bench)
     EXPECT_TRUE(sameProgress(*state, bench.state));
 }
 
+TEST(Replay, TheCacheHidesNoChangeOfAJournal)
+{
+    RunBench bench(cmPlan(3));
+    bench.start();
+    ReplayCache cache;
+    ASSERT_TRUE(cache.replay(bench.plan, bench.state.id, journalOf(bench)));
+    bench.lookOn();
+    auto records = journalOf(bench);
+    for (int times = 0; times < 2; ++times) {
+        EXPECT_TRUE(sameProgress(*cache.replay(bench.plan, bench.state.id, records), bench.state));
+    }
+    records.front().payload[u"by"] = QStringLiteral("somebody else");
+    EXPECT_FALSE(cache.replay(bench.plan, bench.state.id, records));
+}
+
 } // namespace
 
 TEST(EventJson, EveryEventComesBackAsItWas)
