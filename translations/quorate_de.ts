@@ -3238,8 +3238,8 @@ SHA-256 %4</translation>
             <translation>%1 seitdem beendet</translation>
         </message>
         <message>
-            <source>%1 rows not readable, the first in line %2: %3</source>
-            <translation>%1 Zeilen nicht lesbar, die erste ist Zeile %2: %3</translation>
+            <source>%1 not readable, the first in line %2: %3</source>
+            <translation>%1 nicht lesbar, zuerst in Zeile %2: %3</translation>
         </message>
         <message>
             <source>%1 left out, because they are older than what is kept</source>
@@ -4520,6 +4520,10 @@ SHA-256 %4</translation>
             <translation>Quorate vergisst Adressen, angeheftete Zertifikate und Passwort. Der Cluster selbst wird nicht berührt.</translation>
         </message>
         <message>
+            <source>Its nodes keep running on this computer unless you stop them first, under Practice clusters.</source>
+            <translation>Seine Knoten laufen auf diesem Computer weiter, wenn Sie sie nicht vorher unter Übungscluster stoppen.</translation>
+        </message>
+        <message>
             <source>Allow changes to %1</source>
             <translation>Änderungen an %1 erlauben</translation>
         </message>
@@ -5237,10 +5241,6 @@ SHA-256 %4</translation>
         <message>
             <source>None</source>
             <translation>Keine</translation>
-        </message>
-        <message>
-            <source>Leave it as it is</source>
-            <translation>Lassen, wie es ist</translation>
         </message>
         <message>
             <source>Mark as restored</source>
@@ -6621,6 +6621,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>It names no user@machine</source>
             <translation>Es nennt kein user@machine</translation>
+        </message>
+        <message>
+            <source>License server status:</source>
+            <translation>Status des Lizenzservers:</translation>
         </message>
         <message>
             <source>, start </source>
@@ -11219,8 +11223,8 @@ Ausgeliefert von %2</translation>
             <translation>„%2“ auf %1 dauert länger als die Grenze</translation>
         </message>
         <message>
-            <source>Look at the node's own console. Resume waits once more.</source>
-            <translation>Sehen Sie auf die Konsole des Knotens. Beim Fortsetzen wird noch einmal gewartet.</translation>
+            <source>Look at the node's own console. Then wait again, or cancel the run.</source>
+            <translation>Sehen Sie auf die Konsole des Knotens. Warten Sie dann erneut, oder brechen Sie den Lauf ab.</translation>
         </message>
         <message>
             <source>%1 came back on another version than the target</source>
@@ -11747,6 +11751,10 @@ Ausgeliefert von %2</translation>
             <translation>Wird abgebrochen. %1</translation>
         </message>
         <message>
+            <source>Finished: %1 node on %2</source>
+            <translation>Fertig: %1 Knoten auf %2</translation>
+        </message>
+        <message>
             <source>Finished: %1 nodes on %2</source>
             <translation>Fertig: %1 Knoten auf %2</translation>
         </message>
@@ -12227,6 +12235,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source> It was begun at %1 and has not been seen to end: first it is asked whether it was done.</source>
             <translation> Es wurde um %1 begonnen, und sein Ende wurde nicht gesehen: Zuerst wird gefragt, ob es getan ist.</translation>
+        </message>
+        <message>
+            <source>The same was already sent at %1.</source>
+            <translation>Dasselbe wurde schon um %1 gesendet.</translation>
         </message>
         <message>
             <source>Let it end, or cancel it first</source>
@@ -13844,6 +13856,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>%1 may be changed</source>
             <translation>%1 darf geändert werden</translation>
+        </message>
+        <message>
+            <source>Its run finishes the node that it is working on, then pauses.</source>
+            <translation>Sein Lauf schließt den Knoten ab, an dem er arbeitet, und hält dann an.</translation>
         </message>
         <message>
             <source>&quot;%1&quot; is no environment</source>

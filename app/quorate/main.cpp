@@ -9,7 +9,6 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
-#include <QLibrary>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QStatusBar>
@@ -18,6 +17,10 @@
 
 #include <algorithm>
 #include <thread>
+
+#ifdef Q_OS_LINUX
+#include <dlfcn.h>
+#endif
 
 namespace {
 
@@ -128,7 +131,8 @@ int showFailure(const ui::Theme& theme, const Error& error)
 void prepareFonts()
 {
 #ifdef Q_OS_LINUX
-    if (const auto init = QLibrary::resolve(QStringLiteral("fontconfig"), 1, "FcInit")) {
+    // Nothing of Qt here: it takes the first thread that makes a QObject for the main thread.
+    if (void* init = dlsym(RTLD_DEFAULT, "FcInit")) {
         reinterpret_cast<int (*)()>(init)();
     }
 #endif

@@ -77,6 +77,10 @@ void setReadOnly(Session& session)
             } else {
                 print(on ? QStringLiteral("%1 is read-only").arg(name)
                          : QStringLiteral("%1 may be changed").arg(name));
+                if (on && session.services().runs().activeRun(cluster.status()->identity.id)) {
+                    print(QStringLiteral(
+                        "Its run finishes the node that it is working on, then pauses."));
+                }
             }
             session.end(kDone);
         });

@@ -287,7 +287,8 @@ Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zon
     if (!selection || !key) {
         return fail(!selection ? selection.error() : key.error());
     }
-    const report::UsageReport asked{*usage, *selection, zone, report::Pseudonyms(*key)};
+    const report::UsageReport asked{*usage, *selection, zone,
+                                    report::Pseudonyms(*key, usage->names())};
     const auto sheets = sheetsOf(arguments, asked, *denials);
     if (!sheets) {
         return fail(sheets.error());

@@ -35,6 +35,10 @@ public:
             const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
             m_today = QDate(number(3), number(1), number(2));
             m_into.reading().seenAt = utc(m_today, number(4), number(5));
+        } else if (text.startsWith(QLatin1String("License server status:"))) {
+            m_server = text.section(u':', 1).trimmed();
+            m_into.reading().server += m_server;
+            static_cast<void>(m_into.idOf(field::Host, m_server.toStdString()));
         } else if (const auto found = pool.match(text); found.hasMatch()) {
             m_product = found.captured(1);
             // Known also when nobody uses it: whoever did has ended.
@@ -78,6 +82,7 @@ private:
         put(field::User, match.captured(1));
         put(field::Machine, match.captured(2));
         put(field::Product, m_product);
+        put(field::Host, m_server);
         put(field::Version, match.captured(3));
         int& same = m_same[{session.start, session.names[field::User],
                             session.names[field::Machine], session.names[field::Product]}];
@@ -93,6 +98,7 @@ private:
     Collector& m_into;
     QDate m_today;
     QString m_product;
+    QString m_server;
     std::map<std::array<qint64, 4>, int> m_same;
 };
 

@@ -256,8 +256,11 @@ Sessions closed(const Sessions& stored, const Sessions& incoming, const UseList&
     for (std::size_t at = 0; at < stored.size(); ++at) {
         Session session = stored.at(at);
         const quint32 name = session.names[std::size_t(list.field)];
-        if (session.end == kNever && session.start <= list.seenAt && name < list.names.size()
-            && list.names[name] && !open.contains(identityOf(session))) {
+        const bool isListed =
+            list.hosts.empty() || std::ranges::count(list.hosts, session.names[field::Host]) > 0;
+        if (isListed && session.end == kNever && session.start <= list.seenAt
+            && name < list.names.size() && list.names[name]
+            && !open.contains(identityOf(session))) {
             session.end = list.seenAt;
             ++counts.ended;
             if (result.size() > 0 && byIdentity(result.at(result.size() - 1), session) == 0) {

@@ -44,6 +44,8 @@ struct UseList {
     qint64 seenAt = 0;
     int field = metering::field::Product;
     std::vector<bool> names{}; ///< of that field, by number: those that it is about
+    /// Those of other hosts than these stay: another server has given them. Empty: of all.
+    std::vector<quint32> hosts{};
 };
 /// Ends, at that moment, the sessions that are open in `stored` and not in `incoming`: the list
 /// names them no more.

@@ -58,6 +58,8 @@ struct Reading {
     QString clusterName{}; ///< as people call it
     /// It lists all that was in use at that moment, of the products that it names.
     std::optional<qint64> seenAt{};
+    QString server{};        ///< the licence servers whose list it is; empty: not said
+    bool isPractice = false; ///< made up by a practice cluster
     bool isPoolList = false; ///< it has all that is in use by now, of the pools that it names
     qint64 rows = 0;         ///< that held something, readable or not
     qint64 unreadable = 0;

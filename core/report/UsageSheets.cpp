@@ -82,13 +82,48 @@ Result<std::vector<quint32>> chosenRows(const Usage& usage, const Selection& sel
     return rows;
 }
 
+QRegularExpressionMatchIterator wordsIn(const QString& text)
+{
+    static const QRegularExpression word(QStringLiteral(R"([\p{L}\p{N}]+(?:[-_][\p{L}\p{N}]+)*)"));
+    return word.globalMatch(text);
+}
+
 } // namespace
+
+Pseudonyms::Pseudonyms(QByteArray key, const Names& names)
+    : m_key(std::move(key))
+{
+    QSet<QString> inReasons;
+    for (const int of : {field::Reason, field::User, field::Machine}) {
+        if (m_key.isEmpty() || (of != field::Reason && inReasons.isEmpty())) {
+            return;
+        }
+        for (quint32 id = 1; id < names.tables[std::size_t(of)].size(); ++id) {
+            for (const auto& match : wordsIn(names.text(of, id).toLower())) {
+                if (of == field::Reason) {
+                    inReasons.insert(match.captured());
+                } else if (inReasons.contains(match.captured())) {
+                    m_personal.insert(match.captured());
+                }
+            }
+        }
+    }
+}
 
 QString Pseudonyms::shown(int field, const QString& name) const
 {
     if (!m_key.isEmpty() && field == field::Reason) { // licence servers name whom they refuse
-        static const QRegularExpression who(QStringLiteral(R"(\S+@\S+)"));
-        return QString(name).replace(who, QStringLiteral("…"));
+        static const QRegularExpression who(QStringLiteral(
+            R"(\S+@\S+|\d+(\.\d+){3}|[[:xdigit:]:]*::[[:xdigit:]:]+|([[:xdigit:]]+:){5,}\w+)"));
+        const QString reason = QString(name).replace(who, QStringLiteral("…"));
+        QString hidden = reason;
+        for (const auto& match : wordsIn(reason)) {
+            if (m_personal.contains(match.captured().toLower())) {
+                hidden.replace(match.capturedStart() + hidden.size() - reason.size(),
+                               match.capturedLength(), u'…');
+            }
+        }
+        return hidden;
     }
     const bool isPersonal =
         field == field::User || field == field::Machine || field == field::Address;

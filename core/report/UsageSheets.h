@@ -6,6 +6,7 @@
 #include "core/report/Sheet.h"
 
 #include <QJsonObject>
+#include <QSet>
 
 namespace quorate::report {
 
@@ -14,14 +15,13 @@ namespace quorate::report {
 class Pseudonyms {
 public:
     Pseudonyms() = default;
-    explicit Pseudonyms(QByteArray key)
-        : m_key(std::move(key))
-    {}
+    Pseudonyms(QByteArray key, const metering::Names& names);
     [[nodiscard]] QString shown(int field, const QString& name) const;
     bool operator==(const Pseudonyms&) const = default;
 
 private:
     QByteArray m_key;
+    QSet<QString> m_personal; ///< words of reasons that are also in a name; in lower case
 };
 
 /// What all sheets of one report share. `usage` outlives the sheets.

@@ -42,7 +42,7 @@ constexpr Wording kWordings[] = {
      "the "
      "node says that it was not done."},
     {"limit-passed", "\"%2\" on %1 takes longer than its limit",
-     "Look at the node's own console. Resume waits once more."},
+     "Look at the node's own console. Then wait again, or cancel the run."},
     {"wrong-version", "%1 came back on another version than the target",
      "Look at the node's upgrade log. Resume only looks again; to install again, end this run and "
      "make a new plan."},

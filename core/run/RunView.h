@@ -97,6 +97,7 @@ struct RunView {
     int stepNumber = 0; ///< 1-based, of the current step; 0 before the start
     std::vector<StepView> steps;
     std::vector<NodeId> order;
+    QString packagePath;           ///< empty: it installs none
     std::optional<NodeId> nodeOut; ///< the node that we hold out now
     std::optional<NodeId>
         pauseBefore; ///< where a wished pause takes effect; nullopt: before the next step

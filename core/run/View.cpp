@@ -229,10 +229,12 @@ QString sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     case RunPhase::Paused: return view.attention ? view.attention->title : QStringLiteral("Paused");
     case RunPhase::Cancelling: return QStringLiteral("Cancelling. %1").arg(at).trimmed();
     case RunPhase::Succeeded:
-        return isUpgraded(plan, state) ? QStringLiteral("Finished: %1 nodes on %2")
-                                             .arg(plan.order.size())
-                                             .arg(plan.targetVersion.toString())
-                                       : QStringLiteral("Finished");
+        return isUpgraded(plan, state)
+                   ? (plan.order.size() == 1 ? QStringLiteral("Finished: %1 node on %2")
+                                             : QStringLiteral("Finished: %1 nodes on %2"))
+                         .arg(plan.order.size())
+                         .arg(plan.targetVersion.toString())
+                   : QStringLiteral("Finished");
     case RunPhase::Failed: return endOf(plan, state) + leftBehind(state);
     case RunPhase::Cancelled: return QStringLiteral("Cancelled. %1").arg(leftBehind(state));
     }
@@ -256,6 +258,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.startedAt = state.startedAt;
     view.endedAt = state.endedAt;
     view.order = plan.order;
+    view.packagePath = plan.package ? plan.package->path : QString();
     view.nodeOut = stillOut(state);
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;

@@ -171,7 +171,7 @@ public:
     }
     /// What a run took out and nobody brought back. The newest run of a node counts: it found what
     /// the ones before had left.
-    void addLeftOut(const std::vector<RunViewPtr>& newestFirst)
+    void addLeftOut(const std::vector<RunViewPtr>& newestFirst, bool wasGivenUp)
     {
         for (const NodeRecord& node : m_status.snapshot->nodes) {
             const bool isOut =
@@ -181,8 +181,9 @@ public:
                 return view->cluster.id == m_status.identity.id
                        && std::ranges::find(view->order, node.id) != view->order.end();
             });
-            if (!isOut || last == newestFirst.end() || !run::isEnded((*last)->phase)
-                || (*last)->nodeOut != node.id) {
+            const bool isLeft = last != newestFirst.end() && run::isEnded((*last)->phase)
+                                && (*last)->nodeOut == node.id;
+            if (!isOut || !(isLeft || wasGivenUp)) {
                 continue;
             }
             Need& need = add(Need::Kind::Node, QStringLiteral("left/") + node.id.value,
@@ -190,11 +191,11 @@ public:
                              QStringLiteral("A run has ended and left it so"));
             need.action = QStringLiteral("Resume it…");
             need.target = QStringLiteral("resume:") + node.id.value;
-            need.since = (*last)->endedAt;
+            need.since = isLeft ? (*last)->endedAt : std::nullopt;
         }
     }
     /// Until an upgrade that was not finished is, or is undone.
-    void addMixedVersions(const std::vector<RunViewPtr>& newestFirst)
+    void addMixedVersions(const std::vector<RunViewPtr>& newestFirst, bool wasGivenUp)
     {
         const auto mixed =
             std::ranges::find(m_status.assessment.disagreements,
@@ -202,16 +203,17 @@ public:
         const auto last = std::ranges::find_if(newestFirst, [this](const RunViewPtr& view) {
             return view->cluster.id == m_status.identity.id;
         });
-        if (mixed == m_status.assessment.disagreements.end() || last == newestFirst.end()
-            || ((*last)->phase != run::RunPhase::Failed
-                && (*last)->phase != run::RunPhase::Cancelled)) {
+        const bool isLeft = !wasGivenUp && last != newestFirst.end()
+                            && ((*last)->phase == run::RunPhase::Failed
+                                || (*last)->phase == run::RunPhase::Cancelled);
+        if (mixed == m_status.assessment.disagreements.end() || !(isLeft || wasGivenUp)) {
             return;
         }
         Need& need = add(Need::Kind::Other, QStringLiteral("versions"),
                          QStringLiteral("Versions are mixed"), mixed->text);
-        need.action = QStringLiteral("Open the run");
-        need.target = QStringLiteral("run:") + (*last)->id.value;
-        need.since = (*last)->endedAt;
+        need.action = isLeft ? QStringLiteral("Open the run") : QStringLiteral("Look at the nodes");
+        need.target = isLeft ? QStringLiteral("run:") + (*last)->id.value : QStringLiteral("nodes");
+        need.since = isLeft ? (*last)->endedAt : std::nullopt;
     }
     std::vector<Need> list;
 
@@ -265,8 +267,8 @@ std::vector<Need> Attention::found() const
         of.addCutShort(service->cutShort());
         of.addAccess(m_clock);
         of.addObligations(runs);
-        of.addLeftOut(runs);
-        of.addMixedVersions(runs);
+        of.addLeftOut(runs, m_runs.wasGivenUp(id));
+        of.addMixedVersions(runs, m_runs.wasGivenUp(id));
         for (const Source& source : m_sources) {
             std::ranges::move(source(id), std::back_inserter(of.list));
         }

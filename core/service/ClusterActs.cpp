@@ -16,6 +16,8 @@ namespace quorate::service {
 
 namespace {
 
+constexpr Millis kSentLately = std::chrono::minutes(30); ///< our own choice
+
 /// What the cluster's own rules, or its platform, do not let this user do.
 std::optional<Error> permissionRefusal(const platform::Capabilities& able, const Act& act)
 {
@@ -106,6 +108,12 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
         preview.consequence += QStringLiteral(" It was begun at %1 and has not been seen to end: "
                                               "first it is asked whether it was done.")
                                    .arg(toIso(open->at));
+    } else if (const auto sent = isRepeatable(act)
+                                     ? std::nullopt
+                                     : m_context.store.acts().lastSent(m_link.profile().id, node);
+               sent && sent->act == act && m_context.clock->now() - sent->at < kSentLately) {
+        preview.consequence +=
+            u' ' + QStringLiteral("The same was already sent at %1.").arg(toIso(sent->at));
     }
     preview.needsTypedName =
         countsAsProduction(m_link.profile().file.environment) && infoOf(act).isDestructive;

@@ -71,7 +71,7 @@ void RunBook::reload()
         Result<RunViewPtr> read =
             settled ? Result<RunViewPtr>(known->view) : viewFromJournal(row, elsewhere);
         const RunViewPtr view = shownView(row, read.value_or(RunViewPtr()));
-        if (!read && (known == m_entries.end() || known->problem != read.error())) {
+        if (!read && !row.ended && (known == m_entries.end() || known->problem != read.error())) {
             qWarning("%s", qUtf8Printable(describe(read.error())));
         }
         const bool nobodys = !elsewhere && !isOurs(row.id);
@@ -303,6 +303,13 @@ std::vector<RunId> RunBook::damagedRuns(const ClusterId& cluster) const
         }
     }
     return list;
+}
+
+bool RunBook::wasGivenUp(const ClusterId& cluster) const
+{
+    const auto newest =
+        std::ranges::find(m_entries, cluster, [](const Entry& entry) { return entry.row.cluster; });
+    return newest != m_entries.end() && newest->row.ended && !newest->view;
 }
 
 /// A report says what the journal proves, as the evidence beside it does.

@@ -56,6 +56,7 @@ public:
     [[nodiscard]] std::optional<RunId> activeRun(const ClusterId& cluster) const;
     [[nodiscard]] std::optional<Error> problemOf(const RunId& id) const;
     [[nodiscard]] std::vector<RunId> damagedRuns(const ClusterId& cluster) const;
+    [[nodiscard]] bool wasGivenUp(const ClusterId& cluster) const;
     [[nodiscard]] Result<void> confirmRestored(const RunId& id);
     [[nodiscard]] Async<QStringList> exportReport(RunId id, QString folder, Pool& pool);
     [[nodiscard]] QString reportHtml(const RunId& id) const;

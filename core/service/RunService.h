@@ -68,6 +68,8 @@ public:
     {
         return {};
     }
+    /// The newest run of the cluster could not be read and was given up: nobody knows what it left.
+    [[nodiscard]] virtual bool wasGivenUp(const ClusterId& /*cluster*/) const { return false; }
     /// Writes report.html, report.json and evidence.zip into `folder`, or into a folder of the
     /// run's own there when it holds a report already; returns their paths.
     [[nodiscard]] virtual Async<QStringList> exportReport(RunId id, QString folder) = 0;

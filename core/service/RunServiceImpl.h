@@ -53,6 +53,10 @@ public:
     {
         return m_book.exportReport(id, folder, m_pool);
     }
+    [[nodiscard]] bool wasGivenUp(const ClusterId& cluster) const override
+    {
+        return m_book.wasGivenUp(cluster);
+    }
     [[nodiscard]] QString reportHtml(const RunId& id) const override
     {
         return m_book.reportHtml(id);

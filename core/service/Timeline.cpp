@@ -57,6 +57,9 @@ QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState
 
 QString console() { return QStringLiteral("this console"); }
 
+/// The node is as it was, but nobody plans that any longer.
+bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
+
 /// Begins the outage, goes on with it, or ends it.
 void follow(std::optional<Outage>& outage, const store::Incident& incident)
 {
@@ -69,6 +72,9 @@ void follow(std::optional<Outage>& outage, const store::Incident& incident)
                         .name = incident.node.isEmpty() ? QString() : incident.name,
                         .start = incident.at,
                         .plannedBy = incident.plannedBy};
+    }
+    if (isOverdue(incident)) {
+        outage->plannedBy.clear();
     }
     outage->state = incident.to;
     outage->seenBy = incident.seenBy;
@@ -102,6 +108,8 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
             if (!watched && incident.knownUntil != TimePoint{}) {
                 outages.back().notBefore = incident.knownUntil;
             }
+        } else if (isOverdue(incident)) {
+            outages[found->second].plannedBy.clear();
         } else if (badness(incident.to) > badness(outages[found->second].state)) {
             outages[found->second].state = incident.to;
             outages[found->second].seenBy = incident.seenBy;
@@ -218,6 +226,30 @@ void Timeline::order(const Key& key, const QString& what, bool isOfRun)
         .what = what, .at = m_clock.now(), .wasOut = order.wasOut || isOfRun, .isOfRun = isOfRun};
 }
 
+/// Of the command line. It explains the first change of the node that follows it, and no later one.
+void Timeline::noteOrderOfOthers(const Key& key)
+{
+    const auto sent = m_keep.lastSent ? m_keep.lastSent(key.first, key.second) : std::nullopt;
+    const auto isLater = [&](const store::Incident& each) {
+        return Key(each.cluster, each.node) == key && each.at >= sent->at;
+    };
+    if (sent && takesVoterAway(sent->act) && m_clock.now() - sent->at <= kAfterOrder
+        && !m_orders.contains(key) && std::ranges::none_of(m_incidents, isLater)) {
+        m_orders[key] = {
+            .what = actTitle(sent->act), .at = m_clock.now(), .underWay = false, .wasOut = true};
+    }
+}
+
+void Timeline::record(const store::Incident& incident)
+{
+    const TimePoint now = m_clock.now();
+    m_incidents.push_back(incident);
+    std::erase_if(m_incidents, [now](const store::Incident& old) { return old.at < now - kShown; });
+    if (m_keep.add) {
+        m_keep.add(incident);
+    }
+}
+
 void Timeline::judgeOrder(const Key& key, bool isBack)
 {
     const auto found = m_orders.find(key);
@@ -234,6 +266,16 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
         m_orders.erase(found); // what happens from now on nobody has ordered
     } else if (order.isOfRun && outage && m_clock.now() - order.at > kAfterOrder) {
         outage->plannedBy.clear(); // the run has ended without it: somebody has to look
+        m_orders.erase(found);
+        record({.cluster = key.first,
+                .at = m_clock.now(),
+                .knownUntil = m_clock.now(),
+                .node = key.second,
+                .name = outage->name,
+                .from = outage->state,
+                .to = outage->state,
+                .seenBy = outage->seenBy});
+        Q_EMIT changed();
     }
 }
 
@@ -247,6 +289,7 @@ QString Timeline::plannedBy(const Key& key)
                    ? plannedBy({key.first, status->snapshot->nodes.front().id})
                    : QString();
     }
+    noteOrderOfOthers(key);
     const auto order = m_orders.find(key);
     if (order == m_orders.end()) {
         return {};
@@ -281,12 +324,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
                                  .plannedBy = isGood(seen.state) ? QString() : plannedBy(key)};
         follow(known.outage, incident);
         if (!isNew || !isGood(seen.state)) { // that all is well at first is no news
-            m_incidents.push_back(incident);
-            std::erase_if(m_incidents,
-                          [now](const store::Incident& old) { return old.at < now - kShown; });
-            if (m_keep.add) {
-                m_keep.add(incident);
-            }
+            record(incident);
             known.keptAt = {};
         }
     }
@@ -373,8 +411,9 @@ Timeline::Keep keptIn(store::Store& store)
             },
         .add = [&store,
                 tell](const store::Incident& each) { tell(store.timeline().addIncident(each)); },
-        .know = [&store, tell](
-                    const store::LastKnown& each) { tell(store.timeline().setLastKnown(each)); }};
+        .know = [&store,
+                 tell](const store::LastKnown& each) { tell(store.timeline().setLastKnown(each)); },
+        .lastSent = std::bind_front(&store::OpenActs::lastSent, &store.acts())};
 }
 
 } // namespace quorate::service

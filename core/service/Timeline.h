@@ -39,6 +39,7 @@ public:
         std::function<std::vector<store::LastKnown>()> lastKnown{};
         std::function<void(const store::Incident&)> add{};
         std::function<void(const store::LastKnown&)> know{};
+        std::function<std::optional<store::OpenAct>(const ClusterId&, const NodeId&)> lastSent{};
     };
     static constexpr Millis kShown = std::chrono::hours(24);
 
@@ -79,6 +80,8 @@ private:
     void look(const ClusterId& id);
     void noteOrders(const ClusterService& service, const ClusterId& id);
     void order(const Key& key, const QString& what, bool isOfRun);
+    void noteOrderOfOthers(const Key& key);
+    void record(const store::Incident& incident);
     void judgeOrder(const Key& key, bool isBack);
     void see(const Key& key, const QString& name, const QString& version, const Seen& seen);
     [[nodiscard]] QString plannedBy(const Key& key);

@@ -11,15 +11,42 @@ namespace {
 /// Whoever comes later looks at the node itself. Our own choice.
 constexpr Millis kOpenActMax = std::chrono::hours(24);
 
+QString sentKey(const ClusterId& cluster, const NodeId& node)
+{
+    return QStringLiteral("sent/%1/%2").arg(cluster.value, node.value);
+}
+
 } // namespace
 
 Result<void> OpenActs::keepAct(const OpenAct& open)
 {
     const QByteArray act = QJsonDocument(toJson(open.act)).toJson(QJsonDocument::Compact);
+    const QByteArray sent = QByteArray::number(detail::toNumber(open.at)) + ' ' + act;
+    if (auto noted = m_file.write(
+            QStringLiteral("INSERT OR REPLACE INTO settings (key, value) VALUES (?, ?)"),
+            {sentKey(open.cluster, open.node), QString::fromUtf8(sent)});
+        !noted) {
+        return noted;
+    }
     return m_file.write(QStringLiteral("INSERT OR REPLACE INTO open_acts (cluster, node, act, key, "
                                        "boot_id, owner, at) VALUES (?, ?, ?, ?, ?, ?, ?)"),
                         {open.cluster.value, open.node.value, QString::fromUtf8(act), open.key,
                          open.bootId, open.owner, detail::toNumber(open.at)});
+}
+
+std::optional<OpenAct> OpenActs::lastSent(const ClusterId& cluster, const NodeId& node)
+{
+    QSqlDatabase connection = m_file.database();
+    auto query =
+        detail::execute(connection, QStringLiteral("SELECT value FROM settings WHERE key = ?"),
+                        {sentKey(cluster, node)});
+    if (!query || !query->next()) {
+        return std::nullopt;
+    }
+    const QString sent = query->value(0).toString();
+    const auto act = actFromJson(QJsonDocument::fromJson(sent.section(u' ', 1).toUtf8()).object());
+    return act ? std::optional(OpenAct{.act = *act, .at = detail::toTime(sent.section(u' ', 0, 0))})
+               : std::nullopt;
 }
 
 Result<void> OpenActs::forgetAct(const ClusterId& cluster, const NodeId& node)

@@ -16,6 +16,8 @@ public:
     /// In the place of what was kept of the node before.
     [[nodiscard]] Result<void> keepAct(const OpenAct& open);
     [[nodiscard]] Result<void> forgetAct(const ClusterId& cluster, const NodeId& node);
+    /// What any program sent to the node last, also when it has ended: only `act` and `at`.
+    [[nodiscard]] std::optional<OpenAct> lastSent(const ClusterId& cluster, const NodeId& node);
     /// Those of the last day, oldest first.
     [[nodiscard]] Result<std::vector<OpenAct>> openActs(const ClusterId& cluster);
 

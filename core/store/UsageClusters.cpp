@@ -2,6 +2,8 @@
 #include "core/store/Sql.h"
 #include "core/store/UsageStore.h"
 
+#include <QCryptographicHash>
+
 // Whose pools are whose, and what they are: PoolKey in core/metering/Names.h. Up to form 2 of the
 // tables pools of one name counted as one, whichever cluster told of them. Who tells of such a pool
 // first gets all of it; what another cluster tells again, as each does when it is looked at anew,
@@ -15,6 +17,9 @@ namespace field = metering::field;
 
 namespace {
 
+const QString kRaiseFact =
+    QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON CONFLICT (name) DO "
+                   "UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value");
 const QString kFactOf = QStringLiteral("SELECT value FROM meter_facts WHERE name = ?");
 
 /// A cluster whose sessions have all been told since the pools are apart.
@@ -102,6 +107,53 @@ Result<void> UsageStore::keepCluster(Names& names, const metering::Reading& read
     return *mixed ? takePools(names, reading) : kept;
 }
 
+/// False: made-up use that would mix with real use. Made-up use that is here makes way for real
+/// use.
+Result<bool> UsageStore::admit(const metering::Reading& reading)
+{
+    const auto holdsPractice = number(kFactOf, {QStringLiteral("practice")});
+    const auto known = holdsPractice ? spans() : fail(holdsPractice.error());
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    if (reading.isPractice && *holdsPractice == 0) {
+        if (m_isShared || !known->empty()) {
+            return false;
+        }
+        done = run(QStringLiteral("INSERT INTO meter_facts (name, value) VALUES ('practice', 1)"));
+    } else if (!reading.isPractice && *holdsPractice != 0
+               && !(reading.sessions.empty() && reading.denials.empty())) {
+        for (const char* table : {"meter_days", "meter_sums", "meter_spans"}) {
+            done = done ? run(QStringLiteral("DELETE FROM %1").arg(QLatin1String(table))) : done;
+        }
+        const QString ofAnyCluster =
+            metering::PoolKey{QStringLiteral("%"), QStringLiteral("%")}.text();
+        for (const char* table : {"meter_pools", "meter_terms"}) {
+            done = done ? run(
+                       QStringLiteral("DELETE FROM %1 WHERE pool LIKE ?").arg(QLatin1String(table)),
+                       {ofAnyCluster})
+                        : done;
+        }
+        done = done ? run(QStringLiteral("DELETE FROM meter_facts WHERE name = 'practice'")) : done;
+    }
+    return done.map([] { return true; });
+}
+
+/// The time of the newest list of this server and these products, this one included.
+Result<qint64> UsageStore::newestList(const metering::Reading& reading)
+{
+    QByteArray about = reading.server.toUtf8();
+    for (const metering::PoolSize& size : reading.pools) {
+        about += '\n' + size.pool.toUtf8();
+    }
+    const QString fact = QString::fromLatin1(
+        "list/" + QCryptographicHash::hash(about, QCryptographicHash::Sha256).toHex());
+    return run(kRaiseFact, {fact, *reading.seenAt}).and_then([&] {
+        return number(kFactOf, {fact});
+    });
+}
+
 Result<qint64> UsageStore::toldUntil(const QString& cluster)
 {
     const auto told = number(kFactOf, {toldFact(cluster)});
@@ -117,11 +169,8 @@ Result<void> UsageStore::setTold(const metering::Reading& reading, qint64 until)
     if (reading.cluster.isEmpty()) {
         return {};
     }
-    const QString statement = QStringLiteral(
-        "INSERT INTO meter_facts (name, value) VALUES (?, ?) ON CONFLICT (name) DO "
-        "UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value");
-    auto done = run(statement, {toldFact(reading.cluster), until});
-    return done && reading.isPoolList ? run(statement, {apartFact(reading.cluster), 1}) : done;
+    auto done = run(kRaiseFact, {toldFact(reading.cluster), until});
+    return done && reading.isPoolList ? run(kRaiseFact, {apartFact(reading.cluster), 1}) : done;
 }
 
 Result<std::vector<metering::PoolTerms>> UsageStore::terms()

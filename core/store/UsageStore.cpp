@@ -331,7 +331,11 @@ Result<UsageStore::Added> UsageStore::add(const metering::Reading& reading)
 {
     Added added;
     auto done = inTransaction([&]() -> Result<void> {
-        auto known = names();
+        if (const auto admitted = admit(reading); !admitted || !*admitted) {
+            return admitted.map([](bool) {});
+        }
+        const auto openBefore = reading.seenAt ? daysInUse(kNever, kNever) : metering::Days();
+        auto known = openBefore ? names() : fail(openBefore.error());
         if (!known) {
             return fail(std::move(known).error());
         }
@@ -361,7 +365,7 @@ Result<UsageStore::Added> UsageStore::add(const metering::Reading& reading)
             written ? takeReturns(import.translated(reading.returns), added.sessions) : written;
         written = written ? addDays(import, Kind::Sessions, added) : written;
         written = written && (reading.seenAt || reading.isPoolList)
-                      ? closeGone(import, added.sessions)
+                      ? closeGone(import, *openBefore, added.sessions)
                       : written;
         written = written ? addDays(import, Kind::Denials, added) : written;
         for (metering::PoolSize size : reading.pools) {
@@ -415,13 +419,13 @@ Result<void> UsageStore::addDays(const Import& import, Kind kind, Added& added)
 }
 
 /// Whoever is not in a list of all that is in use has ended.
-Result<void> UsageStore::closeGone(const Import& import, metering::MergeCounts& counts)
+Result<void> UsageStore::closeGone(const Import& import, const metering::Days& openBefore,
+                                   metering::MergeCounts& counts)
 {
     // A cluster was not watched all the time: who is gone was last known of when anything was.
     const bool isOfPools = import.reading.isPoolList;
     const int field = isOfPools ? metering::field::Pool : metering::field::Product;
-    const auto seenAt =
-        isOfPools ? toldUntil(import.reading.cluster) : Result<qint64>(*import.reading.seenAt);
+    const auto seenAt = isOfPools ? toldUntil(import.reading.cluster) : newestList(import.reading);
     if (!seenAt) {
         return fail(seenAt.error());
     }
@@ -434,14 +438,21 @@ Result<void> UsageStore::closeGone(const Import& import, metering::MergeCounts& 
     if (!open) {
         return fail(open.error());
     }
+    // A list that comes late ends nobody: the newer one ends those whom only this one has.
+    const bool isLate = !isOfPools && *seenAt > *import.reading.seenAt;
+    const metering::Days& staying = isLate ? openBefore : import.reading.sessions;
+    const metering::UseList list{*seenAt, field, listed,
+                                 import.reading.server.isEmpty()
+                                     ? std::vector<quint32>()
+                                     : import.numbers[metering::field::Host]};
     for (const auto& [dayNumber, stored] : *open) {
-        const auto now = import.reading.sessions.find(dayNumber);
+        const auto now = staying.find(dayNumber);
         metering::MergeCounts of;
-        const Sessions left =
-            metering::closed(stored,
-                             now == import.reading.sessions.end() ? Sessions(dayNumber * kDayMs)
-                                                                  : import.translated(now->second),
-                             {*seenAt, field, listed}, of);
+        const Sessions left = metering::closed(stored,
+                                               now == staying.end() ? Sessions(dayNumber * kDayMs)
+                                               : isLate             ? now->second
+                                                        : import.translated(now->second),
+                                               list, of);
         counts += of;
         auto written = of.ended > 0 ? writeDay(Kind::Sessions, dayNumber, left) : Result<void>();
         if (!written) {

@@ -28,6 +28,7 @@ public:
     [[nodiscard]] static Result<std::unique_ptr<UsageStore>> open(const QString& place);
     ~UsageStore();
 
+    /// Made-up use never mixes with real use: it is kept only until real sessions come.
     /// All of it or, after an error, nothing.
     [[nodiscard]] Result<Added> add(const metering::Reading& reading);
     /// What was in use from `from` on and began before `until`, milliseconds since 1970.
@@ -67,12 +68,15 @@ private:
     [[nodiscard]] Result<void> takePools(metering::Names& names, const metering::Reading& reading);
     [[nodiscard]] Result<void> keepCluster(metering::Names& names,
                                            const metering::Reading& reading);
+    [[nodiscard]] Result<bool> admit(const metering::Reading& reading);
+    [[nodiscard]] Result<qint64> newestList(const metering::Reading& reading);
     [[nodiscard]] Result<qint64> toldUntil(const QString& cluster);
     [[nodiscard]] Result<void> setTold(const metering::Reading& reading, qint64 until);
     [[nodiscard]] Result<void> addNames(const metering::Names& names,
                                         const std::vector<quint32>& before);
     [[nodiscard]] Result<void> addDays(const Import& import, Kind kind, Added& added);
-    [[nodiscard]] Result<void> closeGone(const Import& import, metering::MergeCounts& counts);
+    [[nodiscard]] Result<void> closeGone(const Import& import, const metering::Days& openBefore,
+                                         metering::MergeCounts& counts);
     [[nodiscard]] Result<void> takeReturns(const metering::Sessions& returns,
                                            metering::MergeCounts& counts);
     /// The days before `until` with a session that ended at `from` or later, or is open.

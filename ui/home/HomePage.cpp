@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomePage.h"
 
+#include "ui/cluster/StateWords.h"
 #include "ui/common/Card.h"
 #include "ui/common/Format.h"
 #include "ui/common/Labels.h"
@@ -139,7 +140,13 @@ void HomePage::refresh()
     }
     m_counts->setText(dotted({tr("%1 clusters").arg(rows.size()), tr("%1 nodes").arg(nodes)}));
     m_banner->setText(homeBanner(m_context.attention.needs(), m_context.clusters, now));
-    m_needs->setNeeds(m_context.attention.needs(), now);
+    std::vector<service::Need> needs = m_context.attention.needs();
+    for (service::Need& need : needs) {
+        if (const auto* of = m_context.clusters.service(need.cluster)) {
+            need.clusterName = clusterName(m_context.clusters, of->status()->identity);
+        }
+    }
+    m_needs->setNeeds(needs, now);
     m_needsCard->setVisible(!m_context.attention.needs().empty());
     m_table->fitHeight(std::max(static_cast<int>(rows.size()), 1));
     m_model->setRows(std::move(rows));

@@ -69,9 +69,10 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     if (!denials) {
         return fail(std::move(denials).error());
     }
+    const report::Pseudonyms pseudonyms(*key, denials->names());
     returnLargeBlocks();
     return std::make_shared<const UsageData>(
-        UsageData{*std::move(sessions), *std::move(denials), *days, report::Pseudonyms(*key)});
+        UsageData{*std::move(sessions), *std::move(denials), *days, pseudonyms});
 }
 
 [[nodiscard]] Result<QByteArray> csvOf(const Result<report::Sheet>& sheet,
@@ -123,7 +124,10 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     if (!added) {
         return fail(added.error());
     }
-    return importWords(*reading, *added);
+    const QString words = importWords(*reading, *added);
+    return reading->unreadable == 0
+               ? Result<QString>(words)
+               : fail(ErrorKind::Validation, QStringLiteral("rows-left-out"), words);
 }
 
 } // namespace
@@ -140,7 +144,7 @@ QString importWords(const metering::Reading& reading, const UsageStore::Added& a
         words.append(MeteringController::tr("%1 ended since").arg(numberText(all.ended)));
     }
     if (reading.unreadable > 0) {
-        words.append(MeteringController::tr("%1 rows not readable, the first in line %2: %3")
+        words.append(MeteringController::tr("%1 not readable, the first in line %2: %3")
                          .arg(numberText(reading.unreadable))
                          .arg(reading.troubles.front().line)
                          .arg(reading.troubles.front().text));
@@ -331,7 +335,7 @@ void MeteringController::importFile(const QString& path, const metering::ReadOpt
         this, [this](const Result<QString>& outcome) {
             Q_EMIT workEnded(outcome.value_or(QString()),
                              outcome ? std::nullopt : std::optional(outcome.error()));
-            if (outcome) {
+            if (outcome || outcome.error().code == QLatin1String("rows-left-out")) {
                 load();
             }
         });

@@ -35,12 +35,14 @@ Async<QString> takeNews(MeteringController& controller, service::ClusterService&
         cluster.platform(), [&cursor](platform::Metering& of) { return of.newsSince(cursor, {}); });
     return andThen(std::move(asked), [keeper = QPointer(&controller),
                                       id = cluster.status()->identity.id.value,
+                                      isPractice = cluster.status()->practice,
                                       name](platform::UsageNews news) {
         if (!keeper) {
             return quorate::ready<QString>(fail(cancelledError()));
         }
         news.reading.cluster = id;
         news.reading.clusterName = name;
+        news.reading.isPractice = isPractice;
         return andThen(keeper->take(std::move(news.reading)),
                        [next = news.cursor](bool) -> Result<QString> { return next; });
     });
@@ -93,6 +95,8 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
                     askDateOrder(*error);
                 } else if (error && error->code == QLatin1String("no-columns")) {
                     askColumns();
+                } else if (error && error->code == QLatin1String("rows-left-out")) {
+                    m_outcome->setNotice(Glyph::Triangle, Tone::Warn, error->message);
                 } else if (error) {
                     m_outcome->setError(*error);
                 } else {

@@ -74,7 +74,12 @@ void ClusterActions::removeCluster()
          .action = tr("Forget the cluster"),
          .quorumSentence = {},
          .consequence = tr("Quorate forgets its addresses, pins and password. The cluster itself "
-                           "is not touched.")},
+                           "is not touched.")
+                        + (service->status()->practice
+                               ? u' '
+                                     + tr("Its nodes keep running on this computer unless you stop "
+                                          "them first, under Practice clusters.")
+                               : QString())},
         [this, id](bool yes) {
             if (!yes) {
                 return;
@@ -106,7 +111,7 @@ void ClusterActions::changeReadOnly(bool on)
     Q_EMIT changed(); // the tick stays until it is true
     const ClusterIdentity identity = service->status()->identity;
     Confirmation question;
-    question.title = tr("Allow changes to %1").arg(identity.name);
+    question.title = tr("Allow changes to %1").arg(clusterName(m_context.clusters, identity));
     question.action = tr("Allow changes");
     question.quorumSentence = service->status()->assessment.sentence.text();
     question.quorumTone = Tone::Plain;
@@ -132,7 +137,8 @@ void ClusterActions::changeLeaseNamespace()
     }
     const auto status = service->status();
     m_context.dialogs.askText(
-        {.title = tr("Maintenance lease of %1").arg(status->identity.name),
+        {.title =
+             tr("Maintenance lease of %1").arg(clusterName(m_context.clusters, status->identity)),
          .label = tr("Namespace of the lease. All consoles of one cluster must use the same one:"),
          .text = status->leaseNamespace,
          .action = tr("Keep it there")},

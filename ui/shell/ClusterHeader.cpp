@@ -7,6 +7,7 @@
 #include "ui/common/Labels.h"
 #include "ui/common/Notices.h"
 #include "ui/common/QuorumBanner.h"
+#include "ui/shell/NeedBar.h"
 
 #include <QHBoxLayout>
 #include <QTabBar>
@@ -102,7 +103,7 @@ void ClusterHeader::refreshNotice(const service::ClusterStatus& status)
                             status.readOnly ? open + QLatin1Char('\n') + readOnly : open);
     } else if (status.readOnly) {
         m_notice->setNotice(Glyph::Lock, Tone::Muted, readOnly);
-    } else if (status.practice) {
+    } else if (status.practice && !isLow(m_context.theme, *this)) { // its tag says it, too
         m_notice->setNotice(
             Glyph::Info, Tone::Accent,
             tr("A practice cluster on this machine, %1 times as fast as a real one.")

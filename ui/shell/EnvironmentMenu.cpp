@@ -3,6 +3,7 @@
 
 #include "core/language/ShownText.h"
 #include "core/service/Environments.h"
+#include "ui/cluster/StateWords.h"
 
 #include <QActionGroup>
 
@@ -61,7 +62,7 @@ void EnvironmentMenu::choose(Environment environment)
         return;
     }
     Confirmation question;
-    question.title = tr("%1 is not production").arg(identity.name);
+    question.title = tr("%1 is not production").arg(clusterName(m_context.clusters, identity));
     question.action = service::displayName(environment);
     question.quorumTone = Tone::Plain;
     question.consequence = tr("From now on nobody has to type the name of a node before it is "

@@ -31,10 +31,11 @@ namespace quorate::ui {
 namespace {
 
 constexpr auto kGeometryKey = "window/geometry";
-constexpr int kSideWidth = 232;          ///< pixels at 100 %
-constexpr double kSideShare = 0.27;      ///< of the window at most, with large text
-constexpr QSize kFirstSize{1280, 800};   ///< fits a small laptop
-constexpr Millis kStatusAge{1500};       ///< a service that lives has a new one each second
+constexpr int kSideWidth = 232;        ///< pixels at 100 %
+constexpr double kSideShare = 0.27;    ///< of the window at most, with large text
+constexpr QSize kFrame{0, 40};         ///< a title bar, whose size is not known before it is shown
+constexpr QSize kFirstSize{1280, 800}; ///< fits a small laptop
+constexpr Millis kStatusAge{1500};     ///< a service that lives has a new one each second
 constexpr QSize kSmallestSize{800, 560}; ///< below the 1024 × 700 that must fit
 
 } // namespace
@@ -241,7 +242,7 @@ void MainWindow::restoreLayout()
         restoreGeometry(m_context.settings->value(QLatin1String(kGeometryKey)).toByteArray());
     }
     if (const QScreen* screen = QMainWindow::screen()) { // it may have been a larger one
-        resize(size().boundedTo(screen->availableSize()));
+        resize(size().boundedTo(screen->availableSize() - kFrame));
     }
 }
 
@@ -254,6 +255,7 @@ void MainWindow::tick()
         m_isLanguageChosen = false;
         Q_EMIT languageChanged();
     }
+    m_needBar->refresh(); // it may have more room now, or less
     m_context.activity.look();
     const auto* now = cluster();
     if (now == nullptr || m_context.clock.now() - now->status()->assessedAt > kStatusAge) {

@@ -7,6 +7,12 @@
 
 namespace quorate::ui {
 
+bool isLow(const Theme& theme, const QWidget& widget)
+{
+    constexpr int kRoomy = 600; // pixels at 100 %
+    return widget.window()->height() < theme.px(kRoomy);
+}
+
 NeedBar::NeedBar(const UiContext& context, IsShown isShown, QWidget* parent)
     : NoticeBar(context.theme, parent)
     , m_context(context)
@@ -35,8 +41,10 @@ void NeedBar::refresh()
     const auto* of = m_context.clusters.service(first->cluster);
     const QString name = of != nullptr ? clusterName(m_context.clusters, of->status()->identity)
                                        : first->clusterName;
-    QString text = QStringLiteral("%1: %2. %3").arg(name, first->title, first->text);
-    if (needs.size() > 1) {
+    const bool isBrief = isLow(m_context.theme, *this);
+    QString text = isBrief ? QStringLiteral("%1: %2").arg(name, first->title)
+                           : QStringLiteral("%1: %2. %3").arg(name, first->title, first->text);
+    if (needs.size() > 1 && !isBrief) {
         text += QLatin1Char(' ')
                 + (needs.size() == 2 ? tr("One more thing needs you.")
                                      : tr("%1 more things need you.").arg(needs.size() - 1));

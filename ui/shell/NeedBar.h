@@ -7,6 +7,9 @@
 
 namespace quorate::ui {
 
+/// The window of `widget` has so few lines of text that what stands above the page must be brief.
+[[nodiscard]] bool isLow(const Theme& theme, const QWidget& widget);
+
 /// Above every page: the first thing that waits for a person, unless the page shows it already.
 class NeedBar final : public NoticeBar {
     Q_OBJECT

@@ -179,8 +179,8 @@ void RunPage::showRun(const std::optional<RunId>& id)
     refresh();
 }
 
-/// Not to a button: a second Enter would press it.
-void RunPage::takeFocus() { m_table->setFocus(); }
+/// Not to a button: a second Enter would press it. Not to the steps: the buttons would scroll away.
+void RunPage::takeFocus() { m_title->setFocus(); }
 
 void RunPage::showObligations()
 {
@@ -258,7 +258,7 @@ void RunPage::refreshOffers(const run::RunView& view)
         button->show();
     }
     if (hadFocus) { // it stays where the work is
-        m_offers.empty() ? m_table->setFocus() : m_offerRow->itemAt(0)->widget()->setFocus();
+        m_offers.empty() ? takeFocus() : m_offerRow->itemAt(0)->widget()->setFocus();
     }
 }
 
@@ -317,7 +317,7 @@ void RunPage::offer(const run::CommandOffer& chosen)
     }
     m_context.dialogs.confirm({.title = chosen.title,
                                .action = QString(chosen.title).remove(QStringLiteral("…")),
-                               .decline = tr("Leave it as it is"),
+                               .decline = tr("Go back"),
                                .quorumSentence = {},
                                .consequence = sentences({chosen.consequence})},
                               [this, command = chosen.command, id = *m_run](bool yes) {

@@ -27,7 +27,10 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
     column->addWidget(m_stack);
     connect(m_start, &StartPage::wizardRequested, this, &UpgradePane::startWizard);
     connect(m_start, &StartPage::runChosen, this, &UpgradePane::showRun);
-    connect(m_run, &RunPage::planRequested, this, &UpgradePane::startWizard);
+    connect(m_run, &RunPage::planRequested, this, [this] {
+        const QString package = m_context.runs.view(*m_run->run())->packagePath;
+        package.isEmpty() || wizard() != nullptr ? startWizard() : offerPackage(package);
+    });
     connect(m_run, &RunPage::closed, this, [this] {
         m_kept[shown()].run.reset();
         m_run->showRun(std::nullopt);

@@ -33,7 +33,8 @@ protected:
                         return list;
                     },
                 .add = [this](const store::Incident& each) { kept.push_back(each); },
-                .know = [this](const store::LastKnown& last) { known[last.node] = last; }});
+                .know = [this](const store::LastKnown& last) { known[last.node] = last; },
+                .lastSent = [this](const ClusterId&, const NodeId&) { return sent; }});
     }
     void see(const std::vector<NodeFixture>& nodes, Millis later = Seconds(2))
     {
@@ -61,6 +62,7 @@ protected:
     fixtures::FixtureRegistry clusters{{fixtures::gatewayProd()}};
     fixtures::FixtureRunService runs;
     std::vector<store::Incident> kept;
+    std::optional<store::OpenAct> sent;
     std::map<NodeId, store::LastKnown> known;
     std::unique_ptr<Timeline> timeline;
 };
@@ -210,6 +212,7 @@ TEST_F(Needs, ANodeThatARunTookOutIsOneOnceTheRunHasEndedWithoutIt)
     see(withSecond(false, PeerState::Down));
     ASSERT_EQ(attention.needs().size(), 1U);
     EXPECT_EQ(attention.needs()[0].title, text("node-2 is down"));
+    EXPECT_EQ(outagesOf(kept).at(0).plannedBy, QString());
 }
 
 TEST_F(Needs, ANodeThatIsDownWhileNoOtherMayFailIsOneAfterAMinute)
@@ -277,6 +280,19 @@ TEST_F(Needs, ALostMajorityComesFirstAndOtherPartsAddTheirOwn)
     EXPECT_EQ(attention.needs()[0].kind, Need::Kind::Quorum);
     EXPECT_EQ(attention.needs()[0].severity, Severity::Error);
     EXPECT_TRUE(attention.needs()[1].since.has_value());
+}
+
+TEST_F(Watched, AnActOfAnotherProgramIsPlannedAndTheNextFailureIsNot)
+{
+    see(threeNodes());
+    sent = store::OpenAct{.act = act::Reboot{}, .at = clock.now()};
+    for (int times = 0; times < 2; ++times) {
+        see(withSecond(false, PeerState::Down));
+        see(threeNodes());
+    }
+    ASSERT_EQ(outages().size(), 2U);
+    EXPECT_NE(outages()[0].plannedBy, QString());
+    EXPECT_EQ(outages()[1].plannedBy, QString());
 }
 
 } // namespace

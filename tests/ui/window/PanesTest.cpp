@@ -45,13 +45,11 @@ TEST_F(Panes, OneThatIsAskedForEarlyIsMadeAtOnceAndShowsItsCluster)
     EXPECT_FALSE(has("activityPane"));
 }
 
-TEST_F(Panes, AllAreThereOnceItIsPaintedAndNoneIsMadeTwice)
+TEST_F(Panes, NoneIsMadeTwice)
 {
     openUnpainted(fixtures::gatewayProd());
     window->showPane(QStringLiteral("upgradePane"));
-    ASSERT_TRUE(test::waitUntil(
-        [this] { return has("productsPane") && has("activityPane") && has("nodesPane"); }));
-    test::drainEvents();
+    makeAllPanes();
     EXPECT_TRUE(hasEachPaneOnce());
     EXPECT_TRUE(window->findChild<Pane*>(QStringLiteral("upgradePane"))->isVisible())
         << "making the others moved the page";

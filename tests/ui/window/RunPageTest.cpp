@@ -327,5 +327,15 @@ TEST_F(RunPageTest, ARunThatWasEndedEarlyLeadsToANewPlan)
     EXPECT_NE(window->upgradePane().wizard(), nullptr);
 }
 
+TEST_F(RunPageTest, TheFocusComesToTheRunWithItsButtonsInView)
+{
+    openRun(fixtures::runPausedWrongVersion());
+    window->resize(1024, 560);
+    test::drainEvents();
+    window->upgradePane().runPage().takeFocus();
+    EXPECT_EQ(window->focusWidget(), find<QLabel>("runTitle"));
+    EXPECT_FALSE(find<QWidget>("offer-cancel")->visibleRegion().isEmpty());
+}
+
 } // namespace
 } // namespace quorate::ui

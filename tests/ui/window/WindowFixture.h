@@ -28,7 +28,15 @@ protected:
     void open(service::ClusterStatus status)
     {
         openUnpainted(std::move(status));
-        ASSERT_TRUE(test::waitUntil([this] { return hasEachPaneOnce(); }));
+        makeAllPanes();
+    }
+    void makeAllPanes()
+    {
+        auto* stack = window->findChild<PaneStack*>();
+        for (int index = 0; index < stack->count(); ++index) {
+            stack->pane(index);
+        }
+        test::drainEvents();
     }
     /// Panes have pages that are panes, too.
     [[nodiscard]] bool hasEachPaneOnce() const

@@ -285,7 +285,7 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
     const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone());
     EXPECT_TRUE(pdf.startsWith("%PDF-1.4") && pdf.endsWith("%%EOF\n"));
 
-    const report::Pseudonyms names("key");
+    const report::Pseudonyms names("key", {});
     EXPECT_EQ(names.shown(metering::field::User, text("anna")),
               names.shown(metering::field::User, text("anna")));
     EXPECT_FALSE(names.shown(metering::field::User, text("anna")).contains(text("anna")));
@@ -327,8 +327,51 @@ TEST(UsageStores, InventNoUseForAnOldOpenSessionAndTakeItsEnd)
 
 TEST(Pseudonyms, HideWhomAReasonNames)
 {
-    EXPECT_EQ(report::Pseudonyms("key").shown(metering::field::Reason, text("User al@pc excluded")),
-              QStringLiteral("User … excluded"));
+    const char* reason = "ALICE refused: al@pc, pc-bob at 10.1.2.3 and fe80::1 hold all 5";
+    metering::Names names;
+    names.tables[metering::field::User].append("alice");
+    names.tables[metering::field::Machine].append("pc-bob");
+    names.tables[metering::field::Reason].append(reason);
+    EXPECT_EQ(report::Pseudonyms("key", names).shown(metering::field::Reason, text(reason)),
+              QStringLiteral("… refused: … … at … and … hold all 5"));
+}
+
+TEST(UsageStores, LetAListEndOnlyWhatItsServerHadBeforeIt)
+{
+    const test::TempDir folder;
+    auto store = UsageStore::open(folder.path(text("usage.db"))).value();
+    const auto list = [&store](const char* server, const char* time, const char* user) {
+        const QString lines = text(
+            "lmutil - Copyright\nFlexible License Manager status on Fri 3/1/2024 %2\nLicense "
+            "server status: 27000@%1\nUsers of CAD:  (Total of 10 licenses issued;  Total of 1 "
+            "license in use)\n    %3 pc1 /dev/tty (v1.0) (%1/27000 101), start Fri 3/1 9:00\n");
+        return store->add(readingOf(lines.arg(text(server), text(time), text(user)).toUtf8()))
+            .value()
+            .sessions.ended;
+    };
+    list("s1", "14:00", "zed");
+    EXPECT_EQ(list("s2", "15:00", "bob"), 0);
+    EXPECT_EQ(list("s1", "10:00", "alice"), 1);
+    EXPECT_NE(rowsOf(*store).find("T14:00"), std::string::npos) << "alice was gone by then";
+    EXPECT_EQ(list("s1", "16:00", "zed"), 0);
+    EXPECT_EQ(list("s1", "17:00", "carl"), 1);
+}
+
+TEST(UsageStores, NeverMixMadeUpUseWithRealUse)
+{
+    const test::TempDir folder;
+    auto store = UsageStore::open(folder.path(text("usage.db"))).value();
+    metering::Reading practice =
+        readingOf("user,product,start,end\nnobody,Toy,2024-03-01 09:00,\n");
+    practice.isPractice = true;
+    practice.cluster = text("c1");
+    practice.pools = {{text("Toy"), 0, 7}};
+    EXPECT_EQ(store->add(practice)->sessions.added, 1);
+    ASSERT_TRUE(store->add(readingOf(kFirst)));
+    EXPECT_EQ(store->add(practice)->sessions.added, 0);
+    EXPECT_EQ(store->add(readingOf(kFirst))->sessions.added, 0) << "what is real stays";
+    EXPECT_EQ(rowsOf(*store).find("nobody"), std::string::npos);
+    EXPECT_TRUE(store->pools()->empty());
 }
 
 } // namespace

@@ -75,5 +75,12 @@ TEST_F(LeftOut, IsNotSaidOfWhatAPersonOrARunUnderWayHoldsOut)
     EXPECT_EQ(need(), nullptr) << "the run brings it back";
 }
 
+TEST_F(LeftOut, AlsoByARunThatCouldNotBeReadAndWasGivenUp)
+{
+    runs.givenUp = true;
+    showNode(NodeState::Drained, true);
+    EXPECT_NE(need(), nullptr);
+}
+
 } // namespace
 } // namespace quorate::service

@@ -334,6 +334,7 @@ TEST_F(ClusterSettings, AnActThatACrashCutShortIsFoundWhenNobodyHoldsItsLease)
     const auto kept = [this] { return *m_store->acts().openActs(registry->clusters().front()); };
     ASSERT_TRUE(test::waitUntil([&] { return kept().size() == 1; }));
     const store::OpenAct open = kept().front();
+    EXPECT_EQ(m_store->acts().lastSent(open.cluster, node).value().at, open.at);
     restart();
     (void)place();
     ASSERT_TRUE(test::waitFor(cluster().platform().acquireLease(open.owner, {}, {})));
