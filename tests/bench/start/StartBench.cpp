@@ -16,8 +16,8 @@ namespace {
 
 using namespace quorate::bench;
 
-constexpr int kWarmRounds = 9;
-constexpr int kColdRounds = 5;
+constexpr int kWarmRounds = 31;
+constexpr int kColdRounds = 11;
 constexpr int kStartSecondsMax = 60;
 constexpr double kBareRatioMax = 1.3;
 constexpr auto kDropCaches = "/proc/sys/vm/drop_caches";
