@@ -7,22 +7,8 @@ namespace quorate::sandbox {
 /// Any node takes a change, its leader makes it.
 Result<Answer> changeCertificate(Api& api, const QJsonObject& change)
 {
-    const QString leader = api.node().leader();
-    if (leader.isEmpty()) {
-        return refuse(503, "no-quorum", QStringLiteral("The cluster has no leader now"));
-    }
     ClusterCertificate certificate(api.node());
-    if (leader == api.node().id()) {
-        const Result<void> used = certificate.use(change);
-        return used ? Result<Answer>(Answer{200, certificate.toJson(), {}, true})
-                    : fail(used.error());
-    }
-    const Result<QJsonObject> answer =
-        api.callPeer(leader, QStringLiteral("certificate"), {{QStringLiteral("request"), change}});
-    if (!answer) {
-        return fail(answer.error());
-    }
-    return Answer{200, answer->value(QStringLiteral("body")).toObject(), {}, true};
+    return certificate.use(change).map([&] { return Answer{200, certificate.toJson(), {}, true}; });
 }
 
 void installCertificates(Api& api, Http& server)
@@ -44,14 +30,16 @@ void installCertificates(Api& api, Http& server)
             if (!kept) {
                 return fail(kept.error());
             }
-            return changeCertificate(
-                api, {{QStringLiteral("sha256"), *kept},
-                      {QStringLiteral("replaces"), request.body[QLatin1String("replaces")]}});
+            return throughLeader(
+                api, QStringLiteral("certificate"),
+                {{QStringLiteral("sha256"), *kept},
+                 {QStringLiteral("replaces"), request.body[QLatin1String("replaces")]}});
         }));
     server.Post("/api/v1/certificates/cluster/restore",
                 api.acting([&api](const httplib::Request&, const Request& request) {
-                    return changeCertificate(api, {{QStringLiteral("replaces"),
-                                                    request.body[QLatin1String("replaces")]}});
+                    return throughLeader(
+                        api, QStringLiteral("certificate"),
+                        {{QStringLiteral("replaces"), request.body[QLatin1String("replaces")]}});
                 }));
 }
 

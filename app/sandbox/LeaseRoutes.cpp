@@ -125,23 +125,7 @@ Result<Answer> changeLease(Api& api, const QString& verb, const QJsonObject& bod
 void installLease(Api& api, Http& server)
 {
     const auto askLeader = [&api](const QString& verb, const QJsonObject& body) -> Result<Answer> {
-        const QString leader = api.node().leader();
-        if (leader == api.node().id()) {
-            return changeLease(api, verb, body);
-        }
-        if (leader.isEmpty()) {
-            return refuse(503, "no-quorum", QStringLiteral("The cluster has no leader now"));
-        }
-        const Result<QJsonObject> answer =
-            api.callPeer(leader, QStringLiteral("lease"),
-                         {{QStringLiteral("verb"), verb}, {QStringLiteral("request"), body}});
-        if (!answer) {
-            return fail(answer.error());
-        }
-        return Answer{answer->value(QStringLiteral("status")).toInt(),
-                      answer->value(QStringLiteral("body")).toObject(),
-                      {},
-                      true};
+        return throughLeader(api, QStringLiteral("lease/") + verb, body);
     };
     server.Get("/api/v1/cluster/lease",
                api.reading([askLeader](const httplib::Request& in, httplib::Response& out) {

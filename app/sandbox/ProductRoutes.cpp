@@ -83,6 +83,12 @@ void installServices(Api& api, Http& server)
 /// On the leader.
 Result<Answer> changeShared(Api& api, const QString& topic, const QJsonObject& request)
 {
+    if (topic == QLatin1String("certificate")) {
+        return changeCertificate(api, request);
+    }
+    if (topic.startsWith(QLatin1String("lease/"))) {
+        return changeLease(api, topic.section(u'/', 1), request);
+    }
     if (topic == QLatin1String("join") || topic == QLatin1String("leave")) {
         return changeMembers(api, request.value(QStringLiteral("id")).toString(),
                              topic == QLatin1String("join"));

@@ -94,7 +94,7 @@ void installInternal(Api& api, Http& server)
                    },
                    Auth::Cluster));
     server.Post(
-        "/internal/(heartbeat|vote|lead|lease|certificate)",
+        "/internal/(heartbeat|vote|lead)",
         api.writing(
             [&api](const httplib::Request& in, httplib::Response& out, const Reader& reader) {
                 const std::optional<QByteArray> body = readBody(in, reader);
@@ -104,25 +104,7 @@ void installInternal(Api& api, Http& server)
                                 object.error().message);
                     return;
                 }
-                const QString path = matched(in, 1);
-                const QJsonObject request = object->value(QStringLiteral("request")).toObject();
-                const bool isCertificate = path == QLatin1String("certificate");
-                if (path != QLatin1String("lease") && !isCertificate) {
-                    sendJson(out, 200, api.node().received(path, *object));
-                    return;
-                }
-                const Result<Answer> answer =
-                    isCertificate
-                        ? changeCertificate(api, request)
-                        : changeLease(api, object->value(QStringLiteral("verb")).toString(),
-                                      request);
-                if (answer) {
-                    sendJson(out, 200,
-                             {{QStringLiteral("status"), answer->status},
-                              {QStringLiteral("body"), answer->body}});
-                } else {
-                    sendError(in, out, answer.error());
-                }
+                sendJson(out, 200, api.node().received(matched(in, 1), *object));
             },
             Auth::Cluster));
 }
