@@ -13,6 +13,7 @@ target_include_directories(quorate_flags INTERFACE ${CMAKE_SOURCE_DIR} ${CMAKE_B
 if(QUORATE_SANITIZE)
   # A null pointer, a dead object and one of another type end the program under AddressSanitizer, too; to look for them at
   # every access takes a third of the time that compiling does.
+  # Clang 14 looks for use after return only when asked at run time, which no test does: its code is left out.
   # What stands below tests/ is not looked through for undefined behaviour: that would be two fifths of its compiling.
   set(undefined $<$<NOT:$<BOOL:$<TARGET_PROPERTY:QUORATE_FOR_TESTS>>>:$<COMMA>undefined>)
   set(plain $<BOOL:$<TARGET_PROPERTY:QUORATE_PLAIN>>)

@@ -16,6 +16,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <clocale>
 #include <thread>
 
 #ifdef Q_OS_LINUX
@@ -155,6 +156,7 @@ int main(int argc, char** argv)
     if (isForHelp(argc, argv)) {
         parseArguments(QCoreApplication(argc, argv)); // ends the program
     }
+    std::setlocale(LC_ALL, ""); // as Qt will, but not while fontconfig reads numbers
     std::jthread fonts(prepareFonts);
     QApplication app(argc, argv);
     const Arguments arguments = parseArguments(app);

@@ -181,8 +181,11 @@ void orderVoters(Evidence& evidence)
                 {record.id, &record, isOwn ? own : evidence.freshOf(record.id)});
         }
     }
+    std::size_t place = 0; // mostly both are in the same order
     for (const auto& [id, role] : evidence.members.butWorkers()) {
-        if (role == Role::Voter && !evidence.snapshot->node(id)) {
+        if (place < evidence.voters.size() && evidence.voters[place].id == id) {
+            ++place;
+        } else if (role == Role::Voter && !evidence.snapshot->node(id)) {
             evidence.voters.push_back(evidence.known(id));
         }
     }

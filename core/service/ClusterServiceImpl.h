@@ -75,16 +75,15 @@ private:
     void keepHistory(const ClusterStatus& status);
 
     Context& m_context;
-    ClusterLink m_link;
-    ClusterActs m_acts;
-
     StatusPtr m_status;
     std::optional<platform::Lease> m_lease;
     std::vector<store::HistoryPoint> m_history;
-
     QTimer m_tick;
     QTimer m_publishSoon;
     QTimer m_leaseTimer;
+    // Last, so that they end first: whoever hears of their end may still ask for the status.
+    ClusterLink m_link;
+    ClusterActs m_acts;
 };
 
 } // namespace quorate::service

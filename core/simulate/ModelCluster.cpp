@@ -350,8 +350,9 @@ void ModelCluster::advance(TimePoint now)
         }
         return isOver;
     });
+    const qint64 applied = 1000 + now.time_since_epoch() / Seconds(1) % 100000;
     for (ModelNode& node : m_nodes) {
-        node.applied = 1000 + now.time_since_epoch() / Seconds(1) % 100000;
+        node.applied = applied;
         if (node.bootsAt && *node.bootsAt <= now && !node.dead) {
             boot(node, *node.bootsAt);
         }
