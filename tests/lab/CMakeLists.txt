@@ -10,6 +10,6 @@ quorate_test(NAME lab_smoke LABEL integration TIMEOUT 1500 LAB
   LINKS quorate::lab)
 set_tests_properties(lab_smoke PROPERTIES LABELS "integration;rare")
 
-# Builds the Kubernetes once, beside tests that mostly wait.
+# Builds the Kubernetes, unless that is done.
 add_test(NAME lab_kubernetes COMMAND ${CMAKE_SOURCE_DIR}/dev lab)
 set_tests_properties(lab_kubernetes PROPERTIES LABELS integration TIMEOUT 1500 FIXTURES_SETUP lab COST 20000)

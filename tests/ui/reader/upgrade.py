@@ -78,8 +78,9 @@ class Reader:
     def heard(self):
         if self.focus is None:
             return ""
-        self.focus.clear_cache()
-        return f"{self.focus.get_role_name()}: {self.focus.get_name()}"
+        focus = self.focus  # it may move while it is asked
+        focus.clear_cache()
+        return f"{focus.get_role_name()}: {focus.get_name()}"
 
     def hear(self, pattern):
         found = wait_until(f"the focus on {pattern}", lambda: re.search(pattern, self.heard()))
@@ -135,7 +136,7 @@ def upgrade(reader, package):
     for button in ("Choose the method", "Run the checks", "Make the plan"):
         reader.hear("button: " + button)
         enter()
-    reader.hear("check box")  # what is to be decided comes first
+    reader.hear("check box: (?!All clusters)")  # what is to be decided comes first
     while reader.heard().startswith("check box"):
         assert not reader.has(Atspi.StateType.CHECKED)
         run("xdotool", "key", "space")
