@@ -17,6 +17,9 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
 {
     setObjectName(QStringLiteral("welcomePage"));
     auto* page = new QWidget(this);
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->addWidget(new PageScroll(page, this)); // while there is nothing to measure
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(theme.px(40), theme.px(40), theme.px(40), theme.px(40));
     column->setSpacing(theme.px(20));
@@ -51,9 +54,6 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
                    QStringLiteral("welcomeGuideButton")),
             &QPushButton::clicked, this, &WelcomePage::guideRequested);
     column->addStretch(2);
-    auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->addWidget(new PageScroll(page, this));
 }
 
 QPushButton* WelcomePage::addWay(QVBoxLayout* column, const QString& action, const QString& what,

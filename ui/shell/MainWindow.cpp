@@ -320,8 +320,8 @@ void MainWindow::showClusterPlace()
 
 void MainWindow::showPlace()
 {
-    m_header->parentWidget()->show();
     if (m_current) {
+        m_header->parentWidget()->show();
         m_stack->showPane(m_stack->currentIndex()); // made with the first cluster
         showClusterPlace();
     } else if (!m_context.clusters.clusters().empty()) {
