@@ -25,7 +25,7 @@ Column<Row> numberColumn()
 
 Column<Row> titleColumn()
 {
-    return {.info = {.id = QStringLiteral("step"), .title = tr("Step"), .stretch = true},
+    return {.info = {.id = QStringLiteral("step"), .title = tr("Step")},
             .text = [](const Row& row) { return row.title; },
             .toolTip = [](const Row& row) { return row.title; }};
 }

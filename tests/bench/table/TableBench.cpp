@@ -60,7 +60,7 @@ NodeRecord recordAt(int index, int round)
     observation.self.leader = index == 0;
     observation.self.bootId = QStringLiteral("boot-%1").arg(index);
     observation.self.startedAt = timeOf(0);
-    observation.self.diskFreeBytes = 40'000'000'000 + index * 1'000'000 + round;
+    observation.self.diskFreeBytes = 40'000'000'000 + qint64(index) * 1'000'000 + round;
     observation.self.load = 0.01 * double((index + round) % 100);
     observation.cluster.leader = NodeId{nameOf(0)};
     if (index < kVoters) {
