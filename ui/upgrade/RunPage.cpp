@@ -79,8 +79,11 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     m_lanes = new LaneChart(theme, lanesCard);
     m_lanes->setObjectName(QStringLiteral("runLanes"));
     lanesCard->add(m_lanes, 1);
-    column->addWidget(lanesCard, 5);
-    auto* row = new AdaptiveRow(theme, 900, this);
+
+    auto* row = new AdaptiveRow(theme, 700, this);
+    row->add(lanesCard, 7);
+    row->add(makeSide(), 3);
+    column->addWidget(row, 5);
     auto* tableCard = new Card(theme, {}, this, Card::Padding::Flush);
     m_model = makeRunTableModel(this);
     m_table = new TableView(theme, tableCard);
@@ -90,9 +93,7 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     m_table->setSortingEnabled(false);
     m_table->rememberLayout(context.settings, QStringLiteral("runSteps"));
     tableCard->add(m_table, 1);
-    row->add(tableCard, 7);
-    row->add(makeSide(), 3);
-    column->addWidget(row, 5);
+    column->addWidget(tableCard, 5); // the whole width: outcomes are sentences
     connect(m_lanes, &LaneChart::segmentChosen, m_table, &TableView::selectId);
     connect(&context.runs, &service::RunService::commandFailed, this,
             [this](const RunId& id, const Error& error) {
