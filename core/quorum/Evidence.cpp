@@ -181,11 +181,8 @@ void orderVoters(Evidence& evidence)
                 {record.id, &record, isOwn ? own : evidence.freshOf(record.id)});
         }
     }
-    std::size_t place = 0; // mostly both are in the same order
     for (const auto& [id, role] : evidence.members.butWorkers()) {
-        if (place < evidence.voters.size() && evidence.voters[place].id == id) {
-            ++place;
-        } else if (role == Role::Voter && !evidence.snapshot->node(id)) {
+        if (role == Role::Voter && !evidence.snapshot->node(id)) {
             evidence.voters.push_back(evidence.known(id));
         }
     }
@@ -194,12 +191,10 @@ void orderVoters(Evidence& evidence)
 void chooseLeader(Evidence& evidence)
 {
     qint64 term = -1;
-    std::vector<std::pair<const NodeId*, int>> votes;
+    std::map<NodeId, int> votes;
     for (const Observation* answer : evidence.ofMembers) {
         evidence.leaderExpected |= answer->cluster.term > 0;
-        const NodeId* named = answer->self.leader      ? &answer->node
-                              : answer->cluster.leader ? &*answer->cluster.leader
-                                                       : nullptr;
+        const auto named = leaderNamedBy(*answer);
         if (!named || answer->cluster.term < term) {
             continue;
         }
@@ -207,15 +202,13 @@ void chooseLeader(Evidence& evidence)
             term = answer->cluster.term;
             votes.clear();
         }
-        const auto known = std::ranges::find_if(
-            votes, [named](const auto& each) { return *each.first == *named; });
-        ++(known != votes.end() ? *known : votes.emplace_back(named, 0)).second;
+        ++votes[*named];
     }
     int most = 0;
     for (const auto& [node, count] : votes) {
-        if (count > most || (count == most && *node < *evidence.leader)) {
+        if (count > most) {
             most = count;
-            evidence.leader = *node;
+            evidence.leader = node;
         }
     }
 }

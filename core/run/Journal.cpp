@@ -143,7 +143,7 @@ Result<RunState> ReplayCache::replay(const procedure::Plan& plan, const RunId& i
         return *m_state;
     }
     Result<RunState> state = run::replay(plan, id, records);
-    if (state) {
+    if (state && !isEnded(state->phase)) { // one that has ended is read once
         m_plan = plan;
         m_records = records;
         m_state = *state;
