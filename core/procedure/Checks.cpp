@@ -2,6 +2,7 @@
 #include "core/procedure/Checks.h"
 
 #include "core/procedure/Catalogue.h"
+#include "core/quorum/Reading.h"
 
 #include <algorithm>
 #include <array>
@@ -109,8 +110,10 @@ QStringList checkParameters(const QString& id)
 std::vector<CheckResult> runChecks(const std::vector<CheckSpec>& specs,
                                    const ClusterSnapshot& snapshot, const CheckContext& context)
 {
-    const quorum::Assessment assessment = quorum::assess(snapshot, context.now, context.policy);
+    const quorum::Assessment assessment =
+        quorum::findFaults(*quorum::read(snapshot, context.now, context.policy));
     std::vector<CheckResult> out;
+    out.reserve(specs.size());
     for (const CheckSpec& spec : specs) {
         if (context.nextNode && !spec.beforeEachNode) {
             continue;

@@ -24,20 +24,6 @@ bool isAtWork(NodeState state)
     return false;
 }
 
-bool matters(quorum::DisagreementKind kind)
-{
-    switch (kind) {
-    case quorum::DisagreementKind::Membership:
-    case quorum::DisagreementKind::Leader:
-    case quorum::DisagreementKind::Reachability:
-    case quorum::DisagreementKind::StaleMember:
-    case quorum::DisagreementKind::Learner: return true;
-    case quorum::DisagreementKind::MixedVersions: // checks of their own
-    case quorum::DisagreementKind::EvenVoters: return false;
-    }
-    return false;
-}
-
 /// A member that does not vote has no verdict; it is judged by its own word.
 Finding judgeBystander(const CheckInput& in, const NodeRecord& node)
 {
@@ -110,9 +96,7 @@ Findings checkDisagreements(const CheckInput& in)
 {
     Findings out;
     for (const quorum::Disagreement& disagreement : in.assessment.disagreements) {
-        if (matters(disagreement.kind)) {
-            out.push_back(failed(disagreement.text));
-        }
+        out.push_back(failed(disagreement.text));
     }
     if (out.empty() && in.assessment.state == quorum::ClusterState::Unknown) {
         out.push_back(unknown(QStringLiteral("Too few nodes answer to compare what they say")));

@@ -318,6 +318,24 @@ std::shared_ptr<const Reading> read(const ClusterSnapshot& snapshot, TimePoint n
     return reading;
 }
 
+Assessment findFaults(const Reading& reading)
+{
+    const auto& [evidence, judgements, numbers] = reading;
+    Assessment a = numbers;
+    a.verdicts.reserve(judgements.size());
+    for (std::size_t index = 0; index < judgements.size(); ++index) {
+        const detail::Judgement& judgement = judgements[index];
+        const detail::Known& voter = evidence.voters[index];
+        a.verdicts.push_back(judgement.state == VoterState::Ready
+                                 ? VoterVerdict{.node = voter.id,
+                                                .state = judgement.state,
+                                                .reason = judgement.reason}
+                                 : detail::tell(evidence, voter, judgement).verdict);
+    }
+    a.disagreements = detail::findConflicts(evidence, true);
+    return a;
+}
+
 VoterCount countVoters(const Reading& reading)
 {
     const Assessment& a = reading.numbers;

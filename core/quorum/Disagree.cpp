@@ -215,6 +215,7 @@ std::vector<Disagreement> findConflicts(const Evidence& evidence, bool explains)
     membership(evidence, list);
     leaders(evidence, list);
     reachability(evidence, list);
+    learners(evidence, list);
     return list.take();
 }
 

@@ -91,7 +91,7 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
 std::vector<Judgement> countInto(const Evidence& evidence, Assessment& a);
 
 std::vector<Disagreement> findDisagreements(const Evidence& evidence, bool planned);
-/// Those of them that keep a node from leaving; without words where nobody reads them.
+/// Those of them that are about members, leader and contact; without words where nobody reads them.
 std::vector<Disagreement> findConflicts(const Evidence& evidence, bool explains);
 Sentence makeSentence(const Evidence& evidence, const Assessment& assessment,
                       const std::vector<Judged>& judged, const std::vector<NodeId>& planned);

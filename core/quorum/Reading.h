@@ -14,6 +14,9 @@ std::shared_ptr<const Reading> read(const ClusterSnapshot& snapshot, TimePoint n
                                     const Policy& policy = {});
 
 VoterCount countVoters(const Reading& reading);
+/// As `assess`, for checks and waits, with words only for what is wrong: ready voters have no text,
+/// mixed versions and an even count are not listed, and there is no summary.
+Assessment findFaults(const Reading& reading);
 GateVerdict decideLeave(const Reading& reading, const GateRequest& request);
 BackReading readBack(const Reading& reading, const BackCriteria& criteria);
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME run
-  SOURCES Attention.cpp Effects.cpp Engine.cpp EngineCommands.cpp EngineEvents.cpp EngineFlow.cpp EngineLook.cpp
-          EngineOrder.cpp EngineWait.cpp EventJson.cpp Journal.cpp Offers.cpp RunView.cpp SnapshotJson.cpp View.cpp
+  SOURCES Attention.cpp Effects.cpp Machine.cpp EventJson.cpp Journal.cpp Offers.cpp RunView.cpp SnapshotJson.cpp View.cpp
+          detail/Commands.cpp detail/Engine.cpp detail/Flow.cpp detail/Order.cpp detail/Progress.cpp detail/StepStart.cpp detail/Waits.cpp
   LINKS quorate::procedure quorate::quorum quorate::domain)

@@ -24,6 +24,9 @@ struct Started {
 /// (attemptedAt: the start).
 struct Observed {
     SnapshotPtr snapshot;
+    /// Every node has just answered as in the look before, but for times: the voters need not be
+    /// counted again. Gates and waits judge it all the same. Not journalled.
+    bool repeats = false;
     bool operator==(const Observed& other) const
     {
         return snapshot == other.snapshot

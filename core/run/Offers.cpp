@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/run/detail/Engine.h"
+#include "core/run/detail/Progress.h"
 
 #include <algorithm>
 

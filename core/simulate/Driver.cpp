@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Driver.h"
 
+#include "core/simulate/ModelAnswers.h"
+
 #include <algorithm>
 #include <functional>
 
@@ -37,6 +39,7 @@ Driver::Driver(const procedure::Plan& plan, const run::detail::Guards& guards, S
     , m_scenario(std::move(scenario))
     , m_cluster(plan, plan.plannedAt, m_scenario.seed)
     , m_state(run::initialState(plan, RunId{QStringLiteral("simulated")}))
+    , m_replayed(m_state)
     , m_start(plan.plannedAt)
     , m_now(plan.plannedAt)
     , m_bound(plan.plannedAt + boundOf(plan))
@@ -162,9 +165,12 @@ bool Driver::carryOn()
 void Driver::handle(const Item& item)
 {
     switch (item.work) {
-    case Work::Look:
-        feed(run::event::Observed{m_looks.take(item.nodes, item.askedAt, m_now)});
+    case Work::Look: {
+        run::event::Observed look = m_looks.take(item.nodes, item.askedAt, m_now);
+        look.repeats = look.repeats && !m_scenario.asksAlways;
+        feed(std::move(look));
         break;
+    }
     case Work::Resume: restart(); break;
     case Work::Command: giveCommand(); break;
     case Work::Confirm:
@@ -204,11 +210,11 @@ void Driver::feed(run::EventBody body)
     planAhead();
 }
 
-bool Driver::mayNeedJournal() const
+bool Driver::willBeKilled() const
 {
-    return m_scenario.throughJson || std::ranges::any_of(m_scenario.faults, [](const Fault& fault) {
-               return fault.kind == FaultKind::CoordinatorKilled;
-           });
+    return std::ranges::any_of(m_scenario.faults, [](const Fault& fault) {
+        return fault.kind == FaultKind::CoordinatorKilled;
+    });
 }
 
 void Driver::record(const run::detail::Reaction& reaction)
@@ -224,9 +230,10 @@ void Driver::record(const run::detail::Reaction& reaction)
     }
     if (m_scenario.throughJson) {
         m_journalEffects.push_back(reaction.effects);
-    }
-    if (mayNeedJournal()) {
         m_journal.push_back(*reaction.record);
+    } else if (willBeKilled()) {
+        run::detail::react(m_guards, m_plan, m_replayed, *reaction.record);
+        m_replayed.live.snapshot.reset(); // so that Looks can use it again
     }
     if (m_scenario.traced) {
         trace(QStringLiteral("%1 → step %2 %3 %4")
@@ -279,15 +286,11 @@ void Driver::restart()
     m_away = false;
     m_confirming = false;
     m_thinking = false; // what a person wanted to say to the old one is lost
-    run::RunState replayed = run::initialState(m_plan, m_state.id);
+    run::RunState replayed = m_replayed;
     if (m_scenario.throughJson) {
         Result<run::RunState> read = run::replay(m_plan, m_state.id, records());
         m_differs = !read;
         replayed = read ? *std::move(read) : replayed;
-    } else {
-        for (const run::RunEvent& event : m_journal) {
-            run::detail::react(m_guards, m_plan, replayed, event);
-        }
     }
     m_differs = m_differs || !run::sameProgress(replayed, m_state);
     m_state = std::move(replayed);
@@ -371,11 +374,12 @@ void Driver::ask(const run::Effect& effect)
 {
     if (const auto* follow = std::get_if<run::effect::Follow>(&effect)) {
         m_answered = follow->serial;
-        feed(run::event::Followed{follow->serial,
-                                  m_cluster.follow(follow->target, follow->operation)});
+        feed(run::event::Followed{
+            follow->serial, ModelAnswers(m_cluster).follow(follow->target, follow->operation)});
     } else if (const auto* probe = std::get_if<run::effect::Probe>(&effect)) {
         m_answered = probe->serial;
-        feed(run::event::Probed{probe->serial, m_cluster.probe(probe->target, probe->key)});
+        feed(run::event::Probed{probe->serial,
+                                ModelAnswers(m_cluster).probe(probe->target, probe->key)});
     } else {
         Result<std::optional<TimePoint>> until = std::optional(m_now + kLeaseLife);
         if (!m_cluster.anyAnswers()) {

@@ -85,7 +85,7 @@ private:
     [[nodiscard]] TimePoint newsAt() const;
     [[nodiscard]] TimePoint askAgainAt() const;
     void record(const run::detail::Reaction& reaction);
-    [[nodiscard]] bool mayNeedJournal() const;
+    [[nodiscard]] bool willBeKilled() const;
     void planAhead();
     void injectFor(int step);
     bool isKilledAt(int record, bool afterEffects);
@@ -103,8 +103,9 @@ private:
     Scenario m_scenario;
     ModelCluster m_cluster;
     run::RunState m_state;
+    run::RunState m_replayed;             ///< fed with the journalled events alone
     int m_recorded = 0;                   ///< events that a coordinator journals
-    std::vector<run::RunEvent> m_journal; ///< them, as long as somebody may read them
+    std::vector<run::RunEvent> m_journal; ///< those events, for records()
     std::vector<std::vector<run::Effect>> m_journalEffects; ///< beside m_journal, for records()
     std::vector<run::JournalRecord> m_records; ///< of the first m_written: written when asked for
     std::size_t m_written = 0;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Looks.h"
 
+#include "core/simulate/ModelAnswers.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -23,6 +25,7 @@ void Looks::forget()
     }
     blank.serials.resize(blank.snapshot->nodes.size());
     m_known = std::move(blank);
+    m_allAnswered = false;
 }
 
 bool Looks::isKnownSince(TimePoint since) const
@@ -32,15 +35,18 @@ bool Looks::isKnownSince(TimePoint since) const
     });
 }
 
-SnapshotPtr Looks::take(const std::vector<std::size_t>& nodes, TimePoint askedAt, TimePoint now)
+run::event::Observed Looks::take(const std::vector<std::size_t>& nodes, TimePoint askedAt,
+                                 TimePoint now)
 {
     if (m_spare.snapshot.use_count() != 1) { // somebody holds it, or there is none yet
         m_spare = {std::make_shared<ClusterSnapshot>(*m_known.snapshot), m_known.serials};
     }
     const Sheet& before = m_known;
     Sheet& sheet = m_spare;
+    const bool isSame =
+        std::exchange(m_allAnswered, true) && m_cluster.sameSince(now) < before.snapshot->takenAt;
     sheet.snapshot->takenAt = now;
-    m_cluster.view(now, m_view);
+    ModelAnswers(m_cluster).view(now, m_view);
     for (std::size_t index = 0; index < sheet.serials.size(); ++index) {
         const NodeRecord& known = before.snapshot->nodes[index];
         NodeRecord& record = sheet.snapshot->nodes[index];
@@ -48,6 +54,7 @@ SnapshotPtr Looks::take(const std::vector<std::size_t>& nodes, TimePoint askedAt
         const bool isAsked = std::ranges::find(nodes, index) != nodes.end()
                              && (!known.attemptedAt || *known.attemptedAt <= askedAt);
         const bool answers = isAsked && node.answers() && now - askedAt < kSilence;
+        m_allAnswered = m_allAnswered && answers;
         if (!answers && sheet.serials[index] != before.serials[index]) {
             record = known;
             sheet.serials[index] = before.serials[index];
@@ -61,17 +68,16 @@ SnapshotPtr Looks::take(const std::vector<std::size_t>& nodes, TimePoint askedAt
             if (!record.last) {
                 record.last.emplace();
             }
-            m_cluster.observe(node, now, m_view, *record.last);
+            ModelAnswers(m_cluster).observe(node, now, m_view, *record.last);
             record.error.reset();
             record.failingSince.reset();
         } else if (!record.error) {
-            record.error = makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                                     record.id.value + QStringLiteral(" does not answer"));
+            record.error = silent({record.id});
             record.failingSince = askedAt;
         }
     }
     std::swap(m_known, m_spare);
-    return m_known.snapshot;
+    return {m_known.snapshot, isSame && m_allAnswered};
 }
 
 } // namespace quorate::simulate

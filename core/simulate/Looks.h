@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/run/Events.h"
 #include "core/simulate/ModelCluster.h"
 
 namespace quorate::simulate {
@@ -17,8 +18,8 @@ public:
     /// As a new coordinator, that has asked nobody yet.
     void forget();
     /// Those of `nodes`, asked at `askedAt`, have answered by now, or are known to be silent.
-    [[nodiscard]] SnapshotPtr take(const std::vector<std::size_t>& nodes, TimePoint askedAt,
-                                   TimePoint now);
+    [[nodiscard]] run::event::Observed take(const std::vector<std::size_t>& nodes,
+                                            TimePoint askedAt, TimePoint now);
     /// Every node has been asked at that time or after it.
     [[nodiscard]] bool isKnownSince(TimePoint since) const;
 
@@ -34,6 +35,7 @@ private:
     Sheet m_spare; ///< the one before it, to write the next one on
     ClusterView m_view;
     int m_serial = 0;
+    bool m_allAnswered = false; ///< in the last look
 };
 
 } // namespace quorate::simulate

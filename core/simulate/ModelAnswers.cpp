@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/simulate/ModelCluster.h"
+#include "core/simulate/ModelAnswers.h"
 
 #include <algorithm>
 
 namespace quorate::simulate {
 namespace {
 
-/// How long peers wait before they call a silent node down: 40 s (docs/limits.md, Kubernetes).
-constexpr Millis kGrace = Seconds(40);
 constexpr qint64 kDiskFree = 500'000'000'000;
 constexpr qint64 kDiskTotal = 1'000'000'000'000;
 
@@ -19,25 +17,19 @@ PeerState seenAs(const ModelNode& node, TimePoint now)
     return node.state == NodeState::Ready ? PeerState::Ready : PeerState::Busy;
 }
 
-Error noAnswer(const QString& who)
-{
-    return makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                     who + QStringLiteral(" does not answer"));
-}
-
 } // namespace
 
-void ModelCluster::view(TimePoint now, ClusterView& seen) const
+void ModelAnswers::view(TimePoint now, ClusterView& seen) const
 {
     if (seen.members.empty()) { // what stays the same
-        for (const ModelNode& peer : m_nodes) {
+        for (const ModelNode& peer : m_cluster.nodes()) {
             seen.members.push_back({.id = peer.id, .name = peer.id.value, .voter = true});
         }
     }
-    seen.leader = m_leader;
-    seen.term = m_term;
-    for (std::size_t index = 0; index < m_nodes.size(); ++index) {
-        const ModelNode& peer = m_nodes[index];
+    seen.leader = m_cluster.leader();
+    seen.term = m_cluster.term();
+    for (std::size_t index = 0; index < m_cluster.nodes().size(); ++index) {
+        const ModelNode& peer = m_cluster.nodes()[index];
         PeerView& view = seen.members[index];
         view.cordoned = peer.cordoned;
         view.version = peer.version;
@@ -48,7 +40,7 @@ void ModelCluster::view(TimePoint now, ClusterView& seen) const
     }
 }
 
-Observation ModelCluster::observe(const ModelNode& node, TimePoint now) const
+Observation ModelAnswers::observe(const ModelNode& node, TimePoint now) const
 {
     ClusterView seen;
     view(now, seen);
@@ -57,7 +49,7 @@ Observation ModelCluster::observe(const ModelNode& node, TimePoint now) const
     return answer;
 }
 
-void ModelCluster::observe(const ModelNode& node, TimePoint now, const ClusterView& seen,
+void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterView& seen,
                            Observation& answer) const
 {
     NodeSelf& self = answer.self;
@@ -67,12 +59,12 @@ void ModelCluster::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.name = node.id.value;
         self.voter = true;
         self.diskTotalBytes = kDiskTotal;
-        self.stagedPackages = m_staged;
+        self.stagedPackages = m_cluster.staged();
     }
     answer.observedAt = now;
     self.state = node.state;
     self.version = node.version;
-    self.leader = m_leader == node.id;
+    self.leader = m_cluster.leader() == node.id;
     self.cordoned = node.cordoned;
     if (self.bootId.constData() != node.bootId.constData()) {
         self.bootId = node.bootId;
@@ -83,7 +75,8 @@ void ModelCluster::observe(const ModelNode& node, TimePoint now, const ClusterVi
     self.rebootNeeded = node.rebootNeeded;
     self.verification =
         node.verificationFailed ? QStringLiteral("failed") : QStringLiteral("passed");
-    self.services.resize(static_cast<std::size_t>(node.services.size() + m_services.size()));
+    self.services.resize(
+        static_cast<std::size_t>(node.services.size() + m_cluster.services().size()));
     auto next = self.services.begin();
     const auto tell = [&next](const QString& service, bool running) {
         if (next->id.constData() != service.constData()) {
@@ -94,7 +87,7 @@ void ModelCluster::observe(const ModelNode& node, TimePoint now, const ClusterVi
     for (const QString& service : node.services) {
         tell(service, true);
     }
-    for (const QString& service : m_services) {
+    for (const QString& service : m_cluster.services()) {
         tell(service, !node.stopped.contains(service));
     }
     self.conditions.clear();
@@ -118,52 +111,14 @@ void ModelCluster::observe(const ModelNode& node, TimePoint now, const ClusterVi
     }
 }
 
-TimePoint ModelCluster::sameSince(TimePoint now) const
-{
-    TimePoint since = m_changedAt;
-    for (const ModelNode& node : m_nodes) {
-        if (node.downAt && *node.downAt + kGrace <= now) {
-            since = std::max(since, *node.downAt + kGrace);
-        }
-    }
-    return since;
-}
-
-std::optional<TimePoint> ModelCluster::changesAt(TimePoint now) const
-{
-    std::optional<TimePoint> next;
-    const auto consider = [&next](const std::optional<TimePoint>& at) {
-        if (at && (!next || *at < *next)) {
-            next = at;
-        }
-    };
-    for (const std::size_t index : m_running) {
-        if (m_operations[index].endsByItself()) {
-            consider(m_operations[index].endsAt);
-        }
-    }
-    for (const ModelNode& node : m_nodes) {
-        if (!node.dead) {
-            consider(node.bootsAt);
-            consider(node.readyAt);
-        }
-        consider(node.reachableAt);
-        consider(node.revivesAt);
-        if (node.downAt && *node.downAt + kGrace > now) {
-            consider(*node.downAt + kGrace);
-        }
-    }
-    return next;
-}
-
-Result<OperationStatus> ModelCluster::follow(const ActTarget& target, const OperationId& id) const
+Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const OperationId& id) const
 {
     const auto own = std::ranges::find_if(
-        m_nodes, [&](const ModelNode& node) { return node.id == target.node; });
-    if (target.node ? own == m_nodes.end() || !own->answers() : !anyAnswers()) {
-        return fail(noAnswer(target.node ? target.node->value : QStringLiteral("the cluster")));
+        m_cluster.nodes(), [&](const ModelNode& node) { return node.id == target.node; });
+    if (target.node ? own == m_cluster.nodes().end() || !own->answers() : !m_cluster.anyAnswers()) {
+        return fail(silent(target));
     }
-    const ModelOperation* known = operation(id.value);
+    const ModelOperation* known = m_cluster.operation(id.value);
     if (known == nullptr) {
         return fail(ErrorKind::NotFound, QStringLiteral("no-operation"),
                     QStringLiteral("It knows no such operation"));
@@ -176,7 +131,7 @@ Result<OperationStatus> ModelCluster::follow(const ActTarget& target, const Oper
     return status;
 }
 
-Result<ProbeOutcome> ModelCluster::probe(const ActTarget& target, const QString& key) const
+Result<ProbeOutcome> ModelAnswers::probe(const ActTarget& target, const QString& key) const
 {
     const Result<OperationStatus> status = follow(target, OperationId{key});
     if (!status) {
@@ -190,41 +145,6 @@ Result<ProbeOutcome> ModelCluster::probe(const ActTarget& target, const QString&
     case OperationStatus::State::Failed: return ProbeOutcome::Failed;
     }
     return ProbeOutcome::Unknown;
-}
-
-void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Millis lasting)
-{
-    ModelNode* hit = node(id);
-    if (hit == nullptr) {
-        return;
-    }
-    m_changedAt = now;
-    switch (kind) {
-    case FaultKind::NeverReturns: hit->neverReturns = true; break;
-    case FaultKind::ReturnsOld: hit->returnsOld = true; break;
-    case FaultKind::VerifyFails: hit->verifyFails = true; break;
-    case FaultKind::OperationFails: hit->failNext = 1; break;
-    case FaultKind::Unreachable:
-        hit->cutOff = true;
-        hit->reachableAt = now + lasting;
-        break;
-    case FaultKind::DiskFull: hit->diskFull = true; break;
-    case FaultKind::PeerDies:
-        hit->dead = true;
-        setState(*hit, NodeState::Stopped, now);
-        if (lasting > Millis(0)) {
-            hit->revivesAt = now + lasting;
-        }
-        break;
-    case FaultKind::LeaderMoves:
-        if (hit->answersPeers() && hit->state == NodeState::Ready) {
-            m_leader = id;
-            ++m_term;
-        }
-        break;
-    case FaultKind::AnswerLost: hit->loseNext = 1; break;
-    case FaultKind::CoordinatorKilled: break; // the driver's own
-    }
 }
 
 } // namespace quorate::simulate

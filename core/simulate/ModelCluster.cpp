@@ -15,19 +15,19 @@ constexpr Millis kWork = std::chrono::minutes(3);
 /// From the start of a node until it calls itself ready.
 constexpr Millis kStarting = Seconds(20);
 
-Error silent(const ActTarget& target)
-{
-    const QString who = target.node ? target.node->value : QStringLiteral("the cluster");
-    return makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                     who + QStringLiteral(" does not answer"));
-}
-
 bool isRefused(const ModelNode& node, const Act& act)
 {
     return std::holds_alternative<act::InstallPackage>(act) && node.diskFull;
 }
 
 } // namespace
+
+Error silent(const ActTarget& target)
+{
+    const QString who = target.node ? target.node->value : QStringLiteral("the cluster");
+    return makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
+                     who + QStringLiteral(" does not answer"));
+}
 
 ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64 seed)
     : m_plan(&plan)
@@ -392,6 +392,79 @@ QString ModelCluster::essence() const
     }
     parts.append(QStringLiteral("scaled %1").arg(m_scaled));
     return parts.join(QLatin1Char(' '));
+}
+
+TimePoint ModelCluster::sameSince(TimePoint now) const
+{
+    TimePoint since = m_changedAt;
+    for (const ModelNode& node : m_nodes) {
+        if (node.downAt && *node.downAt + kGrace <= now) {
+            since = std::max(since, *node.downAt + kGrace);
+        }
+    }
+    return since;
+}
+
+std::optional<TimePoint> ModelCluster::changesAt(TimePoint now) const
+{
+    std::optional<TimePoint> next;
+    const auto consider = [&next](const std::optional<TimePoint>& at) {
+        if (at && (!next || *at < *next)) {
+            next = at;
+        }
+    };
+    for (const std::size_t index : m_running) {
+        if (m_operations[index].endsByItself()) {
+            consider(m_operations[index].endsAt);
+        }
+    }
+    for (const ModelNode& node : m_nodes) {
+        if (!node.dead) {
+            consider(node.bootsAt);
+            consider(node.readyAt);
+        }
+        consider(node.reachableAt);
+        consider(node.revivesAt);
+        if (node.downAt && *node.downAt + kGrace > now) {
+            consider(*node.downAt + kGrace);
+        }
+    }
+    return next;
+}
+
+void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Millis lasting)
+{
+    ModelNode* hit = node(id);
+    if (hit == nullptr) {
+        return;
+    }
+    m_changedAt = now;
+    switch (kind) {
+    case FaultKind::NeverReturns: hit->neverReturns = true; break;
+    case FaultKind::ReturnsOld: hit->returnsOld = true; break;
+    case FaultKind::VerifyFails: hit->verifyFails = true; break;
+    case FaultKind::OperationFails: hit->failNext = 1; break;
+    case FaultKind::Unreachable:
+        hit->cutOff = true;
+        hit->reachableAt = now + lasting;
+        break;
+    case FaultKind::DiskFull: hit->diskFull = true; break;
+    case FaultKind::PeerDies:
+        hit->dead = true;
+        setState(*hit, NodeState::Stopped, now);
+        if (lasting > Millis(0)) {
+            hit->revivesAt = now + lasting;
+        }
+        break;
+    case FaultKind::LeaderMoves:
+        if (hit->answersPeers() && hit->state == NodeState::Ready) {
+            m_leader = id;
+            ++m_term;
+        }
+        break;
+    case FaultKind::AnswerLost: hit->loseNext = 1; break;
+    case FaultKind::CoordinatorKilled: break; // the driver's own
+    }
 }
 
 } // namespace quorate::simulate

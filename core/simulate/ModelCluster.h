@@ -9,6 +9,12 @@
 
 namespace quorate::simulate {
 
+/// How long peers wait before they call a silent node down: 40 s (docs/limits.md, Kubernetes).
+inline constexpr Millis kGrace = Seconds(40);
+
+/// The error of a node, or of the whole cluster, that does not answer.
+Error silent(const ActTarget& target);
+
 /// One node of the model: what is true of it, not what anybody knows.
 struct ModelNode {
     NodeId id;
@@ -85,16 +91,6 @@ public:
     void advance(TimePoint now);
     [[nodiscard]] Result<OperationId> perform(const ActTarget& target, const Act& act,
                                               const QString& key, TimePoint now);
-    [[nodiscard]] Result<OperationStatus> follow(const ActTarget& target,
-                                                 const OperationId& id) const;
-    [[nodiscard]] Result<ProbeOutcome> probe(const ActTarget& target, const QString& key) const;
-    /// What every node that answers sees of the cluster: in the model all see the same. In the
-    /// place of an earlier view, or of an empty one.
-    void view(TimePoint now, ClusterView& seen) const;
-    [[nodiscard]] Observation observe(const ModelNode& node, TimePoint now) const;
-    /// The same in the place of an earlier answer of this node, or of an empty one.
-    void observe(const ModelNode& node, TimePoint now, const ClusterView& seen,
-                 Observation& answer) const;
 
     /// A person works on the node of this step and restarts it, the most that a manual step may do.
     void workOn(const NodeId& id, TimePoint now);
@@ -103,6 +99,11 @@ public:
     [[nodiscard]] ModelNode* node(const NodeId& id);
     [[nodiscard]] const std::vector<ModelNode>& nodes() const { return m_nodes; }
     [[nodiscard]] bool anyAnswers() const;
+    [[nodiscard]] const ModelOperation* operation(const QString& key) const; ///< null: unknown
+    [[nodiscard]] const std::optional<NodeId>& leader() const { return m_leader; }
+    [[nodiscard]] qint64 term() const { return m_term; }
+    [[nodiscard]] const std::vector<StagedPackage>& staged() const { return m_staged; }
+    [[nodiscard]] const std::set<QString>& services() const { return m_services; }
     /// Since when its nodes have given the same answers, but for times.
     [[nodiscard]] TimePoint sameSince(TimePoint now) const;
     /// When they will give others by themselves; nullopt: never.
@@ -125,7 +126,6 @@ private:
     [[nodiscard]] bool isBackLongEnough(const ModelNode& node, TimePoint now) const;
     [[nodiscard]] Millis durationOf(const Act& act);
     [[nodiscard]] bool drainsPods() const;
-    [[nodiscard]] const ModelOperation* operation(const QString& key) const;
     void startNode(ModelNode& node);
 
     const procedure::Plan* m_plan;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Loader.h"
 #include "core/procedure/Planner.h"
+#include "core/simulate/ModelAnswers.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
 
@@ -37,7 +38,7 @@ ClusterSnapshot kubernetes(int nodes)
         NodeRecord& record = snapshot.nodes.emplace_back(
             NodeRecord{.id = node.id, .name = node.id.value, .address = node.id.value});
         record.attemptedAt = like.plannedAt;
-        record.last = model.observe(node, like.plannedAt);
+        record.last = ModelAnswers(model).observe(node, like.plannedAt);
     }
     return snapshot;
 }

@@ -2,6 +2,7 @@
 #include "core/base/Clock.h"
 #include "core/procedure/Loader.h"
 #include "core/procedure/Planner.h"
+#include "core/simulate/ModelAnswers.h"
 #include "core/simulate/Scenarios.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
@@ -236,7 +237,7 @@ TEST(Simulator, TheProceduresThatComeWithQuorateAreSafe)
                 record.name = node.id.value;
                 record.address = node.id.value;
                 record.attemptedAt = like.plannedAt;
-                record.last = model.observe(node, like.plannedAt);
+                record.last = ModelAnswers(model).observe(node, like.plannedAt);
                 snapshot.nodes.push_back(record);
             }
             Package package;

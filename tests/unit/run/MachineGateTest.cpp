@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who may leave, and when: the machine asks the gate.
-#include "core/run/detail/Engine.h"
+#include "core/run/detail/Progress.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"
 

@@ -3,6 +3,7 @@
 
 #include "core/platform/Platform.h"
 #include "core/run/Journal.h"
+#include "core/simulate/ModelAnswers.h"
 #include "core/simulate/ModelCluster.h"
 #include "tests/unit/runner/ManualTime.h"
 
@@ -66,7 +67,8 @@ public:
             return ready<Observation>(
                 fail(ErrorKind::Timeout, QStringLiteral("no-answer"), QStringLiteral("silent")));
         }
-        return ready<Observation>(cluster.observe(asked, m_time.clock.now()));
+        return ready<Observation>(
+            simulate::ModelAnswers(cluster).observe(asked, m_time.clock.now()));
     }
     [[nodiscard]] Async<OperationId>
     perform(ActTarget target, Act act, platform::IdempotencyKey key, std::stop_token stop) override
@@ -87,13 +89,13 @@ public:
                                                 std::stop_token) override
     {
         cluster.advance(m_time.clock.now());
-        return ready<OperationStatus>(cluster.follow(target, operation));
+        return ready<OperationStatus>(simulate::ModelAnswers(cluster).follow(target, operation));
     }
     [[nodiscard]] Async<ProbeOutcome> probe(ActTarget target, Act, platform::IdempotencyKey key,
                                             std::optional<Observation>, std::stop_token) override
     {
         cluster.advance(m_time.clock.now());
-        return ready<ProbeOutcome>(cluster.probe(target, key.value));
+        return ready<ProbeOutcome>(simulate::ModelAnswers(cluster).probe(target, key.value));
     }
     [[nodiscard]] Async<std::vector<StagedPackage>>
     stage(Package, std::vector<NodeId>, platform::StagingListener, std::stop_token) override

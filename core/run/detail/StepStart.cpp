@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/detail/StepStart.h"
+
 #include "core/procedure/Checks.h"
-#include "core/run/detail/Engine.h"
-#include "core/run/detail/Timing.h"
+#include "core/run/detail/Order.h"
+#include "core/run/detail/Waits.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace quorate::run::detail {
 
@@ -21,43 +24,33 @@ bool isOnlyForLeading(const quorum::GateVerdict& gate)
 
 } // namespace
 
-/// Every node was asked after this stage began, whatever it answered.
-bool Engine::isRoundComplete() const
-{
-    const ClusterSnapshot& snapshot = *m_state.live.snapshot;
-    const auto asked = [this](const NodeRecord& record) {
-        return record.address.isEmpty()
-               || (record.attemptedAt && *record.attemptedAt >= m_state.stageSince);
-    };
-    return !snapshot.nodes.empty() && std::ranges::all_of(snapshot.nodes, asked);
-}
-
 /// The answer of the step's own node, when it is one that was asked for after this stage began.
-const Observation* Engine::freshOwn() const
+const Observation* StepStart::freshOwn() const
 {
-    const NodeRecord* record = step().node ? m_state.live.snapshot->node(*step().node) : nullptr;
+    const NodeRecord* record =
+        m_flow.step().node ? m_state.live.snapshot->node(*m_flow.step().node) : nullptr;
     const bool fresh = record != nullptr && record->isReachable() && record->attemptedAt
                        && *record->attemptedAt >= m_state.stageSince;
     return fresh ? &*record->last : nullptr;
 }
 
-void Engine::judgeLook()
+void StepStart::judgeLook()
 {
     if (!isConditionJudged()) {
         return;
     }
-    switch (step().kind) {
+    switch (m_flow.step().kind) {
     case StepKind::Checks: judgeChecks(); return;
     case StepKind::Gate: judgeGate(); return;
     case StepKind::WaitBack:
-        enterStage(Stage::WaitBack);
-        progress().state = StepState::Waiting;
-        judgeWaitBack();
+        m_flow.enterStage(Stage::WaitBack);
+        m_flow.progress().state = StepState::Waiting;
+        Waits(m_flow).judgeWaitBack();
         return;
     case StepKind::WaitAllReady:
-        enterStage(Stage::WaitReady);
-        progress().state = StepState::Waiting;
-        judgeWaitReady();
+        m_flow.enterStage(Stage::WaitReady);
+        m_flow.progress().state = StepState::Waiting;
+        Waits(m_flow).judgeWaitReady();
         return;
     case StepKind::Act:
     case StepKind::Manual: prepareAct(); return;
@@ -65,35 +58,36 @@ void Engine::judgeLook()
 }
 
 /// True when the step is to be carried out now; false when it waits for an answer, or was skipped.
-bool Engine::isConditionJudged()
+bool StepStart::isConditionJudged()
 {
     const auto skip = [this](const QString& why) {
-        finishStep(StepState::Skipped, why);
-        nextStep();
+        m_flow.finishStep(StepState::Skipped, why);
+        m_flow.nextStep();
         return false;
     };
-    if (step().closesObligation) {
-        const auto found =
-            std::ranges::find(m_state.obligations, *step().closesObligation, &ObligationView::id);
+    if (m_flow.step().closesObligation) {
+        const auto found = std::ranges::find(m_state.obligations, *m_flow.step().closesObligation,
+                                             &ObligationView::id);
         if (found != m_state.obligations.end() && !found->openedAt) {
             return skip(QStringLiteral("nothing to undo"));
         }
     }
-    const bool holdsItOut = step().node && m_state.nodeOut == step().node;
-    if (step().when == When::Always || !step().node
-        || (step().kind == StepKind::WaitBack && holdsItOut)) {
+    const bool holdsItOut = m_flow.step().node && m_state.nodeOut == m_flow.step().node;
+    if (m_flow.step().when == When::Always || !m_flow.step().node
+        || (m_flow.step().kind == StepKind::WaitBack && holdsItOut)) {
         return true; // a node that we hold out is always waited for
     }
     const Observation* own = freshOwn();
     if (own == nullptr) {
-        m_state.live.memory.missing = QStringLiteral("%1 has not answered").arg(step().node->value);
+        m_state.live.memory.missing =
+            QStringLiteral("%1 has not answered").arg(m_flow.step().node->value);
         return false;
     }
-    switch (step().when) {
+    switch (m_flow.step().when) {
     case When::Always: return true;
     case When::UpdatesAvailable:
         return own->self.updatesAvailable.value_or(false)
-               || skip(areUpdatesLookedFor(m_plan, m_state, *step().node)
+               || skip(areUpdatesLookedFor(m_plan, m_state, *m_flow.step().node)
                            ? QStringLiteral("no updates are offered")
                            : QStringLiteral("nobody has looked for updates"));
     case When::RebootNeeded:
@@ -101,12 +95,12 @@ bool Engine::isConditionJudged()
                || skip(QStringLiteral("no restart is needed"));
     case When::NotOnTarget:
         if (own->self.version == m_plan.targetVersion) {
-            progress().onTarget = true;
+            m_flow.progress().onTarget = true;
             return skip(QStringLiteral("it is on %1 already").arg(m_plan.targetVersion.toString()));
         }
         return true;
     case When::RestartedSinceGate: {
-        const auto atGate = m_state.bootIdAtGate.find(*step().node);
+        const auto atGate = m_state.bootIdAtGate.find(*m_flow.step().node);
         const bool restarted =
             atGate != m_state.bootIdAtGate.end() && atGate->second != own->self.bootId;
         return restarted || skip(QStringLiteral("it has not restarted"));
@@ -115,15 +109,15 @@ bool Engine::isConditionJudged()
     return true;
 }
 
-void Engine::judgeChecks()
+void StepStart::judgeChecks()
 {
-    if (!isRoundComplete()) {
+    if (!m_flow.isRoundComplete()) {
         m_state.live.memory.missing = QStringLiteral("not every node was asked yet");
         return;
     }
     procedure::CheckContext context;
-    context.now = m_at;
-    context.nextNode = step().node;
+    context.now = m_flow.now();
+    context.nextNode = m_flow.step().node;
     context.doneNodes = doneNodes(m_plan, m_state);
     context.targetVersion = m_plan.targetVersion;
     context.policy = m_plan.policy;
@@ -138,53 +132,49 @@ void Engine::judgeChecks()
         context.packageSha256 = m_plan.package->sha256;
         context.packageBytes = m_plan.package->sizeBytes;
     }
-    std::vector<procedure::CheckSpec> specs = m_plan.checks;
-    if (step().node) {
-        std::erase_if(specs, [](const procedure::CheckSpec& spec) { return !spec.beforeEachNode; });
-    }
     QStringList blocking;
     QStringList unknown;
     QStringList warnings;
     QStringList accepted;
     for (const procedure::CheckResult& result :
-         procedure::runChecks(specs, *m_state.live.snapshot, context)) {
+         procedure::runChecks(m_plan.checks, *m_state.live.snapshot, context)) {
+        if (result.outcome == procedure::CheckOutcome::Passed) {
+            continue;
+        }
         const QString line =
             result.cure.isEmpty() ? result.text : result.text + QStringLiteral(". ") + result.cure;
         if (result.blocks()) {
             (result.outcome == procedure::CheckOutcome::Unknown ? unknown : blocking).append(line);
-        } else if (result.severity == Severity::Warning
-                   && result.outcome != procedure::CheckOutcome::Passed) {
+        } else if (result.severity == Severity::Warning) {
             const bool known = std::ranges::find(m_state.acceptedWarnings, result.id)
                                != m_state.acceptedWarnings.end();
             (known ? accepted : warnings).append(known ? result.id : line);
         }
     }
     if (!blocking.isEmpty()) {
-        pause(attentionFor(m_plan, m_state, QStringLiteral("checks-failed"),
-                           blocking.join(QStringLiteral("; "))));
+        m_flow.pause(QStringLiteral("checks-failed"), blocking.join(QStringLiteral("; ")));
     } else if (!unknown.isEmpty()) {
         m_state.live.memory.missing = unknown.join(QStringLiteral("; "));
     } else if (!warnings.isEmpty()) {
-        pause(attentionFor(m_plan, m_state, QStringLiteral("warnings-not-accepted"),
-                           warnings.join(QStringLiteral("; "))));
+        m_flow.pause(QStringLiteral("warnings-not-accepted"), warnings.join(QStringLiteral("; ")));
     } else {
-        finishStep(
+        m_flow.finishStep(
             StepState::Done,
             accepted.isEmpty()
                 ? QStringLiteral("all checks passed")
                 : QStringLiteral("passed; accepted: %1").arg(accepted.join(QStringLiteral(", "))));
-        nextStep();
+        m_flow.nextStep();
     }
 }
 
 /// While this run waited, somebody else may have upgraded the cluster. Nobody is taken out of
 /// service for nothing then, and no node goes back to an older version.
-bool Engine::isOutdated()
+bool StepStart::isOutdated()
 {
-    const auto planned = m_plan.sourceVersions.find(*step().node);
+    const auto planned = m_plan.sourceVersions.find(*m_flow.step().node);
     const Observation* own = freshOwn();
     if (!m_plan.package || own == nullptr || planned == m_plan.sourceVersions.end()
-        || own->self.version == planned->second || m_state.nodeOut == step().node) {
+        || own->self.version == planned->second || m_state.nodeOut == m_flow.step().node) {
         return false;
     }
     const auto isOnTarget = [this](const NodeId& node) {
@@ -194,16 +184,16 @@ bool Engine::isOutdated()
     };
     const bool isAllDone =
         doneNodes(m_plan, m_state).empty() && std::ranges::all_of(m_plan.order, isOnTarget);
-    if (isOnTarget(*step().node) && !isAllDone) {
+    if (isOnTarget(*m_flow.step().node) && !isAllDone) {
         return false;
     }
-    pause(attentionFor(m_plan, m_state, QStringLiteral("plan-outdated"),
-                       QStringLiteral("it runs %1, and not %2 any more")
-                           .arg(own->self.version.toString(), planned->second.toString())));
+    m_flow.pause(QStringLiteral("plan-outdated"),
+                 QStringLiteral("it runs %1, and not %2 any more")
+                     .arg(own->self.version.toString(), planned->second.toString()));
     return true;
 }
 
-void Engine::judgeGate()
+void StepStart::judgeGate()
 {
     if (isOutdated()) {
         return;
@@ -212,40 +202,41 @@ void Engine::judgeGate()
     if (!mayLeave(&sentence)) {
         return;
     }
-    if (const NodeRecord* record = m_state.live.snapshot->node(*step().node);
+    if (const NodeRecord* record = m_state.live.snapshot->node(*m_flow.step().node);
         record != nullptr && record->last) {
-        m_state.bootIdAtGate[*step().node] = record->last->self.bootId;
+        m_state.bootIdAtGate[*m_flow.step().node] = record->last->self.bootId;
     }
-    finishStep(StepState::Done, sentence);
-    nextStep();
+    m_flow.finishStep(StepState::Done, sentence);
+    m_flow.nextStep();
 }
 
 /// True after a Yes, with its sentence where one is wanted. A No pauses the run; an Unknown is
 /// asked again until the limit.
-bool Engine::mayLeave(QString* sentence)
+bool StepStart::mayLeave(QString* sentence)
 {
-    const NodeId leaving = *step().node;
-    if (!m_guards.gate) {
+    const NodeId leaving = *m_flow.step().node;
+    if (!m_flow.guards().gate) {
         return true;
     }
-    if (m_guards.oneAtATime && m_state.nodeOut && *m_state.nodeOut != leaving) {
-        pause(attentionFor(m_plan, m_state, QStringLiteral("gate-refused"),
-                           QStringLiteral("%1 is still out").arg(m_state.nodeOut->value)));
+    if (m_flow.guards().oneAtATime && m_state.nodeOut && *m_state.nodeOut != leaving) {
+        m_flow.pause(QStringLiteral("gate-refused"),
+                     QStringLiteral("%1 is still out").arg(m_state.nodeOut->value));
         return false;
     }
-    if (m_guards.gateFresh && !isRoundComplete()) {
+    if (m_flow.guards().gateFresh && !m_flow.isRoundComplete()) {
         m_state.live.memory.missing = QStringLiteral("not every node was asked yet");
         return false;
     }
     quorum::GateRequest request;
     request.leaving = leaving;
     request.drainOnly = drainsOnly(m_plan, m_state.current);
-    request.verb = request.drainOnly ? QStringLiteral("is drained") : verbOf(step());
-    request.permanent = step().act && std::holds_alternative<act::Shutdown>(*step().act);
-    request.expected = step().expected;
+    request.verb = request.drainOnly ? QStringLiteral("is drained") : verbOf(m_flow.step());
+    request.permanent =
+        m_flow.step().act && std::holds_alternative<act::Shutdown>(*m_flow.step().act);
+    request.expected = m_flow.step().expected;
     for (int index = m_state.current + 1; index < static_cast<int>(m_plan.steps.size()); ++index) {
         const procedure::PlanStep& next = stepAt(m_plan, index);
-        if (next.node != step().node
+        if (next.node != m_flow.step().node
             || (request.drainOnly && next.kind == procedure::StepKind::Gate)) {
             break;
         }
@@ -254,22 +245,22 @@ bool Engine::mayLeave(QString* sentence)
     // The only node of a cluster: the plan and its forecast have said that the service stops.
     request.outageAccepted = m_plan.voters == 1;
     // Who is out already is not spared anything by another order.
-    if (m_guards.leaderLast && m_state.nodeOut != leaving
+    if (m_flow.guards().leaderLast && m_state.nodeOut != leaving
         && std::ranges::find(m_state.postponed, leaving) == m_state.postponed.end()) {
         request.stillToLeave = stillToLeave(m_plan, m_state, leaving);
     }
-    if (m_state.nodeOut && (*m_state.nodeOut == leaving || !m_guards.oneAtATime)) {
+    if (m_state.nodeOut && (*m_state.nodeOut == leaving || !m_flow.guards().oneAtATime)) {
         request.heldByUs.push_back(*m_state.nodeOut);
     }
     request.explains = false;
     request.tells = sentence != nullptr;
-    quorum::GateVerdict verdict = quorum::decideLeave(reading(), request);
+    quorum::GateVerdict verdict = quorum::decideLeave(m_flow.reading(), request);
     if (verdict.verdict != quorum::Verdict::Yes) {
         request.explains = true;
-        verdict = quorum::decideLeave(reading(), request);
+        verdict = quorum::decideLeave(m_flow.reading(), request);
     }
     quorum::Verdict judged = verdict.verdict;
-    if (!m_guards.oneAtATime) { // the planted defect: others that are out do not matter
+    if (!m_flow.guards().oneAtATime) { // the planted defect: others that are out do not matter
         judged = quorum::Verdict::Yes;
         for (const quorum::GateReason& reason : verdict.reasons) {
             const bool ignored = reason.rule == quorum::GateRule::NobodyElseLeaving;
@@ -284,17 +275,17 @@ bool Engine::mayLeave(QString* sentence)
         return true;
     case quorum::Verdict::No:
         if (isOnlyForLeading(verdict)) {
-            letOthersGoFirst();
+            letOthersGoFirst(m_flow);
             return false;
         }
-        pause(attentionFor(m_plan, m_state, QStringLiteral("gate-refused"), verdict.refusal));
+        m_flow.pause(QStringLiteral("gate-refused"), verdict.refusal);
         return false;
     case quorum::Verdict::Unknown: m_state.live.memory.missing = verdict.refusal; return false;
     }
     return false;
 }
 
-bool Engine::isStagedAsPlanned(const Observation& own)
+bool StepStart::isStagedAsPlanned(const Observation& own)
 {
     const auto& staged = own.self.stagedPackages;
     const auto& wanted = *m_plan.package;
@@ -313,53 +304,55 @@ bool Engine::isStagedAsPlanned(const Observation& own)
                         QString::fromLatin1(wanted.sha256.toHex().left(16)));
     }
     if (!what.isEmpty()) {
-        pause(attentionFor(m_plan, m_state, QStringLiteral("package-changed"), what));
+        m_flow.pause(QStringLiteral("package-changed"), what);
     }
     return what.isEmpty();
 }
 
-void Engine::prepareAct()
+void StepStart::prepareAct()
 {
-    if (!step().act) {
-        failOperation(makeError(ErrorKind::Validation, QStringLiteral("no-act"),
-                                QStringLiteral("The plan does not say what this step does")));
+    if (!m_flow.step().act) {
+        m_flow.failOperation(
+            makeError(ErrorKind::Validation, QStringLiteral("no-act"),
+                      QStringLiteral("The plan does not say what this step does")));
         return;
     }
     const Observation* own = freshOwn();
-    if (step().node && own == nullptr && step().kind == StepKind::Act) {
-        m_state.live.memory.missing = QStringLiteral("%1 has not answered").arg(step().node->value);
+    if (m_flow.step().node && own == nullptr && m_flow.step().kind == StepKind::Act) {
+        m_state.live.memory.missing =
+            QStringLiteral("%1 has not answered").arg(m_flow.step().node->value);
         return;
     }
-    if (takesAway(step()) && m_guards.gateAgain && !mayLeave(nullptr)) {
+    if (takesAway(m_flow.step()) && m_flow.guards().gateAgain && !mayLeave(nullptr)) {
         return;
     }
-    if (isInstall(step()) && step().kind == StepKind::Act && m_plan.package && own != nullptr
-        && !isStagedAsPlanned(*own)) {
+    if (isInstall(m_flow.step()) && m_flow.step().kind == StepKind::Act && m_plan.package
+        && own != nullptr && !isStagedAsPlanned(*own)) {
         return;
     }
     const std::optional<TimePoint>& expires = m_state.live.memory.leaseExpiresAt;
     if (m_state.lease == LeaseState::Lost) {
-        pause(attentionFor(m_plan, m_state, QStringLiteral("lease-lost"), QString()));
+        m_flow.pause(QStringLiteral("lease-lost"), QString());
         return;
     }
-    if (m_state.lease != LeaseState::Held || (expires && m_at >= *expires)) {
-        takeLease(Stage::Look, false);
+    if (m_state.lease != LeaseState::Held || (expires && m_flow.now() >= *expires)) {
+        m_flow.takeLease(Stage::Look, false);
         return;
     }
     send();
 }
 
-void Engine::send()
+void StepStart::send()
 {
-    const procedure::PlanStep& sending = step();
+    const procedure::PlanStep& sending = m_flow.step();
     if (std::exchange(m_state.newKey, false)) {
         ++m_state.generation;
     }
     ++m_state.tries;
-    ++progress().attempts;
-    progress().state = StepState::Running;
+    ++m_flow.progress().attempts;
+    m_flow.progress().state = StepState::Running;
     m_state.operation.reset();
-    m_state.limitFrom = m_at;
+    m_state.limitFrom = m_flow.now();
     const Observation* own = freshOwn();
     m_state.before = own != nullptr ? std::optional(*own) : std::nullopt;
     if (takesAway(sending)) {
@@ -373,15 +366,15 @@ void Engine::send()
         }
         m_state.bootIdAtGate.try_emplace(*sending.node, own->self.bootId);
     }
-    openObligation();
+    m_flow.openObligation();
     if (sending.kind == StepKind::Manual) {
-        enterStage(Stage::Ask);
-        progress().state = StepState::Waiting;
+        m_flow.enterStage(Stage::Ask);
+        m_flow.progress().state = StepState::Waiting;
         return;
     }
-    enterStage(Stage::Sent);
-    m_effects.push_back(
-        effect::Perform{target(), *sending.act, keyOf(m_state, sending), m_state.serial});
+    m_flow.enterStage(Stage::Sent);
+    m_flow.request(
+        effect::Perform{m_flow.target(), *sending.act, keyOf(m_state, sending), m_state.serial});
 }
 
 } // namespace quorate::run::detail

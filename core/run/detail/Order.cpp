@@ -1,17 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Another order of the nodes that are still to come, when the leader has changed since the plan.
-#include "core/run/detail/Engine.h"
+#include "core/run/detail/Order.h"
 
 #include <algorithm>
 
-namespace quorate::run {
+namespace quorate::run::detail {
 
-const procedure::Plan& planOf(const procedure::Plan& made, const RunState& state)
-{
-    return state.rearranged ? *state.rearranged : made;
-}
-
-namespace detail {
 namespace {
 
 using procedure::Plan;
@@ -59,31 +52,29 @@ int endOfTurns(const Plan& made, int from)
 
 } // namespace
 
-/// Its turn comes after that of all others; once only, so that nobody waits for ever for a cluster
-/// that goes on electing the node whose turn it is.
-void Engine::letOthersGoFirst()
+void letOthersGoFirst(Flow& flow)
 {
-    const NodeId node = *step().node;
-    m_state.postponed.push_back(node);
-    const int first = firstOfTurn(m_plan, m_state.current, node);
-    const int middle = nextNodesStep(m_plan, m_state.current, node);
-    const int last = endOfTurns(m_made, m_state.current);
+    RunState& state = flow.state();
+    const NodeId node = *flow.step().node;
+    state.postponed.push_back(node);
+    const int first = firstOfTurn(flow.plan(), state.current, node);
+    const int middle = nextNodesStep(flow.plan(), state.current, node);
+    const int last = endOfTurns(flow.planAsMade(), state.current);
     if (middle < last) {
         const auto rotate = [&](auto& steps) {
             std::rotate(steps.begin() + first, steps.begin() + middle, steps.begin() + last);
         };
-        std::fill(m_state.steps.begin() + first, m_state.steps.begin() + middle, StepProgress{});
-        m_state.steps[static_cast<std::size_t>(first)].result =
+        std::fill(state.steps.begin() + first, state.steps.begin() + middle, StepProgress{});
+        state.steps[static_cast<std::size_t>(first)].result =
             QStringLiteral("postponed: %1 leads now, so the others go first").arg(node.value);
-        auto plan = std::make_shared<Plan>(m_plan);
+        auto plan = std::make_shared<Plan>(flow.plan());
         rotate(plan->steps);
-        rotate(m_state.steps);
+        rotate(state.steps);
         std::erase(plan->order, node);
         plan->order.push_back(node);
-        m_state.rearranged = std::move(plan); // m_plan is the old one until the next event
+        state.rearranged = std::move(plan); // flow.plan() is the old one until the next event
     }
-    enterStep(first);
+    flow.enterStep(first);
 }
 
-} // namespace detail
-} // namespace quorate::run
+} // namespace quorate::run::detail

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/base/Refusal.h"
 #include "core/run/detail/Engine.h"
+
+#include "core/base/Refusal.h"
+#include "core/base/Text.h"
+#include "core/run/detail/Commands.h"
+#include "core/run/detail/StepStart.h"
 #include "core/run/detail/Timing.h"
+#include "core/run/detail/Waits.h"
 
 #include <algorithm>
 
 namespace quorate::run::detail {
+
 namespace {
 
 /// Before that the count only says who was quick. A member without an address cannot be asked.
@@ -33,6 +39,28 @@ bool saysTheSame(const VotersPoint& left, const VotersPoint& right)
 
 } // namespace
 
+Reaction Engine::run(const RunEvent& occurred)
+{
+    if (occurred.memory) {
+        m_state.live.memory = *occurred.memory;
+    }
+    const Memory decidedOn = m_state.live.memory;
+    m_state.live.lastEventAt = m_flow.now();
+    const bool accepted =
+        std::visit([this](const auto& body) { return handle(body); }, occurred.body);
+    // Whoever looks at this run from another program knows it by its journal.
+    const QString& missing = m_state.live.memory.missing;
+    if (accepted && missing != decidedOn.missing
+        && withoutNumbers(missing) != withoutNumbers(decidedOn.missing)) {
+        m_flow.touch();
+    }
+    Reaction reaction{m_flow.takeEffects(), {}, accepted};
+    if (m_flow.isTouched()) {
+        reaction.record = RunEvent{m_flow.now(), occurred.body, decidedOn};
+    }
+    return reaction;
+}
+
 bool Engine::handle(const event::Started& started)
 {
     if (m_state.phase != RunPhase::Ready) {
@@ -41,10 +69,10 @@ bool Engine::handle(const event::Started& started)
     m_state.id = started.run;
     m_state.startedBy = started.startedBy;
     m_state.acceptedWarnings = started.acceptedWarnings;
-    m_state.startedAt = m_at;
+    m_state.startedAt = m_flow.now();
     m_state.phase = RunPhase::Running;
-    takeLease(Stage::Between, false);
-    m_effects.push_back(effect::LookNow{});
+    m_flow.takeLease(Stage::Between, false);
+    m_flow.request(effect::LookNow{});
     return true;
 }
 
@@ -58,7 +86,7 @@ bool Engine::handle(const event::Observed& observed)
         return true; // only shown: a replay, which has no overlay, would judge it
     }
     // At every look: the count can change by the peers' word, or by time alone.
-    if (everyNodeWasAsked(*observed.snapshot)) {
+    if (!observed.repeats && everyNodeWasAsked(*observed.snapshot)) {
         countVoters();
     }
     if (m_state.phase == RunPhase::Paused) {
@@ -66,14 +94,14 @@ bool Engine::handle(const event::Observed& observed)
     }
     switch (m_state.stage) {
     case Stage::LookAll:
-        if (isRoundComplete()) {
-            reenter(m_state.stageBefore);
+        if (m_flow.isRoundComplete()) {
+            m_flow.reenter(m_state.stageBefore);
         }
         break;
-    case Stage::Look: judgeLook(); break;
-    case Stage::WaitBack: judgeWaitBack(); break;
-    case Stage::WaitReady: judgeWaitReady(); break;
-    case Stage::Verify: judgeVerify(); break;
+    case Stage::Look: StepStart(m_flow).judgeLook(); break;
+    case Stage::WaitBack: Waits(m_flow).judgeWaitBack(); break;
+    case Stage::WaitReady: Waits(m_flow).judgeWaitReady(); break;
+    case Stage::Verify: Waits(m_flow).judgeVerify(); break;
     case Stage::Idle:
     case Stage::Between:
     case Stage::Lease:
@@ -83,37 +111,8 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::RetryPause:
     case Stage::Ask: break;
     }
-    checkDeadline();
+    m_flow.checkDeadline();
     return true;
-}
-
-const quorum::Reading& Engine::reading()
-{
-    if (!m_reading) {
-        quorum::Policy policy = m_plan.policy;
-        if (!m_guards.gateFresh) {
-            policy.freshnessMax = std::chrono::hours(24);
-        }
-        m_reading = quorum::read(*m_state.live.snapshot, m_at, policy);
-    }
-    return *m_reading;
-}
-
-void Engine::countVoters()
-{
-    const quorum::VoterCount now = quorum::countVoters(reading());
-    const VotersPoint point{m_at, now.ready, now.voters, isCountKnown(now)};
-    std::vector<VotersPoint>& seen = m_state.votersSeen;
-    if (seen.empty() || !saysTheSame(seen.back(), point)) {
-        seen.push_back(point);
-        touch();
-    }
-}
-
-bool Engine::isWaitedFor(int serial, Stage stage) const
-{
-    return !isEnded(m_state.phase) && m_state.phase != RunPhase::Paused && !m_state.live.overlay
-           && m_state.stage == stage && m_state.serial == serial;
 }
 
 bool Engine::handle(const event::Performed& performed)
@@ -123,16 +122,16 @@ bool Engine::handle(const event::Performed& performed)
     }
     if (performed.answer) {
         m_state.operation = *performed.answer;
-        enterStage(Stage::Follow);
-        m_effects.push_back(effect::Follow{target(), *performed.answer, m_state.serial, Millis(0)});
+        m_flow.enterStage(Stage::Follow);
+        m_flow.request(
+            effect::Follow{m_flow.target(), *performed.answer, m_state.serial, Millis(0)});
     } else if (isRefusal(performed.answer.error())) {
-        failOperation(performed.answer.error());
-    } else if (!m_guards.probeBeforeResend) {
+        m_flow.failOperation(performed.answer.error());
+    } else if (!m_flow.guards().probeBeforeResend) {
         m_state.newKey = true; // the planted defect: an unanswered act counts as not begun
-        enterStage(Stage::Look);
-        m_effects.push_back(effect::LookNow{});
+        m_flow.lookIn(Stage::Look);
     } else {
-        startProbe(pollPause(m_plan));
+        m_flow.startProbe(pollPause(m_plan));
     }
     return true;
 }
@@ -143,19 +142,19 @@ bool Engine::handle(const event::Followed& followed)
         return false;
     }
     const auto again = [this] {
-        m_effects.push_back(effect::Follow{target(), m_state.operation.value_or(OperationId{}),
-                                           m_state.serial, pollPause(m_plan)});
+        m_flow.request(effect::Follow{m_flow.target(), m_state.operation.value_or(OperationId{}),
+                                      m_state.serial, pollPause(m_plan)});
     };
     if (!followed.answer) {
         if (followed.answer.error().kind == ErrorKind::NotFound) {
             m_state.operation.reset();
-            startProbe(Millis(0)); // a node that lost its list of operations still knows keys, or
-                                   // shows the outcome
+            m_flow.startProbe(Millis(0)); // a node that lost its list of operations still knows
+                                          // keys, or shows the outcome
             return true;
         }
         m_state.live.progressText = describe(followed.answer.error());
         again(); // a node that restarts does not answer for minutes; the step's limit ends this
-        checkDeadline();
+        m_flow.checkDeadline();
         return true;
     }
     const OperationStatus& status = *followed.answer;
@@ -164,15 +163,15 @@ bool Engine::handle(const event::Followed& followed)
     m_state.live.memory.missing = status.heldUpBy;
     switch (status.state) {
     case OperationStatus::State::Running: again(); break;
-    case OperationStatus::State::Succeeded: operationSucceeded(status.message); break;
+    case OperationStatus::State::Succeeded: m_flow.operationSucceeded(status.message); break;
     case OperationStatus::State::Failed:
-        failOperation(status.error.value_or(
+        m_flow.failOperation(status.error.value_or(
             makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
                       status.message.isEmpty() ? QStringLiteral("The node reports a failure")
                                                : status.message)));
         break;
     }
-    checkDeadline();
+    m_flow.checkDeadline();
     return true;
 }
 
@@ -182,22 +181,25 @@ bool Engine::handle(const event::Probed& probed)
         return false;
     }
     const auto again = [this] {
-        m_effects.push_back(effect::Probe{target(), *step().act, keyOf(m_state, step()),
-                                          m_state.before, m_state.serial, pollPause(m_plan)});
+        m_flow.request(effect::Probe{m_flow.target(), *m_flow.step().act,
+                                     keyOf(m_state, m_flow.step()), m_state.before, m_state.serial,
+                                     pollPause(m_plan)});
     };
     if (!probed.answer) {
         m_state.live.memory.missing = describe(probed.answer.error());
         again();
-        checkDeadline();
+        m_flow.checkDeadline();
         return true;
     }
     switch (*probed.answer) {
-    case ProbeOutcome::Done: operationSucceeded(QStringLiteral("found done when asked")); break;
+    case ProbeOutcome::Done:
+        m_flow.operationSucceeded(QStringLiteral("found done when asked"));
+        break;
     case ProbeOutcome::Running:
         if (m_state.operation) {
-            enterStage(Stage::Follow);
-            m_effects.push_back(
-                effect::Follow{target(), *m_state.operation, m_state.serial, pollPause(m_plan)});
+            m_flow.enterStage(Stage::Follow);
+            m_flow.request(effect::Follow{m_flow.target(), *m_state.operation, m_state.serial,
+                                          pollPause(m_plan)});
         } else {
             m_state.live.memory.missing = QStringLiteral("it is still at work");
             again();
@@ -205,44 +207,24 @@ bool Engine::handle(const event::Probed& probed)
         break;
     case ProbeOutcome::Failed:
         if (!m_state.newKey && m_state.tries > 0) {
-            failOperation(makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                                    QStringLiteral("The node began it, and says that it failed")));
+            m_flow.failOperation(
+                makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
+                          QStringLiteral("The node began it, and says that it failed")));
             break;
         }
         m_state.newKey = true;
-        touch();
-        foundNotDone();
+        m_flow.touch();
+        m_flow.foundNotDone();
         break;
-    case ProbeOutcome::NotDone: foundNotDone(); break;
+    case ProbeOutcome::NotDone: m_flow.foundNotDone(); break;
     case ProbeOutcome::Unknown:
         m_state.live.memory.missing =
             QStringLiteral("the cluster cannot tell yet whether it was done");
         again();
         break;
     }
-    checkDeadline();
+    m_flow.checkDeadline();
     return true;
-}
-
-/// It is certain that the act has not taken effect: so it may be sent again, after the gate was
-/// asked again, by the step's own policy or because a person said so (who sets the tries to 0).
-void Engine::foundNotDone()
-{
-    if (m_state.newKey && m_state.tries > 0 && progress().state == StepState::Failed) {
-        // It has failed, and nobody has said that it is to be sent again.
-        failOperation(makeError(ErrorKind::Server, {}, progress().result));
-    } else if (m_state.tries >= std::max(step().retry.attemptsMax, 1)) {
-        failOperation(
-            makeError(ErrorKind::Server, QStringLiteral("not-begun"),
-                      QStringLiteral("It was sent %1 times, and the node never started it")
-                          .arg(m_state.tries)));
-    } else if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, QStringLiteral("not started; the run was cancelled"));
-        nextStep();
-    } else {
-        enterStage(Stage::Look);
-        m_effects.push_back(effect::LookNow{});
-    }
 }
 
 bool Engine::handle(const event::LeaseAnswered& answered)
@@ -255,25 +237,26 @@ bool Engine::handle(const event::LeaseAnswered& answered)
         memory.leaseExpiresAt = *answered.expiresAt;
         memory.leaseRenewAt.reset();
         if (memory.leaseExpiresAt) {
-            memory.leaseRenewAt =
-                m_at + (*memory.leaseExpiresAt - m_at) / 3; // a third of its life: two more tries
+            memory.leaseRenewAt = m_flow.now()
+                                  + (*memory.leaseExpiresAt - m_flow.now())
+                                        / 3; // a third of its life: two more tries
         }
         if (!answered.renewal && m_state.stage == Stage::Lease
             && m_state.phase != RunPhase::Paused) {
-            leaseTaken();
+            m_flow.leaseTaken();
         }
         return true;
     }
     const Error& error = answered.expiresAt.error();
     if (answered.renewal) {
-        const bool expired = memory.leaseExpiresAt && m_at >= *memory.leaseExpiresAt;
+        const bool expired = memory.leaseExpiresAt && m_flow.now() >= *memory.leaseExpiresAt;
         if (m_state.lease == LeaseState::Held && (error.kind == ErrorKind::Conflict || expired)) {
             m_state.lease =
                 error.kind == ErrorKind::Conflict ? LeaseState::Lost : LeaseState::Expired;
             memory.leaseRenewAt.reset();
-            touch();
+            m_flow.touch();
         } else if (m_state.lease == LeaseState::Held) {
-            memory.leaseRenewAt = m_at + pollPause(m_plan) * 2;
+            memory.leaseRenewAt = m_flow.now() + pollPause(m_plan) * 2;
         }
         return true;
     }
@@ -282,27 +265,16 @@ bool Engine::handle(const event::LeaseAnswered& answered)
     }
     memory.missing = describe(error);
     if (error.kind == ErrorKind::Conflict) {
-        pause(attentionFor(m_plan, m_state, QStringLiteral("lease-held"), error.message, error));
+        m_flow.pause(QStringLiteral("lease-held"), error.message, error);
     } else {
-        m_effects.push_back(
+        m_flow.request(
             effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle, pollPause(m_plan)});
-        checkDeadline();
+        m_flow.checkDeadline();
     }
     return true;
 }
 
 bool Engine::handle(const event::LeaseReleased&) { return true; }
-
-void Engine::renewLeaseIfDue()
-{
-    std::optional<TimePoint>& renewAt = m_state.live.memory.leaseRenewAt;
-    if (renewAt && m_at >= *renewAt) {
-        renewAt.reset();
-        if (m_state.lease == LeaseState::Held) {
-            m_effects.push_back(effect::RenewLease{leaseOwner(m_state)});
-        }
-    }
-}
 
 bool Engine::handle(const event::Woke&)
 {
@@ -311,23 +283,11 @@ bool Engine::handle(const event::Woke&)
     }
     renewLeaseIfDue();
     if (m_state.phase != RunPhase::Paused && m_state.stage == Stage::RetryPause && m_state.retryAt
-        && m_at >= *m_state.retryAt) {
-        enterStage(Stage::Look);
-        m_effects.push_back(effect::LookNow{});
+        && m_flow.now() >= *m_state.retryAt) {
+        m_flow.lookIn(Stage::Look);
     }
-    checkDeadline();
+    m_flow.checkDeadline();
     return true;
-}
-
-void Engine::checkDeadline()
-{
-    if (m_state.phase == RunPhase::Paused || isEnded(m_state.phase) || !m_guards.limits) {
-        return;
-    }
-    const std::optional<TimePoint> deadline = deadlineOf(m_plan, m_state);
-    if (deadline && m_at >= *deadline) {
-        limitPassed();
-    }
 }
 
 bool Engine::handle(const event::Interrupted&)
@@ -351,5 +311,37 @@ bool Engine::handle(const event::JournalFailed& failed)
     }
     return true;
 }
+
+void Engine::countVoters()
+{
+    const quorum::VoterCount now = quorum::countVoters(m_flow.reading());
+    const VotersPoint point{m_flow.now(), now.ready, now.voters, isCountKnown(now)};
+    std::vector<VotersPoint>& seen = m_state.votersSeen;
+    if (seen.empty() || !saysTheSame(seen.back(), point)) {
+        seen.push_back(point);
+        m_flow.touch();
+    }
+}
+
+bool Engine::isWaitedFor(int serial, Stage stage) const
+{
+    return !isEnded(m_state.phase) && m_state.phase != RunPhase::Paused && !m_state.live.overlay
+           && m_state.stage == stage && m_state.serial == serial;
+}
+
+void Engine::renewLeaseIfDue()
+{
+    std::optional<TimePoint>& renewAt = m_state.live.memory.leaseRenewAt;
+    if (renewAt && m_flow.now() >= *renewAt) {
+        renewAt.reset();
+        if (m_state.lease == LeaseState::Held) {
+            m_flow.request(effect::RenewLease{leaseOwner(m_state)});
+        }
+    }
+}
+
+bool Engine::handle(const event::Resumed&) { return Commands(m_flow).takeUp(); }
+
+bool Engine::handle(const event::Commanded& commanded) { return Commands(m_flow).obey(commanded); }
 
 } // namespace quorate::run::detail

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/run/detail/Engine.h"
+#include "core/run/detail/Commands.h"
 
 #include <algorithm>
 
 namespace quorate::run::detail {
+
 namespace {
 
 /// Pauses that a problem of the upgrade itself caused: a run that a person ends then has failed.
@@ -25,7 +26,7 @@ bool goesOnByItself(const Attention& attention)
 
 } // namespace
 
-bool Engine::handle(const event::Resumed&)
+bool Commands::takeUp()
 {
     if (m_state.phase == RunPhase::Ready || isEnded(m_state.phase)) {
         return false;
@@ -41,11 +42,11 @@ bool Engine::handle(const event::Resumed&)
     }
     m_state.phase = RunPhase::Resuming;
     const bool midway = m_state.stage == Stage::Lease || m_state.stage == Stage::LookAll;
-    takeLease(midway ? m_state.stageBefore : m_state.stage, true);
+    m_flow.takeLease(midway ? m_state.stageBefore : m_state.stage, true);
     return true;
 }
 
-bool Engine::handle(const event::Commanded& commanded)
+bool Commands::obey(const event::Commanded& commanded)
 {
     if (m_state.live.overlay) {
         return false; // nobody carries it out: it has to be taken up (Resumed) first
@@ -56,7 +57,7 @@ bool Engine::handle(const event::Commanded& commanded)
     if (!isOffered) {
         return false;
     }
-    touch();
+    m_flow.touch();
     switch (commanded.command) {
     case RunCommand::Resume: resumeCommanded(); break;
     case RunCommand::Pause:
@@ -67,23 +68,23 @@ bool Engine::handle(const event::Commanded& commanded)
     case RunCommand::RetryStep:
         m_state.phase = m_state.returnTo;
         m_state.tries = 0;
-        reenter(Stage::Probe);
+        m_flow.reenter(Stage::Probe);
         break;
     case RunCommand::SkipStep: skipCommanded(commanded.by); break;
     case RunCommand::ConfirmDone:
         m_state.phase = m_state.phase == RunPhase::Paused ? m_state.returnTo : m_state.phase;
         m_state.attention.reset();
-        operationSucceeded(QStringLiteral("confirmed by %1").arg(commanded.by));
+        m_flow.operationSucceeded(QStringLiteral("confirmed by %1").arg(commanded.by));
         break;
     case RunCommand::ConfirmNotDone:
-        pause(attentionFor(m_plan, m_state, QStringLiteral("not-done"),
-                           QStringLiteral("%1 says that it is not done").arg(commanded.by)));
+        m_flow.pause(QStringLiteral("not-done"),
+                     QStringLiteral("%1 says that it is not done").arg(commanded.by));
         break;
     }
     return true;
 }
 
-void Engine::resumeCommanded()
+void Commands::resumeCommanded()
 {
     if (m_state.phase == RunPhase::Pausing) {
         m_state.pauseWished = false;
@@ -93,13 +94,13 @@ void Engine::resumeCommanded()
     m_state.phase = m_state.returnTo;
     if (m_state.stage == Stage::Lease || m_state.lease != LeaseState::Held) {
         const bool midway = m_state.stage == Stage::Lease || m_state.stage == Stage::LookAll;
-        takeLease(midway ? m_state.stageBefore : m_state.stage, m_state.current >= 0);
+        m_flow.takeLease(midway ? m_state.stageBefore : m_state.stage, m_state.current >= 0);
         return;
     }
-    reenter(m_state.stage);
+    m_flow.reenter(m_state.stage);
 }
 
-void Engine::cancelCommanded()
+void Commands::cancelCommanded()
 {
     const bool paused = m_state.phase == RunPhase::Paused;
     const QString code = m_state.attention ? m_state.attention->code : QString();
@@ -115,37 +116,38 @@ void Engine::cancelCommanded()
     }
     if (paused && m_state.returnTo == RunPhase::Cancelling) {
         if (m_state.stage != Stage::Between) {
-            finishStep(StepState::Failed,
-                       QStringLiteral("given up: the run was ended by a person"));
+            m_flow.finishStep(StepState::Failed,
+                              QStringLiteral("given up: the run was ended by a person"));
         }
-        finish(m_state.problem ? RunPhase::Failed
-                               : RunPhase::Cancelled); // asked for a second time: leave it as it is
+        m_flow.finish(m_state.problem
+                          ? RunPhase::Failed
+                          : RunPhase::Cancelled); // asked for a second time: leave it as it is
         return;
     }
     m_state.phase = RunPhase::Cancelling;
     m_state.attention.reset();
     if (m_state.current < 0) {
-        nextStep();
+        m_flow.nextStep();
         return;
     }
     if (paused && code == QLatin1String("operation-failed")) {
-        finishStep(StepState::Failed, QStringLiteral("failed; the run was cancelled"));
-        nextStep();
+        m_flow.finishStep(StepState::Failed, QStringLiteral("failed; the run was cancelled"));
+        m_flow.nextStep();
         return;
     }
     cancelAtWork();
 }
 
 /// The step at work is finished when something was sent, dropped when not.
-void Engine::cancelAtWork()
+void Commands::cancelAtWork()
 {
     const auto drop = [this] {
-        finishStep(StepState::Skipped, QStringLiteral("the run was cancelled"));
-        nextStep();
+        m_flow.finishStep(StepState::Skipped, QStringLiteral("the run was cancelled"));
+        m_flow.nextStep();
     };
     switch (m_state.stage) {
     case Stage::Idle:
-    case Stage::Between: nextStep(); return;
+    case Stage::Between: m_flow.nextStep(); return;
     case Stage::Lease:
     case Stage::LookAll:
         m_state.stage = m_state.stageBefore;
@@ -153,8 +155,8 @@ void Engine::cancelAtWork()
             || (!m_state.nodeOut && m_state.stage != Stage::Sent)) {
             cancelAtWork();
         } else {
-            takeLease(m_state.stage,
-                      true); // something of ours is under way: only with the lease again
+            m_flow.takeLease(m_state.stage,
+                             true); // something of ours is under way: only with the lease again
         }
         return;
     case Stage::Look:
@@ -162,8 +164,8 @@ void Engine::cancelAtWork()
     case Stage::WaitReady:
     case Stage::RetryPause:
     case Stage::Verify:
-        if (isWantedWhenCancelling(m_state.current)) {
-            reenter(m_state.stage == Stage::RetryPause ? Stage::Probe : m_state.stage);
+        if (m_flow.isWantedWhenCancelling(m_state.current)) {
+            m_flow.reenter(m_state.stage == Stage::RetryPause ? Stage::Probe : m_state.stage);
         } else {
             drop();
         }
@@ -171,21 +173,21 @@ void Engine::cancelAtWork()
     case Stage::Ask: drop(); return;
     case Stage::Sent:
     case Stage::Follow:
-    case Stage::Probe: reenter(Stage::Probe); return;
+    case Stage::Probe: m_flow.reenter(Stage::Probe); return;
     }
 }
 
-void Engine::skipCommanded(const QString& by)
+void Commands::skipCommanded(const QString& by)
 {
     m_state.phase = m_state.returnTo;
     const bool accepted =
         m_state.attention && m_state.attention->code == QLatin1String("warnings-not-accepted");
     m_state.attention.reset();
-    progress().leftOut = !accepted;
-    finishStep(accepted ? StepState::Done : StepState::Skipped,
-               accepted ? QStringLiteral("warnings accepted by %1").arg(by)
-                        : QStringLiteral("skipped by %1").arg(by));
-    nextStep();
+    m_flow.progress().leftOut = !accepted;
+    m_flow.finishStep(accepted ? StepState::Done : StepState::Skipped,
+                      accepted ? QStringLiteral("warnings accepted by %1").arg(by)
+                               : QStringLiteral("skipped by %1").arg(by));
+    m_flow.nextStep();
 }
 
 } // namespace quorate::run::detail

@@ -1,12 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/run/detail/Engine.h"
+#include "core/run/detail/Flow.h"
+
 #include "core/run/detail/Timing.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace quorate::run::detail {
 
 using procedure::StepKind;
 
-void Engine::enterStage(Stage stage)
+Flow::Flow(const Guards& guards, const procedure::Plan& made, RunState& state, TimePoint at)
+    : m_guards(guards)
+    , m_made(made)
+    , m_rearranged(state.rearranged)
+    , m_plan(planOf(made, state))
+    , m_state(state)
+    , m_at(at)
+{}
+
+void Flow::lookIn(Stage stage)
+{
+    enterStage(stage);
+    request(effect::LookNow{});
+}
+
+void Flow::enterStage(Stage stage)
 {
     m_state.stage = stage;
     m_state.stageSince = m_at;
@@ -16,7 +35,7 @@ void Engine::enterStage(Stage stage)
     touch();
 }
 
-void Engine::enterStep(int index)
+void Flow::enterStep(int index)
 {
     m_state.current = index;
     m_state.attention.reset();
@@ -34,13 +53,12 @@ void Engine::enterStep(int index)
     if (!entered.startedAt) {
         entered.startedAt = m_at;
     }
-    enterStage(Stage::Look);
-    m_effects.push_back(effect::LookNow{});
+    lookIn(Stage::Look);
 }
 
 /// Goes on where a pause or an interruption left off: what may have changed meanwhile is asked
 /// again.
-void Engine::reenter(Stage stage)
+void Flow::reenter(Stage stage)
 {
     if (m_state.phase == RunPhase::Resuming) {
         m_state.phase = m_state.pausedBefore ? RunPhase::Paused : m_state.returnTo;
@@ -69,10 +87,7 @@ void Engine::reenter(Stage stage)
     case Stage::Look:
     case Stage::Verify:
     case Stage::WaitBack:
-    case Stage::WaitReady:
-        enterStage(stage);
-        m_effects.push_back(effect::LookNow{});
-        return;
+    case Stage::WaitReady: lookIn(stage); return;
     case Stage::Sent:
     case Stage::Follow:
     case Stage::Probe:
@@ -81,29 +96,27 @@ void Engine::reenter(Stage stage)
     }
 }
 
-void Engine::takeLease(Stage after, bool lookAll)
+void Flow::takeLease(Stage after, bool lookAll)
 {
     m_state.stageBefore = after;
     m_state.lookAllAfterLease = lookAll;
     m_state.lease = LeaseState::None;
     enterStage(Stage::Lease);
-    m_effects.push_back(
-        effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle, Millis(0)});
+    request(effect::AcquireLease{leaseOwner(m_state), m_plan.procedureTitle, Millis(0)});
 }
 
-void Engine::leaseTaken()
+void Flow::leaseTaken()
 {
     m_state.lease = LeaseState::Held;
     if (m_state.lookAllAfterLease) {
         m_state.lookAllAfterLease = false;
-        enterStage(Stage::LookAll);
-        m_effects.push_back(effect::LookNow{});
+        lookIn(Stage::LookAll);
     } else {
         reenter(m_state.stageBefore);
     }
 }
 
-void Engine::finishStep(StepState outcome, const QString& result)
+void Flow::finishStep(StepState outcome, const QString& result)
 {
     StepProgress& done = progress();
     done.state = outcome;
@@ -118,7 +131,7 @@ void Engine::finishStep(StepState outcome, const QString& result)
     touch();
 }
 
-bool Engine::isWantedWhenCancelling(int index) const
+bool Flow::isWantedWhenCancelling(int index) const
 {
     const procedure::PlanStep& candidate = stepAt(m_plan, index);
     if (candidate.closesObligation) {
@@ -141,7 +154,7 @@ bool Engine::isWantedWhenCancelling(int index) const
            || (std::holds_alternative<act::Reboot>(*candidate.act) && m_state.installedInHold);
 }
 
-void Engine::nextStep()
+void Flow::nextStep()
 {
     const int count = static_cast<int>(m_plan.steps.size());
     for (int index = m_state.current + 1; index < count; ++index) {
@@ -152,9 +165,8 @@ void Engine::nextStep()
         }
         if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling) {
             m_state.stage = Stage::Between;
-            pause(attentionFor(
-                m_plan, m_state, QStringLiteral("paused"),
-                QStringLiteral("Paused before \"%1\"").arg(stepAt(m_plan, index).title)));
+            pause(QStringLiteral("paused"),
+                  QStringLiteral("Paused before \"%1\"").arg(stepAt(m_plan, index).title));
             return;
         }
         enterStep(index);
@@ -166,16 +178,15 @@ void Engine::nextStep()
     }
     for (const ObligationView& obligation : m_state.obligations) {
         if (obligation.isOpen()) {
-            pause(
-                attentionFor(m_plan, m_state, QStringLiteral("obligation-open"),
-                             QStringLiteral("\"%1\" is still to be undone").arg(obligation.title)));
+            pause(QStringLiteral("obligation-open"),
+                  QStringLiteral("\"%1\" is still to be undone").arg(obligation.title));
             return;
         }
     }
     finish(leftOut(m_plan, m_state).isEmpty() ? RunPhase::Succeeded : RunPhase::Failed);
 }
 
-void Engine::finish(RunPhase phase)
+void Flow::finish(RunPhase phase)
 {
     m_state.phase = phase;
     m_state.endedAt = m_at;
@@ -186,12 +197,13 @@ void Engine::finish(RunPhase phase)
     m_state.live.memory.leaseRenewAt.reset();
     if (m_state.lease == LeaseState::Held) {
         m_state.lease = LeaseState::None;
-        m_effects.push_back(effect::ReleaseLease{leaseOwner(m_state)});
+        request(effect::ReleaseLease{leaseOwner(m_state)});
     }
 }
 
-void Engine::pause(Attention attention)
+void Flow::pause(const QString& code, const QString& what, std::optional<Error> error)
 {
+    Attention attention = attentionFor(m_plan, m_state, code, what, std::move(error));
     const bool resumes = m_state.phase == RunPhase::Resuming;
     if (!resumes) {
         m_state.returnTo =
@@ -205,12 +217,10 @@ void Engine::pause(Attention attention)
     touch();
 }
 
-void Engine::limitPassed()
+void Flow::limitPassed()
 {
     const QString missing = m_state.live.memory.missing;
-    const auto stop = [&](const char* code) {
-        pause(attentionFor(m_plan, m_state, QString::fromLatin1(code), missing));
-    };
+    const auto stop = [&](const char* code) { pause(QString::fromLatin1(code), missing); };
     switch (m_state.stage) {
     case Stage::Lease: stop("lease-unreachable"); return;
     case Stage::LookAll:
@@ -240,6 +250,132 @@ void Engine::limitPassed()
     case Stage::RetryPause:
     case Stage::Ask: return;
     }
+}
+
+void Flow::checkDeadline()
+{
+    if (m_state.phase == RunPhase::Paused || isEnded(m_state.phase) || !m_guards.limits) {
+        return;
+    }
+    const std::optional<TimePoint> deadline = deadlineOf(m_plan, m_state);
+    if (deadline && m_at >= *deadline) {
+        limitPassed();
+    }
+}
+
+/// It is certain that the act has not taken effect: so it may be sent again, after the gate was
+/// asked again, by the step's own policy or because a person said so (who sets the tries to 0).
+void Flow::foundNotDone()
+{
+    if (m_state.newKey && m_state.tries > 0 && progress().state == StepState::Failed) {
+        // It has failed, and nobody has said that it is to be sent again.
+        failOperation(makeError(ErrorKind::Server, {}, progress().result));
+    } else if (m_state.tries >= std::max(step().retry.attemptsMax, 1)) {
+        failOperation(
+            makeError(ErrorKind::Server, QStringLiteral("not-begun"),
+                      QStringLiteral("It was sent %1 times, and the node never started it")
+                          .arg(m_state.tries)));
+    } else if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(m_state.current)) {
+        finishStep(StepState::Skipped, QStringLiteral("not started; the run was cancelled"));
+        nextStep();
+    } else {
+        lookIn(Stage::Look);
+    }
+}
+
+void Flow::startProbe(Millis after)
+{
+    enterStage(Stage::Probe);
+    request(effect::Probe{target(), *step().act, keyOf(m_state, step()), m_state.before,
+                          m_state.serial, after});
+}
+
+void Flow::failOperation(const Error& error)
+{
+    const procedure::PlanStep& failed = step();
+    m_state.newKey = true;
+    touch();
+    const bool repeatable = failed.repeatable && failed.act && isRepeatable(*failed.act);
+    if (repeatable && m_state.tries < failed.retry.attemptsMax) {
+        enterStage(Stage::RetryPause);
+        m_state.retryAt = m_at + failed.retry.pause;
+        return;
+    }
+    const QString what = describe(error);
+    if (m_state.phase == RunPhase::Cancelling && !failed.closesObligation) {
+        finishStep(StepState::Failed, what);
+        nextStep();
+        return;
+    }
+    progress().state = StepState::Failed;
+    progress().result = what;
+    if (!failed.act) {
+        m_state.stage = Stage::Look;
+    }
+    pause(QStringLiteral("operation-failed"), error.message, error);
+}
+
+void Flow::operationSucceeded(const QString& text)
+{
+    progress().result = text;
+    if (step().closesObligation && step().act
+        && std::holds_alternative<act::StopService>(*step().act)) {
+        enterStage(Stage::Verify);
+        progress().state = StepState::Waiting;
+        request(effect::LookNow{});
+        return;
+    }
+    closeObligation();
+}
+
+void Flow::openObligation()
+{
+    if (!step().opensObligation) {
+        return;
+    }
+    const auto found =
+        std::ranges::find(m_state.obligations, *step().opensObligation, &ObligationView::id);
+    if (found != m_state.obligations.end() && !found->openedAt) {
+        found->openedAt = m_at;
+    }
+}
+
+/// The step is done; with it the debt that it had to undo.
+void Flow::closeObligation()
+{
+    if (step().closesObligation) {
+        const auto found =
+            std::ranges::find(m_state.obligations, *step().closesObligation, &ObligationView::id);
+        if (found != m_state.obligations.end() && found->openedAt) {
+            found->closedAt = m_at;
+        }
+    }
+    finishStep(StepState::Done,
+               progress().result.isEmpty() ? QStringLiteral("done") : progress().result);
+    nextStep();
+}
+
+/// Every node was asked after this stage began, whatever it answered.
+bool Flow::isRoundComplete() const
+{
+    const ClusterSnapshot& snapshot = *m_state.live.snapshot;
+    const auto asked = [this](const NodeRecord& record) {
+        return record.address.isEmpty()
+               || (record.attemptedAt && *record.attemptedAt >= m_state.stageSince);
+    };
+    return !snapshot.nodes.empty() && std::ranges::all_of(snapshot.nodes, asked);
+}
+
+const quorum::Reading& Flow::reading()
+{
+    if (!m_reading) {
+        quorum::Policy policy = m_plan.policy;
+        if (!m_guards.gateFresh) {
+            policy.freshnessMax = std::chrono::hours(24);
+        }
+        m_reading = quorum::read(*m_state.live.snapshot, m_at, policy);
+    }
+    return *m_reading;
 }
 
 } // namespace quorate::run::detail

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/run/detail/Engine.h"
+#include "core/run/detail/Progress.h"
 
-#include "core/base/Text.h"
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
 
-namespace quorate::run {
-namespace detail {
+namespace quorate::run::detail {
 
 using procedure::Plan;
 using procedure::PlanStep;
@@ -251,123 +249,4 @@ QString verbOf(const PlanStep& step)
     return step.act ? QString::fromLatin1(infoOf(*step.act).verb) : QStringLiteral("restarts");
 }
 
-Engine::Engine(const Guards& guards, const Plan& plan, RunState& state, TimePoint at)
-    : m_guards(guards)
-    , m_made(plan)
-    , m_rearranged(state.rearranged)
-    , m_plan(planOf(plan, state))
-    , m_state(state)
-    , m_at(at)
-{}
-
-Reaction Engine::run(const RunEvent& occurred)
-{
-    if (occurred.memory) {
-        m_state.live.memory = *occurred.memory;
-    }
-    const Memory decidedOn = m_state.live.memory;
-    m_state.live.lastEventAt = m_at;
-    const bool accepted =
-        std::visit([this](const auto& body) { return handle(body); }, occurred.body);
-    // Whoever looks at this run from another program knows it by its journal.
-    const QString& missing = m_state.live.memory.missing;
-    if (accepted && missing != decidedOn.missing
-        && withoutNumbers(missing) != withoutNumbers(decidedOn.missing)) {
-        touch();
-    }
-    Reaction reaction{std::move(m_effects), {}, accepted};
-    if (m_durable) {
-        reaction.record = RunEvent{m_at, occurred.body, decidedOn};
-    }
-    return reaction;
-}
-
-Reaction react(const Guards& guards, const Plan& plan, RunState& state, const RunEvent& occurred)
-{
-    return Engine(guards, plan, state, occurred.at).run(occurred);
-}
-
-Transition stepWith(const Guards& guards, const Plan& plan, RunState state,
-                    const RunEvent& occurred)
-{
-    Reaction reaction = react(guards, plan, state, occurred);
-    return {std::move(state), std::move(reaction.effects), std::move(reaction.record),
-            reaction.accepted};
-}
-
-} // namespace detail
-
-Transition step(const procedure::Plan& plan, RunState state, const RunEvent& occurred)
-{
-    static const detail::Guards all;
-    return detail::stepWith(all, plan, std::move(state), occurred);
-}
-
-RunState initialState(const procedure::Plan& plan, const RunId& id)
-{
-    RunState state;
-    state.id = id;
-    state.steps.resize(plan.steps.size());
-    for (const procedure::ObligationSpec& spec : plan.obligations) {
-        ObligationView obligation{spec.id, spec.title, {}, {}, {}, {}};
-        for (const procedure::PlanStep& planned : plan.steps) {
-            if (planned.opensObligation == spec.id && !obligation.node) {
-                obligation.node = planned.node;
-            }
-            if (planned.closesObligation == spec.id) {
-                obligation.closesAtStep = planned.id;
-            }
-        }
-        state.obligations.push_back(obligation);
-    }
-    return state;
-}
-
-std::optional<TimePoint> wakeAt(const procedure::Plan& made, const RunState& state)
-{
-    const procedure::Plan& plan = planOf(made, state);
-    if (isEnded(state.phase) || state.phase == RunPhase::Ready || state.live.overlay) {
-        return std::nullopt;
-    }
-    std::optional<TimePoint> earliest = state.live.memory.leaseRenewAt;
-    const auto consider = [&earliest](std::optional<TimePoint> candidate) {
-        if (candidate && (!earliest || *candidate < *earliest)) {
-            earliest = candidate;
-        }
-    };
-    if (state.phase != RunPhase::Paused) {
-        consider(state.stage == Stage::RetryPause ? state.retryAt : std::nullopt);
-        consider(detail::deadlineOf(plan, state));
-    }
-    return earliest;
-}
-
-Millis observeInterval(const procedure::Plan& plan) { return detail::pollPause(plan); }
-
-QString leaseOwner(const RunState& state)
-{
-    return QStringLiteral("%1, run %2").arg(state.startedBy, state.id.value);
-}
-
-bool sameProgress(const RunState& left, const RunState& right)
-{
-    return left.id == right.id && left.phase == right.phase && left.returnTo == right.returnTo
-           && left.startedAt == right.startedAt && left.endedAt == right.endedAt
-           && left.steps == right.steps && left.current == right.current
-           && left.stage == right.stage && left.stageBefore == right.stageBefore
-           && left.serial == right.serial && left.stageSince == right.stageSince
-           && left.limitFrom == right.limitFrom && left.retryAt == right.retryAt
-           && left.tries == right.tries && left.generation == right.generation
-           && left.newKey == right.newKey && left.operation == right.operation
-           && left.before == right.before && left.nodeOut == right.nodeOut
-           && left.installedInHold == right.installedInHold
-           && left.bootIdBeforeReboot == right.bootIdBeforeReboot
-           && left.bootIdAtGate == right.bootIdAtGate && left.obligations == right.obligations
-           && left.attention == right.attention && left.pauseWished == right.pauseWished
-           && left.problem == right.problem && left.lease == right.lease
-           && left.votersSeen == right.votersSeen && left.acceptedWarnings == right.acceptedWarnings
-           && left.lookAllAfterLease == right.lookAllAfterLease && left.startedBy == right.startedBy
-           && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed;
-}
-
-} // namespace quorate::run
+} // namespace quorate::run::detail

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/quorum/Reading.h"
+#include "core/run/detail/Guards.h"
+#include "core/run/detail/Progress.h"
+
+namespace quorate::run::detail {
+
+/// Moves a run from stage to stage and from step to step, for one event. It changes the state in
+/// place and collects the effects. When to move is decided by Engine, StepStart, Waits and
+/// Commands.
+class Flow {
+public:
+    Flow(const Guards& guards, const procedure::Plan& made, RunState& state, TimePoint at);
+
+    void enterStep(int index);
+    void enterStage(Stage stage);
+    void lookIn(Stage stage); ///< enters it and asks every node
+    void reenter(Stage stage);
+    void finishStep(StepState outcome, const QString& result);
+    void nextStep();
+    void finish(RunPhase phase);
+    /// Waits for a person. The codes are those of attentionFor.
+    void pause(const QString& code, const QString& what, std::optional<Error> error = {});
+    void checkDeadline();
+
+    void takeLease(Stage after, bool lookAll);
+    void leaseTaken();
+
+    void startProbe(Millis after);
+    void foundNotDone();
+    void failOperation(const Error& error);
+    void operationSucceeded(const QString& text);
+    void openObligation();
+    void closeObligation();
+
+    void request(Effect effect) { m_effects.push_back(std::move(effect)); }
+    std::vector<Effect> takeEffects() { return std::move(m_effects); }
+    void touch() { m_durable = true; } ///< the event has to be journalled
+    bool isTouched() const { return m_durable; }
+
+    bool isWantedWhenCancelling(int index) const;
+    bool isRoundComplete() const;
+    /// The state's snapshot, judged at the first call.
+    const quorum::Reading& reading();
+    const procedure::PlanStep& step() const { return stepAt(m_plan, m_state.current); }
+    StepProgress& progress() { return m_state.steps[static_cast<std::size_t>(m_state.current)]; }
+    ActTarget target() const { return ActTarget{step().node}; }
+    const Guards& guards() const { return m_guards; }
+    const procedure::Plan& planAsMade() const { return m_made; }
+    const procedure::Plan& plan() const { return m_plan; } ///< in its order before this event
+    RunState& state() { return m_state; }
+    TimePoint now() const { return m_at; }
+
+private:
+    void limitPassed();
+
+    const Guards& m_guards;
+    const procedure::Plan& m_made;
+    const std::shared_ptr<const procedure::Plan> m_rearranged; ///< keeps m_plan alive
+    const procedure::Plan& m_plan;
+    RunState& m_state;
+    TimePoint m_at;
+    std::shared_ptr<const quorum::Reading> m_reading;
+    std::vector<Effect> m_effects;
+    bool m_durable = false;
+};
+
+} // namespace quorate::run::detail

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/detail/Flow.h"
+
+namespace quorate::run::detail {
+
+/// Decides on a fresh look whether the current step may begin: its condition, the checks, the gate
+/// and the lease. Every act of a run is sent from here.
+class StepStart {
+public:
+    explicit StepStart(Flow& flow)
+        : m_flow(flow)
+    {}
+
+    void judgeLook();
+
+private:
+    const Observation* freshOwn() const;
+    bool isConditionJudged();
+    void judgeChecks();
+    [[nodiscard]] bool isOutdated();
+    void judgeGate();
+    bool mayLeave(QString* sentence);
+    bool isStagedAsPlanned(const Observation& own);
+    void prepareAct();
+    void send();
+
+    Flow& m_flow;
+    const procedure::Plan& m_plan = m_flow.plan();
+    RunState& m_state = m_flow.state();
+};
+
+} // namespace quorate::run::detail

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/detail/Flow.h"
+
+namespace quorate::run::detail {
+
+/// Decides on a new look whether what a step waits for has happened.
+class Waits {
+public:
+    explicit Waits(Flow& flow)
+        : m_flow(flow)
+    {}
+
+    void judgeWaitBack();  ///< the node is back and stable
+    void judgeWaitReady(); ///< all voters are
+    void judgeVerify();    ///< a service has stopped
+
+private:
+    Flow& m_flow;
+    const procedure::Plan& m_plan = m_flow.plan();
+    RunState& m_state = m_flow.state();
+};
+
+} // namespace quorate::run::detail
