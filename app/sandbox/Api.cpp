@@ -337,7 +337,7 @@ void Api::answerAct(const httplib::Request& in, httplib::Response& out, const QB
     request.requestHash = sha256Hex(QByteArray::fromStdString(in.method + ' ' + in.target) + '\n'
                                     + upload + '\n' + body);
     const std::lock_guard one(m_actMutex);
-    const Result<std::optional<Remembered>> known = m_node.recall(request);
+    const Result<std::optional<Remembered>> known = m_node.operations().recall(request);
     if (!known) {
         sendError(in, out, known.error());
         return;
@@ -353,7 +353,8 @@ void Api::answerAct(const httplib::Request& in, httplib::Response& out, const QB
         }
         answer = *std::move(made);
         if (answer.remember) {
-            m_node.remember(request, {QString(), answer.status, answer.location, answer.body});
+            m_node.operations().remember(request,
+                                         {QString(), answer.status, answer.location, answer.body});
         }
     }
     out.status = answer.status;

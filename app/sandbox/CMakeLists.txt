@@ -7,8 +7,8 @@ quorate_library(NAME sandbox
   LINKS quorate::base OpenSSL::Crypto)
 quorate_plain_program(NAME quorate-sandbox
   SOURCES Routes.cpp CertificateRoutes.cpp MemberRoutes.cpp MeteringRoutes.cpp NodeRoutes.cpp PackageRoutes.cpp ProductRoutes.cpp ReplicationRoutes.cpp
-          Api.cpp ClusterCertificate.cpp Commands.cpp CommandsControl.cpp Consensus.cpp EventHub.cpp Faults.cpp LeaseRoutes.cpp Node.cpp NodeMembers.cpp NodeOperations.cpp
-          NodeProducts.cpp NodeRecord.cpp NodeReplication.cpp NodeServices.cpp NodeUpgrade.cpp NodeViews.cpp Options.cpp
+          Api.cpp ClusterCertificate.cpp Commands.cpp CommandsControl.cpp Consensus.cpp EventHub.cpp Faults.cpp LeaseRoutes.cpp Node.cpp
+          Backups.cpp Host.cpp Members.cpp Operations.cpp Products.cpp Replication.cpp Services.cpp Software.cpp Views.cpp NodeRecord.cpp Options.cpp
           Peers.cpp Server.cpp ServiceSettings.cpp Supervisor.cpp Uploads.cpp main.cpp ActivationCommand.cpp
   OF sandbox base
   LINKS tl::expected OpenSSL::SSL OpenSSL::Crypto Threads::Threads PkgConfig::HTTPLIB)

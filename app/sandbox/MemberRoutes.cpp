@@ -14,7 +14,8 @@ WithBody memberOperation(Api& api, const char* kind)
         const QString id =
             joins ? request.body.value(QStringLiteral("id")).toString() : matched(in, 1);
         const Result<Answer> changed = throughLeader(api, name, {{QStringLiteral("id"), id}});
-        return begun(changed ? api.node().begin(name, id, request) : fail(changed.error()));
+        return begun(changed ? api.node().operations().begin(name, id, request)
+                             : fail(changed.error()));
     });
 }
 
@@ -24,13 +25,13 @@ void installMembers(Api& api, Http& server)
 {
     server.Get("/api/v1/cluster/candidates",
                api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-                   api.answerList(in, out, api.node().candidates());
+                   api.answerList(in, out, api.node().members().candidates());
                }));
     server.Post("/api/v1/cluster/members", memberOperation(api, "join"));
     server.Delete("/api/v1/cluster/members/([^/]+)", memberOperation(api, "leave"));
     server.Delete("/api/v1/backups/([^/]+)", api.acting([&api](const httplib::Request& in,
                                                                const Request&) -> Result<Answer> {
-        const Result<void> removed = api.node().removeBackup(matched(in, 1));
+        const Result<void> removed = api.node().backups().removeBackup(matched(in, 1));
         return removed ? Result<Answer>(Answer{204, {}, {}, true}) : fail(removed.error());
     }));
 }
@@ -38,12 +39,14 @@ void installMembers(Api& api, Http& server)
 /// On the leader.
 Result<Answer> changeMembers(Api& api, const QString& id, bool joins)
 {
-    const Result<void> admitted = joins ? api.node().admitJoin(id) : api.node().admitRemoval(id);
+    const Result<void> admitted =
+        joins ? api.node().members().admitJoin(id) : api.node().members().admitRemoval(id);
     if (!admitted) {
         return fail(admitted.error());
     }
-    const Result<void> changed = api.node().changeDocument(
-        [&](const QJsonObject& document) { return api.node().withMember(document, id, joins); });
+    const Result<void> changed = api.node().changeDocument([&](const QJsonObject& document) {
+        return api.node().members().withMember(document, id, joins);
+    });
     return changed ? Result<Answer>(Answer{200, {{QStringLiteral("id"), id}}, {}, true})
                    : fail(changed.error());
 }

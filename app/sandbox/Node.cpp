@@ -5,32 +5,22 @@
 
 #include <QFile>
 
-#include <algorithm>
 #include <thread>
 
 namespace quorate::sandbox {
 
 namespace {
+
 constexpr Millis kDocumentPatience =
     Millis(1500); ///< for a majority to store a change; three heartbeats
 constexpr Millis kDocumentPoll = Millis(10);
-} // namespace
 
-Node::Node(Settings settings, QString id, const Clock& clock)
-    : m_settings(std::move(settings))
-    , m_id(std::move(id))
-    , m_clock(clock)
-    , m_faults(m_settings.nodeFolder(m_id))
-    , m_consensus(m_settings, m_id, clock.now())
-    , m_bootId(randomHex(16))
-    , m_startedAt(clock.now())
-    , m_settledAt(m_startedAt)
-{}
+} // namespace
 
 Result<void> Node::start(bool fast)
 {
-    const std::lock_guard lock(m_mutex);
-    const Result<QByteArray> pem = readFile(m_settings.path(QStringLiteral("publisher.pem")));
+    const std::lock_guard lock(m_host.mutex);
+    const Result<QByteArray> pem = readFile(m_host.settings.path(QStringLiteral("publisher.pem")));
     if (!pem) {
         return fail(pem.error());
     }
@@ -38,8 +28,8 @@ Result<void> Node::start(bool fast)
     if (!publisher) {
         return fail(publisher.error());
     }
-    m_publisher = *std::move(publisher);
-    const QString path = folder() + QStringLiteral("/state.json");
+    m_host.publisher = *std::move(publisher);
+    const QString path = m_host.folder() + QStringLiteral("/state.json");
     if (QFile::exists(path)) {
         const Result<QJsonObject> object = readObject(path);
         Result<NodeRecord> record =
@@ -47,145 +37,101 @@ Result<void> Node::start(bool fast)
         if (!record) {
             return fail(record.error());
         }
-        m_record = *std::move(record);
+        m_host.record = *std::move(record);
     } else {
-        m_record.version = m_settings.version;
+        m_host.record.version = m_host.settings.version;
     }
-    if (const Result<void> loaded = m_consensus.load(); !loaded) {
+    if (const Result<void> loaded = m_host.consensus.load(); !loaded) {
         return loaded;
     }
-    m_record.boots += 1;
-    m_events = std::make_unique<EventHub>(m_record.boots);
-    m_settledAt = m_startedAt + (fast ? Millis(0) : m_settings.scaled(vendor::kStarting));
-    comeBack(m_startedAt);
-    save();
+    m_host.record.boots += 1;
+    m_host.events = std::make_unique<EventHub>(m_host.record.boots);
+    m_settledAt = m_host.startedAt + (fast ? Millis(0) : m_host.settings.scaled(vendor::kStarting));
+    m_operations.comeBack(m_host.startedAt);
+    m_host.save();
     return {};
-}
-
-void Node::save()
-{
-    if (const Result<void> written =
-            writeDurably(folder() + QStringLiteral("/state.json"), m_record.toJson());
-        !written) {
-        // A node that cannot keep what it promised must not go on answering.
-        qFatal("quorate-sandbox: %s", qPrintable(written.error().message));
-    }
 }
 
 void Node::tick()
 {
-    const std::lock_guard lock(m_mutex);
-    const TimePoint now = m_clock.now();
-    const QString current = state();
+    const std::lock_guard lock(m_host.mutex);
+    const TimePoint now = m_host.clock.now();
+    const QString current = m_host.state();
     const bool leaving =
         current == QLatin1String("restarting") || current == QLatin1String("stopped");
     const bool mayLead =
-        !leaving && current != QLatin1String("draining") && !m_faults.has(fault::kHang);
+        !leaving && current != QLatin1String("draining") && !m_host.faults.has(fault::kHang);
     // A node whose settling time is over waits only for a leader: it must not wait for others to
     // become one.
-    const bool eager = current == QLatin1String("ready") || (m_starting && now >= m_settledAt);
-    m_consensus.tick(now, mayLead, eager);
-    if (m_starting && now >= m_settledAt && m_consensus.caughtUp()) {
-        m_starting = false;
-        rememberStartTags();
+    const bool eager = current == QLatin1String("ready") || (m_host.starting && now >= m_settledAt);
+    m_host.consensus.tick(now, mayLead, eager);
+    if (m_host.starting && now >= m_settledAt && m_host.consensus.caughtUp()) {
+        m_host.starting = false;
+        m_services.rememberStartTags();
     }
-    promoteNewcomer(now);
-    progress(now);
-    publishChanges(now);
-    if (m_leaveAt && now >= *m_leaveAt) {
-        m_exitCode = m_record.lastEnd == QLatin1String("reboot") ? kExitReboot : kExitStopped;
+    m_members.promoteNewcomer(now);
+    m_operations.progress(now);
+    m_views.publishChanges(now);
+    if (m_host.leaveAt && now >= *m_host.leaveAt) {
+        m_exitCode = m_host.record.lastEnd == QLatin1String("reboot") ? kExitReboot : kExitStopped;
     }
-}
-
-void Node::leave(int code)
-{
-    m_record.lastEnd = code == kExitReboot ? QStringLiteral("reboot") : QStringLiteral("shutdown");
-    m_leaveAt =
-        m_clock.now() + 2 * m_settings.heartbeat(); // long enough for the peers to hear of it
-}
-
-QString Node::state() const
-{
-    if (m_leaveAt) {
-        return m_record.lastEnd == QLatin1String("reboot") ? QStringLiteral("restarting")
-                                                           : QStringLiteral("stopped");
-    }
-    for (const Operation& operation : m_record.operations) {
-        if (!operation.running()) {
-            continue;
-        }
-        if (operation.kind == QLatin1String("upgrade")
-            || operation.kind == QLatin1String("install-updates")) {
-            return QStringLiteral("updating");
-        }
-        if (operation.kind == QLatin1String("drain")) {
-            return QStringLiteral("draining");
-        }
-    }
-    if (m_starting) {
-        return QStringLiteral("starting");
-    }
-    if (m_record.verification == QLatin1String("failed")) {
-        return QStringLiteral("not-ready");
-    }
-    return m_record.drained ? QStringLiteral("drained") : QStringLiteral("ready");
 }
 
 Consensus::Self Node::greeting() const
 {
-    return {state(), m_record.version, m_bootId, productsTag()};
+    return {m_host.state(), m_host.record.version, m_host.bootId, m_products.productsTag()};
 }
 
 PeerMessage Node::nextMessage(const QString& peer)
 {
-    const std::lock_guard lock(m_mutex);
-    return m_consensus.next(peer, greeting());
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.next(peer, greeting());
 }
 
 bool Node::urgent(const QString& peer) const
 {
-    const std::lock_guard lock(m_mutex);
-    return m_consensus.urgent(peer, m_clock.now());
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.urgent(peer, m_host.clock.now());
 }
 
 void Node::answered(const QString& peer, const PeerMessage& sent, const QJsonObject& answer)
 {
-    const std::lock_guard lock(m_mutex);
-    m_consensus.answered(peer, sent, answer, m_clock.now());
+    const std::lock_guard lock(m_host.mutex);
+    m_host.consensus.answered(peer, sent, answer, m_host.clock.now());
 }
 
 QJsonObject Node::received(const QString& path, const QJsonObject& body)
 {
-    const std::lock_guard lock(m_mutex);
-    return m_consensus.received(path, body, greeting(), m_clock.now());
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.received(path, body, greeting(), m_host.clock.now());
 }
 
 Result<void>
 Node::changeDocument(const std::function<Result<QJsonObject>(const QJsonObject&)>& change)
 {
     const std::lock_guard one(m_documentMutex); // one change at a time
-    const TimePoint deadline = m_clock.now() + kDocumentPatience;
+    const TimePoint deadline = m_host.clock.now() + kDocumentPatience;
     qint64 proposed = -1;
-    while (m_clock.now() < deadline) {
+    while (m_host.clock.now() < deadline) {
         {
-            const std::lock_guard lock(m_mutex);
-            if (proposed >= 0 && m_consensus.decidedIndex() == proposed) {
+            const std::lock_guard lock(m_host.mutex);
+            if (proposed >= 0 && m_host.consensus.decidedIndex() == proposed) {
                 return {}; // also where we no longer lead: the decision may have removed us
             }
-            if (!m_consensus.leads()
-                || (proposed >= 0 && m_consensus.documentIndex() != proposed)) {
+            if (!m_host.consensus.leads()
+                || (proposed >= 0 && m_host.consensus.documentIndex() != proposed)) {
                 break; // led and lost it meanwhile: nobody can say whether the change survived
             }
             // The document of an earlier leader counts only when ours is decided: wait for that
             // first.
-            if (m_consensus.committed()) {
-                Result<QJsonObject> changed = change(m_consensus.document());
+            if (m_host.consensus.committed()) {
+                Result<QJsonObject> changed = change(m_host.consensus.document());
                 if (!changed) {
                     return fail(changed.error());
                 }
-                m_consensus.propose(*changed);
-                proposed = m_consensus.documentIndex();
-                if (m_consensus.committed()) {
+                m_host.consensus.propose(*changed);
+                proposed = m_host.consensus.documentIndex();
+                if (m_host.consensus.committed()) {
                     return {};
                 }
             }
@@ -197,71 +143,20 @@ Node::changeDocument(const std::function<Result<QJsonObject>(const QJsonObject&)
 
 QJsonObject Node::document() const
 {
-    const std::lock_guard lock(m_mutex);
-    return m_consensus.document();
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.document();
 }
 
 QString Node::leader() const
 {
-    const std::lock_guard lock(m_mutex);
-    return m_consensus.leader();
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.leader();
 }
 
 bool Node::leads() const
 {
-    const std::lock_guard lock(m_mutex);
-    return m_consensus.leads();
-}
-
-void Node::publishChanges(TimePoint now)
-{
-    const QString current = state();
-    if (current != m_lastState) {
-        m_lastState = current;
-        m_events->publish("node", selfLocked());
-    }
-    if (m_consensus.leader() != m_lastLeader) {
-        m_lastLeader = m_consensus.leader();
-        m_events->publish("cluster", clusterLocked());
-    }
-    for (const NodeEntry& entry : m_settings.nodes) {
-        const QJsonObject member = memberView(entry, now);
-        const QString memberState = member.value(QStringLiteral("state")).toString();
-        if (m_lastMembers[entry.id] != memberState) {
-            m_lastMembers[entry.id] = memberState;
-            m_events->publish("member", member);
-        }
-    }
-    for (const Operation& operation : m_record.operations) {
-        const int percent = operation.running() ? static_cast<int>(operation.progress * 100) : 101;
-        const auto known = m_lastPercent.find(operation.id);
-        if (known == m_lastPercent.end() ? operation.running() : known->second != percent) {
-            m_lastPercent[operation.id] = percent;
-            m_events->publish("operation", operation.toJson());
-        }
-    }
-}
-
-tl::unexpected<Error> refuse(int status, const char* code, const QString& detail)
-{
-    Error error = makeError(status >= 500 ? ErrorKind::Server : ErrorKind::Conflict,
-                            QLatin1String(code), detail);
-    error.httpStatus = status;
-    return fail(std::move(error));
-}
-
-QJsonObject problemJson(int status, const QString& code, const QString& detail,
-                        const QString& instance)
-{
-    QString title = code;
-    title.replace(QLatin1Char('-'), QLatin1Char(' '));
-    title[0] = title.at(0).toUpper();
-    return {{QStringLiteral("type"), QStringLiteral("urn:quorate:problem:") + code},
-            {QStringLiteral("title"), title},
-            {QStringLiteral("status"), status},
-            {QStringLiteral("detail"), detail},
-            {QStringLiteral("code"), code},
-            {QStringLiteral("instance"), instance}};
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.consensus.leads();
 }
 
 } // namespace quorate::sandbox

@@ -147,8 +147,8 @@ void finishUpload(Api& api, const httplib::Request& in, httplib::Response& out,
             QStringLiteral("The whole file is not what its SHA-256 says; start again at byte 0"));
         return;
     }
-    const Result<QString> staged =
-        api.node().stage(api.uploads().partPath(upload.id), upload.id, digest, upload.signature);
+    const Result<QString> staged = api.node().software().stage(api.uploads().partPath(upload.id),
+                                                               upload.id, digest, upload.signature);
     const Result<void> completed =
         staged ? api.uploads().complete(upload.id, *staged) : fail(staged.error());
     if (!completed) {
@@ -220,11 +220,11 @@ void installPackages(Api& api, Http& server)
 {
     server.Get("/api/v1/packages",
                api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-                   api.answerList(in, out, api.node().packages(), true);
+                   api.answerList(in, out, api.node().software().packages(), true);
                }));
     server.Get("/api/v1/packages/([^/]+)",
                api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-                   for (const QJsonObject& package : api.node().packages()) {
+                   for (const QJsonObject& package : api.node().software().packages()) {
                        if (package.value(QStringLiteral("id")).toString() == matched(in, 1)) {
                            sendJson(out, 200, package);
                            return;
@@ -235,12 +235,12 @@ void installPackages(Api& api, Http& server)
                }));
     server.Delete("/api/v1/packages/([^/]+)", api.acting([&api](const httplib::Request& in,
                                                                 const Request&) -> Result<Answer> {
-        const Result<void> removed = api.node().removePackage(matched(in, 1));
+        const Result<void> removed = api.node().software().removePackage(matched(in, 1));
         return removed ? Result<Answer>(Answer{204, {}, {}, true}) : fail(removed.error());
     }));
     server.Get("/api/v1/updates",
                api.reading([&api](const httplib::Request&, httplib::Response& out) {
-                   sendJson(out, 200, api.node().updates());
+                   sendJson(out, 200, api.node().software().updates());
                }));
     server.Post("/api/v1/updates/check", operation(api, "check-updates"));
     server.Post("/api/v1/updates/install", operation(api, "install-updates"));
@@ -254,7 +254,7 @@ void installPackages(Api& api, Http& server)
                 return refuse(400, "body-invalid", fields.error()->message);
             }
             const Result<QJsonObject> begun =
-                api.node().begin(QStringLiteral("upgrade"), package, request);
+                api.node().operations().begin(QStringLiteral("upgrade"), package, request);
             if (!begun) {
                 return fail(begun.error());
             }

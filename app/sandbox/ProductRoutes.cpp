@@ -14,9 +14,9 @@ namespace {
 constexpr int kLogMinutesDefault = 15;
 constexpr int kLogMinutesMax = 24 * 60;
 
-bool isService(const Node& node, const QString& id)
+bool isService(Node& node, const QString& id)
 {
-    const std::vector<QJsonObject> services = node.services();
+    const std::vector<QJsonObject> services = node.services().list();
     return std::any_of(services.begin(), services.end(), [&id](const QJsonObject& service) {
         return service.value(QStringLiteral("id")).toString() == id;
     });
@@ -40,8 +40,9 @@ void installServices(Api& api, Http& server)
         }
         const int asked = query(in, "minutes").toInt();
         const int minutes = asked > 0 ? std::min(asked, kLogMinutesMax) : kLogMinutesDefault;
-        api.answerList(in, out,
-                       api.node().logLines(matched(in, 1), api.node().clock().now()
+        api.answerList(
+            in, out,
+            api.node().services().logLines(matched(in, 1), api.node().clock().now()
                                                                - std::chrono::minutes(minutes)));
     }));
     server.Get("/api/v1/services/([^/]+)/properties", api.reading([&api](const httplib::Request& in,
@@ -136,13 +137,13 @@ void installProducts(Api& api, Http& server)
 {
     server.Get("/api/v1/products",
                api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-                   api.answerList(in, out, api.node().activations(), true);
+                   api.answerList(in, out, api.node().products().activations(), true);
                }));
     server.Post("/api/v1/products", operation(api, "activate"));
     server.Delete("/api/v1/products/([^/]+)", operation(api, "deactivate", true));
     server.Get("/api/v1/products/([^/]+)/content", api.reading([&api](const httplib::Request& in,
                                                                       httplib::Response& out) {
-        const auto content = api.node().activationContent(matched(in, 1));
+        const auto content = api.node().products().activationContent(matched(in, 1));
         if (!content) {
             sendProblem(in, out, 404, QStringLiteral("activation-unknown"),
                         QStringLiteral("There is no activation file %1").arg(matched(in, 1)));
@@ -153,14 +154,14 @@ void installProducts(Api& api, Http& server)
     }));
     server.Get("/api/v1/certificates/trusted",
                api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-                   api.answerList(in, out, api.node().trustedCertificates());
+                   api.answerList(in, out, api.node().products().trustedCertificates());
                }));
     server.Post(
         "/api/v1/certificates/trusted",
         api.acting([&api](const httplib::Request&, const Request& request) -> Result<Answer> {
-            const Result<void> taken =
-                api.node().trust(request.body.value(QStringLiteral("certificates")).toArray());
-            const int count = static_cast<int>(api.node().trustedCertificates().size());
+            const Result<void> taken = api.node().products().trust(
+                request.body.value(QStringLiteral("certificates")).toArray());
+            const int count = static_cast<int>(api.node().products().trustedCertificates().size());
             return taken
                        ? Result<Answer>(Answer{200, {{QStringLiteral("trusted"), count}}, {}, true})
                        : fail(taken.error());

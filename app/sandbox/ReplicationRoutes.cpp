@@ -55,7 +55,7 @@ QJsonObject roundOf(const char* what, const char* role)
 /// A primary that goes before its replicas would leave them without settings.
 Result<void> admitRole(Api& api, const QJsonObject& body)
 {
-    const QJsonObject own = api.node().replication(false);
+    const QJsonObject own = api.node().replication().describe(false);
     if (fieldOf(own, "role") != QLatin1String("primary")
         || fieldOf(body, "role") == QLatin1String("primary")) {
         return {};
@@ -74,23 +74,24 @@ Result<void> admitRole(Api& api, const QJsonObject& body)
 
 QJsonObject testPeer(Api& api, const QString& id)
 {
-    const auto [outcome, text] = compareServers(
-        api.node().replication(true), api.callPeer(id, QStringLiteral("replication"), {}));
-    return api.node().noteReplicationTest(id, QLatin1String(outcome), text);
+    const auto [outcome, text] =
+        compareServers(api.node().replication().describe(true),
+                       api.callPeer(id, QStringLiteral("replication"), {}));
+    return api.node().replication().noteReplicationTest(id, QLatin1String(outcome), text);
 }
 
 /// What this server is asked for by another one, or by itself; answers how it replicates then.
 Result<QJsonObject> replicationOf(Api& api, const QJsonObject& round)
 {
     if (const QString role = fieldOf(round, "leaves"); !role.isEmpty()) {
-        api.node().leaveReplication(role);
+        api.node().replication().leaveReplication(role);
     }
     if (const QString role = fieldOf(round, "rejoins"); !role.isEmpty()) {
-        api.node().rejoinReplication(role);
+        api.node().replication().rejoinReplication(role);
     }
     if (round.contains(QStringLiteral("tests"))) {
         for (const QJsonValue& peer :
-             api.node().replication(false).value(QStringLiteral("peers")).toArray()) {
+             api.node().replication().describe(false).value(QStringLiteral("peers")).toArray()) {
             const QJsonObject tested = testPeer(api, fieldOf(peer.toObject(), "id"));
             if (fieldOf(tested, "outcome") != QLatin1String("passed")) {
                 return refuse(409, "test-failed",
@@ -99,7 +100,7 @@ Result<QJsonObject> replicationOf(Api& api, const QJsonObject& round)
             }
         }
     }
-    return api.node().replication(true);
+    return api.node().replication().describe(true);
 }
 
 Result<void> takeRound(Api& api, const QJsonObject& round)
@@ -127,7 +128,7 @@ Act replicationRounds(Api& api, const char* kind, std::vector<QJsonObject> round
                 return fail(taken.error());
             }
         }
-        return begun(api.node().begin(name, {}, request));
+        return begun(api.node().operations().begin(name, {}, request));
     };
 }
 
@@ -135,7 +136,7 @@ WithBody replicating(Api& api, Act act)
 {
     return api.acting([&api, act = std::move(act)](const httplib::Request& in,
                                                    const Request& request) -> Result<Answer> {
-        return api.node().replicates()
+        return api.node().replication().replicates()
                    ? act(in, request)
                    : refuse(404, "replication-unknown",
                             QStringLiteral("This system is one cluster and replicates nothing"));
@@ -147,13 +148,14 @@ WithBody replicating(Api& api, Act act)
 void installReplication(Api& api, Http& server)
 {
     const auto shown = [&api](const Result<void>& done) -> Result<Answer> {
-        return done ? Result<Answer>(Answer{200, api.node().replication(false), {}, true})
-                    : fail(done.error());
+        return done
+                   ? Result<Answer>(Answer{200, api.node().replication().describe(false), {}, true})
+                   : fail(done.error());
     };
     server.Get("/api/v1/replication",
                api.reading([&api](const httplib::Request& in, httplib::Response& out) {
-                   if (api.node().replicates()) {
-                       sendJson(out, 200, api.node().replication(false));
+                   if (api.node().replication().replicates()) {
+                       sendJson(out, 200, api.node().replication().describe(false));
                    } else {
                        sendProblem(in, out, 404, QStringLiteral("replication-unknown"),
                                    QStringLiteral("This system replicates nothing"));
@@ -162,17 +164,19 @@ void installReplication(Api& api, Http& server)
     server.Put("/api/v1/replication",
                replicating(api, [&api, shown](const httplib::Request&, const Request& request) {
                    const Result<void> admitted = admitRole(api, request.body);
-                   return shown(admitted ? api.node().setReplication(request.body) : admitted);
+                   return shown(admitted ? api.node().replication().setReplication(request.body)
+                                         : admitted);
                }));
     server.Post("/api/v1/replication/peers",
                 replicating(api, [&api, shown](const httplib::Request&, const Request& request) {
-                    return shown(api.node().addReplicationPeer(fieldOf(request.body, "id")));
+                    return shown(
+                        api.node().replication().addReplicationPeer(fieldOf(request.body, "id")));
                 }));
     server.Post(
         "/api/v1/replication/peers/([^/]+)/test",
         replicating(api, [&api](const httplib::Request& in, const Request&) -> Result<Answer> {
             const QString id = matched(in, 1);
-            if (!knows(api.node().replication(false), id)) {
+            if (!knows(api.node().replication().describe(false), id)) {
                 return refuse(404, "node-unknown", QStringLiteral("Add the server first"));
             }
             return Answer{200, testPeer(api, id), {}, true};
@@ -187,7 +191,8 @@ void installReplication(Api& api, Http& server)
                     return fail(other.error());
                 }
                 const QJsonArray files = other->value(QStringLiteral("packageData")).toArray();
-                api.node().takePackageData(fieldOf(files.first().toObject(), "sha256"));
+                api.node().replication().takePackageData(
+                    fieldOf(files.first().toObject(), "sha256"));
                 return shown({});
             }));
     const QJsonObject test{{QStringLiteral("tests"), true}};

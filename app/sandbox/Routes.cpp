@@ -86,7 +86,7 @@ void installInternal(Api& api, Http& server)
     server.Get("/internal/status",
                api.reading(
                    [&api](const httplib::Request&, httplib::Response& out) {
-                       const QJsonObject self = api.node().self();
+                       const QJsonObject self = api.node().views().self();
                        sendJson(out, 200,
                                 {{QStringLiteral("leader"), api.node().leader()},
                                  {QStringLiteral("state"), self[QLatin1String("state")]},

@@ -3,7 +3,9 @@
 
 #include "core/base/Refusal.h"
 #include "core/service/ActWords.h"
+#include "core/service/Runner.h"
 
+#include <QPointer>
 #include <QUuid>
 
 namespace quorate::service {
@@ -12,37 +14,8 @@ namespace {
 constexpr int kSendsMax = 3;                   ///< docs/limits.md (CAU); the same key each time
 constexpr int kLeaseTriesMax = 6;              ///< three seconds of them; our own choice
 constexpr Millis kLookInterval{500};           ///< between two looks at a step; our own choice
+constexpr Millis kReleaseLimit = Seconds(5);   ///< our own; a few short requests
 constexpr Millis kRenewInterval = Seconds(60); ///< a third of the lease's life: docs/limits.md
-
-bool isNoAnswer(const Error& error)
-{
-    return error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
-}
-
-bool isByGap(const Error& error) { return error.kind == ErrorKind::Cancelled && error.retryable; }
-
-/// No use in looking again: a person must mend it first. Anything else says nothing of the step,
-/// which goes on.
-bool endsLooking(const Error& error)
-{
-    const bool passes = error.kind == ErrorKind::Conflict || error.kind == ErrorKind::Storage;
-    return error.kind == ErrorKind::Tls || (error.kind == ErrorKind::Cancelled && !isByGap(error))
-           || (isRefusal(error) && !passes);
-}
-
-/// Of taking the lease: it may be granted in a moment. Whoever has just lost its leader elects
-/// another.
-bool mayPass(const Error& error)
-{
-    return isNoAnswer(error) || error.kind == ErrorKind::Server
-           || error.code == QLatin1String("lease-contended");
-}
-
-/// Of taking the lease. Contended is what our own renewal may have changed just then.
-bool isHeldByAnother(const Error& error)
-{
-    return error.kind == ErrorKind::Conflict && error.code != QLatin1String("lease-contended");
-}
 
 template <typename Kind>
 bool isAct(const ChangeStep& step)
@@ -57,13 +30,6 @@ OperationStatus succeeded(const std::optional<OperationId>& id, const QString& m
             .progress = 1,
             .message = message,
             .error = {}};
-}
-
-/// Of what may have been begun, by a program that has gone or before a gap.
-Error cutShortError()
-{
-    return makeError(ErrorKind::Timeout, QStringLiteral("cut-short"),
-                     QStringLiteral("It was begun before, and cut short"));
 }
 
 platform::IdempotencyKey newKey() { return {QUuid::createUuid().toString(QUuid::WithoutBraces)}; }
@@ -246,7 +212,7 @@ void ChangeRun::send()
         return;
     }
     say((step().byHand ? QStringLiteral("Looking at %1") : QStringLiteral("Sending to %1"))
-            .arg(whom()),
+            .arg(words().whom()),
         0);
     if (m_progress.ended) {
         return; // whoever heard that has stopped it
@@ -326,10 +292,12 @@ void ChangeRun::onFollowed(const Result<OperationStatus>& answer)
     } else if (endsLooking(answer.error())) {
         finish(fail(answer.error()));
     } else if (isNoAnswer(answer.error()) && isAct<act::Shutdown>(step())) {
-        stepDone(succeeded(m_operation,
-                           QStringLiteral("%1 accepted and does not answer any more").arg(whom())));
+        stepDone(succeeded(
+            m_operation,
+            QStringLiteral("%1 accepted and does not answer any more").arg(words().whom())));
     } else {
-        say(QStringLiteral("Waiting for %1 to answer again").arg(whom()), m_progress.progress);
+        say(QStringLiteral("Waiting for %1 to answer again").arg(words().whom()),
+            m_progress.progress);
         m_again.start();
     }
 }
@@ -377,7 +345,7 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
     } else if (!isNotDone || m_operation) {
         m_again.start();
     } else if (m_stopWanted) {
-        finish(fail(stoppedError()));
+        finish(fail(words().stoppedError()));
     } else if (m_sends < kSendsMax) {
         // The lease may have run out while nothing came through: another console may hold it by now
         // and take another node away.
@@ -386,7 +354,7 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
         finish(fail(*m_unanswered));
     } else {
         finish(fail(ErrorKind::Transport, QStringLiteral("not-sent"),
-                    QStringLiteral("%1 never received the request").arg(whom()),
+                    QStringLiteral("%1 never received the request").arg(words().whom()),
                     QStringLiteral("Check the way to the node and try again")));
     }
 }
@@ -413,7 +381,7 @@ void ChangeRun::stepDone(const OperationStatus& status)
     m_sends = 0;
     m_farthest = 0;
     if (m_stopWanted) {
-        finish(fail(stoppedError()));
+        finish(fail(words().stoppedError()));
     } else {
         begin();
     }
@@ -427,7 +395,7 @@ void ChangeRun::onLimit()
     finish(fail(ErrorKind::Timeout, QStringLiteral("limit-passed"),
                 message.arg(step().title, toDurationText(limit())),
                 QStringLiteral("Look at %1; it may still be at work")
-                    .arg(isRollout ? QStringLiteral("the workload") : whom())));
+                    .arg(isRollout ? QStringLiteral("the workload") : words().whom())));
 }
 
 Millis ChangeRun::limit() const { return scaled(step().limit, m_environment.speed); }
@@ -439,7 +407,7 @@ void ChangeRun::stop()
     }
     if (step().canStop || m_sends == 0) {
         m_stop.request_stop();
-        finish(fail(stoppedError()));
+        finish(fail(words().stoppedError()));
     } else {
         m_stopWanted = true;
         say(QStringLiteral("Ends after this step"), m_progress.progress);
@@ -451,6 +419,77 @@ void ChangeRun::say(const QString& message, double progress)
     m_progress.message = message;
     m_progress.progress = progress;
     Q_EMIT changed();
+}
+
+ChangeWords ChangeRun::words() const
+{
+    return {m_change,
+            step(),
+            m_progress.done,
+            m_sends > 0,
+            m_operation.has_value(),
+            m_unanswered.has_value()};
+}
+
+void ChangeRun::finish(Result<OperationStatus> outcome)
+{
+    if (std::exchange(m_progress.ended, true)) {
+        return;
+    }
+    m_again.stop();
+    m_limit.stop();
+    m_renew.stop();
+    if (outcome) {
+        m_progress.progress = 1;
+        m_progress.message = outcome->message;
+    } else {
+        outcome = fail(words().explained(std::move(outcome).error()));
+        m_progress.error = outcome.error();
+        m_progress.message = outcome.error().message;
+        static_cast<void>(
+            m_environment.note(words().endText(outcome.error()))); // the first error is told
+        forget();
+    }
+    m_outcome = std::move(outcome);
+    releaseLease();
+}
+
+/// Whoever waits for the end may leave the program then, and must not leave the lease behind.
+void ChangeRun::releaseLease()
+{
+    if (m_leaseAsked) { // its answer leads here again; nobody is kept longer than by a release
+        QTimer::singleShot(kReleaseLimit, this, [this] { tellOutcome(); });
+        return;
+    }
+    if (!std::exchange(m_leaseHeld, false)) {
+        tellEnd();
+        return;
+    }
+    // Not with our stop token: it goes out although this object goes. It expires by itself when it
+    // is lost.
+    deliver(retry(kReleaseRetry,
+                  [self = QPointer<ChangeRun>(this)] {
+                      return self ? self->m_environment.platform.releaseLease(
+                                 self->m_environment.leaseOwner, {})
+                                  : ready<bool>(fail(cancelledError()));
+                  }),
+            this, [this](const Result<bool>&) { tellEnd(); });
+    QTimer::singleShot(kReleaseLimit, this, [this] { tellEnd(); });
+}
+
+void ChangeRun::tellOutcome()
+{
+    if (m_outcome) {
+        m_resolver.resolve(*std::exchange(m_outcome, std::nullopt));
+    }
+}
+
+void ChangeRun::tellEnd()
+{
+    tellOutcome();
+    if (!std::exchange(m_endTold, true)) {
+        Q_EMIT ended();
+    }
 }
 
 } // namespace quorate::service

@@ -3,6 +3,7 @@
 
 #include "core/base/Clock.h"
 #include "core/service/Change.h"
+#include "core/service/ChangeErrors.h"
 #include "core/store/OpenAct.h"
 
 #include <QObject>
@@ -74,10 +75,7 @@ private:
     void onLimit();
     [[nodiscard]] bool isOutdated() const; ///< what was granted and allowed is of before a gap
     [[nodiscard]] Millis limit() const;
-    [[nodiscard]] QString whom() const;
-    [[nodiscard]] Error stoppedError() const;
-    [[nodiscard]] Error explained(Error error) const;
-    [[nodiscard]] QString endText(const Error& error) const; ///< for the activity
+    [[nodiscard]] ChangeWords words() const;
     void say(const QString& message, double progress);
     void finish(Result<OperationStatus> outcome);
     void releaseLease();

@@ -61,8 +61,7 @@ void RunBook::reload()
     }
     std::vector<Entry> entries;
     for (store::RunRow& row : *rows) {
-        const auto known =
-            std::ranges::find(m_entries, row.id, [](const Entry& entry) { return entry.row.id; });
+        const auto known = std::ranges::find(m_entries, row.id, &Entry::id);
         const bool settled =
             known != m_entries.end() && known->view && (isOurs(row.id) || known->row.ended);
         // Asked before the journal is read: whoever lets go of a run has written its last record.
@@ -151,8 +150,7 @@ std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
 
 RunBook::Entry* RunBook::entryOf(const RunId& id)
 {
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    const auto found = std::ranges::find(m_entries, id, &Entry::id);
     return found == m_entries.end() ? nullptr : &*found;
 }
 
@@ -169,8 +167,7 @@ std::vector<RunViewPtr> RunBook::runs() const
 
 RunViewPtr RunBook::view(const RunId& id) const
 {
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    const auto found = std::ranges::find(m_entries, id, &Entry::id);
     return found == m_entries.end() ? RunViewPtr() : found->view;
 }
 
@@ -275,8 +272,7 @@ void RunBook::lookElsewhere()
             return left.row.id == right.row.id && left.isDamaged() == right.isDamaged();
         });
     for (const Entry& entry : m_entries) {
-        const auto old =
-            std::ranges::find(before, entry.row.id, [](const Entry& each) { return each.row.id; });
+        const auto old = std::ranges::find(before, entry.row.id, &Entry::id);
         if (old != before.end() && old->view != entry.view
             && !(old->view && entry.view && *old->view == *entry.view)) {
             Q_EMIT m_service.runChanged(entry.row.id);
@@ -289,8 +285,7 @@ void RunBook::lookElsewhere()
 
 std::optional<Error> RunBook::problemOf(const RunId& id) const
 {
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    const auto found = std::ranges::find(m_entries, id, &Entry::id);
     return found == m_entries.end() ? std::optional(unknownRun(id)) : found->problem;
 }
 
@@ -363,8 +358,7 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
 
 QString RunBook::reportHtml(const RunId& id) const
 {
-    const auto found =
-        std::ranges::find(m_entries, id, [](const Entry& entry) { return entry.row.id; });
+    const auto found = std::ranges::find(m_entries, id, &Entry::id);
     if (found == m_entries.end() || !found->view || !m_context.reports) {
         return {};
     }

@@ -22,6 +22,7 @@ public:
         RunViewPtr view;                ///< null while its journal could not be read
         std::optional<Error> problem{}; ///< why
         bool drivenElsewhere = false;   ///< as last looked; a newer program may read what we cannot
+        [[nodiscard]] const RunId& id() const { return row.id; }
         [[nodiscard]] bool isDamaged() const
         {
             return !row.ended && !view && problem && !drivenElsewhere;

@@ -159,4 +159,22 @@ Result<void> Database::write(const QString& statement, const QVariantList& value
     return {};
 }
 
+Result<QString> Database::setting(const QString& key, const QString& fallback)
+{
+    QSqlDatabase connection = database();
+    auto query = detail::execute(connection,
+                                 QStringLiteral("SELECT value FROM settings WHERE key = ?"), {key});
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    return query->next() ? query->value(0).toString() : fallback;
+}
+
+Result<void> Database::setSetting(const QString& key, const QString& value)
+{
+    return write(QStringLiteral("INSERT INTO settings (key, value) VALUES (?, ?) "
+                                "ON CONFLICT (key) DO UPDATE SET value = excluded.value"),
+                 {key, value});
+}
+
 } // namespace quorate::store

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] Result<void>
     checkPlace() const; ///< "store-gone" when the file was moved or deleted
     [[nodiscard]] QString copyMark() const;
+    [[nodiscard]] Result<QString> setting(const QString& key, const QString& fallback = {});
+    [[nodiscard]] Result<void> setSetting(const QString& key, const QString& value);
 
 private:
     QString m_connection;

@@ -22,9 +22,7 @@ Result<void> OpenActs::keepAct(const OpenAct& open)
 {
     const QByteArray act = QJsonDocument(toJson(open.act)).toJson(QJsonDocument::Compact);
     const QByteArray sent = QByteArray::number(detail::toNumber(open.at)) + ' ' + act;
-    if (auto noted = m_file.write(
-            QStringLiteral("INSERT OR REPLACE INTO settings (key, value) VALUES (?, ?)"),
-            {sentKey(open.cluster, open.node), QString::fromUtf8(sent)});
+    if (auto noted = m_file.setSetting(sentKey(open.cluster, open.node), QString::fromUtf8(sent));
         !noted) {
         return noted;
     }
@@ -36,14 +34,7 @@ Result<void> OpenActs::keepAct(const OpenAct& open)
 
 std::optional<OpenAct> OpenActs::lastSent(const ClusterId& cluster, const NodeId& node)
 {
-    QSqlDatabase connection = m_file.database();
-    auto query =
-        detail::execute(connection, QStringLiteral("SELECT value FROM settings WHERE key = ?"),
-                        {sentKey(cluster, node)});
-    if (!query || !query->next()) {
-        return std::nullopt;
-    }
-    const QString sent = query->value(0).toString();
+    const QString sent = m_file.setting(sentKey(cluster, node)).value_or(QString());
     const auto act = actFromJson(QJsonDocument::fromJson(sent.section(u' ', 1).toUtf8()).object());
     return act ? std::optional(OpenAct{.act = *act, .at = detail::toTime(sent.section(u' ', 0, 0))})
                : std::nullopt;

@@ -26,8 +26,14 @@ public:
 
     /// Tells this file from every copy of it, here or on another machine.
     [[nodiscard]] QString copyMark() const { return m_file.copyMark(); }
-    [[nodiscard]] Result<QString> setting(const QString& key, const QString& fallback);
-    [[nodiscard]] Result<void> setSetting(const QString& key, const QString& value);
+    [[nodiscard]] Result<QString> setting(const QString& key, const QString& fallback)
+    {
+        return m_file.setting(key, fallback);
+    }
+    [[nodiscard]] Result<void> setSetting(const QString& key, const QString& value)
+    {
+        return m_file.setSetting(key, value);
+    }
 
 private:
     explicit Store(const Clock& clock)

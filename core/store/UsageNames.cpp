@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/store/Sql.h"
-#include "core/store/UsageStore.h"
+#include "core/store/UsageNames.h"
 
 #include <QRandomGenerator>
 
@@ -15,17 +14,29 @@ constexpr int kAttributes = metering::kFieldsMax; ///< the "field" whose texts n
 
 } // namespace
 
-Result<Names> UsageStore::names()
+Result<std::map<QString, QString>> UsageNames::clusters()
+{
+    auto query = m_database.query(QStringLiteral("SELECT cluster, name FROM meter_clusters"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::map<QString, QString> all;
+    while (query->next()) {
+        all[query->value(0).toString()] = query->value(1).toString();
+    }
+    return all;
+}
+
+Result<Names> UsageNames::names()
 {
     auto called = clusters(); // first: PostgreSQL answers one question at a time
     if (!called) {
         return fail(std::move(called).error());
     }
-    QSqlDatabase connection = database();
-    auto query = detail::execute(
-        connection, QStringLiteral("SELECT field, texts FROM meter_names WHERE field <= %1 "
-                                   "ORDER BY field, first")
-                        .arg(kAttributes));
+    auto query =
+        m_database.query(QStringLiteral("SELECT field, texts FROM meter_names WHERE field <= %1 "
+                                        "ORDER BY field, first")
+                             .arg(kAttributes));
     if (!query) {
         return fail(std::move(query).error());
     }
@@ -52,14 +63,15 @@ Result<Names> UsageStore::names()
 }
 
 /// Those that came after `before`, by field; the last entry is the number of attributes.
-Result<void> UsageStore::addNames(const Names& names, const std::vector<quint32>& before)
+Result<void> UsageNames::addNames(const Names& names, const std::vector<quint32>& before)
 {
     const auto put = [this](int field, quint32 first, const QByteArray& texts) -> Result<void> {
         return texts.isEmpty()
                    ? Result<void>()
-                   : run(QStringLiteral(
-                             "INSERT INTO meter_names (field, first, texts) VALUES (?, ?, ?)"),
-                         {field, first, texts});
+                   : m_database.run(
+                       QStringLiteral(
+                           "INSERT INTO meter_names (field, first, texts) VALUES (?, ?, ?)"),
+                       {field, first, texts});
     };
     QByteArray texts;
     for (qsizetype at = before.back(); at < names.attributes.size(); ++at) {
@@ -80,11 +92,10 @@ Result<void> UsageStore::addNames(const Names& names, const std::vector<quint32>
 }
 
 /// Empties the texts that no session or denial has any more; the others keep their numbers.
-Result<void> UsageStore::forgetNames()
+Result<void> UsageNames::forgetNames()
 {
     auto known = names();
-    QSqlDatabase connection = database();
-    auto query = detail::execute(connection, QStringLiteral("SELECT day, columns FROM meter_days"));
+    auto query = m_database.query(QStringLiteral("SELECT day, columns FROM meter_days"));
     if (!known || !query) {
         return fail(!known ? known.error() : query.error());
     }
@@ -112,12 +123,12 @@ Result<void> UsageStore::forgetNames()
                                                                     : std::string_view());
         }
     }
-    auto done =
-        run(QStringLiteral("DELETE FROM meter_names WHERE field < ?"), {metering::kFieldsMax});
+    auto done = m_database.run(QStringLiteral("DELETE FROM meter_names WHERE field < ?"),
+                               {metering::kFieldsMax});
     return done ? addNames(left, before) : done;
 }
 
-Result<QByteArray> UsageStore::pseudonymKey()
+Result<QByteArray> UsageNames::pseudonymKey()
 {
     constexpr int kKeyField = metering::kFieldsMax + 1; // beside the names, but none of them
     const QString question = QStringLiteral("SELECT texts FROM meter_names WHERE field = ?");
@@ -126,15 +137,14 @@ Result<QByteArray> UsageStore::pseudonymKey()
     const QByteArray fresh =
         QByteArray(reinterpret_cast<const char*>(chance.data()), sizeof chance).toHex();
     // Another program may just be doing the same: what is there then counts.
-    if (auto written =
-            run(QStringLiteral("INSERT INTO meter_names (field, first, texts) VALUES (?, 0, ?) "
-                               "ON CONFLICT (field, first) DO NOTHING"),
-                {kKeyField, fresh});
+    if (auto written = m_database.run(
+            QStringLiteral("INSERT INTO meter_names (field, first, texts) VALUES (?, 0, ?) "
+                           "ON CONFLICT (field, first) DO NOTHING"),
+            {kKeyField, fresh});
         !written) {
         return fail(std::move(written).error());
     }
-    QSqlDatabase connection = database();
-    auto query = detail::execute(connection, question, {kKeyField});
+    auto query = m_database.query(question, {kKeyField});
     if (!query) {
         return fail(std::move(query).error());
     }

@@ -274,13 +274,13 @@ TEST_F(KubeClientTest, ListsPageByPage)
     wanted.resourceVersion = QStringLiteral("0");
     wanted.pageSize = 2;
     QList<qsizetype> sizes;
-    const auto end = waitFor(
-        client().list(kNodes, wanted,
-                      [&sizes](const QJsonObject& page) {
-                          sizes.append(page.value(QStringLiteral("items")).toArray().size());
-                          return Result<void>();
-                      },
-                      {}));
+    const auto end =
+        waitFor(listPages(client(), kNodes, wanted,
+                          [&sizes](const QJsonObject& page) {
+                              sizes.append(page.value(QStringLiteral("items")).toArray().size());
+                              return Result<void>();
+                          },
+                          {}));
     ASSERT_TRUE(end.has_value()) << testing::PrintToString(end.error());
     EXPECT_EQ(end->resourceVersion, QStringLiteral("7"));
     EXPECT_EQ(end->items, 3);
@@ -324,15 +324,15 @@ TEST_F(KubeClientTest, TheNextPageIsOnItsWayWhileOneIsRead)
     QList<int> seen;
     auto list = [&] {
         const BusyPool busy;
-        auto future = client().list(kNodes, {},
-                                    [&seen](const QJsonObject& page) {
-                                        seen.append(page.value(QStringLiteral("items"))
-                                                        .toArray()
-                                                        .first()[QStringLiteral("at")]
-                                                        .toInt());
-                                        return Result<void>();
-                                    },
-                                    {});
+        auto future = listPages(client(), kNodes, {},
+                                [&seen](const QJsonObject& page) {
+                                    seen.append(page.value(QStringLiteral("items"))
+                                                    .toArray()
+                                                    .first()[QStringLiteral("at")]
+                                                    .toInt());
+                                    return Result<void>();
+                                },
+                                {});
         EXPECT_TRUE(test::waitUntil([this] { return server.requests().size() == 2; }));
         test::drainEvents();
         EXPECT_EQ(server.requests().size(), 2U); // and no further
@@ -356,8 +356,8 @@ TEST_F(KubeClientTest, ATokenThatWasReadTooEarlyIsNotFollowed)
             : request.path.endsWith("right") ? R"({"metadata":{},"items":[{}]})"
                                              : R"({"metadata":{},"items":[{},{},{}]})");
     });
-    const auto end =
-        waitFor(client().list(kNodes, {}, [](const QJsonObject&) { return Result<void>(); }, {}));
+    const auto end = waitFor(
+        listPages(client(), kNodes, {}, [](const QJsonObject&) { return Result<void>(); }, {}));
     ASSERT_TRUE(end.has_value()) << testing::PrintToString(end.error());
     EXPECT_EQ(end->items, 2);
 }
@@ -369,8 +369,8 @@ TEST_F(KubeClientTest, AListWhoseTokenExpiredSaysSo)
             ? FakeServer::answer(socket, 410, statusBody(410, "Expired", "too old"))
             : FakeServer::answer(socket, 200, R"({"metadata":{"continue":"a"},"items":[]})");
     });
-    const auto end =
-        waitFor(client().list(kNodes, {}, [](const QJsonObject&) { return Result<void>(); }, {}));
+    const auto end = waitFor(
+        listPages(client(), kNodes, {}, [](const QJsonObject&) { return Result<void>(); }, {}));
     ASSERT_FALSE(end.has_value());
     EXPECT_EQ(end.error().code, QStringLiteral("list-expired"));
 }
@@ -378,8 +378,8 @@ TEST_F(KubeClientTest, AListWhoseTokenExpiredSaysSo)
 TEST_F(KubeClientTest, AListWithoutEndIsEnded)
 {
     answerAll(200, R"({"metadata":{"continue":"same"},"items":[{}]})");
-    const auto end =
-        waitFor(client().list(kNodes, {}, [](const QJsonObject&) { return Result<void>(); }, {}));
+    const auto end = waitFor(
+        listPages(client(), kNodes, {}, [](const QJsonObject&) { return Result<void>(); }, {}));
     ASSERT_FALSE(end.has_value());
     EXPECT_EQ(end.error().code, QStringLiteral("answer-too-large"));
 }

@@ -7,6 +7,7 @@
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
+#include <QPainter>
 #include <QToolTip>
 #include <QWheelEvent>
 
@@ -18,45 +19,6 @@ namespace {
 constexpr double kZoomStep = 1.25;
 constexpr Millis kVisibleMin{10'000}; // closer than ten seconds there is nothing to see
 } // namespace
-
-QString segmentStateWord(SegmentState state)
-{
-    switch (state) {
-    case SegmentState::Planned: return LaneChart::tr("planned");
-    case SegmentState::Running: return LaneChart::tr("running");
-    case SegmentState::Waiting: return LaneChart::tr("waits for you");
-    case SegmentState::Done: return LaneChart::tr("done");
-    case SegmentState::Failed: return LaneChart::tr("failed");
-    case SegmentState::Skipped: return LaneChart::tr("skipped");
-    }
-    return {};
-}
-
-Tone segmentTone(SegmentState state)
-{
-    switch (state) {
-    case SegmentState::Planned:
-    case SegmentState::Skipped: return Tone::Muted;
-    case SegmentState::Running: return Tone::Accent;
-    case SegmentState::Waiting: return Tone::Warn;
-    case SegmentState::Done: return Tone::Ok;
-    case SegmentState::Failed: return Tone::Bad;
-    }
-    return Tone::Muted;
-}
-
-Glyph segmentGlyph(SegmentState state)
-{
-    switch (state) {
-    case SegmentState::Planned: return Glyph::None;
-    case SegmentState::Running: return Glyph::Turning;
-    case SegmentState::Waiting: return Glyph::Pause;
-    case SegmentState::Done: return Glyph::Check;
-    case SegmentState::Failed: return Glyph::Cross;
-    case SegmentState::Skipped: return Glyph::Minus;
-    }
-    return Glyph::None;
-}
 
 LaneChart::LaneChart(const Theme& theme, QWidget* parent)
     : ThemedWidget(theme, parent)
@@ -76,16 +38,16 @@ void LaneChart::setData(const LaneChartData& given)
             segment.detail = shownLines(segment.detail);
         }
     }
-    if (data == m_data) {
+    if (data == m_view.data) {
         return;
     }
-    const bool lanesChanged = data.lanes.size() != m_data.lanes.size();
-    m_data = data;
-    measureTitles();
-    m_data.end = std::max(m_data.end, m_data.start + kVisibleMin);
+    const bool lanesChanged = data.lanes.size() != m_view.data.lanes.size();
+    m_view.data = data;
+    m_view.widestTitle = m_painter.measureTitles();
+    m_view.data.end = std::max(m_view.data.end, m_view.data.start + kVisibleMin);
     if (m_fit) {
-        m_visibleStart = m_data.start;
-        m_visibleEnd = m_data.end;
+        m_view.visibleStart = m_view.data.start;
+        m_view.visibleEnd = m_view.data.end;
     }
     if (lanesChanged) {
         updateGeometry();
@@ -94,10 +56,33 @@ void LaneChart::setData(const LaneChartData& given)
     update();
 }
 
+void LaneChart::onThemeChanged()
+{
+    m_view.widestTitle = m_painter.measureTitles();
+    ThemedWidget::onThemeChanged();
+}
+
+QSize LaneChart::minimumSizeHint() const { return {theme().px(360), sizeHint().height()}; }
+
+QRectF LaneChart::segmentRect(const QString& id) const
+{
+    const Position position = positionOf(id);
+    return position.isValid() ? m_painter.rectOf(position).intersected(m_painter.plotRect())
+                              : QRectF();
+}
+
+QSize LaneChart::sizeHint() const { return m_painter.sizeHint(); }
+
+void LaneChart::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    m_painter.paint(painter);
+}
+
 QString LaneChart::textAlternative() const
 {
     QStringList parts;
-    for (const Lane& lane : m_data.lanes) {
+    for (const Lane& lane : m_view.data.lanes) {
         QStringList segments;
         for (const LaneSegment& segment : lane.segments) {
             segments.append(tr("%1 %2, %3 to %4")
@@ -108,18 +93,18 @@ QString LaneChart::textAlternative() const
                                                        ? tr("nothing planned")
                                                        : segments.join(QStringLiteral("; "))));
     }
-    if (!m_data.voters.observed.empty()) {
-        parts.append(tr("Voters ready, seen: %1.").arg(stepsInWords(m_data.voters.observed)));
+    if (!m_view.data.voters.observed.empty()) {
+        parts.append(tr("Voters ready, seen: %1.").arg(stepsInWords(m_view.data.voters.observed)));
     }
-    if (!m_data.voters.forecast.empty()) {
-        parts.append(tr("Forecast: %1.").arg(stepsInWords(m_data.voters.forecast)));
+    if (!m_view.data.voters.forecast.empty()) {
+        parts.append(tr("Forecast: %1.").arg(stepsInWords(m_view.data.voters.forecast)));
     }
     return parts.join(QLatin1Char('\n'));
 }
 
 QString LaneChart::spoken(const Position& position) const
 {
-    const Lane& lane = m_data.lanes[size_t(position.lane)];
+    const Lane& lane = m_view.data.lanes[size_t(position.lane)];
     const LaneSegment& segment = lane.segments[size_t(position.segment)];
     const QString times = tr("%1 to %2").arg(clockText(segment.start), clockText(segment.end));
     QString text =
@@ -132,24 +117,25 @@ QString LaneChart::spoken(const Position& position) const
 
 void LaneChart::setCurrent(const Position& position)
 {
-    m_currentId = m_data.lanes[size_t(position.lane)].segments[size_t(position.segment)].id;
+    m_view.currentId =
+        m_view.data.lanes[size_t(position.lane)].segments[size_t(position.segment)].id;
     setSpokenText(this, spoken(position), true);
-    Q_EMIT segmentChosen(m_currentId);
+    Q_EMIT segmentChosen(m_view.currentId);
     update();
 }
 
-QString LaneChart::currentSegmentId() const { return m_currentId; }
+QString LaneChart::currentSegmentId() const { return m_view.currentId; }
 
 void LaneChart::setCurrentSegmentId(const QString& id)
 {
-    m_currentId = id;
+    m_view.currentId = id;
     update();
 }
 
 LaneChart::Position LaneChart::positionOf(const QString& id) const
 {
-    for (int lane = 0; lane < int(m_data.lanes.size()); ++lane) {
-        const auto& segments = m_data.lanes[size_t(lane)].segments;
+    for (int lane = 0; lane < int(m_view.data.lanes.size()); ++lane) {
+        const auto& segments = m_view.data.lanes[size_t(lane)].segments;
         for (int segment = 0; segment < int(segments.size()); ++segment) {
             if (segments[size_t(segment)].id == id) {
                 return {lane, segment};
@@ -161,10 +147,10 @@ LaneChart::Position LaneChart::positionOf(const QString& id) const
 
 LaneChart::Position LaneChart::positionAt(const QPointF& point) const
 {
-    for (int lane = 0; lane < int(m_data.lanes.size()); ++lane) {
-        const int count = int(m_data.lanes[size_t(lane)].segments.size());
+    for (int lane = 0; lane < int(m_view.data.lanes.size()); ++lane) {
+        const int count = int(m_view.data.lanes[size_t(lane)].segments.size());
         for (int segment = 0; segment < count; ++segment) {
-            if (rectOf({lane, segment}).contains(point)) {
+            if (m_painter.rectOf({lane, segment}).contains(point)) {
                 return {lane, segment};
             }
         }
@@ -174,10 +160,10 @@ LaneChart::Position LaneChart::positionAt(const QPointF& point) const
 
 void LaneChart::moveCurrent(int laneStep, int segmentStep)
 {
-    Position at = positionOf(m_currentId);
+    Position at = positionOf(m_view.currentId);
     if (!at.isValid()) {
-        for (int lane = 0; lane < int(m_data.lanes.size()) && !at.isValid(); ++lane) {
-            if (!m_data.lanes[size_t(lane)].segments.empty()) {
+        for (int lane = 0; lane < int(m_view.data.lanes.size()) && !at.isValid(); ++lane) {
+            if (!m_view.data.lanes[size_t(lane)].segments.empty()) {
                 at = {lane, 0};
             }
         }
@@ -186,16 +172,16 @@ void LaneChart::moveCurrent(int laneStep, int segmentStep)
         }
         return;
     }
-    const TimePoint start = m_data.lanes[size_t(at.lane)].segments[size_t(at.segment)].start;
+    const TimePoint start = m_view.data.lanes[size_t(at.lane)].segments[size_t(at.segment)].start;
     int lane = at.lane + laneStep;
-    const int laneCount = int(m_data.lanes.size());
-    while (lane >= 0 && lane < laneCount && m_data.lanes[size_t(lane)].segments.empty()) {
+    const int laneCount = int(m_view.data.lanes.size());
+    while (lane >= 0 && lane < laneCount && m_view.data.lanes[size_t(lane)].segments.empty()) {
         lane += laneStep;
     }
     if (lane < 0 || lane >= laneCount) {
         return;
     }
-    const auto& segments = m_data.lanes[size_t(lane)].segments;
+    const auto& segments = m_view.data.lanes[size_t(lane)].segments;
     int segment = at.segment + segmentStep;
     if (laneStep != 0) { // the one nearest in time
         const auto nearest =
@@ -219,12 +205,12 @@ void LaneChart::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Equal: zoomBy(kZoomStep); return;
     case Qt::Key_Minus: zoomBy(1 / kZoomStep); return;
     case Qt::Key_0: zoomToFit(); return;
-    case Qt::Key_Home: panBy(m_data.start - m_visibleStart); return;
-    case Qt::Key_End: panBy(m_data.end - m_visibleEnd); return;
+    case Qt::Key_Home: panBy(m_view.data.start - m_view.visibleStart); return;
+    case Qt::Key_End: panBy(m_view.data.end - m_view.visibleEnd); return;
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        if (positionOf(m_currentId).isValid()) {
-            Q_EMIT segmentActivated(m_currentId);
+        if (positionOf(m_view.currentId).isValid()) {
+            Q_EMIT segmentActivated(m_view.currentId);
         }
         return;
     default: ThemedWidget::keyPressEvent(event);
@@ -247,8 +233,8 @@ void LaneChart::mouseMoveEvent(QMouseEvent* event)
     }
     const double moved = (event->position().x() - m_dragX) * (isMirrored() ? -1 : 1);
     m_dragX = event->position().x();
-    const double visible = double((m_visibleEnd - m_visibleStart).count());
-    panBy(Millis(std::llround(-moved * visible / std::max(plotRect().width(), 1.0))));
+    const double visible = double((m_view.visibleEnd - m_view.visibleStart).count());
+    panBy(Millis(std::llround(-moved * visible / std::max(m_painter.plotRect().width(), 1.0))));
 }
 
 void LaneChart::mouseDoubleClickEvent(QMouseEvent* event)
@@ -256,7 +242,7 @@ void LaneChart::mouseDoubleClickEvent(QMouseEvent* event)
     const Position position = positionAt(event->position());
     if (position.isValid()) {
         Q_EMIT segmentActivated(
-            m_data.lanes[size_t(position.lane)].segments[size_t(position.segment)].id);
+            m_view.data.lanes[size_t(position.lane)].segments[size_t(position.segment)].id);
     }
 }
 
@@ -266,7 +252,7 @@ void LaneChart::wheelEvent(QWheelEvent* event)
         event->ignore(); // the pane scrolls
         return;
     }
-    const QRectF plot = plotRect();
+    const QRectF plot = m_painter.plotRect();
     double anchor = (event->position().x() - plot.left()) / std::max(plot.width(), 1.0);
     if (isMirrored()) {
         anchor = 1 - anchor;
@@ -278,34 +264,35 @@ void LaneChart::wheelEvent(QWheelEvent* event)
 void LaneChart::zoomToFit()
 {
     m_fit = true;
-    m_visibleStart = m_data.start;
-    m_visibleEnd = m_data.end;
+    m_view.visibleStart = m_view.data.start;
+    m_view.visibleEnd = m_view.data.end;
     update();
 }
 
 void LaneChart::zoomBy(double factor, double anchor)
 {
-    const Millis visible = m_visibleEnd - m_visibleStart;
-    const Millis all = m_data.end - m_data.start;
+    const Millis visible = m_view.visibleEnd - m_view.visibleStart;
+    const Millis all = m_view.data.end - m_view.data.start;
     const Millis wanted(std::llround(double(visible.count()) / factor));
     if (wanted >= all) {
         zoomToFit();
         return;
     }
     const Millis next = std::max(wanted, kVisibleMin);
-    const TimePoint fixed = m_visibleStart + Millis(std::llround(double(visible.count()) * anchor));
+    const TimePoint fixed =
+        m_view.visibleStart + Millis(std::llround(double(visible.count()) * anchor));
     m_fit = false;
-    m_visibleStart = fixed - Millis(std::llround(double(next.count()) * anchor));
-    m_visibleEnd = m_visibleStart + next;
+    m_view.visibleStart = fixed - Millis(std::llround(double(next.count()) * anchor));
+    m_view.visibleEnd = m_view.visibleStart + next;
     panBy(Millis(0));
 }
 
 void LaneChart::panBy(Millis by)
 {
-    const Millis visible = m_visibleEnd - m_visibleStart;
-    const TimePoint last = std::max(m_data.end - visible, m_data.start);
-    m_visibleStart = std::clamp(m_visibleStart + by, m_data.start, last);
-    m_visibleEnd = m_visibleStart + visible;
+    const Millis visible = m_view.visibleEnd - m_view.visibleStart;
+    const TimePoint last = std::max(m_view.data.end - visible, m_view.data.start);
+    m_view.visibleStart = std::clamp(m_view.visibleStart + by, m_view.data.start, last);
+    m_view.visibleEnd = m_view.visibleStart + visible;
     update();
 }
 

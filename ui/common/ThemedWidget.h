@@ -15,12 +15,13 @@ class ThemedWidget : public QWidget {
 public:
     ThemedWidget(const Theme& theme, QWidget* parent);
 
-protected:
-    [[nodiscard]] const Theme& theme() const { return m_theme; }
-    [[nodiscard]] bool isMirrored() const { return layoutDirection() == Qt::RightToLeft; }
     /// A rectangle given for left-to-right, turned round within `bounds` when the layout is
     /// right-to-left.
     [[nodiscard]] QRectF visual(const QRectF& rect, const QRectF& bounds) const;
+
+protected:
+    [[nodiscard]] const Theme& theme() const { return m_theme; }
+    [[nodiscard]] bool isMirrored() const { return layoutDirection() == Qt::RightToLeft; }
     /// Fonts or colours changed; the base version updates geometry and repaints.
     virtual void onThemeChanged();
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/ApiServer.h"
 
+#include "core/base/Background.h"
 #include "core/platform/kubernetes/Discover.h"
 #include "core/platform/kubernetes/Silence.h"
 
 #include <QDeadlineTimer>
 #include <QJsonDocument>
 #include <QPointer>
-#include <QThreadPool>
 #include <QTimer>
 
 #include <algorithm>
@@ -115,12 +115,8 @@ Async<Observation> ApiServer::merged(ServerAnswers answers)
     if (!answers.nodes || answers.nodes->size() <= kMergeHereMax) {
         return ready<Observation>(merge(answers));
     }
-    const Resolver<Observation> made; // on a thread of the pool
-    const Resolver<Observation> out;
-    QThreadPool::globalInstance()->start(
-        [made, answers = std::move(answers)] { made.resolve(merge(answers)); });
-    deliver(made.future(), this, [out](Result<Observation> seen) { out.resolve(std::move(seen)); });
-    return out.future();
+    return inBackground<Observation>(this,
+                                     [answers = std::move(answers)] { return merge(answers); });
 }
 
 Async<Observation> ApiServer::observeWorker(QString worker, std::stop_token stop)

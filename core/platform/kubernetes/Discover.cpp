@@ -116,7 +116,8 @@ Async<KubeListEnd> listNodes(const AskingPtr& asking, std::stop_token stop)
         options.resourceVersion = QStringLiteral("0");
     }
     asking->nodes.clear();
-    return asking->client->list(QStringLiteral("/api/v1/nodes"), options, page, std::move(stop));
+    return listPages(*asking->client, QStringLiteral("/api/v1/nodes"), options, page,
+                     std::move(stop));
 }
 
 /// As etcd's majority has them, or else as the server remembers them: a cluster that is lost is to

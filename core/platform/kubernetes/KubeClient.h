@@ -98,10 +98,6 @@ public:
                                            std::stop_token stop);
     [[nodiscard]] Async<QJsonObject> remove(QString path, QJsonObject deleteOptions,
                                             std::stop_token stop);
-    /// Goes through all pages. When the continue token has expired (410) the error is
-    /// "list-expired": begin anew, what was handed out is not one consistent list.
-    [[nodiscard]] Async<KubeListEnd> list(QString path, KubeListOptions options, KubePage page,
-                                          std::stop_token stop);
     /// A stream of its own connection (there are six for everything else); for KubeWatch.
     [[nodiscard]] Async<KubeAnswer> stream(KubeRequest request, std::stop_token stop);
 
@@ -143,5 +139,11 @@ QString apiEndpointsPath();
 QUrlQuery anyVersion();
 /// http and socks5 addresses as Qt's proxy; Validation "proxy-unsupported" for the others.
 [[nodiscard]] Result<QNetworkProxy> proxyFrom(const QUrl& url);
+
+/// Goes through all pages. When the continue token has expired (410) the error is
+/// "list-expired": begin anew, what was handed out is not one consistent list.
+[[nodiscard]] Async<KubeListEnd> listPages(KubeClient& client, QString path,
+                                           KubeListOptions options, KubePage page,
+                                           std::stop_token stop);
 
 } // namespace quorate::platform::kubernetes

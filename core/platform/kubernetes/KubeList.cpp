@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/KubeList.h"
 
+#include "core/base/Background.h"
 #include "core/platform/kubernetes/Slim.h"
-
-#include <QThreadPool>
 
 namespace quorate::platform::kubernetes {
 namespace {
@@ -218,20 +217,14 @@ Async<QJsonObject> parseAnswer(KubeClient& client, KubeAnswer answer, bool slim)
     if (answer.body.size() <= kParseHereMax) {
         return ready<QJsonObject>(parsed(answer, slim, label));
     }
-    Resolver<QJsonObject> done;
-    Resolver<QJsonObject> out;
-    deliver(done.future(), &client,
-            [out](Result<QJsonObject> result) { out.resolve(std::move(result)); });
-    QThreadPool::globalInstance()->start([done, answer = std::move(answer), slim, label] {
-        done.resolve(parsed(answer, slim, label));
-    });
-    return out.future();
+    return inBackground<QJsonObject>(
+        &client, [answer = std::move(answer), slim, label] { return parsed(answer, slim, label); });
 }
 
-Async<KubeListEnd> KubeClient::list(QString path, KubeListOptions options, KubePage page,
-                                    std::stop_token stop)
+Async<KubeListEnd> listPages(KubeClient& client, QString path, KubeListOptions options,
+                             KubePage page, std::stop_token stop)
 {
-    return std::make_shared<ListWalk>(this, std::move(path), std::move(options), std::move(page),
+    return std::make_shared<ListWalk>(&client, std::move(path), std::move(options), std::move(page),
                                       std::move(stop))
         ->start();
 }

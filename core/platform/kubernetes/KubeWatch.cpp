@@ -81,7 +81,7 @@ void KubeWatch::openList()
         }
         return self && self->m_run == run ? Result<void>() : fail(cancelledError());
     };
-    deliver(m_client->list(m_options.path, m_options.list, page, m_stop.get_token()), this,
+    deliver(listPages(*m_client, m_options.path, m_options.list, page, m_stop.get_token()), this,
             [this, run = m_run](Result<KubeListEnd> result) {
                 if (run == m_run) {
                     listEnded(result);

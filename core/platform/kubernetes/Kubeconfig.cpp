@@ -66,6 +66,29 @@ void addMissing(std::vector<Named>& to, const std::vector<Named>& from)
     }
 }
 
+template <typename Named>
+const Named* find(const std::vector<Named>& list, const QString& name)
+{
+    const auto found = std::find_if(list.begin(), list.end(),
+                                    [&](const Named& candidate) { return candidate.name == name; });
+    return found != list.end() ? &*found : nullptr;
+}
+
+template <typename Named>
+QString namesOf(const std::vector<Named>& list)
+{
+    constexpr std::size_t kShown = 8;
+    QStringList names;
+    for (const Named& entry : list) {
+        if (names.size() >= qsizetype(kShown)) {
+            names.append(QStringLiteral("… (%1)").arg(list.size()));
+            break;
+        }
+        names.append(entry.name);
+    }
+    return names.isEmpty() ? QStringLiteral("none") : names.join(QStringLiteral(", "));
+}
+
 } // namespace
 
 Result<Kubeconfig> Kubeconfig::parse(const QByteArray& text, const QString& fileName)
@@ -156,6 +179,39 @@ void Kubeconfig::merge(const Kubeconfig& later)
     }
     m_notes += later.m_notes;
     m_fileNames += (m_fileNames.isEmpty() ? QString() : QStringLiteral(", ")) + later.m_fileNames;
+}
+
+Result<ResolvedContext> Kubeconfig::resolve(const QString& name) const
+{
+    const Place file{m_fileNames.isEmpty() ? QStringLiteral("kubeconfig") : m_fileNames, 0, 0};
+    const QString wanted = name.isEmpty() ? m_currentContext : name;
+    if (wanted.isEmpty()) {
+        return fail(kubeconfigError(
+            file, QStringLiteral("it names no current context"),
+            QStringLiteral("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
+    }
+    const KubeContext* context = find(m_contexts, wanted);
+    if (context == nullptr) {
+        return fail(kubeconfigError(
+            file, QStringLiteral("there is no context \"%1\"").arg(wanted.left(60)),
+            QStringLiteral("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
+    }
+    const KubeCluster* cluster = find(m_clusters, context->cluster);
+    if (cluster == nullptr) {
+        return fail(kubeconfigError(context->clusterPlace,
+                                    QStringLiteral("context %1: there is no cluster \"%2\"")
+                                        .arg(context->name, context->cluster.left(60)),
+                                    QStringLiteral("Name one of: %1").arg(namesOf(m_clusters))));
+    }
+    static const KubeUser nobody;
+    const KubeUser* user = context->user.isEmpty() ? &nobody : find(m_users, context->user);
+    if (user == nullptr) {
+        return fail(kubeconfigError(context->userPlace,
+                                    QStringLiteral("context %1: there is no user \"%2\"")
+                                        .arg(context->name, context->user.left(60)),
+                                    QStringLiteral("Name one of: %1").arg(namesOf(m_users))));
+    }
+    return resolveContext(*context, *cluster, *user);
 }
 
 } // namespace quorate::platform::kubernetes

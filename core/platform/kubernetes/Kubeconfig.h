@@ -118,4 +118,8 @@ private:
     QString m_fileNames; ///< for errors that have no line
 };
 
+/// Reads and checks what the three entries name: files, certificates, address.
+[[nodiscard]] Result<ResolvedContext>
+resolveContext(const KubeContext& context, const KubeCluster& cluster, const KubeUser& user);
+
 } // namespace quorate::platform::kubernetes

@@ -227,7 +227,7 @@ Async<void> Servers::each(QString path, KubeListOptions options, std::function<v
          stop](KubeClient& client) {
             begin();
             return andThen(
-                client.list(path, options, add, stop),
+                listPages(client, path, options, add, stop),
                 [](const KubeListEnd&) -> Result<KubeAnswer> { return KubeAnswer{.status = 200}; });
         },
         stop);

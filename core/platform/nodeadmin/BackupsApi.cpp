@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/BackupsApi.h"
 
+#include "core/base/Background.h"
 #include "core/base/PlainFile.h"
 #include "core/platform/nodeadmin/BackupDownload.h"
 
@@ -8,7 +9,6 @@
 #include <QDateTime>
 #include <QFileInfo>
 #include <QPointer>
-#include <QThreadPool>
 
 #include <mutex>
 
@@ -87,20 +87,15 @@ Async<std::vector<product::Backup>> BackupsApi::backups(NodeId node, QString fol
                     return in.finish(std::move(list));
                 });
     return andThen(std::move(listed), [sums = m_sums, life = QPointer(&m_life)](List list) {
-        const Resolver<List> done;
-        const Resolver<List> out;
         if (!life) {
             return ready<List>(fail(cancelledError()));
         }
-        deliver(done.future(), life,
-                [out](Result<List> checked) { out.resolve(std::move(checked)); });
-        QThreadPool::globalInstance()->start([done, sums, list = std::move(list)]() mutable {
+        return inBackground<List>(life, [sums, list = std::move(list)]() mutable {
             for (product::Backup& backup : list) {
                 backup.complete = backup.complete && sums->of(backup.path) == backup.sha256;
             }
-            done.resolve(std::move(list));
+            return std::move(list);
         });
-        return out.future();
     });
 }
 

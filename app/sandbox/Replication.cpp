@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of Node that replicates: before version 14 the servers are alone, and one hands its
-// settings to the others.
+#include "app/sandbox/Replication.h"
+
 #include "app/sandbox/Files.h"
-#include "app/sandbox/Node.h"
 #include "core/base/Json.h"
-#include "core/base/Version.h"
 
 namespace quorate::sandbox {
 
@@ -31,24 +29,20 @@ QJsonArray peerList(const QJsonObject& own)
 
 } // namespace
 
-bool Node::isAlone() const
+bool Replication::replicates() const
 {
-    return isMss() && Version::parse(m_record.version).value_or(Version()).major < 14;
+    const std::lock_guard lock(m_host.mutex);
+    return m_host.isAlone();
 }
 
-bool Node::replicates() const
+QJsonObject Replication::describe(bool withPassphrase) const
 {
-    const std::lock_guard lock(m_mutex);
-    return isAlone();
-}
-
-QJsonObject Node::replication(bool withPassphrase) const
-{
-    const std::lock_guard lock(m_mutex);
-    const QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    const QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     // The first server has newer package data than the others, so that there is something to copy.
-    const QString data = own.value(QStringLiteral("packageData"))
-                             .toString(sha256Hex(m_id == m_settings.nodes.front().id ? "2" : "1"));
+    const QString data =
+        own.value(QStringLiteral("packageData"))
+            .toString(sha256Hex(m_host.id == m_host.settings.nodes.front().id ? "2" : "1"));
     QJsonObject view{
         {QStringLiteral("role"), roleIn(own)},
         {QStringLiteral("transport"),
@@ -65,7 +59,7 @@ QJsonObject Node::replication(bool withPassphrase) const
     return view;
 }
 
-Result<void> Node::setReplication(const QJsonObject& body)
+Result<void> Replication::setReplication(const QJsonObject& body)
 {
     JsonReader in(body);
     const QString role = in.string("role");
@@ -83,8 +77,8 @@ Result<void> Node::setReplication(const QJsonObject& body)
     if (!alone && passphrase.size() < kPassphraseMin) {
         return refuse(422, "passphrase-short", QStringLiteral("At least 8 characters are needed"));
     }
-    const std::lock_guard guard(m_mutex);
-    QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard guard(m_host.mutex);
+    QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     if (roleIn(own) != role) {
         own.remove(QStringLiteral("peers")); // another role knows others
     }
@@ -94,47 +88,47 @@ Result<void> Node::setReplication(const QJsonObject& body)
     own.insert(QStringLiteral("lockSeconds"), lock);
     own.insert(QStringLiteral("passphraseHash"),
                alone ? QString() : sha256Hex(passphrase.toUtf8()));
-    m_record.extra.insert(kReplication, own);
-    save();
+    m_host.record.extra.insert(kReplication, own);
+    m_host.save();
     return {};
 }
 
-void Node::leaveReplication(const QString& role)
+void Replication::leaveReplication(const QString& role)
 {
-    const std::lock_guard lock(m_mutex);
-    QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     if (roleIn(own) != role) {
         return;
     }
     own.insert(kFormer, QJsonObject{{QStringLiteral("role"), role},
                                     {QStringLiteral("peers"), own.take(QStringLiteral("peers"))}});
     own.insert(QStringLiteral("role"), QStringLiteral("standalone"));
-    m_record.extra.insert(kReplication, own);
-    save();
+    m_host.record.extra.insert(kReplication, own);
+    m_host.save();
 }
 
-void Node::rejoinReplication(const QString& role)
+void Replication::rejoinReplication(const QString& role)
 {
-    const std::lock_guard lock(m_mutex);
-    QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     const QJsonObject former = own.take(kFormer).toObject();
     if (former.value(QStringLiteral("role")).toString() != role) {
         return;
     }
     own.insert(QStringLiteral("role"), role);
     own.insert(QStringLiteral("peers"), former.value(QStringLiteral("peers")));
-    m_record.extra.insert(kReplication, own);
-    save();
+    m_host.record.extra.insert(kReplication, own);
+    m_host.save();
 }
 
-Result<void> Node::addReplicationPeer(const QString& id)
+Result<void> Replication::addReplicationPeer(const QString& id)
 {
-    const std::lock_guard lock(m_mutex);
-    QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     if (roleIn(own) == QLatin1String("standalone")) {
         return refuse(409, "role-needed", QStringLiteral("A stand-alone server has no peers"));
     }
-    if (m_settings.find(id) == nullptr || id == m_id) {
+    if (m_host.settings.find(id) == nullptr || id == m_host.id) {
         return refuse(404, "node-unknown", QStringLiteral("There is no other server %1").arg(id));
     }
     QJsonObject peers = own.value(QStringLiteral("peers")).toObject();
@@ -148,35 +142,35 @@ Result<void> Node::addReplicationPeer(const QString& id)
                                      {QStringLiteral("text"), QString()}});
     }
     own.insert(QStringLiteral("peers"), peers);
-    m_record.extra.insert(kReplication, own);
-    save();
+    m_host.record.extra.insert(kReplication, own);
+    m_host.save();
     return {};
 }
 
-QJsonObject Node::noteReplicationTest(const QString& id, const QString& outcome,
-                                      const QString& text)
+QJsonObject Replication::noteReplicationTest(const QString& id, const QString& outcome,
+                                             const QString& text)
 {
-    const std::lock_guard lock(m_mutex);
-    QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     QJsonObject peers = own.value(QStringLiteral("peers")).toObject();
     const QJsonObject peer{{QStringLiteral("id"), id},
-                           {QStringLiteral("testedAt"), toIso(m_clock.now())},
+                           {QStringLiteral("testedAt"), toIso(m_host.clock.now())},
                            {QStringLiteral("outcome"), outcome},
                            {QStringLiteral("text"), text}};
     peers.insert(id, peer);
     own.insert(QStringLiteral("peers"), peers);
-    m_record.extra.insert(kReplication, own);
-    save();
+    m_host.record.extra.insert(kReplication, own);
+    m_host.save();
     return peer;
 }
 
-void Node::takePackageData(const QString& sha256)
+void Replication::takePackageData(const QString& sha256)
 {
-    const std::lock_guard lock(m_mutex);
-    QJsonObject own = m_record.extra.value(kReplication).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     own.insert(QStringLiteral("packageData"), sha256);
-    m_record.extra.insert(kReplication, own);
-    save();
+    m_host.record.extra.insert(kReplication, own);
+    m_host.save();
 }
 
 } // namespace quorate::sandbox

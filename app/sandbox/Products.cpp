@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of Node that has products: activation files, and what a real node refuses of them.
+#include "app/sandbox/Products.h"
+
 #include "app/sandbox/ActivationFile.h"
 #include "app/sandbox/Files.h"
-#include "app/sandbox/Node.h"
 #include "core/base/Version.h"
 
 #include <algorithm>
@@ -112,10 +112,10 @@ Result<QJsonObject> withFiles(QJsonObject activations, const QJsonArray& files, 
 
 } // namespace
 
-QJsonObject Node::activationMap() const
+QJsonObject Products::activationMap() const
 {
-    if (m_record.extra.contains(kActivations) || !isMss()) {
-        return m_record.extra.value(kActivations).toObject();
+    if (m_host.record.extra.contains(kActivations) || !m_host.isMss()) {
+        return m_host.record.extra.value(kActivations).toObject();
     }
     QJsonObject shipped;
     for (const ShippedProduct& product : kShipped) {
@@ -123,52 +123,60 @@ QJsonObject Node::activationMap() const
         manifest.product = QLatin1String(product.product);
         manifest.title = QLatin1String(product.title);
         manifest.kind = QLatin1String(product.kind);
-        manifest.version = m_settings.version;
+        manifest.version = m_host.settings.version;
         shipped.insert(manifest.fileName(),
                        activationEntry(manifest, activationText(manifest), TimePoint{}));
     }
     return shipped;
 }
 
-std::vector<QJsonObject> Node::activations() const
+QString Products::productsTag() const
 {
-    const std::lock_guard lock(m_mutex);
+    QStringList files = activationMap().keys();
+    files.append(m_host.record.version);
+    return sha256Hex(files.join(QLatin1Char('\n')).toUtf8()).left(16);
+}
+
+std::vector<QJsonObject> Products::activations() const
+{
+    const std::lock_guard lock(m_host.mutex);
     std::vector<QJsonObject> list;
     for (const QJsonValue& entry : activationMap()) {
         QJsonObject shown = entry.toObject();
         shown.remove(QStringLiteral("content"));
         const QString file = textOf(entry, "id");
-        const bool starting = std::any_of(
-            m_record.operations.begin(), m_record.operations.end(), [&](const Operation& each) {
-                return each.running() && each.kind == QLatin1String("activate")
-                       && each.subject.split(QLatin1Char(' ')).contains(file);
-            });
+        const bool starting =
+            std::any_of(m_host.record.operations.begin(), m_host.record.operations.end(),
+                        [&](const Operation& each) {
+                            return each.running() && each.kind == QLatin1String("activate")
+                                   && each.subject.split(QLatin1Char(' ')).contains(file);
+                        });
         shown.insert(QStringLiteral("answers"), !starting);
         list.push_back(shown);
     }
     return list;
 }
 
-std::optional<QByteArray> Node::activationContent(const QString& file) const
+std::optional<QByteArray> Products::activationContent(const QString& file) const
 {
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard lock(m_host.mutex);
     const QJsonObject entry = activationMap().value(file).toObject();
     return entry.isEmpty()
                ? std::nullopt
                : std::optional(QByteArray::fromBase64(textOf(entry, "content").toLatin1()));
 }
 
-Result<void> Node::admitProduct(const QString& kind, const QString& subject,
-                                const QJsonObject& body) const
+Result<void> Products::admitProduct(const QString& kind, const QString& subject,
+                                    const QJsonObject& body) const
 {
     const QJsonObject present = activationMap();
     if (kind == QLatin1String("activate")) {
-        if (!isMss()) {
+        if (!m_host.isMss()) {
             return refuse(409, "activation-foreign",
                           QStringLiteral("This system has no activation files"));
         }
         const Result<QJsonObject> changed =
-            withFiles(present, body.value(QStringLiteral("files")).toArray(), m_clock.now());
+            withFiles(present, body.value(QStringLiteral("files")).toArray(), m_host.clock.now());
         return changed ? Result<void>() : fail(changed.error());
     }
     QJsonObject left = present;
@@ -185,13 +193,13 @@ Result<void> Node::admitProduct(const QString& kind, const QString& subject,
     return {};
 }
 
-void Node::beginProduct(Operation& operation, const QJsonObject& body)
+void Products::beginProduct(Operation& operation, const QJsonObject& body)
 {
     if (operation.kind != QLatin1String("activate")) {
         return;
     }
     const QJsonArray files = body.value(QStringLiteral("files")).toArray();
-    const Result<QJsonObject> changed = withFiles(activationMap(), files, m_clock.now());
+    const Result<QJsonObject> changed = withFiles(activationMap(), files, m_host.clock.now());
     if (!changed) {
         return; // it was admitted a moment ago, so this does not happen
     }
@@ -200,19 +208,19 @@ void Node::beginProduct(Operation& operation, const QJsonObject& body)
         names.append(textOf(file, "name"));
     }
     operation.subject = names.join(QLatin1Char(' '));
-    m_record.extra.insert(kActivations, *changed);
+    m_host.record.extra.insert(kActivations, *changed);
 }
 
-void Node::completeProduct(const Operation& operation)
+void Products::completeProduct(const Operation& operation)
 {
     if (operation.kind == QLatin1String("deactivate")) {
         QJsonObject left = activationMap();
         left.remove(operation.subject);
-        m_record.extra.insert(kActivations, left);
+        m_host.record.extra.insert(kActivations, left);
     }
 }
 
-void Node::addProductConditions(QJsonArray& list) const
+void Products::addProductConditions(QJsonArray& list) const
 {
     QStringList obsolete;
     const QJsonObject activations = activationMap();
@@ -233,29 +241,29 @@ void Node::addProductConditions(QJsonArray& list) const
     }
 }
 
-std::vector<QJsonObject> Node::trustedCertificates() const
+std::vector<QJsonObject> Products::trustedCertificates() const
 {
     const auto entry = [](const QString& id, const QString& pem) {
         return QJsonObject{{QStringLiteral("id"), id}, {QStringLiteral("certificate"), pem}};
     };
     std::vector<QJsonObject> list;
     const QByteArray own =
-        readFile(m_settings.path(QStringLiteral("ca.pem"))).value_or(QByteArray());
+        readFile(m_host.settings.path(QStringLiteral("ca.pem"))).value_or(QByteArray());
     if (const auto authority = certificateFromPem(own)) {
         list.push_back(entry(fingerprint(authority->get()), QString::fromLatin1(own)));
     }
-    const std::lock_guard lock(m_mutex);
-    const QJsonObject told = m_record.extra.value(kTrusted).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    const QJsonObject told = m_host.record.extra.value(kTrusted).toObject();
     for (auto each = told.begin(); each != told.end(); ++each) {
         list.push_back(entry(each.key(), each.value().toString()));
     }
     return list;
 }
 
-Result<void> Node::trust(const QJsonArray& certificates)
+Result<void> Products::trust(const QJsonArray& certificates)
 {
-    const std::lock_guard lock(m_mutex);
-    QJsonObject told = m_record.extra.value(kTrusted).toObject();
+    const std::lock_guard lock(m_host.mutex);
+    QJsonObject told = m_host.record.extra.value(kTrusted).toObject();
     for (const QJsonValue& each : certificates) {
         const auto read = certificateFromPem(each.toString().toLatin1());
         if (!read) {
@@ -263,8 +271,8 @@ Result<void> Node::trust(const QJsonArray& certificates)
         }
         told.insert(fingerprint(read->get()), each);
     }
-    m_record.extra.insert(kTrusted, told);
-    save();
+    m_host.record.extra.insert(kTrusted, told);
+    m_host.save();
     return {};
 }
 

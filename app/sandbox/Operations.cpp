@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/sandbox/Node.h"
+#include "app/sandbox/Operations.h"
 
 #include "app/sandbox/Files.h"
-
-#include <QFile>
-#include <QJsonDocument>
 
 #include <algorithm>
 #include <array>
@@ -49,28 +46,35 @@ const Kind& kindOf(const QString& name)
 
 } // namespace
 
-const Operation* Node::disruptive() const
+std::vector<QJsonObject> Operations::list(const QString& idempotencyKey) const
 {
-    for (const Operation& operation : m_record.operations) {
-        if (operation.running() && kindOf(operation.kind).disruptive) {
-            return &operation;
+    const std::lock_guard lock(m_host.mutex);
+    std::vector<QJsonObject> list;
+    for (auto operation = m_host.record.operations.rbegin();
+         operation != m_host.record.operations.rend(); ++operation) {
+        if (idempotencyKey.isEmpty() || operation->idempotencyKey == idempotencyKey) {
+            list.push_back(operation->toJson());
         }
     }
-    return nullptr;
+    return list;
 }
 
-Operation* Node::find(const QString& id)
+Result<QJsonObject> Operations::operation(const QString& id) const
 {
-    const auto found = std::find_if(m_record.operations.begin(), m_record.operations.end(),
-                                    [&](const Operation& operation) { return operation.id == id; });
-    return found == m_record.operations.end() ? nullptr : &*found;
+    const std::lock_guard lock(m_host.mutex);
+    for (const Operation& operation : m_host.record.operations) {
+        if (operation.id == id) {
+            return operation.toJson();
+        }
+    }
+    return refuse(404, "operation-unknown", QStringLiteral("There is no operation %1").arg(id));
 }
 
-Result<Millis> Node::admit(const QString& name, const QString& subject,
-                           const Request& request) const
+Result<Millis> Operations::admit(const QString& name, const QString& subject,
+                                 const Request& request) const
 {
     const Kind& kind = kindOf(name);
-    for (const Operation& operation : m_record.operations) {
+    for (const Operation& operation : m_host.record.operations) {
         const bool clash =
             operation.running()
             && (operation.kind == name || (kind.disruptive && kindOf(operation.kind).disruptive));
@@ -80,33 +84,34 @@ Result<Millis> Node::admit(const QString& name, const QString& subject,
                               .arg(operation.id, operation.kind));
         }
     }
-    if (kind.disruptive && m_starting) {
+    if (kind.disruptive && m_host.starting) {
         return refuse(409, "node-starting", QStringLiteral("The node is still starting"));
     }
     if (name == QLatin1String("install-updates")) {
-        if (m_record.updatesAvailable.isEmpty()) {
+        if (m_host.record.updatesAvailable.isEmpty()) {
             return refuse(409, "no-updates",
                           QStringLiteral("No online updates were found by the last check"));
         }
-        if (m_faults.has(fault::kDiskFull)) {
+        if (m_host.faults.has(fault::kDiskFull)) {
             return refuse(409, "disk-full", QStringLiteral("The disk is full"));
         }
     }
     if (name == QLatin1String("upgrade")) {
-        if (const Result<void> admitted = admitUpgrade(subject, request.body); !admitted) {
+        if (const Result<void> admitted = m_software.admitUpgrade(subject, request.body);
+            !admitted) {
             return fail(admitted.error());
         }
     }
-    if (name == QLatin1String("scale") && m_consensus.leader().isEmpty()) {
+    if (name == QLatin1String("scale") && m_host.consensus.leader().isEmpty()) {
         return refuse(503, "no-quorum", QStringLiteral("The cluster has no leader"));
     }
     if (name.endsWith(QLatin1String("activate"))) {
-        if (const auto admitted = admitProduct(name, subject, request.body); !admitted) {
+        if (const auto admitted = m_products.admitProduct(name, subject, request.body); !admitted) {
             return fail(admitted.error());
         }
     }
     if (name.endsWith(QLatin1String("-service"))) {
-        const QJsonArray known = serviceList();
+        const QJsonArray known = m_services.serviceList();
         const bool there = std::any_of(known.begin(), known.end(), [&](const QJsonValue& service) {
             return service.toObject().value(QStringLiteral("id")).toString() == subject;
         });
@@ -116,13 +121,14 @@ Result<Millis> Node::admit(const QString& name, const QString& subject,
         }
     }
     return kind.vendorTime.count() == 0 ? Millis(0)
-                                        : m_settings.scaled(kind.vendorTime, Millis(200));
+                                        : m_host.settings.scaled(kind.vendorTime, Millis(200));
 }
 
-Result<QJsonObject> Node::begin(const QString& kind, const QString& subject, const Request& request)
+Result<QJsonObject> Operations::begin(const QString& kind, const QString& subject,
+                                      const Request& request)
 {
-    const std::lock_guard lock(m_mutex);
-    for (const Operation& operation : m_record.operations) {
+    const std::lock_guard lock(m_host.mutex);
+    for (const Operation& operation : m_host.record.operations) {
         if (operation.idempotencyKey == request.idempotencyKey) {
             if (operation.requestHash != request.requestHash) {
                 return refuse(422, "idempotency-key-reused",
@@ -141,65 +147,66 @@ Result<QJsonObject> Node::begin(const QString& kind, const QString& subject, con
     operation.subject = subject;
     operation.idempotencyKey = request.idempotencyKey;
     operation.requestHash = request.requestHash;
-    operation.startedAt = m_clock.now();
+    operation.startedAt = m_host.clock.now();
     operation.duration = *duration;
     operation.message = QLatin1String(kindOf(kind).message);
-    if (m_record.operations.size() >= NodeRecord::kOperationsMax) {
-        m_record.operations.erase(m_record.operations.begin());
+    if (m_host.record.operations.size() >= NodeRecord::kOperationsMax) {
+        m_host.record.operations.erase(m_host.record.operations.begin());
     }
-    m_record.operations.push_back(operation);
+    m_host.record.operations.push_back(operation);
     onBegin(kind);
-    beginProduct(m_record.operations.back(), request.body);
-    save(); // before the answer: what was promised is on disk
-    publishChanges(m_clock.now());
-    return m_record.operations.back().toJson();
+    m_products.beginProduct(m_host.record.operations.back(), request.body);
+    m_host.save(); // before the answer: what was promised is on disk
+    m_views.publishChanges(m_host.clock.now());
+    return m_host.record.operations.back().toJson();
 }
 
-void Node::onBegin(const QString& kind)
+void Operations::onBegin(const QString& kind)
 {
-    Counters& counters = m_record.counters;
+    Counters& counters = m_host.record.counters;
     if (kind == QLatin1String("drain")) {
         counters.drains += 1;
-        m_consensus.handOver(m_clock.now());
+        m_host.consensus.handOver(m_host.clock.now());
     } else if (kind == QLatin1String("install-updates")) {
         counters.installs += 1;
     } else if (kind == QLatin1String("upgrade")) {
         counters.upgrades += 1;
-        m_record.verification = QStringLiteral("running");
-        m_consensus.handOver(m_clock.now());
+        m_host.record.verification = QStringLiteral("running");
+        m_host.consensus.handOver(m_host.clock.now());
     } else if (kind == QLatin1String("backup")) {
         counters.backups += 1;
     } else if (kind == QLatin1String("scale")) {
         counters.scales += 1;
     } else if (kind == QLatin1String("reboot")) {
         counters.reboots += 1;
-        leave(kExitReboot);
-        m_consensus.handOver(m_clock.now());
+        m_host.leave(kExitReboot);
+        m_host.consensus.handOver(m_host.clock.now());
     } else if (kind == QLatin1String("shutdown")) {
-        leave(kExitStopped);
-        m_consensus.handOver(m_clock.now());
-        Operation& operation = m_record.operations.back();
+        m_host.leave(kExitStopped);
+        m_host.consensus.handOver(m_host.clock.now());
+        Operation& operation = m_host.record.operations.back();
         operation.state = OperationState::Succeeded;
         operation.progress = 1;
-        operation.endedAt = m_clock.now();
+        operation.endedAt = m_host.clock.now();
     }
 }
 
-void Node::progress(TimePoint now)
+void Operations::progress(TimePoint now)
 {
     bool changed = false;
-    for (Operation& operation : m_record.operations) {
+    for (Operation& operation : m_host.record.operations) {
         if (!operation.running()) {
             continue;
         }
         if (operation.kind == QLatin1String("reboot")) {
-            if (!m_leaveAt && !m_starting) {
+            if (!m_host.leaveAt && !m_host.starting) {
                 complete(operation, now);
                 changed = true;
             }
             continue;
         }
-        if (operation.kind == QLatin1String("join") && m_consensus.isVoter(operation.subject)) {
+        if (operation.kind == QLatin1String("join")
+            && m_host.consensus.isVoter(operation.subject)) {
             complete(operation, now);
             changed = true;
             continue;
@@ -215,11 +222,11 @@ void Node::progress(TimePoint now)
         }
     }
     if (changed) {
-        save();
+        m_host.save();
     }
 }
 
-void Node::complete(Operation& operation, TimePoint now)
+void Operations::complete(Operation& operation, TimePoint now)
 {
     operation.state = OperationState::Succeeded;
     operation.progress = 1;
@@ -227,69 +234,61 @@ void Node::complete(Operation& operation, TimePoint now)
     operation.message = QStringLiteral("Done");
     const QString& kind = operation.kind;
     if (kind == QLatin1String("drain")) {
-        m_record.drained = true;
+        m_host.record.drained = true;
     } else if (kind == QLatin1String("resume")) {
-        m_record.drained = false;
+        m_host.record.drained = false;
     } else if (kind == QLatin1String("reboot")) {
-        operation.message = QStringLiteral("Up again, running %1").arg(m_record.version);
+        operation.message = QStringLiteral("Up again, running %1").arg(m_host.record.version);
     } else if (kind == QLatin1String("upgrade")) {
-        completeUpgrade(operation, now);
+        m_software.completeUpgrade(operation, now);
     } else if (kind == QLatin1String("install-updates")) {
-        completeUpdates(now);
+        m_software.completeUpdates(now);
     } else if (kind == QLatin1String("check-updates")) {
-        completeCheck(now);
-        operation.message = QStringLiteral("%1 found").arg(m_record.updatesAvailable.size());
+        m_software.completeCheck(now);
+        operation.message = QStringLiteral("%1 found").arg(m_host.record.updatesAvailable.size());
     } else if (kind == QLatin1String("backup")) {
-        completeBackup(operation, now);
+        m_backups.completeBackup(operation, now);
     } else if (kind == QLatin1String("clear-logs")) {
-        m_record.extra.remove(QStringLiteral("log"));
+        m_host.record.extra.remove(QStringLiteral("log"));
     } else if (kind == QLatin1String("deactivate")) {
-        completeProduct(operation);
+        m_products.completeProduct(operation);
     } else if (kind.endsWith(QLatin1String("-service"))) {
         if (kind != QLatin1String("redeploy-service")) {
-            m_record.stoppedServices[operation.subject] = kind == QLatin1String("stop-service");
+            m_host.record.stoppedServices[operation.subject] =
+                kind == QLatin1String("stop-service");
         }
-        completeService(operation);
+        m_services.completeService(operation);
     }
 }
 
-void Node::failOperation(Operation& operation, const QString& code, const QString& detail,
-                         TimePoint now)
+void Operations::comeBack(TimePoint now)
 {
-    operation.state = OperationState::Failed;
-    operation.endedAt = now;
-    operation.message = detail;
-    operation.problem =
-        problemJson(500, code, detail, QStringLiteral("/api/v1/operations/") + operation.id);
-}
-
-void Node::comeBack(TimePoint now)
-{
-    const bool rebooted = m_record.lastEnd == QLatin1String("reboot");
-    m_record.lastEnd.clear();
-    if (m_record.boots > 1) {
-        m_record.rebootNeeded = false;
-        m_record.returnedOld = false;
+    const bool rebooted = m_host.record.lastEnd == QLatin1String("reboot");
+    m_host.record.lastEnd.clear();
+    if (m_host.record.boots > 1) {
+        m_host.record.rebootNeeded = false;
+        m_host.record.returnedOld = false;
     }
-    if (!m_record.pendingVersion.isEmpty()) {
-        if (m_faults.has(fault::kReturnsOld)) {
-            m_record.returnedOld = true;
+    if (!m_host.record.pendingVersion.isEmpty()) {
+        if (m_host.faults.has(fault::kReturnsOld)) {
+            m_host.record.returnedOld = true;
         } else {
-            m_record.version = m_record.pendingVersion;
-            m_record.upgradedOnce = true;
+            m_host.record.version = m_host.record.pendingVersion;
+            m_host.record.upgradedOnce = true;
         }
-        m_record.pendingVersion.clear();
+        m_host.record.pendingVersion.clear();
     }
-    if (m_record.verification != QLatin1String("none")) {
-        m_record.verification =
-            m_faults.has(fault::kVerifyFails) ? QStringLiteral("failed") : QStringLiteral("passed");
+    if (m_host.record.verification != QLatin1String("none")) {
+        m_host.record.verification = m_host.faults.has(fault::kVerifyFails)
+                                         ? QStringLiteral("failed")
+                                         : QStringLiteral("passed");
     }
-    for (Operation& operation : m_record.operations) {
+    for (Operation& operation : m_host.record.operations) {
         if (!operation.running() || operation.kind == QLatin1String("reboot")) {
             continue; // a restart is what a reboot is: it ends when the node has settled
         }
         if (operation.kind == QLatin1String("upgrade")) {
-            m_record.verification = QStringLiteral("none");
+            m_host.record.verification = QStringLiteral("none");
         }
         failOperation(operation, QStringLiteral("interrupted"),
                       rebooted ? QStringLiteral("The node was restarted before this was done")
@@ -298,17 +297,17 @@ void Node::comeBack(TimePoint now)
     }
 }
 
-Result<std::optional<Remembered>> Node::recall(const Request& request) const
+Result<std::optional<Remembered>> Operations::recall(const Request& request) const
 {
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard lock(m_host.mutex);
     QString known;
     std::optional<Remembered> answer;
-    if (const auto found = m_record.remembered.find(request.idempotencyKey);
-        found != m_record.remembered.end()) {
+    if (const auto found = m_host.record.remembered.find(request.idempotencyKey);
+        found != m_host.record.remembered.end()) {
         known = found->second.requestHash;
         answer = found->second;
     }
-    for (const Operation& operation : m_record.operations) {
+    for (const Operation& operation : m_host.record.operations) {
         if (operation.idempotencyKey == request.idempotencyKey) {
             known = operation.requestHash;
             answer = Remembered{known, 202, QStringLiteral("/api/v1/operations/") + operation.id,
@@ -322,12 +321,12 @@ Result<std::optional<Remembered>> Node::recall(const Request& request) const
     return answer;
 }
 
-void Node::remember(const Request& request, Remembered answer)
+void Operations::remember(const Request& request, Remembered answer)
 {
-    const std::lock_guard lock(m_mutex);
+    const std::lock_guard lock(m_host.mutex);
     answer.requestHash = request.requestHash;
-    m_record.remember(request.idempotencyKey, std::move(answer));
-    save();
+    m_host.record.remember(request.idempotencyKey, std::move(answer));
+    m_host.save();
 }
 
 } // namespace quorate::sandbox

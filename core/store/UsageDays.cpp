@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/UsageDays.h"
+
+namespace quorate::store {
+
+using metering::kDayMs;
+using metering::Sessions;
+
+Result<Sessions> UsageDays::day(UsageKind kind, qint64 day)
+{
+    auto query = m_database.query(
+        QStringLiteral("SELECT columns FROM meter_days WHERE kind = ? AND day = ?"),
+        {int(kind), day});
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    if (!query->next()) {
+        return Sessions(day * kDayMs);
+    }
+    auto sessions = Sessions::fromBytes(day * kDayMs, query->value(0).toByteArray());
+    if (!sessions) {
+        return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
+                    QStringLiteral("The usage data of day %1 are damaged").arg(day),
+                    QStringLiteral("Restore them from a backup"));
+    }
+    return *std::move(sessions);
+}
+
+Result<void> UsageDays::writeDay(UsageKind kind, qint64 day, const Sessions& sessions)
+{
+    qint64 last = 0;
+    for (std::size_t at = 0; at < sessions.size(); ++at) {
+        last = std::max(last, sessions.end(at));
+    }
+    return m_database.run(
+        QStringLiteral("INSERT INTO meter_days (kind, day, last, sessions, columns) VALUES (?, ?, "
+                       "?, ?, ?) ON CONFLICT (kind, day) DO UPDATE SET last = excluded.last, "
+                       "sessions = excluded.sessions, columns = excluded.columns"),
+        {int(kind), day, last, qint64(sessions.size()), sessions.toBytes()});
+}
+
+Result<metering::Days> UsageDays::daysInUse(qint64 from, qint64 until)
+{
+    auto query = m_database.query(
+        QStringLiteral(
+            "SELECT day FROM meter_days WHERE kind = 0 AND last >= ? AND day * 86400000 < ?"),
+        {from, until});
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    metering::Days days;
+    while (query->next()) {
+        days.try_emplace(query->value(0).toLongLong());
+    }
+    for (auto& [number, sessions] : days) {
+        auto stored = day(UsageKind::Sessions, number);
+        if (!stored) {
+            return fail(std::move(stored).error());
+        }
+        sessions = *std::move(stored);
+    }
+    return days;
+}
+
+} // namespace quorate::store

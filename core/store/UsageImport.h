@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/metering/Merge.h"
+#include "core/store/UsageDatabase.h"
+#include "core/store/UsageDays.h"
+#include "core/store/UsageNames.h"
+#include "core/store/UsagePools.h"
+#include "core/store/UsageSources.h"
+#include "core/store/UsageSums.h"
+
+namespace quorate::store {
+
+struct UsageAdded {
+    metering::MergeCounts sessions{};
+    metering::MergeCounts denials{};
+    qint64 late = 0; ///< not taken: they ended in the time of which only sums are kept
+};
+
+/// Merges a reading into what is stored, in one transaction.
+class UsageImport {
+public:
+    UsageImport(UsageDatabase& database, UsageDays& days, UsageNames& names, UsagePools& pools,
+                UsageSources& sources, UsageSums& sums)
+        : m_database(database)
+        , m_days(days)
+        , m_names(names)
+        , m_pools(pools)
+        , m_sources(sources)
+        , m_sums(sums)
+    {}
+
+    [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading);
+
+private:
+    struct Import; ///< one file on its way in
+    [[nodiscard]] Result<void> takeReturns(const metering::Sessions& returns,
+                                           metering::MergeCounts& counts);
+    [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);
+    [[nodiscard]] Result<void> closeGone(const Import& import, const metering::Days& openBefore,
+                                         metering::MergeCounts& counts);
+
+    UsageDatabase& m_database;
+    UsageDays& m_days;
+    UsageNames& m_names;
+    UsagePools& m_pools;
+    UsageSources& m_sources;
+    UsageSums& m_sums;
+};
+
+} // namespace quorate::store

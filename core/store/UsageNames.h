@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/metering/Merge.h"
+#include "core/store/UsageDatabase.h"
+
+namespace quorate::store {
+
+/// The texts that sessions refer to by number.
+class UsageNames {
+public:
+    explicit UsageNames(UsageDatabase& database)
+        : m_database(database)
+    {}
+
+    [[nodiscard]] Result<metering::Names> names();
+    [[nodiscard]] Result<void> addNames(const metering::Names& names,
+                                        const std::vector<quint32>& before);
+    [[nodiscard]] Result<void> forgetNames();
+    [[nodiscard]] Result<QByteArray> pseudonymKey();
+
+private:
+    [[nodiscard]] Result<std::map<QString, QString>> clusters();
+
+    UsageDatabase& m_database;
+};
+
+} // namespace quorate::store

@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/store/UsageSources.h"
+
+#include <QCryptographicHash>
+
+namespace quorate::store {
+
+using metering::kNever;
+using metering::Names;
+using metering::PoolKey;
+using metering::Span;
+namespace field = metering::field;
+
+namespace {
+
+const QString kRaiseFact =
+    QStringLiteral("INSERT INTO meter_facts (name, value) VALUES (?, ?) ON CONFLICT (name) DO "
+                   "UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value");
+const QString kFactOf = QStringLiteral("SELECT value FROM meter_facts WHERE name = ?");
+
+/// A cluster whose sessions have all been told since the pools are apart.
+QString apartFact(const QString& cluster) { return QStringLiteral("apart/") + cluster; }
+/// Up to when a cluster has told of its sessions.
+QString toldFact(const QString& cluster) { return QStringLiteral("told/") + cluster; }
+
+} // namespace
+
+Result<bool> UsageSources::isMixed(const QString& cluster)
+{
+    const auto mixed = m_database.number(kFactOf, {QStringLiteral("mixed-pools")});
+    const auto apart = mixed ? m_database.number(kFactOf, {apartFact(cluster)}) : mixed;
+    return apart ? Result<bool>(*mixed != 0 && *apart == 0) : fail(apart.error());
+}
+
+Result<void> UsageSources::takePools(Names& names, const metering::Reading& reading)
+{
+    metering::NameTable& known = names.tables[field::Pool];
+    const metering::NameTable& told = reading.names.tables[field::Pool];
+    std::map<QString, QString> keys; // of the pools that this cluster gets
+    for (quint32 id = 1; id < told.size(); ++id) {
+        const QString name = told.text(id);
+        const QStringList namesakes = names.poolsCalled(name);
+        if (!name.isEmpty() && namesakes == QStringList(name)) {
+            keys[name] = PoolKey{name, reading.cluster}.text();
+        }
+    }
+    if (keys.empty()) {
+        return {};
+    }
+    metering::NameTable renamed;
+    for (quint32 id = 1; id < known.size(); ++id) {
+        const auto found = keys.find(known.text(id));
+        renamed.append(found == keys.end() ? known.utf8(id) : found->second.toStdString());
+    }
+    known = renamed;
+    auto done = m_database.run(QStringLiteral("DELETE FROM meter_names WHERE field = ?"),
+                               {int(field::Pool)});
+    std::vector<quint32> before;
+    for (const metering::NameTable& table : names.tables) {
+        before.push_back(table.size());
+    }
+    before[field::Pool] = 1; // all but the empty text
+    before.push_back(quint32(names.attributes.size()));
+    done = done ? m_names.addNames(names, before) : done;
+    for (const auto& [name, key] : keys) {
+        for (const char* table : {"meter_pools", "meter_terms"}) {
+            done = done ? m_database.run(QStringLiteral("UPDATE %1 SET pool = ? WHERE pool = ?")
+                                             .arg(QLatin1String(table)),
+                                         {key, name})
+                        : done;
+        }
+    }
+    return done;
+}
+
+Result<void> UsageSources::keepCluster(Names& names, const metering::Reading& reading)
+{
+    if (reading.cluster.isEmpty()) {
+        return {};
+    }
+    auto kept =
+        m_database.run(QStringLiteral("INSERT INTO meter_clusters (cluster, name) VALUES (?, ?) ON "
+                                      "CONFLICT (cluster) DO UPDATE SET name = excluded.name WHERE "
+                                      "meter_clusters.name <> excluded.name"),
+                       {reading.cluster, reading.clusterName});
+    const auto mixed = kept ? isMixed(reading.cluster) : Result<bool>(fail(kept.error()));
+    if (!mixed) {
+        return fail(mixed.error());
+    }
+    return *mixed ? takePools(names, reading) : kept;
+}
+
+/// False: made-up use that would mix with real use. Made-up use that is here makes way for real
+/// use.
+Result<bool> UsageSources::admit(const metering::Reading& reading)
+{
+    const auto holdsPractice = m_database.number(kFactOf, {QStringLiteral("practice")});
+    const auto known = holdsPractice ? spans() : fail(holdsPractice.error());
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    if (reading.isPractice && *holdsPractice == 0) {
+        if (m_database.isShared() || !known->empty()) {
+            return false;
+        }
+        done = m_database.run(
+            QStringLiteral("INSERT INTO meter_facts (name, value) VALUES ('practice', 1)"));
+    } else if (!reading.isPractice && *holdsPractice != 0
+               && !(reading.sessions.empty() && reading.denials.empty())) {
+        for (const char* table : {"meter_days", "meter_sums", "meter_spans"}) {
+            done = done ? m_database.run(QStringLiteral("DELETE FROM %1").arg(QLatin1String(table)))
+                        : done;
+        }
+        const QString ofAnyCluster =
+            metering::PoolKey{QStringLiteral("%"), QStringLiteral("%")}.text();
+        for (const char* table : {"meter_pools", "meter_terms"}) {
+            done = done ? m_database.run(
+                       QStringLiteral("DELETE FROM %1 WHERE pool LIKE ?").arg(QLatin1String(table)),
+                       {ofAnyCluster})
+                        : done;
+        }
+        done =
+            done ? m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = 'practice'"))
+                 : done;
+    }
+    return done.map([] { return true; });
+}
+
+/// The time of the newest list of this server and these products, this one included.
+Result<qint64> UsageSources::newestList(const metering::Reading& reading)
+{
+    QByteArray about = reading.server.toUtf8();
+    for (const metering::PoolSize& size : reading.pools) {
+        about += '\n' + size.pool.toUtf8();
+    }
+    const QString fact = QString::fromLatin1(
+        "list/" + QCryptographicHash::hash(about, QCryptographicHash::Sha256).toHex());
+    return m_database.run(kRaiseFact, {fact, *reading.seenAt}).and_then([&] {
+        return m_database.number(kFactOf, {fact});
+    });
+}
+
+Result<qint64> UsageSources::toldUntil(const QString& cluster)
+{
+    const auto told = m_database.number(kFactOf, {toldFact(cluster)});
+    if (!told || *told != 0) {
+        return told;
+    }
+    const auto all = spans(); // of a cluster that an older program has watched
+    return all ? Result<qint64>(all->empty() ? 0 : all->back().until) : fail(all.error());
+}
+
+Result<void> UsageSources::setTold(const metering::Reading& reading, qint64 until)
+{
+    if (reading.cluster.isEmpty()) {
+        return {};
+    }
+    auto done = m_database.run(kRaiseFact, {toldFact(reading.cluster), until});
+    return done && reading.isPoolList ? m_database.run(kRaiseFact, {apartFact(reading.cluster), 1})
+                                      : done;
+}
+
+Result<std::vector<Span>> UsageSources::spans()
+{
+    auto query =
+        m_database.query(QStringLiteral("SELECT since, until FROM meter_spans ORDER BY since"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::vector<Span> all;
+    while (query->next()) {
+        all.push_back({query->value(0).toLongLong(), query->value(1).toLongLong()});
+    }
+    return all;
+}
+
+/// A file tells of the time from its first to its last moment.
+Result<void> UsageSources::addSpan(const metering::Reading& reading)
+{
+    Span span{kNever, reading.seenAt.value_or(0)};
+    for (const auto* days : {&reading.sessions, &reading.denials}) {
+        for (const auto& [number, sessions] : *days) {
+            for (std::size_t at = 0; at < sessions.size(); ++at) {
+                const qint64 end = sessions.end(at);
+                span.from = std::min(span.from, sessions.start(at));
+                span.until = std::max(span.until, end == kNever ? sessions.start(at) : end);
+            }
+        }
+    }
+    for (std::size_t at = 0; at < reading.returns.size(); ++at) {
+        span = {std::min(span.from, reading.returns.start(at)),
+                std::max(span.until, reading.returns.start(at))};
+    }
+    span.from = std::min(span.from, reading.seenAt.value_or(kNever));
+    if (auto told = setTold(reading, span.until); !told) {
+        return told;
+    }
+    auto before = spans();
+    if (!before || span.from == kNever) {
+        return before ? Result<void>() : fail(std::move(before).error());
+    }
+    const std::vector<Span> all = metering::joined(*before, span);
+    if (all == *before) {
+        return {};
+    }
+    auto written = m_database.run(QStringLiteral("DELETE FROM meter_spans"));
+    for (const Span& each : all) {
+        written = written ? m_database.run(
+                      QStringLiteral("INSERT INTO meter_spans (since, until) VALUES (?, ?)"),
+                      {each.from, each.until})
+                          : written;
+    }
+    return written;
+}
+
+Result<std::map<QString, metering::Columns>> UsageSources::columnsOf()
+{
+    auto query = m_database.query(
+        QStringLiteral("SELECT head, name, source FROM meter_columns ORDER BY head, place"));
+    if (!query) {
+        return fail(std::move(query).error());
+    }
+    std::map<QString, metering::Columns> all;
+    while (query->next()) {
+        all[query->value(0).toString()].emplace_back(query->value(1).toString(),
+                                                     query->value(2).toString());
+    }
+    return all;
+}
+
+Result<void> UsageSources::keepColumns(const metering::Reading& reading)
+{
+    auto done = reading.columns.empty()
+                    ? Result<void>()
+                    : m_database.run(QStringLiteral("DELETE FROM meter_columns WHERE head = ?"),
+                                     {reading.head});
+    int place = 0;
+    for (const auto& [name, column] : reading.columns) {
+        done = done ? m_database.run(
+                   QStringLiteral("INSERT INTO meter_columns (head, place, name, source) "
+                                  "VALUES (?, ?, ?, ?)"),
+                   {reading.head, place++, name, column})
+                    : done;
+    }
+    return done;
+}
+
+} // namespace quorate::store
