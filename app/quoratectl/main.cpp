@@ -3,6 +3,7 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/MeterCommands.h"
 #include "core/language/Languages.h"
+#include "core/net/WarmUp.h"
 
 #include <QCoreApplication>
 #include <QStandardPaths>
@@ -62,6 +63,7 @@ int main(int argc, char** argv)
         return ctl::runMeterCommand(*arguments, home);
     }
 
+    const std::jthread warming = net::warmUp();
     service::Services::Options options;
     options.home = arguments->value("--home", home);
     options.userName = userName();

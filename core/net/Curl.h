@@ -15,6 +15,7 @@ QUORATE_DELAY_LOAD(kLibcurl, curl_easy_init);
 QUORATE_DELAY_LOAD(kLibcurl, curl_easy_pause);
 QUORATE_DELAY_LOAD(kLibcurl, curl_easy_reset);
 QUORATE_DELAY_LOAD(kLibcurl, curl_easy_setopt);
+QUORATE_DELAY_LOAD(kLibcurl, curl_getdate);
 QUORATE_DELAY_LOAD(kLibcurl, curl_global_init);
 QUORATE_DELAY_LOAD(kLibcurl, curl_multi_add_handle);
 QUORATE_DELAY_LOAD(kLibcurl, curl_multi_cleanup);

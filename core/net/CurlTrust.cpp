@@ -112,6 +112,7 @@ struct TlsPolicy::Material {
     StorePtr own{nullptr, &X509_STORE_free}; ///< null: the system's
     std::vector<X509Ptr> chain;              ///< of our client certificate, leaf first
     KeyPtr key{nullptr, &EVP_PKEY_free};
+    ClientIdentity identity; ///< what `chain` and `key` were decoded from
 };
 
 TlsPolicy::TlsPolicy(TrustPolicy trust)
@@ -123,7 +124,15 @@ TlsPolicy::~TlsPolicy() = default;
 
 std::shared_ptr<const TlsPolicy> TlsPolicy::make(TrustPolicy trust, const ClientIdentity& identity)
 {
+    // The clients of one cluster are made in a row, and decoding takes a millisecond for each.
+    thread_local std::weak_ptr<const TlsPolicy> last;
+    if (const auto same = last.lock();
+        same && same->m_trust == trust && same->m_material->identity == identity) {
+        return same;
+    }
     const std::shared_ptr<TlsPolicy> out(new TlsPolicy(std::move(trust)));
+    last = out;
+    out->m_material->identity = identity;
     if (!out->m_trust.authorities.isEmpty()) {
         out->m_material->own = storeOf(out->m_trust.authorities);
     }

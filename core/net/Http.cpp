@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/Http.h"
 
+#include "core/net/Curl.h"
 #include "core/net/TrustStore.h"
 
-#include <QDateTime>
-#include <QLocale>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -94,10 +93,8 @@ std::optional<TimePoint> serverTime(const HttpHeaders& headers)
         return std::nullopt;
     }
     // RFC 9110: "Sat, 21 Nov 2026 15:17:46 GMT".
-    QDateTime at = QLocale::c().toDateTime(QString::fromLatin1(found->second),
-                                           QStringLiteral("ddd, dd MMM yyyy HH:mm:ss 'GMT'"));
-    at.setTimeSpec(Qt::UTC);
-    return at.isValid() ? std::optional(TimePoint(Millis(at.toMSecsSinceEpoch()))) : std::nullopt;
+    const auto seconds = curl_getdate(found->second.constData(), nullptr);
+    return seconds < 0 ? std::nullopt : std::optional(TimePoint(Seconds(seconds)));
 }
 
 QByteArray HttpResponse::header(const QByteArray& name) const

@@ -17,6 +17,7 @@ namespace quorate::net {
 struct ClientIdentity {
     QList<QSslCertificate> chain;
     std::shared_ptr<const Secret> key;
+    bool operator==(const ClientIdentity&) const = default; ///< the key by its address
     [[nodiscard]] bool isEmpty() const { return chain.isEmpty(); }
 };
 

@@ -47,6 +47,7 @@ enum class TrustDecision { Trusted, Unknown, Changed, Expired, WrongHost, NotYet
 struct TrustPolicy {
     QList<QSslCertificate> authorities; ///< empty: system roots
     std::map<QString, QByteArray> pins; ///< host:port → SHA-256
+    bool operator==(const TrustPolicy&) const = default;
 };
 struct TrustVerdict {
     TrustDecision decision = TrustDecision::Unknown;

@@ -17,20 +17,17 @@ Looks::Looks(const procedure::Plan& plan, const ModelCluster& cluster)
 
 void Looks::forget()
 {
-    Sheet blank{std::make_shared<ClusterSnapshot>(), {}};
-    blank.snapshot->identity = m_plan.cluster;
+    m_known = std::make_shared<ClusterSnapshot>();
+    m_known->identity = m_plan.cluster;
     for (const ModelNode& node : m_cluster.nodes()) {
-        blank.snapshot->nodes.push_back(
-            NodeRecord{.id = node.id, .name = node.id.value, .address = node.id.value});
+        m_known->nodes.push_back({.id = node.id, .name = node.id.value, .address = node.id.value});
     }
-    blank.serials.resize(blank.snapshot->nodes.size());
-    m_known = std::move(blank);
     m_allAnswered = false;
 }
 
 bool Looks::isKnownSince(TimePoint since) const
 {
-    return std::ranges::all_of(m_known.snapshot->nodes, [since](const NodeRecord& node) {
+    return std::ranges::all_of(m_known->nodes, [since](const NodeRecord& node) {
         return node.attemptedAt && *node.attemptedAt >= since;
     });
 }
@@ -38,33 +35,22 @@ bool Looks::isKnownSince(TimePoint since) const
 run::event::Observed Looks::take(const std::vector<std::size_t>& nodes, TimePoint askedAt,
                                  TimePoint now)
 {
-    if (m_spare.snapshot.use_count() != 1) { // somebody holds it, or there is none yet
-        m_spare = {std::make_shared<ClusterSnapshot>(*m_known.snapshot), m_known.serials};
+    if (m_known.use_count() > 1) { // copy on write
+        m_known = std::make_shared<ClusterSnapshot>(*m_known);
     }
-    const Sheet& before = m_known;
-    Sheet& sheet = m_spare;
-    const bool isSame =
-        std::exchange(m_allAnswered, true) && m_cluster.sameSince(now) < before.snapshot->takenAt;
-    sheet.snapshot->takenAt = now;
+    const bool isSame = m_allAnswered && m_cluster.sameSince(now) < m_known->takenAt;
+    m_known->takenAt = now;
     ModelAnswers(m_cluster).view(now, m_view);
-    for (std::size_t index = 0; index < sheet.serials.size(); ++index) {
-        const NodeRecord& known = before.snapshot->nodes[index];
-        NodeRecord& record = sheet.snapshot->nodes[index];
+    std::size_t answered = 0;
+    for (const std::size_t index : nodes) {
+        NodeRecord& record = m_known->nodes[index];
         const ModelNode& node = m_cluster.nodes()[index];
-        const bool isAsked = std::ranges::find(nodes, index) != nodes.end()
-                             && (!known.attemptedAt || *known.attemptedAt <= askedAt);
-        const bool answers = isAsked && node.answers() && now - askedAt < kSilence;
-        m_allAnswered = m_allAnswered && answers;
-        if (!answers && sheet.serials[index] != before.serials[index]) {
-            record = known;
-            sheet.serials[index] = before.serials[index];
+        if (record.attemptedAt > askedAt) {
+            continue; // a later request has been answered already
         }
-        if (!isAsked) {
-            continue;
-        }
-        sheet.serials[index] = ++m_serial;
         record.attemptedAt = askedAt;
-        if (answers) {
+        if (node.answers() && now - askedAt < kSilence) {
+            ++answered;
             if (!record.last) {
                 record.last.emplace();
             }
@@ -76,8 +62,8 @@ run::event::Observed Looks::take(const std::vector<std::size_t>& nodes, TimePoin
             record.failingSince = askedAt;
         }
     }
-    std::swap(m_known, m_spare);
-    return {m_known.snapshot, isSame && m_allAnswered};
+    m_allAnswered = answered == m_known->nodes.size();
+    return {m_known, isSame && m_allAnswered};
 }
 
 } // namespace quorate::simulate

@@ -24,17 +24,10 @@ public:
     [[nodiscard]] bool isKnownSince(TimePoint since) const;
 
 private:
-    struct Sheet {
-        std::shared_ptr<ClusterSnapshot> snapshot; ///< its nodes in the order of the model's
-        std::vector<int> serials; ///< of each node's record: the same serial, the same record
-    };
-
     const procedure::Plan& m_plan;
     const ModelCluster& m_cluster;
-    Sheet m_known; ///< the last look
-    Sheet m_spare; ///< the one before it, to write the next one on
+    std::shared_ptr<ClusterSnapshot> m_known; ///< its nodes are in the order of the model's
     ClusterView m_view;
-    int m_serial = 0;
     bool m_allAnswered = false; ///< in the last look
 };
 

@@ -55,7 +55,7 @@ Error openError(const QString& path, const QString& reason)
 /// Pages of the write-ahead log after which it is carried over into the file, and then written over
 /// from its beginning. SQLite's own 1000 let it grow for hundreds of records, and a write that
 /// makes a file longer takes longer to reach the disk than one that does not.
-constexpr int kLogPagesMax = 100;
+constexpr int kLogPagesMax = 400;
 
 Result<void> prepare(QSqlDatabase& database)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/metering/Merge.h"
+#include "core/metering/Reading.h"
 #include "core/store/UsageDatabase.h"
 #include "core/store/UsageNames.h"
 

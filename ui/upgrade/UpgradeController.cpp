@@ -14,7 +14,7 @@ namespace {
 /// Enough for every single fault of three nodes. A build with all checks in it simulates some fifty
 /// times slower.
 #ifdef NDEBUG
-constexpr int kSimulatedRuns = 150;
+constexpr int kSimulatedRuns = 2000;
 #else
 constexpr int kSimulatedRuns = 8;
 #endif

@@ -86,12 +86,13 @@ void journalRecord(benchmark::State& state)
         return;
     }
     run::JournalRecord record;
+    record.payload = payload(); // made once, like the line of the floors
     record.previousHash = QByteArray(32, '\0');
     for (auto _ : state) {
         ++record.sequence;
         record.at = clock.now();
         record.kind = QStringLiteral("event");
-        record.payload = payload();
+
         record.hash = run::hashOf(record);
         if (!(*store)->journal().append(run, {record})) {
             state.SkipWithError("the store refuses a record");
