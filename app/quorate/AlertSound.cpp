@@ -7,9 +7,9 @@
 
 namespace quorate::app {
 
-/// Qt's bell is the system's warning sound on Windows and macOS. Elsewhere it is the bell of X11,
-/// which most desktops keep silent, and Wayland has none. So the sound of the freedesktop.org theme
-/// is played by whatever sound program there is.
+/// Qt's bell is the system warning sound on Windows and macOS. Elsewhere it is the X11 bell, which
+/// most desktops mute, and Wayland has none. So play the freedesktop.org theme sound with whichever
+/// player is installed.
 void playAlertSound()
 {
     const QString sound =

@@ -3,7 +3,7 @@
 
 namespace quorate::app {
 
-/// The desktop's warning sound, else its bell. Does not wait for its end.
+/// Plays the desktop's warning sound, or the bell if there is none. Does not block.
 void playAlertSound();
 
 } // namespace quorate::app

@@ -38,7 +38,7 @@ Background::Background(ui::MainWindow& window, const ui::UiContext& context)
         if (m_context.alerts == nullptr) {
             tell(need);
         } else if (!service::isAlert(need) && m_context.alerts->settings().notification) {
-            tell(need); // of the others `wanted` tells, each once
+            tell(need); // alerts arrive through `wanted` instead, once each
         }
     });
     if (context.alerts != nullptr) {
@@ -68,12 +68,12 @@ void Background::goOn()
         m_tray.show();
         notify(what, tr("Click the icon, or start Quorate again, to see it."));
     } else if (QGuiApplication::platformName() != QLatin1String("offscreen")) {
-        m_window.showMinimized(); // with nothing to click it would be gone
+        m_window.showMinimized(); // there is no tray icon to restore a hidden window
         notify(what, tr("The window is only made small. Start Quorate again to see it."));
     }
 }
 
-/// Somebody has taken the small window up again.
+/// Detects when the user restores the minimized window.
 bool Background::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == &m_window && event->type() == QEvent::WindowStateChange && m_isClosed
@@ -95,7 +95,7 @@ void Background::alert(const service::Need& need, const service::AlertSettings& 
     if (settings.sound) {
         playAlertSound();
     }
-    if (settings.notification && need.id == service::Alerts::kTrial) { // seen at once
+    if (settings.notification && need.id == service::Alerts::kTrial) { // always show a test
         notify(service::headOf(need), need.text);
     } else if (settings.notification) {
         tell(need);
@@ -110,7 +110,7 @@ void Background::tell(const service::Need& need)
     }
 }
 
-/// Desktops take a notification for HTML, and names of nodes are in it.
+/// Desktops parse notifications as HTML, and the text contains node names.
 void Background::notify(const QString& title, const QString& text)
 {
     const QString head = shownText(title);
@@ -122,17 +122,17 @@ void Background::notify(const QString& title, const QString& text)
         }
         if (!m_tray.isVisible()) {
             QTimer::singleShot(kReminderShown, &m_tray, [this] {
-                if (!m_isClosed) { // else it is the way back
+                if (!m_isClosed) { // a closed window needs the icon to be restored
                     m_tray.hide();
                 }
             });
         }
-        m_tray.show(); // only an icon that is there can speak
+        m_tray.show(); // only a visible icon can show a message
         m_tray.showMessage(head, shownText(text).replace(QLatin1Char('<'), QChar(0x2039)));
     });
 }
 
-/// Again whenever a run changes: it may end while an act, or another run, goes on or waits.
+/// Updates the tooltip on every run change: a run may end while an act or another run remains.
 void Background::sayWhat()
 {
     m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is under way")

@@ -13,10 +13,10 @@ class MainWindow;
 
 namespace quorate::app {
 
-/// The program ends with its last window, unless something is under way: then it goes on in the
-/// background until that has ended. The tray icon, or a second start, brings the window back; where
-/// there is no tray the window is only made small. What needs a person is told by a notification
-/// while the window is not in front. Main thread. What it is made with outlives it.
+/// Keeps the program running after its last window closes, until the work in progress ends. The
+/// tray icon or a second launch restores the window; without a tray it is only minimized. While the
+/// window is not in front, needs are shown as notifications. Main thread only. The constructor
+/// arguments must outlive this object.
 class Background final : public QObject {
     Q_OBJECT
 
@@ -26,8 +26,8 @@ public:
     [[nodiscard]] QString toolTip() const { return m_tray.toolTip(); }
 
 Q_SIGNALS:
-    /// The person wants to quit, or all that kept the hidden program has ended: how is in the
-    /// store, and the next start shows it.
+    /// The user wants to quit, or all background work has ended. The outcome is in the store and is
+    /// shown at the next launch.
     void finished();
     void notified(const QString& title, const QString& text);
 
@@ -45,7 +45,7 @@ private:
     ui::MainWindow& m_window;
     const ui::UiContext& m_context;
     QSystemTrayIcon m_tray;
-    bool m_isClosed = false; ///< by the person: it need not be hidden
+    bool m_isClosed = false; ///< closed by the user, but not necessarily hidden
 };
 
 } // namespace quorate::app

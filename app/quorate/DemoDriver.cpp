@@ -18,8 +18,8 @@ namespace {
 
 constexpr Millis kPoll{200};
 constexpr Millis kStageMax = std::chrono::minutes(2);
-constexpr Millis kRunMax =
-    std::chrono::minutes(20); ///< three nodes at 60 times the speed take about three
+/// Three nodes at 60x speed take about three minutes.
+constexpr Millis kRunMax = std::chrono::minutes(20);
 constexpr int kStepsPerPicture = 6;
 
 void say(const QString& text) { QTextStream(stdout) << visibleText(text) << Qt::endl; }
@@ -155,7 +155,7 @@ bool DemoDriver::startOver()
     say(QStringLiteral("the window offers the run again: step %1 of %2")
             .arg(view->stepNumber)
             .arg(view->steps.size()));
-    m_stage = Stage::Staging; // the next one is the run
+    m_stage = Stage::Staging; // the next stage is the run
     return true;
 }
 
@@ -230,8 +230,8 @@ bool DemoDriver::watchRun()
                 .arg(view->sentence));
     }
     const bool waits = view->phase == run::RunPhase::Paused && view->attention;
-    if (waits
-        && view->attention->code != QLatin1String("interrupted")) { // that one is being resumed
+    // An interrupted run is already being resumed.
+    if (waits && view->attention->code != QLatin1String("interrupted")) {
         picture(QStringLiteral("paused"));
         end(1, QStringLiteral("demo: the run waits for a person: %1 %2")
                    .arg(view->attention->title, view->attention->next));
@@ -246,7 +246,7 @@ void DemoDriver::saveReport()
     const auto view = m_services.runs().view(*m_run);
     picture(QStringLiteral("report"));
     window().showPane(QStringLiteral("overviewPane"));
-    // Not at once: a window that has just got other rows lays them out when the event loop runs.
+    // Wait first: the window lays out its new rows only when the event loop runs.
     QTimer::singleShot(m_options.look, this, [this, view] {
         picture(QStringLiteral("overview-after"));
         exportReport(*view);

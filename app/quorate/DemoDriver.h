@@ -9,17 +9,17 @@
 
 namespace quorate::app {
 
-/// Plays the guided upgrade of a practice cluster by itself: presses the real buttons of the real
-/// window, saves a picture of each stage and the run's report, and ends the program. A run that was
-/// cut short is resumed instead. Refuses any other cluster.
+/// Automates the guided upgrade of a practice cluster: clicks the buttons of the real window, saves
+/// a screenshot of each stage and the run's report, then quits. Resumes a run that was cut short,
+/// if there is one. Refuses any other kind of cluster.
 class DemoDriver final : public QObject {
     Q_OBJECT
 
 public:
     struct Options {
-        QString folder; ///< where pictures and report go
+        QString folder; ///< for the screenshots and the report
         QString packageFile;
-        Millis look{1500}; ///< a person would look that long before going on
+        Millis look{1500}; ///< delay that mimics a user reading the screen
     };
     DemoDriver(Options options, const WindowHolder& holder, service::Services& services,
                QObject* parent);
@@ -43,8 +43,8 @@ private:
     };
     void poll();
     [[nodiscard]] bool advance();   ///< true when the stage is over
-    [[nodiscard]] bool isThere();   ///< the cluster, as far as the next stage needs it
-    [[nodiscard]] bool startOver(); ///< to the wizard, or to the run that was cut short
+    [[nodiscard]] bool isThere();   ///< whether the cluster is ready for the next stage
+    [[nodiscard]] bool startOver(); ///< opens the wizard, or the run that was cut short
     [[nodiscard]] bool openWizard();
     [[nodiscard]] bool driveWizard();
     [[nodiscard]] bool watchRun();

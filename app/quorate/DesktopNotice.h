@@ -7,8 +7,8 @@
 
 namespace quorate::app {
 
-/// A notification by the desktop's own service, which many desktops have without a tray.
-/// `otherwise` is called, at once or later, when nobody took it. Ends with `context`.
+/// Uses the desktop's notification service, which many desktops have even without a tray. If
+/// delivery fails, calls `otherwise`, immediately or later, unless `context` was destroyed.
 void sendDesktopNotice(const QString& title, const QString& text, QObject* context,
                        std::function<void()> otherwise);
 

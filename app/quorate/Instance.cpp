@@ -8,8 +8,8 @@
 namespace quorate::app {
 namespace {
 
-constexpr int kAnswerMsMax = 1000; ///< a living instance answers at once
-constexpr int kRequestMax = 4096;  ///< a path
+constexpr int kAnswerMsMax = 1000; ///< a running instance responds immediately
+constexpr int kRequestMax = 4096;  ///< enough for a path
 
 } // namespace
 
@@ -37,7 +37,7 @@ bool Instance::handOver(const QString& clusterFile)
 void Instance::listen()
 {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
-    QLocalServer::removeServer(m_name); // left by a crash: nobody answered a moment ago
+    QLocalServer::removeServer(m_name); // left by a crash, since no instance responded
     connect(&m_server, &QLocalServer::newConnection, this, [this] {
         QLocalSocket* socket = m_server.nextPendingConnection();
         connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);

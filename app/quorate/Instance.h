@@ -8,16 +8,16 @@
 
 namespace quorate::app {
 
-/// One program for each home folder: a second start hands its request to the first and ends, so
-/// that a run is found in the window that drives it. Only the same user can connect.
+/// Allows one instance per home folder. A second instance forwards its request to the first and
+/// exits, so a run always appears in the window that drives it. Only the same user can connect.
 class Instance final : public QObject {
     Q_OBJECT
 
 public:
     explicit Instance(const QString& home, QObject* parent = nullptr);
-    /// True when another one took the request over; then this program has nothing to do.
+    /// Returns true if another instance accepted the request, so this one can exit.
     [[nodiscard]] bool handOver(const QString& clusterFile);
-    /// Becomes the one that others hand over to.
+    /// Starts accepting requests from later instances.
     void listen();
 
 Q_SIGNALS:

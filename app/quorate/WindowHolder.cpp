@@ -18,7 +18,7 @@ void WindowHolder::make()
     m_window = std::make_unique<ui::MainWindow>(m_context);
     m_background = std::make_unique<Background>(*m_window, m_context);
     connect(m_background.get(), &Background::finished, this, &WindowHolder::finished);
-    // Queued: the old window does not return from here.
+    // Queued, because the slot destroys the window that emits the signal.
     connect(m_window.get(), &ui::MainWindow::languageChanged, this, &WindowHolder::changeLanguage,
             Qt::QueuedConnection);
     Q_EMIT windowMade();
@@ -28,8 +28,8 @@ void WindowHolder::changeLanguage()
 {
     language::speak(m_context.settings->value(QStringLiteral("language")).toString());
     m_background.reset();
-    const std::unique_ptr<ui::MainWindow> old =
-        std::move(m_window); // the last one ends the program
+    // Keep the old window for now: closing the last one would quit the program.
+    const std::unique_ptr<ui::MainWindow> old = std::move(m_window);
     make();
     m_window->takePlaceOf(*old);
     m_window->show();

@@ -8,9 +8,9 @@
 
 namespace quorate::app {
 
-/// Holds the window and what goes on without it, and makes both anew when another language is
-/// chosen: the services, and what is under way there, do not notice. Main thread. What it is made
-/// with outlives it.
+/// Owns the window and its Background, and recreates both when the language changes. The services
+/// and their work are unaffected. Main thread only. The constructor arguments must outlive this
+/// object.
 class WindowHolder final : public QObject {
     Q_OBJECT
 
@@ -21,7 +21,7 @@ public:
 
 Q_SIGNALS:
     void windowMade();
-    void finished(); ///< as of Background
+    void finished(); ///< forwards Background::finished
 
 private:
     void make();

@@ -127,19 +127,19 @@ int showFailure(const ui::Theme& theme, const Error& error)
     return QApplication::exec();
 }
 
-/// Fontconfig reads some hundred files before the first letter is drawn. It can do that while Qt
-/// opens the display and we open the store.
+/// Fontconfig reads a few hundred files before any text is drawn. It can do that while Qt opens the
+/// display and we open the store.
 void prepareFonts()
 {
 #ifdef Q_OS_LINUX
-    // Nothing of Qt here: it takes the first thread that makes a QObject for the main thread.
+    // Do not use Qt here: it treats the first thread to create a QObject as the main thread.
     if (void* init = dlsym(RTLD_DEFAULT, "FcInit")) {
         reinterpret_cast<int (*)()>(init)();
     }
 #endif
 }
 
-/// What is answered without a window, so that it needs no display.
+/// Help and version output needs no window, so it must work without a display.
 bool isForHelp(int argc, char** argv)
 {
     return std::any_of(argv + 1, argv + argc, [](const QByteArray& word) {
@@ -156,7 +156,7 @@ int main(int argc, char** argv)
     if (isForHelp(argc, argv)) {
         parseArguments(QCoreApplication(argc, argv)); // ends the program
     }
-    std::setlocale(LC_ALL, ""); // as Qt will, but not while fontconfig reads numbers
+    std::setlocale(LC_ALL, ""); // Qt would do this later, while fontconfig is parsing numbers
     std::jthread fonts(prepareFonts);
     QApplication app(argc, argv);
     const Arguments arguments = parseArguments(app);

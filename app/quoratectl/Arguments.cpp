@@ -13,7 +13,7 @@
 namespace quorate::ctl {
 namespace {
 
-/// Besides those of platforms.
+/// Excludes the options that platforms add.
 constexpr std::array kCommonOptions{
     "--cluster",        "--home", "--json",           "--no-color",
     "--help",           "--user", "--password-stdin", "--accept-certificate",
@@ -29,7 +29,7 @@ const OptionSpec* findOption(const QString& name)
     return found == options().end() ? nullptr : &*found;
 }
 
-/// The options of every command.
+/// The options that every command accepts.
 const std::vector<const char*>& commonOptions()
 {
     static const std::vector<const char*> list = [] {
@@ -107,7 +107,7 @@ std::vector<OptionSpec> ownOptions()
     };
 }
 
-/// Of certificates, usage, products and backups.
+/// Options for certificates, usage, products and backups.
 std::vector<OptionSpec> furtherOptions()
 {
     return {
@@ -216,8 +216,8 @@ QString Arguments::value(const char* option, const QString& fallback) const
     return all.isEmpty() ? fallback : all.last();
 }
 
-/// What is written must not be what is read, a plan in the place of its package, nor what is
-/// written by another option.
+/// An output file must not overwrite an input (such as a plan replacing its package) or the output
+/// of another option.
 Result<void> Arguments::checkFiles() const
 {
     const QStringList writing{QStringLiteral("-o"), QStringLiteral("--calendar"),
@@ -311,7 +311,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     return result.checkFiles().map([&result] { return result; });
 }
 
-/// In the language of the terminal; commands and options are the same in each.
+/// Uses the terminal's language. Command and option names are not translated.
 QString helpText()
 {
     QString text = shownLines(QStringLiteral(

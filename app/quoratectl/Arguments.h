@@ -9,14 +9,14 @@
 
 namespace quorate::ctl {
 
-/// The command line cannot be understood: exit code 2. Without a cure: the help.
+/// An error for an invalid command line (exit code 2). The default cure points to the help.
 Error usage(const QString& message, const QString& cure = {});
 
 using OptionSpec = platform::Option;
 
 struct CommandSpec {
     const char* words = "";             ///< "node drain"
-    const char* positionals = "";       ///< "NODE"; "KIND NAME"; in brackets when it may be missing
+    const char* positionals = "";       ///< "NODE"; "KIND NAME"; in brackets if optional
     const char* help = "";              ///< one sentence
     std::vector<const char*> options{}; ///< besides the common ones
 };
@@ -24,10 +24,10 @@ struct CommandSpec {
 const std::vector<CommandSpec>& commands();
 const std::vector<OptionSpec>& options();
 
-/// A command line, taken apart and checked against the tables above.
+/// A command line, parsed and validated against the tables above.
 class Arguments {
 public:
-    /// Validation errors "usage"; they name what was wrong.
+    /// Fails with the Validation error "usage", which says what is wrong.
     [[nodiscard]] static Result<Arguments> parse(const QStringList& words);
 
     [[nodiscard]] QString command() const; ///< "node drain"; empty: none was given
@@ -42,7 +42,7 @@ public:
     {
         return m_options.value(QString::fromLatin1(option));
     }
-    /// Of -o; empty: standard output, which "-" means too.
+    /// The value of -o. Empty means standard output (no -o, or "-").
     [[nodiscard]] QString outputFile() const
     {
         const QString file = value("-o");
@@ -50,7 +50,7 @@ public:
     }
     [[nodiscard]] bool json() const { return has("--json"); }
     [[nodiscard]] const platform::Given& options() const { return m_options; }
-    /// The platform whose access data name the cluster, in place of --cluster; null: none.
+    /// The platform whose access options identify the cluster instead of --cluster, or null.
     [[nodiscard]] const platform::Registration* access() const;
 
 private:

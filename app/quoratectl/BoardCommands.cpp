@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-/// `cert board`: what ends when, over everything that is known.
+/// `cert board`: when each known certificate expires.
 namespace quorate::ctl {
 namespace {
 
@@ -16,7 +16,7 @@ using service::Board;
 using service::BoardPtr;
 using service::BoardRequest;
 
-constexpr qint64 kListBytesMax = 1024 * 1024; ///< 1,000 endpoints have 30 KB
+constexpr qint64 kListBytesMax = 1024 * 1024; ///< 1,000 endpoints take 30 KB
 
 QJsonObject rowJson(const BoardRow& row, TimePoint now)
 {
@@ -73,7 +73,7 @@ void printBoard(const Board& board, TimePoint now)
     }
 }
 
-/// Whether standard output is for the calendar or the table, and for nothing else.
+/// Whether standard output is reserved for the calendar or the table.
 bool isPiped(const Arguments& arguments)
 {
     const QString piped = QStringLiteral("-");
@@ -97,7 +97,8 @@ bool isPiped(const Arguments& arguments)
         });
 }
 
-/// 1: something ends within the days, or has ended; 3: with --days, when somebody did not answer.
+/// Returns 1 if a certificate has expired or expires within `days`, or 3 if --days was given and an
+/// endpoint did not respond.
 int exitCodeOf(const Board& board, std::optional<int> days, TimePoint now)
 {
     const TimePoint limit = now + std::chrono::days(days.value_or(0));
@@ -132,7 +133,7 @@ void show(Session& session, std::optional<int> days, const Board& board)
     session.end(exitCodeOf(board, days, session.now()));
 }
 
-/// One a line; what follows '#' is for people.
+/// Reads one endpoint per line. '#' starts a comment.
 [[nodiscard]] Result<QStringList> listedIn(const QString& path)
 {
     return readPlainFile(path, kListBytesMax).map([](const QByteArray& text) {

@@ -28,7 +28,7 @@ void giveUp(const Arguments& arguments, const Error& error)
     QCoreApplication::exit(ctl::exitCodeOf(error, arguments.command()));
 }
 
-/// The certificate of the bundle that a key belongs to.
+/// The certificate in the bundle that matches the key, or null.
 const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
 {
     const auto found =
@@ -38,7 +38,7 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     return found == bundle.certificates.end() ? nullptr : &*found;
 }
 
-/// "-": what somebody pastes, or another program writes.
+/// Reads pasted or piped data from standard input ("-").
 [[nodiscard]] Result<Bundle> readPasted(const Secret& password)
 {
     QFile input;
@@ -55,7 +55,7 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     return bundle;
 }
 
-/// What the words name: files, folders or "-"; with --password-stdin they are opened with that.
+/// Reads the files, folders or "-" given as arguments, using the --password-stdin password if any.
 [[nodiscard]] Result<Bundle> readNamed(const Arguments& arguments)
 {
     const QStringList paths = arguments.positionals();
@@ -124,7 +124,7 @@ struct Answer {
     Bundle bundle;
 };
 
-/// One for each different answer.
+/// Groups the addresses that served the same response.
 std::vector<Answer> answersOf(const std::vector<net::Visit>& visits)
 {
     std::vector<Answer> answers;
@@ -207,7 +207,7 @@ void startShow(const Arguments& arguments, TimePoint now)
     const auto endpoint = words.size() == 1 && !QFile::exists(words.first())
                               ? net::parseEndpoint(words.first())
                               : fail(usage({}));
-    if (!endpoint) { // also a file that is missing
+    if (!endpoint) { // includes a missing file
         const auto bundle = readNamed(arguments);
         bundle ? showBundle(arguments, *bundle, *days, now) : giveUp(arguments, bundle.error());
         return;

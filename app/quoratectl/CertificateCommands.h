@@ -6,11 +6,11 @@
 
 namespace quorate::ctl {
 
-/// `cert show`, `cert judge` and `cert trust` need no cluster, no home and no keychain, so that
-/// they run before there are services.
+/// `cert show`, `cert judge` and `cert trust` need no cluster, home folder or keychain, so they run
+/// before the services are created.
 [[nodiscard]] bool isCertificateCommand(const Arguments& arguments);
-/// Ends the event loop with the exit code. `arguments` outlives that.
+/// Quits the event loop with the exit code when done. `arguments` must stay alive until then.
 void startCertificateCommand(const Arguments& arguments, TimePoint now);
-void startTrustCommand(const Arguments& arguments, TimePoint now); ///< part of it
+void startTrustCommand(const Arguments& arguments, TimePoint now); ///< handles `cert trust`
 
 } // namespace quorate::ctl

@@ -11,7 +11,7 @@ using certificate::Certificate;
 using certificate::Problem;
 
 namespace {
-constexpr int kDaysMax = 100'000; ///< our own bound: a typing error, not a wish
+constexpr int kDaysMax = 100'000; ///< our own limit; anything larger is a typo
 } // namespace
 
 QString dayText(TimePoint time) { return toIso(time).left(10); }

@@ -8,7 +8,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 
-/// Certificates as `cert …` writes them.
+/// Certificate formatting for the `cert …` commands.
 namespace quorate::ctl {
 
 [[nodiscard]] QString dayText(TimePoint time);                     ///< "2026-12-31"
@@ -21,9 +21,9 @@ namespace quorate::ctl {
 void printCertificate(const certificate::Certificate& certificate, TimePoint now);
 void printProblems(const std::vector<certificate::Problem>& problems);
 
-/// Of --days; nullopt: it was not given.
+/// The value of --days, or nullopt if not given.
 [[nodiscard]] Result<std::optional<int>> askedDays(const Arguments& arguments);
-/// Of --key-password, a file that nobody else can read; empty: it was not given.
+/// Reads the --key-password file, which must not be readable by others. Empty if not given.
 [[nodiscard]] Result<std::shared_ptr<const Secret>> keyPassword(const Arguments& arguments);
 
 } // namespace quorate::ctl

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Changes of several steps: said before, followed, and their end told.
+// Multi-step changes: preview, progress and result.
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
@@ -23,7 +23,7 @@ void refuseChange(Session& session, const service::Change& change, const QString
     session.end(kRefused);
 }
 
-/// True when it may go on. Otherwise the session has ended.
+/// Returns true if the change may proceed. Otherwise ends the session.
 bool mayChange(Session& session, const service::Change& change, bool needsName, const QString& name)
 {
     const Arguments& arguments = session.arguments();

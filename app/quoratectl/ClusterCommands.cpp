@@ -88,7 +88,7 @@ void setReadOnly(Session& session)
 
 namespace {
 
-/// Nullopt: the person has not said. Validation "usage" for another word.
+/// Returns nullopt for an empty word, and the Validation error "usage" for an unknown one.
 Result<std::optional<Environment>> environmentIn(const QString& word)
 {
     const auto environment = environmentFrom(word);
@@ -99,7 +99,7 @@ Result<std::optional<Environment>> environmentIn(const QString& word)
                       QStringLiteral("Say production, staging, test or practice")));
 }
 
-/// What follows from it, for a person; empty when there is nothing to say.
+/// Explains that an untagged cluster counts as production. Empty for other clusters.
 QString environmentHint(const ClusterIdentity& identity)
 {
     return identity.environment != Environment::Untagged
@@ -176,7 +176,7 @@ void leaseNamespace(Session& session)
 {
     const QString wanted = session.arguments().positional(0);
     session.withCluster([&session, wanted](service::ClusterService& cluster) {
-        // With a name it is only a wish: the service asks who holds the lease where it is now.
+        // A move may be refused: the service checks who holds the lease in the current namespace.
         auto moved = wanted.isEmpty() ? ready<bool>(true) : cluster.setLeaseNamespace(wanted);
         session.whenReady<bool>(std::move(moved), [&session, &cluster](bool) {
             session.whenReady<service::StatusPtr>(

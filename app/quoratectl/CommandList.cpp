@@ -4,7 +4,7 @@
 namespace quorate::ctl {
 namespace {
 
-/// Of all reports on usage, and those of one.
+/// Adds the options shared by all usage reports to a command's own.
 std::vector<const char*> meterOptions(std::vector<const char*> own)
 {
     for (const char* shared : {"--by", "--from", "--to", "--where", "--zone", "--pseudonyms",

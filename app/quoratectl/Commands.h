@@ -5,7 +5,7 @@
 
 namespace quorate::ctl {
 
-/// Starts the session's command; it ends by Session::end.
+/// Starts the session's command, which finishes by calling Session::end.
 void startCommand(Session& session);
 
 void listClusters(Session& session);
@@ -23,7 +23,7 @@ void listServices(Session& session);
 void redeploy(Session& session);
 void inspectPackage(Session& session);
 
-/// Says what the change means, asks unless --yes was given, carries it out, and ends the session.
+/// Previews the change, asks for confirmation unless --yes is given, runs it and ends the session.
 void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change);
 void listProducts(Session& session);
 void addProducts(Session& session);
@@ -64,12 +64,12 @@ void restoredRun(Session& session);
 void reportRun(Session& session);
 void verifyEvidence(Session& session);
 
-/// Shows a run as it goes on, until it has ended or waits for a person; then ends the session.
-/// Ctrl-C asks for a pause, a second one leaves (the run can be resumed).
-enum class From { Start, Command }; ///< a command may find the run waiting still
+enum class From { Start, Command }; ///< right after a command, the run may still be paused
+/// Shows a run's progress until it ends or waits for the user, then ends the session. Ctrl-C
+/// requests a pause; a second Ctrl-C exits (the run can be resumed).
 void followRun(Session& session, const RunId& id, From from);
-/// Another program carries the run out: waits until it has taken what was said of the manual step
-/// at which `asked` stands, then ends the session.
+/// For a run driven by another program: waits until that program picks up the answer to the current
+/// manual step of `asked`, then ends the session.
 void awaitTaken(Session& session, const run::RunView& asked);
 
 } // namespace quorate::ctl

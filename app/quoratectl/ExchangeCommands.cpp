@@ -7,7 +7,7 @@
 
 #include <QTextStream>
 
-/// `cert check`, `cert apply` and `cert restore`: other certificates for a cluster.
+/// `cert check`, `cert apply` and `cert restore`: replacing a cluster's certificates.
 namespace quorate::ctl {
 namespace {
 
@@ -153,7 +153,8 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
     session.end(progress.isComplete() ? kDone : kRefused);
 }
 
-/// By hand. For programs a line of its own: what follows comes when a person has done them.
+/// Prints the manual steps. In JSON they get their own line, because the remaining output comes
+/// only after the user has done them.
 void saySteps(const QStringList& steps, bool isJson)
 {
     if (isJson) {
@@ -184,7 +185,7 @@ void follow(Session& session, Async<ExchangeProgress> progress)
                                         [&session](const auto& end) { sayProgress(session, end); });
 }
 
-/// False: the session has ended.
+/// Ends the session if it returns false.
 [[nodiscard]] bool hasConsent(Session& session, const QString& question)
 {
     if (session.arguments().has("--yes")) {

@@ -9,10 +9,10 @@
 namespace quorate::ctl {
 namespace {
 
-/// Our own choice: an answer about the lease takes some 50 ms, and it ends by itself in the end.
+/// Our own choice: a lease request takes about 50 ms, and the lease eventually expires anyway.
 constexpr std::chrono::seconds kLeaveLimit{10};
 
-/// What is worth a new line: phase, step, its state and what holds it up; not every percent.
+/// A new line is printed when one of these fields changes, not for every percent of progress.
 struct Shown {
     run::RunPhase phase = run::RunPhase::Ready;
     int step = -1;
@@ -31,7 +31,7 @@ Error notTakenUp(const RunId& id)
                      QStringLiteral("Use that program, or end it and repeat the command"));
 }
 
-/// Nothing waits any longer, and nothing has come of it.
+/// The command is no longer pending, but it had no effect.
 Error withoutEffect(const RunId& id)
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("not-taken-up"),
@@ -39,7 +39,7 @@ Error withoutEffect(const RunId& id)
                      QStringLiteral("quoratectl run show shows what is possible"));
 }
 
-/// Whether the command still waited for the program that carries out the run.
+/// Withdraws the command. Returns true if the program driving the run had not picked it up yet.
 bool takeBack(Session& session, const RunId& id)
 {
     const auto waited = session.services().runs().withdraw(id);
@@ -102,7 +102,7 @@ private:
             sayLine(*view);
         }
         if (run::isEnded(view->phase)) {
-            // A run that is to be cancelled and is has done what was wanted.
+            // For `run cancel`, a cancelled run counts as success.
             const bool wanted = view->phase == run::RunPhase::Succeeded
                                 || (view->phase == run::RunPhase::Cancelled && m_cancels);
             finish(*view, run::toString(view->phase), wanted ? kDone : kRefused);
@@ -113,7 +113,7 @@ private:
         }
     }
 
-    /// Who should have taken the command has not, or the run stands as it did before it.
+    /// On timeout, reports an error if the command was not picked up or had no effect.
     void onTakenUpLimit()
     {
         if (m_done) {
@@ -172,7 +172,7 @@ private:
                 });
     }
 
-    /// Nobody carries the run out after us: what it holds of the cluster is given back first.
+    /// Nothing drives the run after we exit, so first release what it holds on the cluster.
     void leave(const std::function<void()>& then)
     {
         const auto once = [this, then] {
@@ -181,7 +181,7 @@ private:
             }
         };
         deliver(m_session.services().runs().leave(m_id), this,
-                [once](const Result<bool>&) { once(); }); // not given back: it ends by itself
+                [once](const Result<bool>&) { once(); }); // on failure, the lease expires
         QTimer::singleShot(kLeaveLimit, this, once);
     }
 
@@ -239,14 +239,14 @@ private:
     Session& m_session;
     RunId m_id;
     Shown m_shown;
-    bool m_underWay = false; ///< Paused is news only after it was something else
+    bool m_underWay = false; ///< Paused is reported only after another phase was seen
     bool m_cancels = false;
     bool m_interrupted = false;
     bool m_done = false;
     bool m_left = false;
 };
 
-/// Of a run that another program carries out: only looks, so that Ctrl-C ends no more than itself.
+/// Watches a run that another program drives. Ctrl-C stops only the watching, not the run.
 class Awaiter final : public QObject {
 public:
     Awaiter(Session& session, const run::RunView& asked)

@@ -26,7 +26,7 @@ void withCandidates(Session& session, const UseCandidates& use)
         });
 }
 
-/// Empty where new nodes show up by themselves.
+/// Instructions for providing a new node. Empty if new nodes appear automatically.
 QString howToBringOne(service::ClusterService& cluster)
 {
     const auto members = cluster.platform().offered<platform::Members>();
@@ -62,7 +62,7 @@ void sayChecks(const quorum::MemberForecast& forecast)
     }
 }
 
-/// The member that a person calls so.
+/// Finds a member by name or id.
 std::optional<NodeId> memberNamed(const service::ClusterStatus& status, const QString& text)
 {
     const auto& nodes = status.snapshot->nodes;

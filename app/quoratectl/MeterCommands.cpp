@@ -145,12 +145,12 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
     return reading->rows > 0 && reading->unreadable == reading->rows ? kRefused : kDone;
 }
 
-/// The pool that a person has named; one that nobody knows yet is a new one.
+/// Resolves a pool name to its key. An unknown name means a new pool.
 [[nodiscard]] Result<QString> poolMeant(const QString& name, const metering::Names& names)
 {
     const QStringList keys = names.poolsCalled(name);
     if (keys.contains(name)) {
-        return name; // that of a file
+        return name; // a pool imported from a file
     }
     if (keys.size() > 1) {
         QStringList shown;
@@ -199,7 +199,7 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
     return writeSheets(arguments, {.title = sheet.title}, {sheet}, zone);
 }
 
-/// Chooses the age at which sessions become sums, makes them, and says what was deleted.
+/// Sets the age at which sessions are reduced to sums, applies it and prints what was deleted.
 [[nodiscard]] Result<int> keep(const Arguments& arguments, UsageStore& store,
                                const metering::Zone& zone)
 {

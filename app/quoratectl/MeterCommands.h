@@ -6,9 +6,9 @@
 
 namespace quorate::ctl {
 
-/// `meter …`: needs a home for its data and neither a cluster nor a keychain.
+/// `meter …` needs a home folder for its data, but no cluster or keychain.
 [[nodiscard]] bool isMeterCommand(const Arguments& arguments);
-/// Does it, and returns the exit code. `home` is used when --home names none.
+/// Runs the command and returns the exit code. `home` is the default for --home.
 [[nodiscard]] int runMeterCommand(const Arguments& arguments, const QString& home);
 
 } // namespace quorate::ctl

@@ -19,9 +19,9 @@ using metering::Zone;
 using report::Sheet;
 using store::UsageStore;
 
-constexpr std::size_t kRowsShown = 1000; ///< to a person; --csv and --json have all
+constexpr std::size_t kRowsShown = 1000; ///< in a text table; --csv and --json have all rows
 
-/// Where a report goes: standard output, or a file that is there only when it is whole.
+/// Where a report goes: standard output, or a file that appears only once it is complete.
 class Sink {
 public:
     [[nodiscard]] Result<void> open(const Arguments& arguments)
@@ -68,7 +68,7 @@ private:
     QSaveFile m_file;
 };
 
-/// One object; a row a line, so that a million of them take no memory.
+/// Streams one object, one row per line, so even a million rows need no extra memory.
 void writeJson(Sink& sink, const std::vector<Sheet>& sheets)
 {
     QString open = QStringLiteral("{");
@@ -109,7 +109,7 @@ void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, con
     }
 }
 
-/// Of the chosen pools, or of all, those of these clusters.
+/// Narrows the selected pools (all by default) to those of the given clusters.
 void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Selection& selection)
 {
     const auto chosen = selection.only.find(metering::field::Pool);
@@ -265,7 +265,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
 
 Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zone& zone)
 {
-    // The selection needs names, which come with the data, of which the selection needs few.
+    // The selection needs names from the data, so parse the time range first and load only that.
     const auto from = timeOption(arguments, "--from", zone, Edge::Begin);
     const auto until = timeOption(arguments, "--to", zone, Edge::End);
     if (!from || !until) {
@@ -275,7 +275,7 @@ Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zon
     if (!within) {
         return fail(within.error());
     }
-    // Whoever was refused at the end may have got in after it.
+    // A user denied near the end of the range may have got in just after it.
     const auto usage = store.load(UsageStore::Kind::Sessions, *from,
                                   *until ? std::optional(**until + *within) : std::nullopt);
     const auto denials = usage ? store.load(UsageStore::Kind::Denials, *from, *until)

@@ -8,12 +8,12 @@
 namespace quorate::ctl {
 
 enum class Edge { Begin, End };
-/// A time that an option names, in milliseconds since 1970: a day means its beginning, or its end.
+/// Parses a time option into milliseconds since 1970. For a date, `edge` picks its start or end.
 [[nodiscard]] Result<std::optional<qint64>>
 timeOption(const Arguments& arguments, const char* option, const metering::Zone& zone, Edge edge);
 
-/// Writes them as --json, --csv, --pdf or a table for people; to the file that -o names, or to
-/// standard output. The exit code.
+/// Writes the sheets as --json, --csv, --pdf or a text table, to the -o file or standard output.
+/// Returns the exit code.
 [[nodiscard]] Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
                                       const std::vector<report::Sheet>& sheets,
                                       const metering::Zone& zone);

@@ -10,7 +10,7 @@
 namespace quorate::ctl {
 namespace {
 
-constexpr int kDaySeconds = 24 * 3600; ///< as act::Drain takes it
+constexpr int kDaySeconds = 24 * 3600; ///< the limit that act::Drain accepts
 
 void sayRefused(Session& session, const QString& title, const QString& sentence, const Error& error)
 {
@@ -25,7 +25,7 @@ void sayRefused(Session& session, const QString& title, const QString& sentence,
     session.end(kRefused);
 }
 
-/// True when it may go on. Otherwise the session has ended.
+/// Returns true if the act may proceed. Otherwise ends the session.
 bool confirm(Session& session, const service::ActPreview& preview, Environment environment,
              const QString& nodeName)
 {
@@ -60,7 +60,7 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
     return false;
 }
 
-/// Ctrl-C gives the lease back and says what that means.
+/// Ctrl-C releases the lease and explains the consequences.
 void stopOnInterrupt(Session& session, service::ClusterService& cluster, const NodeId& node)
 {
     auto* wish = new StopWish(cluster, node, &session);
@@ -112,7 +112,7 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
 
 namespace {
 
-/// `name`: of the node; empty for an act on the cluster as a whole.
+/// `name` is the node's name, or empty for an act on the whole cluster.
 void actOn(Session& session, const QString& name, const Act& act)
 {
     session.withFreshStatus(

@@ -18,8 +18,8 @@
 namespace quorate::ctl {
 namespace {
 
-bool colorsAllowed = true; ///< of this process; set once from the arguments
-int outputErrno = 0;       ///< why something did not reach standard output
+bool colorsAllowed = true; ///< process-wide; set once from the arguments
+int outputErrno = 0;       ///< why a write to standard output failed
 
 bool isTerminalFile(FILE* file)
 {

@@ -24,7 +24,7 @@ void showPackage(Session& session, const Package& package)
     print(QStringLiteral("  signed by  %1").arg(package.signedBy));
 }
 
-/// Tenths of the whole, one line each, so that a log stays readable.
+/// Prints one line per 10% of progress, to keep logs readable.
 platform::StagingListener progressPrinter()
 {
     auto shown = std::make_shared<std::map<NodeId, int>>();

@@ -10,10 +10,10 @@
 namespace quorate::ctl {
 namespace {
 
-constexpr qint64 kPlanBytesMax =
-    16 * 1024 * 1024; ///< our own bound; a plan of seven nodes has some ten kilobytes
+/// Our own limit; a plan for seven nodes takes tens of kilobytes.
+constexpr qint64 kPlanBytesMax = 16 * 1024 * 1024;
 
-/// "grace=30 s" of each --param.
+/// Parses each --param, such as "grace=30 s".
 Result<std::map<QString, QString>> parametersOf(const Arguments& arguments)
 {
     std::map<QString, QString> parameters;

@@ -92,7 +92,7 @@ void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
                               .arg(odd.join(QStringLiteral(", "))));
 }
 
-/// Read and judged; nothing was sent.
+/// Reads and checks the activation files without sending anything.
 product::ActivationChoice choose(const QStringList& paths, const Nodes& nodes,
                                  const service::StatusPtr& status, TimePoint now)
 {
@@ -237,7 +237,7 @@ void removeProduct(Session& session)
             const bool isMeant =
                 wanted.isEmpty() || wanted.contains(node.name) || wanted.contains(node.node.value);
             if (isMeant && node.error) {
-                session.endWith(*node.error); // it may have the file
+                session.endWith(*node.error); // the node may have the file
                 return;
             }
             if (isMeant && has) {

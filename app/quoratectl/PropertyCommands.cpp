@@ -55,7 +55,7 @@ QJsonObject setJson(const product::PropertySet& set)
             {QStringLiteral("properties"), properties}};
 }
 
-/// KEY=VALUE and --unset KEY of the command line.
+/// Parses the KEY=VALUE and --unset KEY arguments.
 Result<product::PropertyEdits> editsFrom(const Arguments& arguments)
 {
     product::PropertyEdits edits;

@@ -5,14 +5,15 @@
 
 #include <algorithm>
 
-/// `cert request` and `cert requests`: signing requests, and their keys until the answer comes.
+/// `cert request` and `cert requests`: signing requests, and their keys until a certificate
+/// arrives.
 namespace quorate::ctl {
 namespace {
 
 using Pairs = std::vector<platform::CertificatePair>;
 using service::RequestRecord;
 
-/// The request itself, where it went into no file, is alone on standard output.
+/// If the request was not written to a file, it is the only thing on standard output.
 void sayRequest(const Arguments& arguments, const service::RequestOrder& order,
                 const RequestRecord& record)
 {
@@ -70,7 +71,7 @@ void makeRequest(Session& session, const QStringList& names)
                                      });
 }
 
-/// Those of the certificate that --pair names, or of the one that is meant when nobody says which.
+/// The names needed by the pair selected with --pair, or by the default pair.
 QStringList namesOf(const Pairs& pairs, const QString& wanted)
 {
     const auto found = std::ranges::find_if(pairs, [&wanted](const auto& pair) {
@@ -86,14 +87,14 @@ QStringList namesOf(const Pairs& pairs, const QString& wanted)
 
 QString timeText(const RequestRecord& record) { return toIso(record.madeAt).left(16); }
 
-/// Enough to tell the requests of one console apart.
+/// A prefix of the key's hash, long enough to tell this console's requests apart.
 QString keyText(const RequestRecord& record)
 {
     constexpr qsizetype kShort = 12;
     return QString::fromLatin1(record.keyPrint.toHex()).left(kShort);
 }
 
-/// By its name, or by the beginning of its key's SHA-256 where several have one name.
+/// `which` is the request's name or, if that is ambiguous, a prefix of its key's SHA-256.
 void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
                    const QString& which)
 {

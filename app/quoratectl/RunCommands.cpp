@@ -12,9 +12,9 @@
 namespace quorate::ctl {
 namespace {
 
-constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; one answer takes some 50 ms
+constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
 
-/// The run that has not ended, or else the newest. Validation when several have not ended.
+/// Returns the unfinished run, or else the newest. Validation error if several are unfinished.
 Result<service::RunViewPtr> latestRun(const std::vector<service::RunViewPtr>& runs)
 {
     std::vector<service::RunViewPtr> open;
@@ -33,8 +33,8 @@ Result<service::RunViewPtr> latestRun(const std::vector<service::RunViewPtr>& ru
     return !open.empty() ? open.front() : runs.empty() ? service::RunViewPtr() : runs.front();
 }
 
-/// The run that is named, or else the latest; of the cluster that is named, when one is. Null:
-/// there is none that can be read.
+/// Returns the named run, or else the latest, limited to the named cluster if any. Null if there is
+/// no readable run.
 Result<service::RunViewPtr> chosenRun(Session& session)
 {
     const auto cluster = session.namedCluster();
@@ -78,7 +78,7 @@ void endUnknownRun(Session& session)
                               QStringLiteral("quoratectl run list shows them")));
 }
 
-/// The same, or null when the session has ended with the reason.
+/// Like chosenRun(), but on failure ends the session with the reason and returns null.
 service::RunViewPtr chosenRunOrEnd(Session& session)
 {
     const auto view = chosenRun(session);
@@ -97,8 +97,7 @@ bool isOffered(const run::RunView& view, run::RunCommand command)
     });
 }
 
-/// What --step names is another step than the one that the run is at: the answer was meant for
-/// that.
+/// Returns an error if --step is not the run's current step: the answer was meant for another one.
 std::optional<Error> otherStep(const Arguments& arguments, const run::RunView& view)
 {
     const QString meant = arguments.value("--step");
@@ -108,7 +107,7 @@ std::optional<Error> otherStep(const Arguments& arguments, const run::RunView& v
     }
     bool isNumber = false;
     if (meant == now->id.value
-        || (meant.toInt(&isNumber) == now->id.value.toInt() && isNumber)) { // 7 for 0007
+        || (meant.toInt(&isNumber) == now->id.value.toInt() && isNumber)) { // 7 matches 0007
         return std::nullopt;
     }
     return makeError(ErrorKind::Precondition, QStringLiteral("other-step"),
@@ -145,8 +144,8 @@ void startPlan(Session& session, const procedure::Plan& plan)
                              [&session](const RunId& id) { followRun(session, id, From::Start); });
 }
 
-/// First gives back what a killed program left: a run may have ended and its lease not. Not for
-/// longer than somebody wants to wait for a list.
+/// Releases leases left by a killed program, then calls `next`. A lease can outlive its run. The
+/// wait is limited so that a listing stays quick.
 void afterLeases(Session& session, std::function<void()> next)
 {
     auto once = std::make_shared<bool>(false);
@@ -165,7 +164,8 @@ bool namesCluster(const Arguments& arguments)
     return arguments.has("--cluster") || arguments.access() != nullptr;
 }
 
-/// Access data that are named lend what they sign in with: without a keychain that is kept nowhere.
+/// Connects first if access options were given: without a keychain, their credentials are not
+/// stored anywhere.
 void withAccess(Session& session, std::function<void()> next)
 {
     if (session.arguments().access() != nullptr) {
@@ -288,7 +288,7 @@ void sayRun(Session& session)
     session.end(kDone);
 }
 
-/// A run of which nothing can be shown: it can only be given up.
+/// An unreadable run can only be abandoned.
 void commandUnreadable(Session& session, run::RunCommand command)
 {
     const RunId id{session.arguments().positional(0)};
@@ -336,7 +336,7 @@ void giveCommand(Session& session, run::RunCommand command)
     const bool answers =
         command == run::RunCommand::ConfirmDone || command == run::RunCommand::ConfirmNotDone;
     if (answers && view->phase != run::RunPhase::Paused) {
-        awaitTaken(session, *view); // only a run that somebody carries out asks
+        awaitTaken(session, *view); // another program must be driving the run
         return;
     }
     followRun(session, id, From::Command);

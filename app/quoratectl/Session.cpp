@@ -15,11 +15,11 @@
 namespace quorate::ctl {
 namespace {
 
-constexpr qint64 kPasswordMax = 4096; ///< our own bound
-constexpr int kLooksMax =
-    25; ///< for a list that takes long: a look lasts 2 s, a list at most a minute
+constexpr qint64 kPasswordMax = 4096; ///< our own limit
+/// For slow node lists: a poll takes 2 s, a list at most a minute.
+constexpr int kLooksMax = 25;
 
-/// A node that answers, but whose list of thousands of nodes takes longer than one look.
+/// Whether a node responds, but needs longer than one poll to list thousands of nodes.
 bool isStillListing(const service::ClusterStatus& status)
 {
     return std::ranges::any_of(status.snapshot->nodes, [](const NodeRecord& record) {
@@ -27,7 +27,7 @@ bool isStillListing(const service::ClusterStatus& status)
     });
 }
 
-/// The options of all platforms for which `fits` says yes.
+/// The options of all platforms for which `fits` returns true.
 QStringList optionsThat(bool (*fits)(const platform::Option&))
 {
     QStringList names;
@@ -190,7 +190,7 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         endWith(file.error());
         return;
     }
-    // What was connected with this very file needs no second look; also when no node answers now.
+    // Reuse a cluster that was connected with an identical file, even if no node responds now.
     const ClusterId id = service::clusterIdOf(*file);
     const auto before = known(id.value);
     ClusterFile same = *file;
@@ -329,7 +329,7 @@ QString accessOptions()
         .join(QStringLiteral(" or "));
 }
 
-/// What only goes with access data, and is there without any.
+/// Returns an error for an option that requires access data but was given without it.
 std::optional<Error> Session::strayOption() const
 {
     const QStringList more =
@@ -345,7 +345,7 @@ std::optional<Error> Session::strayOption() const
     return std::nullopt;
 }
 
-/// A cluster that was connected before is not asked who it is again.
+/// A previously connected cluster is not identified again.
 void Session::connectAccess(const platform::Registration& access,
                             std::function<void(const ClusterId&)> use)
 {
@@ -387,7 +387,7 @@ void Session::connectAccess(const platform::Registration& access,
         });
 }
 
-/// A cluster that is known: only the wish for another namespace is new.
+/// Uses a known cluster, changing only its lease namespace if requested.
 void Session::reuse(const ClusterId& id, std::function<void(const ClusterId&)> use)
 {
     const QString leaseNamespace = m_arguments.value("--lease-namespace");

@@ -14,11 +14,10 @@ namespace quorate::ctl {
 /// With --password-stdin: the first line of standard input; otherwise null.
 [[nodiscard]] Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments);
 
-/// "--kubeconfig or --context": the options that name a cluster by its access data.
+/// "--kubeconfig or --context": the options that identify a cluster by its access data.
 QString accessOptions();
 
-/// One command at work: its arguments, the services, and the end with an exit code. Lives for the
-/// whole process.
+/// A running command: its arguments, services and exit code. Lives as long as the process.
 class Session final : public QObject {
     Q_OBJECT
 public:
@@ -28,23 +27,23 @@ public:
     [[nodiscard]] service::Services& services() { return m_services; }
     [[nodiscard]] TimePoint now() const { return m_services.clock().now(); }
 
-    /// Calls `use` with the cluster that --cluster names (connecting it when that is needed), or
-    /// ends with an error. Without --cluster: the only one that is known.
+    /// Calls `use` with the cluster given by --cluster, connecting if necessary, or ends with an
+    /// error. Defaults to the only known cluster.
     void withCluster(std::function<void(service::ClusterService&)> use);
-    /// The same, and every node was just asked.
+    /// Like withCluster(), but queries every node first.
     void withFreshStatus(std::function<void(service::ClusterService&, service::StatusPtr)> use);
-    /// The known cluster that a person calls so; null: none. Validation when several are.
+    /// Looks up a known cluster. Nullopt if none matches; a Validation error if several do.
     [[nodiscard]] Result<std::optional<store::ClusterProfile>> known(const QString& reference);
-    /// The cluster that the command line names, without asking it anything; nullopt: it names none.
+    /// The cluster named on the command line, or nullopt. Does not contact it.
     [[nodiscard]] Result<std::optional<ClusterId>> namedCluster();
-    /// Connects what `reference` names: a cluster file or an address; without one, what the access
-    /// data of the command line open.
+    /// Connects to `reference`, a cluster file or an address. If it is empty, uses the access
+    /// options on the command line.
     void connectReference(const QString& reference, std::function<void(const ClusterId&)> use);
 
     void end(int code);
-    /// Says what is wrong (as JSON with --json) and ends.
+    /// Prints the error (as JSON with --json) and ends the session.
     void endWith(const Error& error);
-    /// Ends with the error, or calls `use`.
+    /// Calls `use` with the result, or ends the session with the error.
     template <typename T>
     void whenReady(Async<T> answer, std::function<void(T)> use)
     {
@@ -75,7 +74,7 @@ private:
 
     Arguments m_arguments;
     service::Services& m_services;
-    std::optional<ClusterId> m_used; ///< by `withCluster`
+    std::optional<ClusterId> m_used; ///< set by `withCluster`
     bool m_ended = false;
 };
 

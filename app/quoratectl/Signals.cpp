@@ -16,7 +16,7 @@ namespace {
 
 std::array<int, 2> pipeEnds{-1, -1};
 
-/// Only what may be called in a signal handler.
+/// Must be async-signal-safe.
 void onSignal(int)
 {
     const char byte = 1;
@@ -29,7 +29,7 @@ Signals::Signals(QObject* parent)
     : QObject(parent)
 {
     if (::pipe(pipeEnds.data()) != 0) {
-        return; // then Ctrl-C ends the process at once: the run is resumable all the same
+        return; // Ctrl-C then kills the process, but the run can still be resumed
     }
     auto* notifier = new QSocketNotifier(pipeEnds[0], QSocketNotifier::Read, this);
     connect(notifier, &QSocketNotifier::activated, this, [this] {

@@ -5,8 +5,8 @@
 
 namespace quorate::ctl {
 
-/// Ctrl-C as a Qt signal. Only one at a time; while it lives, SIGINT and SIGTERM do not end the
-/// process.
+/// Turns Ctrl-C into a Qt signal. Only one instance may exist at a time. While it does, SIGINT and
+/// SIGTERM do not terminate the process.
 class Signals final : public QObject {
     Q_OBJECT
 public:

@@ -9,7 +9,7 @@
 namespace quorate::ctl {
 namespace {
 
-/// What scripts rely on; the order of quorum::ClusterState is not relied on.
+/// Scripts rely on these codes, so they do not depend on the order of quorum::ClusterState.
 int exitCodeOf(quorum::ClusterState state)
 {
     switch (state) {
@@ -21,7 +21,7 @@ int exitCodeOf(quorum::ClusterState state)
     return 3;
 }
 
-/// What counts against the node; of one that is well, what it reports.
+/// Why the node is not ready or, for a healthy node, the conditions it reports.
 QString noteOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
 {
     if (verdict != nullptr && verdict->state != quorum::VoterState::Ready) {
@@ -65,7 +65,7 @@ QStringList nodeRow(const NodeRecord& record, const quorum::Assessment& assessme
             noteOf(record, verdict)};
 }
 
-/// A worker, which has nothing of its own to ask: as the cluster sees it.
+/// A worker cannot be queried directly, so its row shows the cluster's view of it.
 QStringList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
 {
     return {view.name,
@@ -119,7 +119,7 @@ void printStatus(Session& session, const service::ClusterStatus& status)
     printNodes(status, now);
 }
 
-/// What makes a new line of --watch: everything but the times.
+/// The status without its times. --watch prints a new line when this changes.
 QByteArray essence(const service::ClusterStatus& status)
 {
     QJsonObject object = toJson(status, TimePoint());

@@ -17,7 +17,7 @@ StopWish::StopWish(service::ClusterService& cluster, NodeId node, QObject* paren
 
 bool StopWish::stop()
 {
-    // What cannot be stopped is not there yet, or is over by now: then its end is on its way.
+    // If stopping fails, the act has not started yet, or has ended and is about to report that.
     return !m_cluster.stopWaiting(m_node) && !std::exchange(m_waits, true);
 }
 

@@ -12,14 +12,14 @@ struct ActProgress;
 
 namespace quorate::ctl {
 
-/// The wish to stop an act on one node, which may come before the act is there: the cluster is
-/// asked for the user's rights and for the lease first. Then it is kept until the act shows itself.
+/// A request to stop an act on one node. It may arrive before the act starts, while permissions are
+/// checked and the lease is acquired. In that case it is deferred until the act starts.
 class StopWish final : public QObject {
     Q_OBJECT
 
 public:
     StopWish(service::ClusterService& cluster, NodeId node, QObject* parent);
-    /// True when this is the first wish that has to wait for the act.
+    /// Returns true the first time the request has to be deferred.
     bool stop();
 
 private:

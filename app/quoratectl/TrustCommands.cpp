@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-/// `cert trust`: which servers of a replication trust each other.
+/// `cert trust`: which replicating servers trust each other.
 namespace quorate::ctl {
 namespace {
 
@@ -30,7 +30,7 @@ QString word(const TrustCell& cell)
     return {};
 }
 
-/// "HOST=PATH" of --trusted: what that server's list holds.
+/// Loads a server's trust list for each --trusted HOST=PATH.
 [[nodiscard]] Result<void> addTrusted(const Arguments& arguments, TrustMembers& members)
 {
     for (const QString& text : arguments.values("--trusted")) {
@@ -95,7 +95,7 @@ void printMatrix(const TrustMembers& members, const std::vector<TrustCell>& cell
     }
 }
 
-/// 1: a pair is missing or misnamed, or ends within --days; 3: of some nobody can tell.
+/// Returns 1 if a pair is missing, misnamed or expires within --days, or 3 if any is unknown.
 int exitCodeOf(const std::vector<TrustCell>& cells, std::optional<int> days, TimePoint now)
 {
     const TimePoint limit = now + std::chrono::days(days.value_or(0));

@@ -5,7 +5,7 @@
 
 #include <QJsonArray>
 
-/// `service front`: the web server by which users come.
+/// `service front`: the web server through which users reach the cluster.
 namespace quorate::ctl {
 namespace {
 

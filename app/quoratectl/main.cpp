@@ -36,8 +36,8 @@ int sayHelp(const ctl::Arguments& arguments)
 int main(int argc, char** argv)
 {
     QCoreApplication app(argc, argv);
-    QCoreApplication::setApplicationName(
-        QStringLiteral("quorate")); // the same home as the window's
+    // Use the same home folder as the GUI.
+    QCoreApplication::setApplicationName(QStringLiteral("quorate"));
     QCoreApplication::setApplicationVersion(QStringLiteral(QUORATE_VERSION));
     language::speak({});
     const QStringList words = QCoreApplication::arguments().mid(1);

@@ -7,20 +7,20 @@
 
 namespace quorate::sandbox {
 
-/// What a practice activation file says of itself.
+/// The metadata of a practice activation file.
 struct ActivationManifest {
     QString product; ///< "host_access_for_the_cloud"
     QString title;
     QString version;
     QString kind = QStringLiteral("base"); ///< or "add-on"
     QString system = QStringLiteral("mss");
-    QString validUntil;                     ///< RFC 3339; empty: it does not end
+    QString validUntil;                     ///< RFC 3339; empty: never expires
     [[nodiscard]] QString fileName() const; ///< "activation.PRODUCT-VERSION.jaw"
 };
 
 /// One line of JSON and one with its SHA-256.
 [[nodiscard]] QByteArray activationText(const ActivationManifest& manifest);
-/// Refusal 422 "activation-damaged" when it cannot be read, or its name says something else.
+/// Fails with 422 "activation-damaged" if the content is unreadable or does not match the name.
 [[nodiscard]] Result<ActivationManifest> readActivationText(const QString& name,
                                                             const QByteArray& content);
 

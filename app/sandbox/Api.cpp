@@ -16,8 +16,8 @@ namespace quorate::sandbox {
 namespace {
 
 constexpr size_t kBodyMax = 1024 * 1024;
-constexpr size_t kDrainMax =
-    64 * 1024 * 1024; ///< of a body that is not wanted; longer ones end the connection
+/// How much of an unwanted body is read before the connection is closed.
+constexpr size_t kDrainMax = 64 * 1024 * 1024;
 constexpr Millis kSlowAnswer = Seconds(3);
 constexpr int kPageMax = 500;
 constexpr int kPageDefault = 100;
@@ -77,8 +77,8 @@ void Api::logIn(const httplib::Request& in, httplib::Response& out, const QByteA
     const Result<QJsonObject> users =
         readObject(m_node.settings().path(QStringLiteral("users.json")));
     const QJsonObject user = users ? users->value(name).toObject() : QJsonObject();
-    if (!passwordMatches(user,
-                         password)) { // also for users that do not exist, so that they take as long
+    // Check unknown users too, so that the timing is the same.
+    if (!passwordMatches(user, password)) {
         sendProblem(in, out, 401, QStringLiteral("credentials-refused"),
                     QStringLiteral("The user or the password is wrong"));
         return;
@@ -161,9 +161,8 @@ void sendError(const httplib::Request& in, httplib::Response& out, const Error& 
                        : error.kind == ErrorKind::Protocol ? 400
                                                            : 500;
     QJsonObject extra;
-    if (error.code
-        == QLatin1String(
-            "lease-held")) { // the lease travels in the context: Error has no place of its own
+    // Error has no field for the lease, so it is passed in the context.
+    if (error.code == QLatin1String("lease-held")) {
         extra.insert(QStringLiteral("lease"),
                      QJsonDocument::fromJson(error.context.value(0).toUtf8()).object());
     }
@@ -213,7 +212,7 @@ bool Api::misbehave(const httplib::Request& in, httplib::Response& out)
     }
     if (faults.has(fault::kGarbage)) {
         switch (m_garbage++ % 3) {
-        case 0: // cut short
+        case 0: // truncated
             sendRaw("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: "
                     "900\r\n\r\n{\"id\": \"node-1\", \"na");
             cutConnection();
@@ -222,7 +221,7 @@ bool Api::misbehave(const httplib::Request& in, httplib::Response& out)
             out.status = 200;
             out.set_content("<html>\x01\xff\xfe It works!", kJson);
             break;
-        default: // JSON of other types
+        default: // JSON with the wrong types
             out.status = 200;
             out.set_content(
                 R"({"id": 7, "state": ["ready"], "members": {"node-1": null}, "items": "none"})",
@@ -295,7 +294,7 @@ WithBody Api::writing(WithBody handler, Auth auth)
         if (prepare(in, out, auth)) {
             handler(in, out, reader);
         } else {
-            (void)readBody(in, reader); // refused, but the connection goes on
+            (void)readBody(in, reader); // refused, but keep the connection usable
         }
     };
 }

@@ -11,8 +11,8 @@
 
 namespace quorate::sandbox {
 
-/// Sends a request to another node's internal address (leader calls); set by the program that has
-/// the connections.
+/// Sends a request to another node's internal address (calls to the leader). Supplied by the owner
+/// of the connections.
 using CallPeer = std::function<Result<QJsonObject>(const QString& node, const QString& path,
                                                    const QJsonObject& body)>;
 
@@ -23,7 +23,7 @@ struct Answer {
     bool remember = true;
 };
 
-/// What an operation that has begun is answered with.
+/// The response for an operation that has started.
 [[nodiscard]] Result<Answer> begun(const Result<QJsonObject>& operation);
 
 using Http = httplib::SSLServer;
@@ -33,7 +33,7 @@ using WithBody = std::function<void(const httplib::Request&, httplib::Response&,
 using Act = std::function<Result<Answer>(const httplib::Request&, const Request&)>;
 enum class Auth { None, Read, Write, Cluster };
 
-/// What every route of a node goes through: sessions, faults, idempotency keys and paging.
+/// Middleware for all of a node's routes: sessions, faults, idempotency keys and paging.
 class Api {
 public:
     Api(Node& node, Uploads& uploads, QByteArray clusterSecret, CallPeer callPeer);
@@ -45,10 +45,10 @@ public:
         return m_callPeer(node, path, body);
     }
 
-    // Wrappers: request id, faults, authorisation; then the handler.
+    // These wrappers handle the request id, faults and authorisation, then call the handler.
     [[nodiscard]] Plain reading(Plain handler, Auth auth = Auth::Read);
     [[nodiscard]] WithBody writing(WithBody handler, Auth auth = Auth::Write);
-    /// An unsafe request with a small JSON body and an Idempotency-Key.
+    /// Wraps a mutating request that has a small JSON body and an Idempotency-Key.
     [[nodiscard]] WithBody acting(Act act);
     void answerAct(const httplib::Request& in, httplib::Response& out, const QByteArray& body,
                    const Act& act);
@@ -74,8 +74,8 @@ private:
     CallPeer m_callPeer;
     std::mutex m_sessionsMutex;
     std::map<QString, Session> m_sessions; ///< by SHA-256 of the token
-    std::mutex
-        m_actMutex; ///< unsafe requests one after the other: a repeated one waits for the first
+    /// Serializes mutating requests, so a retry waits for the original.
+    std::mutex m_actMutex;
     std::atomic_uint m_garbage = 0;
 };
 
@@ -85,8 +85,8 @@ void sendTagged(const httplib::Request& in, httplib::Response& out, const QJsonO
 void sendProblem(const httplib::Request& in, httplib::Response& out, int status,
                  const QString& code, const QString& detail, const QJsonObject& extra = {});
 void sendError(const httplib::Request& in, httplib::Response& out, const Error& error);
-/// The body, or nothing when it is larger than 1 MiB; always reads it to its end, so that the
-/// connection stays usable.
+/// Returns the body, or nullopt if it exceeds 1 MiB. Reads and discards the excess (up to 64 MiB in
+/// total) to keep the connection usable.
 [[nodiscard]] std::optional<QByteArray> readBody(const httplib::Request& in,
                                                  const httplib::ContentReader& reader);
 [[nodiscard]] QString header(const httplib::Request& in, const char* name);

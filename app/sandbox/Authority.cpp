@@ -14,7 +14,7 @@ namespace quorate::sandbox {
 
 namespace {
 
-constexpr long kBackdateSeconds = 3600; // a clock that runs a little late must not refuse us
+constexpr long kBackdateSeconds = 3600; // tolerates a client clock that is slightly behind
 constexpr long kValidSeconds =
     825L * 24 * 3600; // the longest that browsers and Apple's stack accept
 
@@ -63,7 +63,7 @@ bool setSerial(X509* certificate)
     return done;
 }
 
-/// Everything but extensions and signature.
+/// Creates a key and a certificate without extensions or signature.
 Result<Identity> blank(const QString& commonName)
 {
     Identity made{CertificatePtr(X509_new()), KeyPtr(EVP_EC_gen("P-256"))};

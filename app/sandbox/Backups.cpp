@@ -22,7 +22,7 @@ struct FreeCipher {
     void operator()(EVP_CIPHER_CTX* context) const { EVP_CIPHER_CTX_free(context); }
 };
 
-/// AES-256-GCM: nonce, sealed bytes, tag. Empty when OpenSSL refuses.
+/// AES-256-GCM: returns nonce, ciphertext and tag. Empty if OpenSSL fails.
 QByteArray seal(const QByteArray& plain, const QByteArray& key)
 {
     QByteArray nonce(kNonceSize, '\0');

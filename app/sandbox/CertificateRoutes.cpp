@@ -4,7 +4,7 @@
 
 namespace quorate::sandbox {
 
-/// Any node takes a change, its leader makes it.
+/// Any node accepts the request; the leader applies it.
 Result<Answer> changeCertificate(Api& api, const QJsonObject& change)
 {
     ClusterCertificate certificate(api.node());

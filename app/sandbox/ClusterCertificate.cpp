@@ -12,7 +12,7 @@ namespace quorate::sandbox {
 
 namespace {
 
-/// How long each node takes to serve another one: "applying takes minutes" (domain.md).
+/// How long each node takes to switch certificates: "applying takes minutes" (docs/domain.md).
 constexpr Millis kStep = Seconds(30);
 constexpr int kChainMax = 10;
 const QString kGenerated = QStringLiteral("generated");
@@ -168,7 +168,7 @@ Result<void> ClusterCertificate::use(const QJsonObject& change)
         return changed();
     }
     if (change.value(QStringLiteral("sha256")).toString() == replaces) {
-        return {}; // it is in use: the former one stays the former one
+        return {}; // already in use, so keep the record of the previous pair
     }
     return m_node.changeDocument([&](const QJsonObject& document) -> Result<QJsonObject> {
         const Use before = useOf(document);
@@ -186,7 +186,7 @@ Result<void> ClusterCertificate::use(const QJsonObject& change)
     });
 }
 
-/// The first node after one step, the next one after two, …
+/// The first node switches after one kStep, the second after two, and so on.
 QString ClusterCertificate::servedNow() const
 {
     const Use use = inUse();

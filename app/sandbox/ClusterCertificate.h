@@ -6,28 +6,29 @@
 
 namespace quorate::sandbox {
 
-/// The certificate that the cluster shows to its users: whoever asks a node for the cluster's DNS
-/// name, or for its own name below that. Pairs lie in DIR/certificates; which one is in use stands
-/// in the shared document, and the nodes take a new one one after the other.
+/// The certificate that the cluster serves to users: clients that request its DNS name or a
+/// subdomain of it. Pairs are stored in DIR/certificates. The shared document says which is in use,
+/// and the nodes switch to a new pair one at a time.
 class ClusterCertificate {
 public:
     explicit ClusterCertificate(Node& node)
         : m_node(node)
     {}
 
-    /// The generated one of a new cluster.
+    /// Generates the initial certificate of a new cluster.
     [[nodiscard]] static Result<void> generate(const Settings& settings);
     [[nodiscard]] static QString dnsName(const Settings& settings);
 
     [[nodiscard]] QJsonObject toJson() const;
-    /// Checks {certificate, privateKey, replaces}; nothing is kept.
+    /// Validates {certificate, privateKey, replaces} without storing anything.
     [[nodiscard]] Result<QJsonObject> check(const QJsonObject& wish) const;
-    /// Keeps the pair; returns its SHA-256.
+    /// Stores the pair and returns its SHA-256.
     [[nodiscard]] Result<QString> keep(const QJsonObject& wish) const;
-    /// On the leader: {sha256, replaces} becomes the one in use; without sha256 the former one.
+    /// Leader only: activates {sha256, replaces}. Without sha256, restores the previous pair.
     [[nodiscard]] Result<void> use(const QJsonObject& change);
 
-    /// For a handshake in which `name` is asked for. False: that is not for users.
+    /// Sets the certificate for a handshake that requests `name`. Returns false if that is not a
+    /// user-facing name or the pair cannot be loaded.
     [[nodiscard]] bool serve(void* ssl, const QString& name);
 
 private:

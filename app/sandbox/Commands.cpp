@@ -19,13 +19,13 @@ namespace quorate::sandbox {
 namespace {
 
 constexpr int kPortDefault = 19443;
-constexpr int kPortStep = 20;   ///< more than a cluster has nodes
-constexpr int kPortsTried = 50; ///< clusters side by side
-constexpr int kNodesMax = 7;    // etcd's advice; more voters only cost
+constexpr int kPortStep = 20;   ///< more than the maximum number of nodes
+constexpr int kPortsTried = 50; ///< how many clusters can run side by side
+constexpr int kNodesMax = 7;    // etcd's advice; more voters only add overhead
 constexpr int kSpeedDefault = 60;
-constexpr int kSpeedMax = 3600; ///< what plans know (core/procedure)
+constexpr int kSpeedMax = 3600; ///< the most that plans accept (core/procedure)
 
-/// SHA-256 of a certificate of the cluster's folder; empty when it cannot be read.
+/// SHA-256 of a certificate in the cluster's folder; empty if it cannot be read.
 QString fingerprintOf(const Settings& settings, const QString& file)
 {
     const Result<QByteArray> pem = readFile(settings.path(file));
@@ -33,7 +33,7 @@ QString fingerprintOf(const Settings& settings, const QString& file)
     return certificate ? fingerprint(certificate->get()) : QString();
 }
 
-/// The credentials name whom they are for: a cluster file of somebody else cannot make use of them.
+/// The credentials are tied to this cluster, so another cluster file cannot use them.
 Result<void> writeUsers(const Settings& settings)
 {
     const QString authority = fingerprintOf(settings, QStringLiteral("ca.pem"));
@@ -126,8 +126,8 @@ Result<void> writeClusterFile(const Settings& settings)
                                     {QStringLiteral("practice"), practice}});
 }
 
-/// The usual ports, or the next that are free: people practise with several clusters. Where none
-/// are, the usual ones, of which `up` tells what is in the way.
+/// Picks the default ports or the next free range, since users may run several clusters. If none is
+/// free, returns the default so that `up` reports the conflict.
 int choosePorts(int count)
 {
     for (int tried = 0; tried < kPortsTried; ++tried) {
@@ -157,7 +157,7 @@ Result<Settings> describeCluster(const Options& options, const QString& folder)
     Settings settings;
     settings.folder = folder;
     const QString system = options.value("--system", QStringLiteral("mss"));
-    const bool isMsr = system == QLatin1String("msr"); // the same product before 14
+    const bool isMsr = system == QLatin1String("msr"); // MSS before version 14
     if (system != QLatin1String("mss") && system != QLatin1String("cm") && !isMsr) {
         return usage(QStringLiteral("--system is mss, msr or cm; \"%1\" cannot be practised yet")
                          .arg(system));
@@ -192,7 +192,7 @@ Result<void> create(const Settings& settings)
                                                    randomHex(32).toLatin1(), Access::OwnerOnly)
                                     : users;
     const Result<void> file = secret ? writeClusterFile(settings) : secret;
-    return file ? settings.save() : file; // last: with it the folder is a complete cluster
+    return file ? settings.save() : file; // saved last: marks the folder as complete
 }
 
 } // namespace
@@ -215,7 +215,7 @@ Result<void> up(const Options& options)
     for (const NodeEntry& node : settings->nodes) {
         ids.append(node.id);
         if (existing && processOf(*settings, node.id, kSupervisorPid)) {
-            continue; // runs already
+            continue; // already running
         }
         if (!portIsFree(node.port)) {
             return fail(ErrorKind::Transport, QStringLiteral("port-in-use"),
@@ -238,7 +238,7 @@ Result<void> up(const Options& options)
     }
     if (Result<void> answered = waitForNodes(*settings, ids); !answered) {
         for (const NodeEntry& node : toStart) {
-            endNode(*settings, node.id, true); // a half-started cluster would only be in the way
+            endNode(*settings, node.id, true); // do not leave a half-started cluster
         }
         return answered;
     }

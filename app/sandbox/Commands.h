@@ -19,7 +19,7 @@ int run(const QStringList& arguments);
 
 /// Starts the supervisor of one node.
 [[nodiscard]] Result<void> startNode(const Settings& settings, const QString& node, bool fast);
-/// Waits until all of `nodes` answer and name a leader; an error that says who does not.
+/// Waits until all `nodes` respond and report a leader. The error says which do not.
 [[nodiscard]] Result<void> waitForNodes(const Settings& settings, const QStringList& nodes);
 
 } // namespace quorate::sandbox

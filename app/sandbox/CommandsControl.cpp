@@ -64,7 +64,7 @@ Result<QString> nodeOf(const Options& options, const Settings& settings)
     return node;
 }
 
-/// What the node answers to a member's question, without a login: its own greeting.
+/// Fetches the node's greeting as a peer would, without logging in.
 Result<QJsonObject> greet(const Settings& settings, const NodeEntry& node)
 {
     httplib::SSLClient client("127.0.0.1", node.port);

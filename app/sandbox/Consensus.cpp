@@ -14,20 +14,21 @@ namespace quorate::sandbox {
 
 namespace {
 
-// Real time, whatever the speed: three to six heartbeats (Raft's advice is an order of magnitude
-// above the round trip).
+// Real time, regardless of speed: three to six heartbeats (Raft advises an order of magnitude above
+// the round-trip time).
 constexpr Millis kElectionMin = Millis(1500);
 constexpr Millis kElectionSpread = Millis(1200);
 constexpr Millis kElectionRetry = Millis(700);
-constexpr Millis kQuorumCheck =
-    Millis(2500); ///< a leader that hears no majority for so long stops leading
+/// A leader steps down after this long without hearing from a majority.
+constexpr Millis kQuorumCheck = Millis(2500);
 constexpr Millis kPersistEvery = Seconds(2);
 constexpr double kEntriesPerSecond = 10; ///< the cluster's own traffic
 constexpr double kCatchUpPerSecond = 400;
 constexpr qint64 kCaughtUpGap = 20;
 constexpr int kReluctant = 3; ///< a node that is not ready leads only when nobody else will
 
-constexpr Millis kLeaderAlive = Millis(1200); ///< who heard a leader so recently elects no other
+/// A node that heard from a leader this recently votes for no other.
+constexpr Millis kLeaderAlive = Millis(1200);
 
 qint64 integer(const QJsonObject& object, const char* key, qint64 fallback = 0)
 {
@@ -62,7 +63,7 @@ Consensus::Consensus(const Settings& settings, QString self, TimePoint now)
         }
     }
     if (!m_peers.empty()) {
-        resetTimeout(now); // alone there is nobody to wait for
+        resetTimeout(now); // a single node has no need to wait
     }
 }
 
@@ -101,8 +102,7 @@ void Consensus::persist() const
                                  {QStringLiteral("documentIndex"), m_documentIndex},
                                  {QStringLiteral("document"), m_document}});
     if (!written) {
-        // A vote that is not on disk must not leave the process: better no node than one that
-        // forgets.
+        // Never send a vote that is not on disk. Crashing is safer than forgetting a vote.
         qFatal("quorate-sandbox: %s", qPrintable(written.error().message));
     }
 }
@@ -129,7 +129,7 @@ void Consensus::tick(TimePoint now, bool mayLead, bool eager)
         persist();
     }
     if (m_role == Role::Leader) {
-        // A leader that removed itself leads until the majority has that decision.
+        // A leader that removed itself keeps leading until the removal is committed.
         if (!mayLead || m_mute || (m_committed && !isVoter(m_self))) {
             handOver(now);
         } else {
@@ -195,7 +195,7 @@ void Consensus::lead(TimePoint now)
         peer.documentTerm = -1;
     }
     m_heardLeaderAt = now;
-    propose(m_document); // an entry of the own term: only with it older ones count as decided
+    propose(m_document); // older entries commit only with an entry from the current term
 }
 
 void Consensus::checkQuorum(TimePoint now)
@@ -232,7 +232,7 @@ void Consensus::handOver(TimePoint now)
     }
     becomeFollower(m_term);
     m_target = m_applied;
-    m_heardLeaderAt = now - Seconds(60); // peers may be given our vote at once
+    m_heardLeaderAt = now - Seconds(60); // lets us vote for a peer immediately
     resetTimeout(now, kReluctant);
     for (const auto& [id, peer] : m_peers) {
         const bool fresh = peer.lastContactAt && now - *peer.lastContactAt < m_settings.late();
@@ -388,7 +388,7 @@ void Consensus::hear(const QString& peer, const QJsonObject& body, TimePoint now
         resetTimeout(now);
         adopt(body);
     } else if (m_leader == peer) {
-        m_leader.clear(); // it says itself that it does not lead any more
+        m_leader.clear(); // the peer reports that it is no longer the leader
     }
     updateCommitted();
 }

@@ -11,13 +11,13 @@
 
 namespace quorate::sandbox {
 
-/// What this node knows of another one, from what it heard itself.
+/// What this node knows about a peer from direct contact.
 struct PeerView {
     std::optional<TimePoint> lastContactAt;
-    QString state = QStringLiteral("unknown"); ///< what the peer last said of itself
+    QString state = QStringLiteral("unknown"); ///< as last reported by the peer
     QString version;
     QString bootId;
-    QString products; ///< changes with what is installed there
+    QString products; ///< changes when the peer's installed products change
     qint64 appliedIndex = 0;
     qint64 documentTerm = -1; ///< the shared document it last acknowledged
     qint64 documentIndex = -1;
@@ -31,13 +31,13 @@ struct PeerMessage {
     QJsonObject body;
 };
 
-/// Terms, votes, heartbeats and one small shared document (the lease), in the manner of Raft with
-/// the document as its own snapshot: a node leads only with the votes of a majority, and a change
-/// counts only when a majority has it on disk. No network and no clock of its own: the caller hands
-/// in messages and times, under its own lock.
+/// Raft-style consensus: terms, votes, heartbeats and one small shared document (holding the lease)
+/// that is its own snapshot. A leader needs a majority of votes, and a change is committed once a
+/// majority has it on disk. Has no network or clock: the caller passes in messages and times and
+/// does the locking.
 class Consensus {
 public:
-    struct Self { ///< what heartbeats say of this node
+    struct Self { ///< this node's state, as sent in heartbeats
         QString state;
         QString version;
         QString bootId;
@@ -49,7 +49,7 @@ public:
     [[nodiscard]] Result<void> load();
     void tick(TimePoint now, bool mayLead, bool eager);
     [[nodiscard]] PeerMessage next(const QString& peer, const Self& self);
-    /// Something for this peer cannot wait for the next heartbeat.
+    /// Whether a message for this peer cannot wait for the next heartbeat.
     [[nodiscard]] bool urgent(const QString& peer, TimePoint now) const;
     void answered(const QString& peer, const PeerMessage& sent, const QJsonObject& answer,
                   TimePoint now);
@@ -71,17 +71,17 @@ public:
     [[nodiscard]] QString stateOf(const QString& peer, TimePoint now) const;
     [[nodiscard]] const std::map<QString, PeerView>& peers() const { return m_peers; }
 
-    /// Whose votes count: as the shared document says, or all but the spares while it says nothing.
+    /// The voters listed in the shared document; by default, all nodes except the spares.
     [[nodiscard]] QStringList voters() const;
     [[nodiscard]] bool isVoter(const QString& node) const { return voters().contains(node); }
     [[nodiscard]] int majority() const { return static_cast<int>(voters().size()) / 2 + 1; }
 
     [[nodiscard]] const QJsonObject& document() const { return m_document; }
-    /// Leader only: makes a new document; it counts once `committed()`.
+    /// Leader only: proposes a new document, which takes effect once `committed()` is true.
     void propose(const QJsonObject& document);
     [[nodiscard]] bool committed() const { return m_committed; }
     [[nodiscard]] qint64 documentIndex() const { return m_documentIndex; }
-    /// The newest document that a majority took from this node as their leader; -1 for none.
+    /// Index of the newest document committed with this node as leader; -1 if none.
     [[nodiscard]] qint64 decidedIndex() const { return m_decidedIndex; }
 
 private:
@@ -114,7 +114,7 @@ private:
     QString m_handOverTo;
     bool m_mute = false;
     qint64 m_applied = 0;
-    qint64 m_target = 0; ///< the leader's index, as last heard
+    qint64 m_target = 0; ///< the leader's last known index
     double m_fraction = 0;
     QJsonObject m_document;
     qint64 m_documentTerm = 0;

@@ -11,8 +11,8 @@
 
 namespace quorate::sandbox {
 
-/// The node's last events, for any number of streams. Ids grow over restarts, so that a stream that
-/// resumes with an id of an earlier start is told to read everything again.
+/// The node's recent events, for any number of streams. Ids increase across restarts, so a client
+/// that resumes with an id from an earlier boot is asked to reload everything.
 class EventHub {
 public:
     explicit EventHub(qint64 boot)
@@ -21,8 +21,8 @@ public:
 
     void publish(const char* type, const QJsonObject& data);
     [[nodiscard]] qint64 newest() const;
-    /// The events after `id` as text of an event stream; waits at most `patienceMs` for one. Moves
-    /// `id` on. Empty: none.
+    /// Returns the events after `id` in event-stream format and advances `id`. Waits up to
+    /// `patienceMs` for an event; returns nothing on timeout.
     QByteArray after(qint64& id, int patienceMs);
 
 private:

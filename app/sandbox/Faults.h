@@ -6,8 +6,8 @@
 
 namespace quorate::sandbox {
 
-/// Faults are files in DIR/node-N/faults/, looked at anew each time, so that a test or a person can
-/// switch them under a running node.
+/// Faults are files in DIR/node-N/faults/. They are checked on every use, so a test or a user can
+/// toggle them while the node runs.
 namespace fault {
 inline constexpr const char* kHang = "hang";       ///< accepts, never answers
 inline constexpr const char* kGarbage = "garbage"; ///< truncated or not JSON
@@ -17,11 +17,11 @@ inline constexpr const char* kCutUpload =
 inline constexpr const char* kDiskFull = "disk-full";
 inline constexpr const char* kReturnsOld =
     "returns-old"; ///< the old version runs after the restart
-inline constexpr const char* kNeverReturns = "never-returns"; ///< a restart ends the node for good
+inline constexpr const char* kNeverReturns = "never-returns"; ///< stays down after a restart
 inline constexpr const char* kVerifyFails =
-    "verify-fails"; ///< the upgrade ends, its verification fails
-inline constexpr const char* kOtherCertificate = "other-certificate"; ///< from a CA nobody knows
-inline constexpr const char* kSlow = "slow"; ///< 3 s an answer, uploads throttled
+    "verify-fails"; ///< the upgrade completes, but its verification fails
+inline constexpr const char* kOtherCertificate = "other-certificate"; ///< from an unknown CA
+inline constexpr const char* kSlow = "slow"; ///< 3 s per response, uploads throttled
 } // namespace fault
 
 class Faults {

@@ -144,7 +144,7 @@ QString sha256Hex(const QByteArray& bytes)
 
 QByteArray passwordHash(const QByteArray& password, const QByteArray& salt)
 {
-    constexpr int kRounds = 10'000; // a practice cluster starts in a second, on a busy machine too
+    constexpr int kRounds = 10'000; // low, so a cluster starts in a second even under load
     QByteArray hash(32, '\0');
     PKCS5_PBKDF2_HMAC(password.constData(), static_cast<int>(password.size()),
                       reinterpret_cast<const unsigned char*>(salt.constData()),

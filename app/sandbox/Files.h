@@ -11,8 +11,8 @@ namespace quorate::sandbox {
 
 enum class Access { Everyone, OwnerOnly };
 
-/// Writes a sibling, syncs it, renames it over `path` and syncs the folder: after a power cut the
-/// file is the old or the new one, never a part.
+/// Writes a sibling file, syncs it, renames it over `path` and syncs the folder. After a power cut
+/// the file has the old or the new content, never a partial write.
 [[nodiscard]] Result<void> writeDurably(const QString& path, const QByteArray& bytes,
                                         Access access = Access::Everyone);
 [[nodiscard]] Result<void> writeDurably(const QString& path, const QJsonObject& object,
@@ -24,7 +24,7 @@ enum class Access { Everyone, OwnerOnly };
 /// `bytes` random bytes as lower-case hex, from OpenSSL's generator.
 QString randomHex(int bytes);
 QString sha256Hex(const QByteArray& bytes);
-/// What users.json keeps of a password (PBKDF2), so that a copied folder does not give it away.
+/// The PBKDF2 hash that users.json stores instead of the password.
 QByteArray passwordHash(const QByteArray& password, const QByteArray& salt);
 
 } // namespace quorate::sandbox

@@ -15,7 +15,7 @@ constexpr qint64 kGigabyte = 1'000'000'000;
 constexpr qint64 kDiskTotalMss = 100 * kGigabyte;
 constexpr qint64 kDiskTotalCm = 480 * kGigabyte;
 constexpr qint64 kDiskUsed = 38 * kGigabyte;
-constexpr qint64 kDiskFull = 64 * 1024; ///< what the fault disk-full leaves
+constexpr qint64 kDiskFull = 64 * 1024; ///< free space under the disk-full fault
 
 } // namespace
 
@@ -34,7 +34,7 @@ void Host::save()
     if (const Result<void> written =
             writeDurably(folder() + QStringLiteral("/state.json"), record.toJson());
         !written) {
-        // A node that cannot keep what it promised must not go on answering.
+        // A node that cannot persist its state must stop responding.
         qFatal("quorate-sandbox: %s", qPrintable(written.error().message));
     }
 }

@@ -12,19 +12,19 @@
 
 namespace quorate::sandbox {
 
-/// How the process ends, for its supervisor.
+/// Exit codes that tell the supervisor why the node ended.
 inline constexpr int kExitReboot = 75;
 inline constexpr int kExitStopped = 76;
 
-/// What the parts of a practice node share. All that changes is guarded by `mutex`. The functions
-/// that routes call take it themselves; those that only other parts call expect it to be held.
+/// State shared by the parts of a practice node. `mutex` guards everything mutable. Functions
+/// called by routes lock it themselves; those called only by other parts expect it to be held.
 struct Host {
     Host(Settings given, QString name, const Clock& time);
 
     void save();
     [[nodiscard]] QString state() const;
     void leave(int code);
-    [[nodiscard]] bool isAlone() const; ///< before version 14: no cluster, but replication
+    [[nodiscard]] bool isAlone() const; ///< before version 14: replication instead of a cluster
     [[nodiscard]] qint64 diskTotal() const;
     [[nodiscard]] qint64 diskFree() const;
     [[nodiscard]] bool isMss() const { return settings.system == QLatin1String("mss"); }
@@ -42,7 +42,7 @@ struct Host {
     const QString bootId;
     const TimePoint startedAt;
     bool starting = true;
-    std::optional<TimePoint> leaveAt; ///< a reboot or shutdown ends the process then
+    std::optional<TimePoint> leaveAt; ///< when the process exits for a reboot or shutdown
 };
 
 void failOperation(Operation& operation, const QString& code, const QString& detail, TimePoint now);

@@ -9,8 +9,8 @@ namespace quorate::sandbox {
 
 namespace {
 
-constexpr int kTtlDefault =
-    180; ///< seconds; the concurrency lock of the documents (docs/domain.md, Replication)
+/// In seconds; the vendor's concurrency lock (docs/domain.md, Replication).
+constexpr int kTtlDefault = 180;
 constexpr int kTtlMax = 3600;
 constexpr int kTextMax = 1000;
 
@@ -40,7 +40,7 @@ Result<Wish> wishFrom(const QString& verb, const QJsonObject& body)
     return wish;
 }
 
-/// The lease of the shared document, if it still holds.
+/// The lease in the shared document, unless it has expired.
 QJsonObject holding(const QJsonObject& document, TimePoint now)
 {
     const QJsonObject lease = document.value(QStringLiteral("lease")).toObject();
@@ -91,7 +91,7 @@ QJsonObject answerBody(const QJsonObject& lease)
 
 } // namespace
 
-/// On the leader.
+/// Runs on the leader.
 Result<Answer> changeLease(Api& api, const QString& verb, const QJsonObject& body)
 {
     if (verb == QLatin1String("GET")) {

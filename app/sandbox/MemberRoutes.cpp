@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who belongs to the cluster. The contract is resources/api/node-admin-members-v1.yaml.
+// Cluster membership. The contract is resources/api/node-admin-members-v1.yaml.
 #include "app/sandbox/Routes.h"
 
 namespace quorate::sandbox {
 namespace {
 
-/// The leader changes who belongs; the node that was asked has an operation that ends with it.
+/// The leader changes the membership. The node that got the request tracks it as an operation.
 WithBody memberOperation(Api& api, const char* kind)
 {
     return api.acting([&api, name = QString::fromLatin1(kind)](
@@ -36,7 +36,7 @@ void installMembers(Api& api, Http& server)
     }));
 }
 
-/// On the leader.
+/// Runs on the leader.
 Result<Answer> changeMembers(Api& api, const QString& id, bool joins)
 {
     const Result<void> admitted =

@@ -58,7 +58,7 @@ Result<void> Members::admitJoin(const QString& id) const
     if (isMember(id)) {
         return m_host.consensus.isVoter(id)
                    ? refuse(409, "member-known", QStringLiteral("%1 is a member").arg(id))
-                   : Result<void>(); // the same wish again
+                   : Result<void>(); // a repeated request
     }
     for (const QString& voter : m_host.consensus.voters()) {
         if (stateOfMember(voter) != QLatin1String("ready")) {
@@ -128,7 +128,7 @@ Result<QJsonObject> Members::withMember(const QJsonObject& document, const QStri
     return changed;
 }
 
-/// The leader lets a newcomer vote once its time is over and it has all data.
+/// The leader promotes a joining node to voter once the join time has passed and it has caught up.
 void Members::promoteNewcomer(TimePoint now)
 {
     const QJsonObject document = m_host.consensus.document();

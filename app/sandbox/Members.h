@@ -6,8 +6,8 @@
 
 namespace quorate::sandbox {
 
-/// Who belongs to the cluster. The voters are in the shared document; they change one at a time,
-/// each change decided by a majority.
+/// Cluster membership. The shared document lists the voters. They change one at a time, and each
+/// change needs a majority.
 class Members {
 public:
     Members(Host& host, Products& products)
@@ -17,10 +17,10 @@ public:
 
     [[nodiscard]] bool isMember(const QString& id) const;
     [[nodiscard]] bool isLearner(const QString& id) const;
-    [[nodiscard]] std::vector<QJsonObject> candidates() const; ///< that could join
+    [[nodiscard]] std::vector<QJsonObject> candidates() const; ///< nodes that could join
     [[nodiscard]] Result<void> admitJoin(const QString& id) const;
     [[nodiscard]] Result<void> admitRemoval(const QString& id) const;
-    /// The shared document with it or without it; for `changeDocument`.
+    /// Returns the shared document with `id` joining or removed; for `changeDocument`.
     [[nodiscard]] Result<QJsonObject> withMember(const QJsonObject& document, const QString& id,
                                                  bool joins) const;
     void promoteNewcomer(TimePoint now);

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-// The traffic of a practice cluster: who comes when follows from the time alone, so that every node
-// says the same and nothing has to be kept.
+// Simulated usage of a practice cluster. Sessions are derived from the time alone, so all nodes
+// agree and nothing is stored.
 
 namespace quorate::sandbox {
 namespace {
@@ -16,7 +16,7 @@ constexpr Millis kSlot = std::chrono::minutes(5); ///< a session or two begin in
 constexpr Millis kBeat = std::chrono::minutes(10);
 constexpr Millis kLongest = std::chrono::hours(3);
 
-/// The same figures for the same number, spread over 0 … below.
+/// A deterministic pseudo-random value in [0, below).
 int spread(qint64 number, int salt, int below)
 {
     auto mixed = quint64(number) * 0x9e3779b97f4a7c15U + quint64(salt) * 0xbf58476d1ce4e5b9U;
@@ -41,7 +41,7 @@ struct Change {
     QJsonObject item{};
 };
 
-/// Everything that began or ended within the time that is kept, in its order.
+/// All session starts and ends within the retention period, in order.
 std::vector<QJsonObject> sessionChanges(TimePoint now, bool openOnly)
 {
     std::vector<Change> changes;
@@ -82,7 +82,7 @@ std::vector<QJsonObject> sessionChanges(TimePoint now, bool openOnly)
     return items;
 }
 
-/// Somebody is refused every few hours.
+/// Simulates a denial every few hours.
 std::vector<QJsonObject> denials(TimePoint now)
 {
     std::vector<QJsonObject> items;

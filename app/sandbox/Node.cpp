@@ -61,8 +61,7 @@ void Node::tick()
         current == QLatin1String("restarting") || current == QLatin1String("stopped");
     const bool mayLead =
         !leaving && current != QLatin1String("draining") && !m_host.faults.has(fault::kHang);
-    // A node whose settling time is over waits only for a leader: it must not wait for others to
-    // become one.
+    // A node that has settled only lacks a leader, so it stands for election without holding back.
     const bool eager = current == QLatin1String("ready") || (m_host.starting && now >= m_settledAt);
     m_host.consensus.tick(now, mayLead, eager);
     if (m_host.starting && now >= m_settledAt && m_host.consensus.caughtUp()) {
@@ -116,14 +115,13 @@ Node::changeDocument(const std::function<Result<QJsonObject>(const QJsonObject&)
         {
             const std::lock_guard lock(m_host.mutex);
             if (proposed >= 0 && m_host.consensus.decidedIndex() == proposed) {
-                return {}; // also where we no longer lead: the decision may have removed us
+                return {}; // even if we no longer lead: the change may have removed us
             }
             if (!m_host.consensus.leads()
                 || (proposed >= 0 && m_host.consensus.documentIndex() != proposed)) {
-                break; // led and lost it meanwhile: nobody can say whether the change survived
+                break; // leadership was lost, so the change may or may not have survived
             }
-            // The document of an earlier leader counts only when ours is decided: wait for that
-            // first.
+            // An earlier leader's document counts only once ours is committed, so wait for that.
             if (m_host.consensus.committed()) {
                 Result<QJsonObject> changed = change(m_host.consensus.document());
                 if (!changed) {

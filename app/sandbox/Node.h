@@ -9,16 +9,16 @@
 
 namespace quorate::sandbox {
 
-/// One practice node without its network. It starts, keeps time and talks to its peers; its parts
-/// do the rest. Any thread; `tick` is called about 20 times a second.
+/// One practice node, without networking. Handles startup, timing and peer messages; its parts do
+/// the rest. Thread-safe. `tick` is called about 20 times a second.
 class Node {
 public:
     Node(Settings settings, QString id, const Clock& clock)
         : m_host(std::move(settings), std::move(id), clock)
     {}
 
-    /// Reads the state, carries out what a restart does (new version, interrupted work). `fast`: no
-    /// settling time.
+    /// Loads the state and applies the effects of a restart (new version, interrupted work). `fast`
+    /// skips the settling time.
     [[nodiscard]] Result<void> start(bool fast);
     void tick();
     [[nodiscard]] PeerMessage nextMessage(const QString& peer);
@@ -55,7 +55,7 @@ public:
 private:
     [[nodiscard]] Consensus::Self greeting() const;
 
-    std::mutex m_documentMutex; ///< taken before the host's
+    std::mutex m_documentMutex; ///< lock before the host's mutex
     Host m_host;
     Products m_products{m_host};
     Members m_members{m_host, m_products};
@@ -65,7 +65,7 @@ private:
     Backups m_backups{m_host};
     Views m_views{m_host, m_products, m_members, m_services};
     Operations m_operations{m_host, m_products, m_services, m_software, m_backups, m_views};
-    TimePoint m_settledAt; ///< the settling time of the start ends here
+    TimePoint m_settledAt; ///< when the settling time after startup ends
     std::atomic_int m_exitCode = 0;
 };
 

@@ -20,7 +20,7 @@ struct Operation {
     QString subject;
     QString result;
     QString idempotencyKey;
-    QString requestHash; ///< of method, path and body: the same key with another request is refused
+    QString requestHash; ///< of method, path and body; detects a key reused for another request
     OperationState state = OperationState::Running;
     double progress = 0;
     TimePoint startedAt;
@@ -36,7 +36,7 @@ struct Operation {
     [[nodiscard]] static Result<Operation> fromRecord(const QJsonObject& object);
 };
 
-/// An answer that was given to a key and is not an operation.
+/// The cached response for an idempotency key whose request started no operation.
 struct Remembered {
     QString requestHash;
     int status = 0;
@@ -54,18 +54,17 @@ struct Counters {
     [[nodiscard]] QJsonObject toJson() const;
 };
 
-/// What a node keeps over restarts: DIR/node-N/state.json.
+/// State that survives restarts: DIR/node-N/state.json.
 struct NodeRecord {
     QString version;
     QString pendingVersion; ///< installed, runs after the next restart
     bool drained = false;
     bool rebootNeeded = false;
-    bool upgradedOnce =
-        false; ///< an upgrade was completed, so that one more online update will be found
+    /// Set after an upgrade, so that one more online update is offered.
+    bool upgradedOnce = false;
     bool returnedOld = false;
     QString verification = QStringLiteral("none");
-    QString lastEnd; ///< how the process ended: "reboot", "shutdown", or empty (it did not say:
-                     ///< power cut)
+    QString lastEnd; ///< how the process ended: "reboot", "shutdown", or empty for a power cut
     Counters counters;
     QJsonArray updatesAvailable;
     QJsonArray updatesInstalled;
@@ -73,13 +72,13 @@ struct NodeRecord {
     QJsonValue installedPackage = QJsonValue::Null;
     std::map<QString, QJsonObject> packages;
     std::map<QString, QJsonObject> backups;
-    std::map<QString, bool> stoppedServices; ///< id → stopped by an operator; absent: as usual
+    std::map<QString, bool> stoppedServices; ///< id → stopped by an operator; absent: default
     static constexpr size_t kOperationsMax = 500;
     std::vector<Operation> operations; ///< oldest first, at most kOperationsMax
     std::map<QString, Remembered> remembered;
     std::vector<QString> rememberedOrder;
     qint64 boots = 0;
-    QJsonObject extra; ///< by topic, for the parts of Node that have one of their own
+    QJsonObject extra; ///< additional state of Node's parts, keyed by topic
 
     [[nodiscard]] QJsonObject toJson() const;
     [[nodiscard]] static Result<NodeRecord> fromJson(const QJsonObject& object);

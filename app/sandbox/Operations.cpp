@@ -12,7 +12,7 @@ namespace {
 
 struct Kind {
     const char* name;
-    bool disruptive; ///< takes or keeps the node away: one at a time
+    bool disruptive; ///< takes or keeps the node out of service; only one at a time
     Millis vendorTime;
     const char* message;
 };
@@ -156,7 +156,7 @@ Result<QJsonObject> Operations::begin(const QString& kind, const QString& subjec
     m_host.record.operations.push_back(operation);
     onBegin(kind);
     m_products.beginProduct(m_host.record.operations.back(), request.body);
-    m_host.save(); // before the answer: what was promised is on disk
+    m_host.save(); // persist before responding
     m_views.publishChanges(m_host.clock.now());
     return m_host.record.operations.back().toJson();
 }
@@ -285,7 +285,7 @@ void Operations::comeBack(TimePoint now)
     }
     for (Operation& operation : m_host.record.operations) {
         if (!operation.running() || operation.kind == QLatin1String("reboot")) {
-            continue; // a restart is what a reboot is: it ends when the node has settled
+            continue; // a reboot survives the restart and ends when the node has settled
         }
         if (operation.kind == QLatin1String("upgrade")) {
             m_host.record.verification = QStringLiteral("none");

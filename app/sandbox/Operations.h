@@ -10,15 +10,15 @@
 
 namespace quorate::sandbox {
 
-/// An unsafe request: what is wanted and how it is recognised when it comes again.
+/// A mutating request, with the key and hash that identify a retry.
 struct Request {
     QString idempotencyKey;
     QString requestHash;
     QJsonObject body;
 };
 
-/// Long work of a node, from the request to its end. A request that comes again is not carried out
-/// again.
+/// A node's long-running operations, from request to completion. A retried request is not executed
+/// twice.
 class Operations {
 public:
     Operations(Host& host, Products& products, Services& services, Software& software,
@@ -34,12 +34,12 @@ public:
     [[nodiscard]] std::vector<QJsonObject>
     list(const QString& idempotencyKey) const; ///< newest first
     [[nodiscard]] Result<QJsonObject> operation(const QString& id) const;
-    /// Begins an operation, or finds the one that this key began.
+    /// Starts an operation, or returns the one already started with this idempotency key.
     [[nodiscard]] Result<QJsonObject> begin(const QString& kind, const QString& subject,
                                             const Request& request);
     void progress(TimePoint now);
     void comeBack(TimePoint now);
-    /// What this key was answered before; an error when it came with another request.
+    /// The earlier response for this key. Fails if the key was used for a different request.
     [[nodiscard]] Result<std::optional<Remembered>> recall(const Request& request) const;
     void remember(const Request& request, Remembered answer);
 

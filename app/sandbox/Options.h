@@ -9,11 +9,11 @@
 
 namespace quorate::sandbox {
 
-/// The command line cannot be understood: exit code 2.
+/// An error for an invalid command line (exit code 2).
 tl::unexpected<Error> usage(const QString& message);
 
-/// "--name value", "--name=value", "--flag" and plain words of one command; unknown ones are
-/// errors.
+/// Parses a command's "--name value", "--name=value", "--flag" and positional arguments. Unknown
+/// options are errors.
 class Options {
 public:
     [[nodiscard]] static Result<Options>
@@ -23,7 +23,7 @@ public:
         return m_values.find(QLatin1String(name)) != m_values.end();
     }
     [[nodiscard]] QString value(const char* name, const QString& fallback = {}) const;
-    /// A usage error when it is missing.
+    /// Returns a usage error if the option is missing.
     [[nodiscard]] Result<QString> required(const char* name) const;
     [[nodiscard]] Result<int> number(const char* name, int fallback, int least, int most) const;
     [[nodiscard]] const QStringList& words() const { return m_words; }

@@ -35,7 +35,7 @@ tl::unexpected<Error> invalid(const char* code, const QString& message)
     return fail(ErrorKind::Validation, QLatin1String(code), message);
 }
 
-/// Bytes that do not compress, quickly: splitmix64 from a random seed.
+/// Generates incompressible bytes quickly: splitmix64 with a random seed.
 class Noise {
 public:
     Noise() { RAND_bytes(reinterpret_cast<unsigned char*>(&m_state), sizeof m_state); }
@@ -54,7 +54,7 @@ private:
     quint64 m_state = 1;
 };
 
-/// Signs what passes through.
+/// Signs a stream of data.
 class Signer {
 public:
     explicit Signer(const Identity* identity)
@@ -68,7 +68,7 @@ public:
             && CMS_add1_signer(m_cms.get(), identity->certificate.get(), identity->key.get(),
                                EVP_sha256(), CMS_BINARY)
                    != nullptr) {
-            // A detached signature hashes what passes and stores nothing: the sink swallows it.
+            // A detached signature only hashes the data, so a null sink discards it.
             m_chain = CMS_dataInit(m_cms.get(), BIO_new(BIO_s_null()));
         }
     }
@@ -217,7 +217,7 @@ Result<void> writePackage(const QString& path, const Manifest& manifest, const I
     }
     const QString beside = path + QStringLiteral(".p7s");
     if (signer == nullptr) {
-        QFile::remove(beside); // one of an earlier package of that name would be misleading
+        QFile::remove(beside); // an earlier package's signature would be misleading
         return {};
     }
     const Result<QByteArray> der = signature.finish();
@@ -241,8 +241,7 @@ Result<void> checkSignature(const QByteArray& signature, const QByteArray& sha25
         return invalid("publisher-unknown",
                        QStringLiteral("The package is signed by someone this node does not know"));
     }
-    // Only the pinned certificate can be the key: one of the same name inside the signature is not
-    // looked at.
+    // Verify only against the pinned certificate. Ignore any embedded one with the same name.
     CMS_SignerInfo_set1_signer_cert(signer, publisher);
     const auto* digest = static_cast<const ASN1_OCTET_STRING*>(CMS_signed_get0_data_by_OBJ(
         signer, OBJ_nid2obj(NID_pkcs9_messageDigest), -3, V_ASN1_OCTET_STRING));

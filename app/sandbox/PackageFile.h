@@ -29,17 +29,17 @@ struct Manifest {
 };
 
 [[nodiscard]] Result<Manifest> readManifest(const QString& file);
-/// Do all comparisons of the range ("<", "<=", ">", ">=", "=" before a version, separated by
-/// blanks) hold?
+/// Whether `version` satisfies every space-separated comparison in `range` ("<", "<=", ">", ">=" or
+/// "=", followed by a version).
 [[nodiscard]] Result<bool> matches(const QString& range, const Version& version);
 
 /// Writes the package and, unless `signer` is null, FILE.p7s.
 [[nodiscard]] Result<void> writePackage(const QString& file, const Manifest& manifest,
                                         const Identity* signer);
 
-/// Is `signature` a CMS signature by exactly `publisher` over content with this SHA-256? The
-/// content was hashed already, in the pass that stored it, so it is not read again: the signed
-/// messageDigest attribute is compared.
+/// Checks that `signature` is a CMS signature by `publisher` itself over content with this SHA-256.
+/// The content was hashed while it was stored, so this compares the signed messageDigest attribute
+/// instead of reading it again.
 [[nodiscard]] Result<void> checkSignature(const QByteArray& signature, const QByteArray& sha256,
                                           X509* publisher);
 

@@ -16,8 +16,8 @@ namespace {
 
 constexpr qint64 kUploadMax = 64LL * 1024 * 1024 * 1024;
 constexpr qsizetype kSignatureMax = 64 * 1024;
-constexpr qint64 kSlowBytesPerSecond = 2 * 1024 * 1024; ///< fault slow
-constexpr int kChecksumMismatch = 460;                  ///< tus 1.0, extension checksum
+constexpr qint64 kSlowBytesPerSecond = 2 * 1024 * 1024; ///< under the "slow" fault
+constexpr int kChecksumMismatch = 460;                  ///< tus 1.0 checksum extension
 
 /// "key base64,key base64" → value of `key`.
 QByteArray metadata(const QString& header, const char* key)
@@ -49,7 +49,7 @@ bool speaksTus(const httplib::Request& in, httplib::Response& out)
     return false;
 }
 
-/// Takes the bytes of one PATCH, and carries out the faults that belong here.
+/// Receives the body of one PATCH and injects the upload faults.
 class Intake {
 public:
     Intake(Uploads::Writer& writer, const Node& node, qint64 announced, bool checksummed)
@@ -63,7 +63,7 @@ public:
     {
         m_seen += static_cast<qint64>(size);
         if (m_full || m_failed) {
-            return true; // read on without keeping it, so that the answer reaches the client
+            return true; // read and discard, so that the response reaches the client
         }
         if (m_checksummed) {
             m_hash.addData(QByteArrayView(data, static_cast<qsizetype>(size)));

@@ -11,7 +11,7 @@ namespace quorate::sandbox {
 
 namespace {
 
-constexpr time_t kPatienceSeconds = 1; ///< loopback: who does not answer in a second is not there
+constexpr time_t kPatienceSeconds = 1; ///< on loopback, a peer this slow is not running
 constexpr time_t kCallSeconds = 3;     ///< for a majority to store a change
 constexpr Millis kPoll = Millis(25);
 

@@ -8,8 +8,8 @@
 
 namespace quorate::sandbox {
 
-/// The connections of one node to the others: one thread and one HTTPS connection a peer, over
-/// which the heartbeats go.
+/// A node's connections to its peers: one thread and one HTTPS connection per peer, used for
+/// heartbeats.
 class Peers {
 public:
     Peers(Node& node, QByteArray clusterSecret);

@@ -55,7 +55,7 @@ private:
     if (logPath != nullptr) {
         ::dup2(log, STDOUT_FILENO);
         ::dup2(log, STDERR_FILENO);
-        ::close_range(3, ~0U, 0); // nothing of the caller's stays open in a daemon
+        ::close_range(3, ~0U, 0); // a daemon must not keep the caller's files open
     }
     ::execv("/proc/self/exe", arguments);
     ::_exit(127);
@@ -71,7 +71,7 @@ Result<pid_t> startDetached(const QStringList& arguments, const QString& logPath
     if (between == 0) {
         ::setsid();
         if (::fork() != 0) {
-            ::_exit(0); // the grandchild belongs to init, so that nobody has to wait for it
+            ::_exit(0); // init adopts the grandchild, so we need not reap it
         }
         become(list.get(), log.constData());
     }
@@ -123,8 +123,7 @@ std::optional<pid_t> processOf(const Settings& settings, const QString& node, co
 }
 
 namespace {
-/// A process that has ended but that nobody collected has no command line any more: it counts as
-/// gone.
+/// A zombie process has no command line, so it counts as gone.
 void waitForEnd(const Settings& settings, const QString& node, const char* file)
 {
     for (int waited = 0; processOf(settings, node, file) && waited < kGentleMs; waited += kPollMs) {
@@ -135,8 +134,8 @@ void waitForEnd(const Settings& settings, const QString& node, const char* file)
 
 void endNode(const Settings& settings, const QString& node, bool hard)
 {
-    for (const char* file :
-         {kSupervisorPid, kNodePid}) { // the supervisor first: it must not start another
+    // Stop the supervisor first, so that it cannot restart the node.
+    for (const char* file : {kSupervisorPid, kNodePid}) {
         const std::optional<pid_t> pid = processOf(settings, node, file);
         if (!pid) {
             continue;

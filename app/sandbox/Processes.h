@@ -10,18 +10,18 @@
 
 namespace quorate::sandbox {
 
-/// Starts this program again with `arguments`, in a session of its own with no inherited files:
-/// whoever started us does not wait for it. Its messages go to `logPath`.
+/// Runs this program with `arguments` in a new session with no inherited files, so our parent does
+/// not wait for it. Its output goes to `logPath`.
 [[nodiscard]] Result<pid_t> startDetached(const QStringList& arguments, const QString& logPath);
-/// The same as a child that ends when we do.
+/// Runs this program as a child process that ends when we do.
 [[nodiscard]] Result<pid_t> startChild(const QStringList& arguments);
 
-/// The process of a pid file if it runs and is ours (its command line names this program, the
-/// folder and the node); a pid that someone else has by now is never touched.
+/// Returns the pid in `pidFile` if that process is running and ours (its command line names this
+/// program, the folder and the node). A reused pid is never returned.
 [[nodiscard]] std::optional<pid_t> processOf(const Settings& settings, const QString& node,
                                              const char* pidFile);
-/// Ends supervisor and node of `node`, the hard way (a power cut) or by SIGTERM with a limit and
-/// then the hard way.
+/// Stops a node and its supervisor. `hard` kills them immediately, like a power cut. Otherwise
+/// sends SIGTERM and kills them after a timeout.
 void endNode(const Settings& settings, const QString& node, bool hard);
 [[nodiscard]] bool portIsFree(int port);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Activation files, and how services run and are set. The contract is
+// Activation files, service control and service properties. The contract is
 // resources/api/node-admin-products-v1.yaml.
 #include "app/sandbox/Routes.h"
 #include "app/sandbox/ServiceSettings.h"
@@ -81,7 +81,7 @@ void installServices(Api& api, Http& server)
         }));
 }
 
-/// On the leader.
+/// Runs on the leader.
 Result<Answer> changeShared(Api& api, const QString& topic, const QJsonObject& request)
 {
     if (topic == QLatin1String("certificate")) {

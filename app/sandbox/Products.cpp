@@ -11,7 +11,7 @@ namespace quorate::sandbox {
 
 namespace {
 
-constexpr qsizetype kActivationFilesMax = 20; ///< of one request
+constexpr qsizetype kActivationFilesMax = 20; ///< per request
 const QString kActivations = QStringLiteral("activations");
 const QString kTrusted = QStringLiteral("trusted"); ///< SHA-256 → PEM
 
@@ -20,7 +20,7 @@ struct ShippedProduct {
     const char* title;
     const char* kind;
 };
-/// What an MSS node has after installing. Source: docs/domain.md.
+/// The products on a newly installed MSS node. Source: docs/domain.md.
 constexpr ShippedProduct kShipped[] = {
     {"management_and_security_server", "Management and Security Server", "base"},
     {"host_access_for_the_cloud", "Host Access for the Cloud", "base"},
@@ -60,7 +60,7 @@ bool hasBase(const QJsonObject& activations)
     });
 }
 
-/// The activations with one file more, or why the node does not take it.
+/// Returns the activations with `file` added, or the reason for rejecting it.
 Result<QJsonObject> withFile(QJsonObject activations, const QJsonObject& file, TimePoint now)
 {
     const QString name = textOf(file, "name");
@@ -201,7 +201,7 @@ void Products::beginProduct(Operation& operation, const QJsonObject& body)
     const QJsonArray files = body.value(QStringLiteral("files")).toArray();
     const Result<QJsonObject> changed = withFiles(activationMap(), files, m_host.clock.now());
     if (!changed) {
-        return; // it was admitted a moment ago, so this does not happen
+        return; // cannot happen: the files were just validated
     }
     QStringList names;
     for (const QJsonValue& file : files) {

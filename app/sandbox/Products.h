@@ -20,7 +20,7 @@ public:
     void beginProduct(Operation& operation, const QJsonObject& body);
     void completeProduct(const Operation& operation);
     void addProductConditions(QJsonArray& list) const;
-    /// Beside those of its system: the cluster's authority, and what it was told to trust.
+    /// The cluster's authority and the certificates added by trust(). Excludes system roots.
     [[nodiscard]] std::vector<QJsonObject> trustedCertificates() const;
     [[nodiscard]] Result<void> trust(const QJsonArray& certificates);
 

@@ -10,7 +10,7 @@ namespace {
 
 const QString kReplication = QStringLiteral("replication");
 const QString kFormer = QStringLiteral("former"); ///< role and peers from before a split
-constexpr int kLockSeconds = 180;                 ///< domain.md, Replication
+constexpr int kLockSeconds = 180;                 ///< docs/domain.md, Replication
 constexpr int kPassphraseMin = 8;
 
 QString roleIn(const QJsonObject& own)
@@ -80,9 +80,9 @@ Result<void> Replication::setReplication(const QJsonObject& body)
     const std::lock_guard guard(m_host.mutex);
     QJsonObject own = m_host.record.extra.value(kReplication).toObject();
     if (roleIn(own) != role) {
-        own.remove(QStringLiteral("peers")); // another role knows others
+        own.remove(QStringLiteral("peers")); // the peers belong to the old role
     }
-    own.remove(kFormer); // whoever sets a role by hand wants no other back
+    own.remove(kFormer); // a role set explicitly must not be undone by a restore
     own.insert(QStringLiteral("role"), role);
     own.insert(QStringLiteral("transport"), transport);
     own.insert(QStringLiteral("lockSeconds"), lock);

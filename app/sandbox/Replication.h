@@ -15,8 +15,8 @@ public:
     [[nodiscard]] bool replicates() const;
     [[nodiscard]] QJsonObject describe(bool withPassphrase) const;
     [[nodiscard]] Result<void> setReplication(const QJsonObject& body);
-    void leaveReplication(const QString& role);  ///< where it has this role; it remembers it
-    void rejoinReplication(const QString& role); ///< where it had this role
+    void leaveReplication(const QString& role);  ///< goes standalone if in `role`; remembers it
+    void rejoinReplication(const QString& role); ///< restores `role` if it was the former one
     [[nodiscard]] Result<void> addReplicationPeer(const QString& id);
     QJsonObject noteReplicationTest(const QString& id, const QString& outcome, const QString& text);
     void takePackageData(const QString& sha256);

@@ -23,7 +23,7 @@ bool knows(const QJsonObject& server, const QString& id)
     });
 }
 
-/// "passed", or what does not fit.
+/// Returns "passed", or the mismatch.
 std::pair<const char*, QString> compareServers(const QJsonObject& own,
                                                const Result<QJsonObject>& other)
 {
@@ -52,7 +52,7 @@ QJsonObject roundOf(const char* what, const char* role)
     return {{QLatin1String(what), QLatin1String(role)}};
 }
 
-/// A primary that goes before its replicas would leave them without settings.
+/// A primary must not give up its role before its replicas do: they would get no settings.
 Result<void> admitRole(Api& api, const QJsonObject& body)
 {
     const QJsonObject own = api.node().replication().describe(false);
@@ -80,7 +80,7 @@ QJsonObject testPeer(Api& api, const QString& id)
     return api.node().replication().noteReplicationTest(id, QLatin1String(outcome), text);
 }
 
-/// What this server is asked for by another one, or by itself; answers how it replicates then.
+/// Handles a request from a peer or from this server. Returns the resulting replication state.
 Result<QJsonObject> replicationOf(Api& api, const QJsonObject& round)
 {
     if (const QString role = fieldOf(round, "leaves"); !role.isEmpty()) {

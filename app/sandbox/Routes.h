@@ -9,7 +9,7 @@ namespace quorate::sandbox {
 /// outlive the server.
 void installRoutes(Api& api, Http& server);
 
-// Its parts.
+// The route groups of that API.
 void installCertificates(Api& api, Http& server);
 void installMembers(Api& api, Http& server);
 void installMetering(Api& api, Http& server);
@@ -21,7 +21,7 @@ void installProducts(Api& api, Http& server);
 void installReplication(Api& api, Http& server);
 void installLease(Api& api, Http& server);
 
-// What they share. All that nodes have in common is changed by the leader.
+// Helpers shared by the routes. Only the leader changes cluster-wide state.
 [[nodiscard]] Result<Answer> changeCertificate(Api& api, const QJsonObject& change);
 [[nodiscard]] Result<Answer> changeMembers(Api& api, const QString& id, bool joins);
 [[nodiscard]] WithBody operation(Api& api, const char* kind, bool withSubject = false);

@@ -17,8 +17,8 @@ constexpr int kConnectionsMax = 256;
 constexpr time_t kReadSeconds = 30;
 constexpr time_t kKeepAliveSeconds = 60;
 constexpr size_t kRequestsPerConnection = 1'000'000;
-constexpr size_t kBodyMax =
-    size_t{64} << 30; // handlers bound what they read themselves; this only ends absurdities
+// Only a sanity limit; handlers enforce their own.
+constexpr size_t kBodyMax = size_t{64} << 30;
 
 /// The connection this thread serves. cpp-httplib hands a connection to one thread for its whole
 /// life.
@@ -36,8 +36,7 @@ int certificateCallback(SSL* ssl, void* server)
     return static_cast<Server*>(server)->chooseCertificate(ssl);
 }
 
-/// A thread a connection: a handler that waits (events, the fault "hang") never keeps others
-/// waiting.
+/// One thread per connection, so a waiting handler (events, the "hang" fault) blocks no others.
 class ConnectionThreads final : public httplib::TaskQueue {
 public:
     void enqueue(std::function<void()> task) override
@@ -108,7 +107,7 @@ Server::~Server() = default;
 int Server::chooseCertificate(void* connection)
 {
     auto* ssl = static_cast<SSL*>(connection);
-    SSL_certs_clear(ssl); // OpenSSL keeps one for each kind of key
+    SSL_certs_clear(ssl); // OpenSSL keeps one certificate per key type
     const bool strange = m_faults.has(fault::kOtherCertificate) && m_stranger.certificate;
     const char* name = SSL_get_servername(ssl, TLSEXT_NAMETYPE_host_name);
     if (!strange && name != nullptr && m_serveUsers

@@ -15,8 +15,8 @@ class SSLServer;
 
 namespace quorate::sandbox {
 
-/// The HTTPS server of one node: TLS 1.2 or newer, no session resumption (a changed certificate
-/// must be seen by every new connection), one thread a connection up to a limit.
+/// The HTTPS server of one node: TLS 1.2 or newer, no session resumption (every new connection must
+/// see a changed certificate), one thread per connection up to a limit.
 class Server {
 public:
     Server(Identity identity, Faults faults);
@@ -25,10 +25,11 @@ public:
     ~Server();
 
     [[nodiscard]] Result<void> bind(int port);
-    void listen(); ///< until the process ends
+    void listen(); ///< blocks until the process ends
     [[nodiscard]] httplib::SSLServer& http() { return *m_http; }
     [[nodiscard]] int chooseCertificate(void* ssl); ///< called by OpenSSL for each handshake
-    /// Asked first with the name that the client asks for; false: the node's own certificate.
+    /// `serve` is tried first, with the SNI name. If it returns false, the node uses its own
+    /// certificate.
     void serveUsers(std::function<bool(void* ssl, const QString& name)> serve)
     {
         m_serveUsers = std::move(serve);
@@ -36,14 +37,14 @@ public:
 
 private:
     Identity m_identity;
-    Identity m_stranger; ///< made when the fault other-certificate is first seen
+    Identity m_stranger; ///< served under the other-certificate fault
     Faults m_faults;
     std::function<bool(void*, const QString&)> m_serveUsers;
     std::unique_ptr<httplib::SSLServer> m_http;
 };
 
-/// For a request handler, which runs on its connection's thread: sends bytes past the HTTP layer,
-/// or ends the connection.
+/// Send bytes that bypass the HTTP layer, or close the connection. Call only from a request
+/// handler, which runs on its connection's thread.
 void sendRaw(const QByteArray& bytes);
 void cutConnection();
 

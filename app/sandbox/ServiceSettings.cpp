@@ -17,7 +17,7 @@ namespace {
 
 const QString kProperties = QStringLiteral("properties");
 constexpr qsizetype kValueMax = 4000;
-constexpr qsizetype kPropertiesMax = 200; ///< of one service
+constexpr qsizetype kPropertiesMax = 200; ///< per service
 
 struct PropertyKind {
     const char* service;
@@ -27,7 +27,7 @@ struct PropertyKind {
     const char* description;
 };
 
-/// Those for a web server in front are the vendor's own. Source: docs/domain.md.
+/// The properties for a front-end web server are the vendor's real ones. Source: docs/domain.md.
 constexpr PropertyKind kPropertyKinds[] = {
     {"mss-server", "management.server.iis.url", "url", "",
      "Address of the web server in front, when there is one"},

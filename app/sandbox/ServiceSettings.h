@@ -5,14 +5,14 @@
 
 #include <QJsonObject>
 
-/// Properties of services: one set for the cluster, kept in its shared document. Pure.
+/// Service properties: one set per cluster, kept in the shared document. Pure functions.
 namespace quorate::sandbox {
 
-/// As the API shows it: {"service","tag","items":[{key,value,type,usual,description}]}. `tag`
-/// changes with every value.
+/// The API representation: {"service","tag","items":[{key,value,type,usual,description}]}. `tag`
+/// changes whenever a value does.
 QJsonObject propertySet(const QString& service, const QJsonObject& document);
-/// The document with other values: `request` is {"service","tag","set":{…},"remove":[…]}. Refusals:
-/// 412 "changed-meanwhile" when the tag is another one by now, 422 "property-invalid".
+/// Returns the document with `request` applied: {"service","tag","set":{…},"remove":[…]}. Fails
+/// with 412 "changed-meanwhile" if the tag is out of date, or 422 "property-invalid".
 [[nodiscard]] Result<QJsonObject> withProperties(const QJsonObject& document,
                                                  const QJsonObject& request);
 

@@ -95,16 +95,16 @@ void Services::describeService(QJsonObject& service) const
     }
     const QString began = run.value(QStringLiteral("since")).toString();
     const QString started = toIso(m_host.startedAt);
-    service.insert(QStringLiteral("since"), std::max(began, started)); // ISO times sort as texts
+    service.insert(QStringLiteral("since"), std::max(began, started)); // ISO times sort as text
     service.insert(QStringLiteral("restarts"), run.value(QStringLiteral("restarts")).toInt());
-    // After a restart of the node everything has read its properties anew.
+    // After a node restart, every service has reloaded its properties.
     const QString known = began > started ? run.value(QStringLiteral("tag")).toString()
                                           : m_startTags.value(id).toString();
     const QString tag = tagNow(id, m_host.consensus.document());
     service.insert(QStringLiteral("redeployNeeded"), !known.isEmpty() && known != tag);
 }
 
-/// The document is there when the node has caught up.
+/// Call once the node has caught up and has the shared document.
 void Services::rememberStartTags()
 {
     const QJsonArray services = serviceList();

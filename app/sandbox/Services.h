@@ -21,10 +21,10 @@ public:
 
 private:
     void describeService(QJsonObject& service) const;
-    void note(const QString& service, const QString& text); ///< a line of the service's log
+    void note(const QString& service, const QString& text); ///< adds a line to the service's log
 
     Host& m_host;
-    QJsonObject m_startTags; ///< by service: the properties that it read when the node started
+    QJsonObject m_startTags; ///< per service: the tag of the properties read at node startup
 };
 
 } // namespace quorate::sandbox

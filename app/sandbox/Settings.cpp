@@ -11,8 +11,8 @@
 namespace quorate::sandbox {
 
 namespace {
-// Source: Kubernetes node lease 10 s (late) and grace 40 s (unknown); floors keep a busy machine
-// from false alarms.
+// Source: Kubernetes node lease 10 s (late) and grace 40 s (unknown). The minimums prevent false
+// alarms on a busy machine.
 constexpr Millis kHeartbeatMax = Seconds(1);
 constexpr Millis kHeartbeatFast = Millis(400);
 constexpr Millis kLate = Seconds(10);

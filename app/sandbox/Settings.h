@@ -9,14 +9,14 @@
 
 namespace quorate::sandbox {
 
-/// Of every session token of a node, so that one is known wherever it turns up.
+/// Makes session tokens recognisable wherever they turn up.
 inline constexpr char kSessionTokenPrefix[] = "practice-token-";
 
-/// What a practice cluster is, fixed by `up` and kept in DIR/sandbox.json.
+/// A node in a practice cluster's settings, which `up` writes to DIR/sandbox.json.
 struct NodeEntry {
     QString id;
     int port = 0;
-    bool spare = false; ///< not a member at first; it can be joined
+    bool spare = false; ///< not a member initially, but can join
     [[nodiscard]] QString address() const { return QStringLiteral("127.0.0.1:%1").arg(port); }
 };
 
@@ -24,7 +24,7 @@ struct Settings {
     QString folder; ///< DIR, absolute; not stored
     QString name;
     QString system;  ///< "mss" or "cm"
-    QString version; ///< what the nodes run at first
+    QString version; ///< the nodes' initial version
     int speed = 60;
     std::vector<NodeEntry> nodes;
 
@@ -40,15 +40,15 @@ struct Settings {
         return folder + QLatin1Char('/') + file;
     }
 
-    /// The vendor's time at this cluster's speed, but never below `floor`.
+    /// Scales the vendor's duration to this cluster's speed, but not below `floor`.
     [[nodiscard]] Millis scaled(Millis vendor, Millis floor = Millis(100)) const;
     [[nodiscard]] Millis heartbeat() const;
     [[nodiscard]] Millis late() const;
     [[nodiscard]] Millis down() const;
 };
 
-/// How long things take at speed 1. Source: docs/domain.md (a node is ready up to 15 minutes after
-/// its restart, CM out for 10 minutes or more, scaling up to 15) shared out over the phases.
+/// Durations at speed 1, split across the phases. Source: docs/domain.md (a node is ready up to 15
+/// minutes after a restart, CM is out for 10 minutes or more, scaling takes up to 15).
 namespace vendor {
 inline constexpr Millis kDrain = Seconds(20);
 inline constexpr Millis kResume = Seconds(10);
@@ -61,10 +61,10 @@ inline constexpr Millis kCheck = Seconds(20);
 inline constexpr Millis kScale = std::chrono::minutes(5);
 inline constexpr Millis kBackup = std::chrono::minutes(1);
 inline constexpr Millis kService = Seconds(5);
-/// "Products take minutes to answer after installing" (domain.md).
+/// "Products take minutes to answer after installing" (docs/domain.md).
 inline constexpr Millis kActivate = std::chrono::minutes(3);
 inline constexpr Millis kRedeploy = std::chrono::minutes(1);
-inline constexpr Millis kJoin = std::chrono::minutes(10); ///< "5-15 minutes" (domain.md)
+inline constexpr Millis kJoin = std::chrono::minutes(10); ///< "5-15 minutes" (docs/domain.md)
 } // namespace vendor
 
 } // namespace quorate::sandbox

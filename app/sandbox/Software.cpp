@@ -15,8 +15,8 @@ namespace quorate::sandbox {
 
 namespace {
 
-constexpr qint64 kFreeBesidePackage =
-    12'000'000'000; ///< CM: 12 GB free beside the package (docs/domain.md)
+/// CM needs 12 GB free in addition to the package (docs/domain.md).
+constexpr qint64 kFreeBesidePackage = 12'000'000'000;
 
 QJsonObject update(const char* id, const char* name, bool reboot, qint64 bytes)
 {

@@ -14,7 +14,7 @@ public:
 
     [[nodiscard]] std::vector<QJsonObject> packages() const;
     [[nodiscard]] QJsonObject updates() const;
-    /// Verifies and lists a complete upload; takes the file over. Returns the package's id.
+    /// Verifies and registers a complete upload, taking over the file. Returns the package id.
     [[nodiscard]] Result<QString> stage(const QString& file, const QString& uploadId,
                                         const QByteArray& sha256, const QByteArray& signature);
     [[nodiscard]] Result<void> removePackage(const QString& id);

@@ -46,8 +46,8 @@ void tickUntilTheEnd(Node& node)
         node.tick();
         std::this_thread::sleep_for(kTick);
     }
-    // Everything is on disk; threads that serve connections are not waited for, as with a machine
-    // that is switched off.
+    // Everything is on disk. Exit without joining the connection threads, like a machine that is
+    // switched off.
     ::_exit(node.exitCode());
 }
 
@@ -118,7 +118,7 @@ int runNode(const Settings& settings, const QString& id, bool fast)
     peers.start();
     std::jthread ticker([&node] { tickUntilTheEnd(node); });
     server.listen();
-    ::_exit(1); // listening never ends by itself
+    ::_exit(1); // listen() should never return
 }
 
 } // namespace quorate::sandbox

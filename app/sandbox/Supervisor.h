@@ -5,11 +5,10 @@
 
 namespace quorate::sandbox {
 
-/// Starts the node's process, and starts it again after the time the machine would be off when it
-/// ended for a restart. Ends when the node was shut down, crashed, or must not come back (fault
-/// never-returns).
+/// Starts the node process. After a reboot, restarts it once the simulated downtime has passed.
+/// Returns when the node shuts down, crashes or must stay down (the never-returns fault).
 int superviseNode(const Settings& settings, const QString& node, bool fast);
-/// The node's process itself.
+/// The main function of the node process.
 int runNode(const Settings& settings, const QString& node, bool fast);
 
 } // namespace quorate::sandbox

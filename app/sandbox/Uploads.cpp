@@ -180,7 +180,7 @@ Result<DigestPtr> Uploads::digestUpTo(const QString& id, qint64 offset)
             return std::move(progress.digest);
         }
     }
-    // After a restart of the process the hash of what is there must be made again.
+    // After a process restart, the existing data must be hashed again.
     DigestPtr digest(EVP_MD_CTX_new());
     EVP_DigestInit_ex(digest.get(), EVP_sha256(), nullptr);
     QFile file(partPath(id));

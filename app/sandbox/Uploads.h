@@ -23,15 +23,15 @@ using DigestPtr = std::unique_ptr<EVP_MD_CTX, FreeDigest>;
 struct Upload {
     QString id;
     QString filename;
-    QString sha256; ///< announced, hex
+    QString sha256; ///< as declared by the client, in hex
     QByteArray signature;
     qint64 length = 0;
     TimePoint createdAt;
-    QString packageId; ///< when complete
+    QString packageId; ///< set when the upload is complete
 };
 
-/// Uploads by tus 1.0: what arrived is on disk and stays there, whatever happens to the connection
-/// or the process.
+/// Resumable uploads (tus 1.0). Received data stays on disk, whatever happens to the connection or
+/// the process.
 class Uploads {
 public:
     explicit Uploads(QString folder)
@@ -50,25 +50,25 @@ public:
     }
     [[nodiscard]] Result<void> complete(const QString& id, const QString& packageId);
 
-    /// The one writer of an upload; flushes what it has when it goes.
+    /// The exclusive writer of an upload. Flushes on destruction.
     class Writer {
     public:
         Writer(Uploads& uploads, Upload upload, int file, qint64 offset, DigestPtr digest);
         Writer(const Writer&) = delete;
         Writer& operator=(const Writer&) = delete;
         ~Writer();
-        /// False: the disk refused, or more bytes came than were announced.
+        /// Returns false on a disk error, or if the data exceeds the declared length.
         bool write(const char* data, size_t size);
         bool flush();
-        /// Takes back everything that this writer wrote.
+        /// Discards everything that this writer wrote.
         void rollBack();
-        /// Takes back the whole upload.
+        /// Discards all data uploaded so far.
         void startAgain();
         [[nodiscard]] qint64 offset() const { return m_offset + m_buffer.size(); }
         [[nodiscard]] bool complete() const { return offset() == m_upload.length; }
         [[nodiscard]] bool overflow() const { return m_overflow; }
         [[nodiscard]] const Upload& upload() const { return m_upload; }
-        /// Of the whole file so far, in the pass that wrote it.
+        /// The hash of the whole file so far, computed while writing.
         [[nodiscard]] QByteArray digest() const;
 
     private:
@@ -82,7 +82,7 @@ public:
         QByteArray m_buffer;
         bool m_overflow = false;
     };
-    /// 404, 409 `offset-mismatch`, 423 `upload-busy`.
+    /// Fails with 404, 409 `offset-mismatch` or 423 `upload-busy`.
     [[nodiscard]] Result<std::unique_ptr<Writer>> open(const QString& id, qint64 offset);
 
 private:

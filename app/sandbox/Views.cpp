@@ -61,7 +61,7 @@ QJsonObject Views::cluster() const
     QJsonArray members;
     for (const NodeEntry& entry : m_host.settings.nodes) {
         if (m_members.isMember(m_host.id) ? m_members.isMember(entry.id)
-                                          : entry.id == m_host.id) { // else it is alone
+                                          : entry.id == m_host.id) { // non-member: only itself
             members.append(memberView(entry, now));
         }
     }

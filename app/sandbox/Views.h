@@ -8,7 +8,7 @@
 
 namespace quorate::sandbox {
 
-/// What a node says about itself and its cluster, when asked and as events.
+/// What a node reports about itself and its cluster, in responses and events.
 class Views {
 public:
     Views(Host& host, Products& products, Members& members, Services& services)

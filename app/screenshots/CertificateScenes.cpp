@@ -51,7 +51,7 @@ Scene exchangeScene(const char* name, int how)
                 stage->exchanges.holdProgress = true;
                 auto& controller = pane->exchange().controller();
                 if (how > 0) {
-                    // Any key will do: what is shown of the certificate comes from the fixture.
+                    // Any key will do: the certificate details come from the fixture.
                     const auto made =
                         certificate::makeRequest({.commonName = QStringLiteral("any")});
                     controller.addText(certificate::openKeyPem(made->key).reveal());
@@ -77,7 +77,7 @@ Scene trustScene(const char* name, const std::function<service::TrustMembers()>&
             }};
 }
 
-/// Any certificate, judged without a cluster; empty `host`: nothing was chosen yet.
+/// Checks a certificate without a cluster. An empty `host` means that nothing is selected yet.
 Scene judgeScene(const char* name, const char* host)
 {
     return {QString::fromLatin1(name),

@@ -17,7 +17,7 @@ namespace {
 
 using fixtures::UsageWish;
 
-/// The pane over data that it did not have to read; waits for its answer.
+/// The metering pane with injected data. Waits until the pane has its results.
 Scene usageScene(const char* name, const UsageWish& wish, int days, const char* pool = nullptr)
 {
     return {QString::fromLatin1(name),
@@ -44,7 +44,7 @@ Scene usageScene(const char* name, const UsageWish& wish, int days, const char* 
             }};
 }
 
-/// The pane with another tab in front; or, of pools, the dialog of the first one.
+/// The pane with another tab selected or, with `isDialog`, the first pool's dialog.
 Scene tabScene(const char* name, int tab, bool isDialog)
 {
     return {QString::fromLatin1(name),
@@ -74,7 +74,7 @@ Scene tabScene(const char* name, int tab, bool isDialog)
             }};
 }
 
-/// A table whose head says too little; `isChosen`: somebody has said what it is.
+/// Imports a table with unrecognised headers. `isChosen`: the user has mapped the columns.
 Scene importScene(const char* name, bool isChosen)
 {
     return {QString::fromLatin1(name),

@@ -22,7 +22,7 @@ namespace {
 using Page = ui::UpgradeController::Page;
 using ConnectState = ui::ConnectController::State;
 
-/// The shop's cluster, with what runs on it.
+/// Opens the shop cluster with its workloads.
 void openPods(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool readOnly = false)
 {
     auto status = fixtures::shopKube();
@@ -111,14 +111,14 @@ contexts:
 - {name: shop-lab, context: {cluster: shop, user: ops1}}
 )";
 
-/// The dialog with a kubeconfig in it, as far as `until`.
+/// The connect dialog with a kubeconfig loaded, advanced to the state `until`.
 QWidget* kubeconfig(std::unique_ptr<Stage>& stage, ui::Theme& theme, ConnectState until,
                     const char* text)
 {
     openPods(stage, theme);
     const QTemporaryDir folder;
     const QString before = QDir::currentPath();
-    QDir::setCurrent(folder.path()); // so that messages name the file as a person would
+    QDir::setCurrent(folder.path()); // so that messages show a short, relative path
     QFile file(QStringLiteral("config"));
     if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0) {
         return nullptr;
@@ -135,7 +135,7 @@ QWidget* kubeconfig(std::unique_ptr<Stage>& stage, ui::Theme& theme, ConnectStat
     return dialog->controller().state() == until ? dialog : nullptr;
 }
 
-/// The same with the part about etcd unfolded, and a file that is not there.
+/// The same dialog with the etcd section expanded and a missing file.
 QWidget* etcdFiles(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     QWidget* dialog = kubeconfig(stage, theme, ConnectState::Context, kKubeconfig);
@@ -151,7 +151,7 @@ QWidget* etcdFiles(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return dialog;
 }
 
-/// A lease of somebody else, in a namespace of its own.
+/// A lease held by someone else, in a custom namespace.
 QWidget* leaseHeld(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     openPods(stage, theme);

@@ -38,12 +38,12 @@ void showPage(Stage& stage, const char* page)
         }
     }
     stage.clusters.at(0).setStatus(*stage.clusters.at(0).status());
-    QCoreApplication::processEvents(); // tidy: what the nodes have arrives
-    QCoreApplication::processEvents(); // tidy: and the columns find their width
+    QCoreApplication::processEvents(); // tidy: the nodes' data arrives
+    QCoreApplication::processEvents(); // tidy: the columns are resized
 }
 
-/// Three gateways, the last one behind: an older product beside the newer one, and an add-on that
-/// it lacks. `change` is done to them first.
+/// Three gateways. The last is out of date: it has an older product alongside the newer one and
+/// lacks an add-on. `change` is applied first.
 void openGateways(std::unique_ptr<Stage>& stage, ui::Theme& theme, const char* page,
                   void (*change)(fixtures::OfflineOffers&) = nullptr)
 {
@@ -130,7 +130,7 @@ QWidget* noBackups(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window.get();
 }
 
-/// Three servers that replicate, of which one does not get the settings.
+/// Three replicating servers, one of which does not receive the settings.
 QWidget* replication(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     using product::ReplicationRole;
@@ -196,7 +196,7 @@ QWidget* mend(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window->findChild<QDialog*>();
 }
 
-/// Taking a cluster from behind its web server again.
+/// Removing the web server in front of a cluster.
 QWidget* webServer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     openGateways(stage, theme, "Services", [](fixtures::OfflineOffers& offline) {
@@ -209,10 +209,10 @@ QWidget* webServer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         new ui::WebServerDialog(stage->context, stage->clusters.at(0), stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->open();
-    QCoreApplication::processEvents(); // tidy: the present address arrives
+    QCoreApplication::processEvents(); // tidy: the current address arrives
     dialog->findChild<QLineEdit*>(QStringLiteral("frontAddressEdit"))->clear();
     dialog->findChild<QPushButton*>(QStringLiteral("checkFrontButton"))->click();
-    QCoreApplication::processEvents(); // tidy: what would change arrives
+    QCoreApplication::processEvents(); // tidy: the preview arrives
     return dialog;
 }
 
@@ -241,7 +241,7 @@ QWidget* properties(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     dialog->open();
     QCoreApplication::processEvents(); // tidy: the properties arrive
     dialog->editor().edit(QStringLiteral("session.timeout.minutes"), QStringLiteral("45"));
-    QCoreApplication::processEvents(); // tidy: and are shown
+    QCoreApplication::processEvents(); // tidy: the properties are shown
     return dialog;
 }
 

@@ -43,7 +43,7 @@ std::vector<store::ActivityEntry> activityOf(int countMax)
     return entries;
 }
 
-/// The night of look/home.png.
+/// The overnight incidents for the home screen.
 std::vector<store::Incident> incidentsOf(TimePoint)
 {
     std::vector<store::Incident> incidents;
@@ -124,7 +124,7 @@ void prepareUpgrade(Stage& stage)
         QStringLiteral("300 runs with faults: 0 violations. Lowest margin 0 while a node is out.");
 }
 
-/// Walks the wizard to a page by its controller.
+/// Advances the wizard to `page` through its controller.
 void walkTo(Stage& stage, Page page)
 {
     prepareUpgrade(stage);
@@ -202,7 +202,7 @@ Scene runScene(const char* name, run::RunView (*view)(), service::ClusterStatus 
             }};
 }
 
-/// When certificates end and backups were taken, as in look/home.png.
+/// Sets the certificate expiry dates and backup times for the home screen.
 void showDates(Stage& stage)
 {
     const TimePoint now = stage.clock.now();
@@ -311,13 +311,13 @@ Stage::Stage(ui::Theme& shown, std::vector<service::ClusterStatus> statuses)
     if (!clusters.clusters().empty()) {
         window->showCluster(clusters.clusters().front());
     }
-    window->show(); // first, as for a person: what comes later comes into a window that is seen
+    window->show(); // show first, so that updates reach a visible window, as in real use
     for (int index = 0; index < static_cast<int>(clusters.clusters().size()); ++index) {
         auto& cluster = clusters.at(index);
         cluster.offline().able = factsOf(cluster.status()->identity.platform).drainMovesPods
                                      ? fixtures::kubeCapabilities()
                                      : fixtures::applianceCapabilities();
-        cluster.setStatus(*cluster.status()); // what can be done is looked at with each status
+        cluster.setStatus(*cluster.status()); // a status update re-evaluates the capabilities
     }
 }
 

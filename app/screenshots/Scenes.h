@@ -13,8 +13,7 @@
 
 namespace quorate::scenes {
 
-/// Everything one picture needs: the real window over fixture services and a clock that stands
-/// still.
+/// Everything one screenshot needs: the real window, fixture services and a frozen clock.
 struct Stage {
     ui::Theme& theme;
     ManualClock clock{fixtures::sceneTime()};
@@ -38,17 +37,17 @@ struct Stage {
 
 struct Scene {
     QString name;
-    /// Builds the stage; returns the widget to picture (the window, or a dialog of it).
+    /// Builds the stage and returns the widget to capture (the window or one of its dialogs).
     std::function<QWidget*(std::unique_ptr<Stage>& stage, ui::Theme& theme)> build;
 };
 [[nodiscard]] std::vector<Scene> catalogue();
-[[nodiscard]] std::vector<Scene> certificateScenes(); ///< part of it
-[[nodiscard]] std::vector<Scene> podScenes();         ///< part of it
-[[nodiscard]] std::vector<Scene> troubleScenes();     ///< part of it
-[[nodiscard]] std::vector<Scene> meteringScenes();    ///< part of it
-[[nodiscard]] std::vector<Scene> productScenes();     ///< part of it
+[[nodiscard]] std::vector<Scene> certificateScenes(); ///< part of catalogue()
+[[nodiscard]] std::vector<Scene> podScenes();         ///< part of catalogue()
+[[nodiscard]] std::vector<Scene> troubleScenes();     ///< part of catalogue()
+[[nodiscard]] std::vector<Scene> meteringScenes();    ///< part of catalogue()
+[[nodiscard]] std::vector<Scene> productScenes();     ///< part of catalogue()
 
-/// A cluster in front of the others of every picture.
+/// Returns `first`, followed by the other clusters that every screenshot shows.
 std::vector<service::ClusterStatus> fleet(service::ClusterStatus first);
 
 } // namespace quorate::scenes

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What an operator sees when something is left over, damaged, changed or could not be known.
+// What an operator sees when something is left over, damaged, changed or unknown.
 #include "app/screenshots/Scenes.h"
 
 #include "ui/connect/ConnectDialog.h"
@@ -42,7 +42,7 @@ run::RunView leftOpen()
     return view;
 }
 
-/// Shown on a cluster that is read-only.
+/// Open obligations on a read-only cluster.
 QWidget* obligationsLeft(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     auto status = gatewayProd();
@@ -69,7 +69,7 @@ QWidget* restored(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return stage->window->findChild<QDialog*>();
 }
 
-/// The node offers another certificate than the one that was accepted.
+/// The node presents a different certificate from the one that was accepted.
 QWidget* changedCertificate(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
@@ -101,7 +101,7 @@ QWidget* changedCertificate(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return dialog;
 }
 
-/// The console was cut off for a while: how many were ready then, nobody knows.
+/// The console was cut off for a while, so the number of ready voters in that period is unknown.
 QWidget* unknownVoters(std::unique_ptr<Stage>& stage, ui::Theme& theme)
 {
     stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));

@@ -69,7 +69,7 @@ int main(int argc, char** argv)
             ++failures;
         }
         for (int index = 0; index < static_cast<int>(stage->clusters.clusters().size()); ++index) {
-            failures += stage->clusters.at(index).offline().attempts; // a scene reaches nothing
+            failures += stage->clusters.at(index).offline().attempts; // scenes must stay offline
         }
     }
     return failures == 0 ? 0 : 1;

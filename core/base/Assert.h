@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-/// A broken invariant of our own code: logged and fatal in every build. Remote data can never trip
-/// one.
+/// Checks an invariant of our own code. A failure is logged and fatal in every build. Remote data
+/// must never trigger one.
 #define QUORATE_ASSERT(condition)                                                                  \
     ((condition) ? static_cast<void>(0)                                                            \
                  : ::quorate::assertionFailed(#condition, __FILE__, __LINE__))

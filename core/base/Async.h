@@ -16,8 +16,8 @@
 namespace quorate {
 
 namespace detail {
-/// The value of a finished future. Not QFuture::takeResult: that resets the shared state, and a
-/// QPromise that dies later takes it for unfinished and runs the continuation once more (Qt 6.4).
+/// Returns the value of a finished future. QFuture::takeResult would reset the shared state, so a
+/// QPromise destroyed later would see it as unfinished and run the continuation again (Qt 6.4).
 template <typename T>
 [[nodiscard]] T takeValue(const QFuture<T>& future)
 {
@@ -37,8 +37,8 @@ template <typename T>
     return takeValue(future);
 }
 
-/// Calls `use(Result<T>)` once, also when the promise was dropped: a plain `then` is silent then.
-/// `use` is a std::function so that Qt's continuations are compiled once for a T, not once for each
+/// Calls `use(Result<T>)` once, even if the promise was dropped, which a plain `then` ignores.
+/// `use` is a std::function so that Qt's continuations are compiled once per T, not once per
 /// caller.
 template <typename T>
 void onAnswer(QFuture<tl::expected<T, Error>> future, std::function<void(Result<T>)> use)
@@ -57,7 +57,7 @@ auto callWith(Next& next, Result<T> result)
     }
 }
 
-/// What a continuation hands on: T of Async<T> or of Result<T>.
+/// The value type that a continuation returns: the T of Async<T> or Result<T>.
 template <typename Returned>
 struct HandedOn {
     static constexpr bool isAsync = false;
@@ -70,8 +70,8 @@ struct HandedOn<QFuture<tl::expected<T, Error>>> {
 };
 } // namespace detail
 
-/// Calls `next(T)` when `first` succeeded; `next` returns Async<U> or Result<U>. An error
-/// short-circuits. Runs on the thread that finishes `first`, or at once when it has finished.
+/// Calls `next(T)` if `first` succeeds; `next` returns Async<U> or Result<U>. An error
+/// short-circuits. Runs on the thread that finishes `first`, or immediately if it already has.
 template <typename T, typename Next>
 [[nodiscard]] auto andThen(QFuture<tl::expected<T, Error>> first, Next next)
 {
@@ -95,8 +95,8 @@ template <typename T, typename Next>
     return out.future();
 }
 
-/// Calls `handle(Result<T>)` on the thread of `context` when the answer is there; never when
-/// `context` is gone first. Call it on that thread.
+/// Calls `handle(Result<T>)` on the thread of `context` when the result arrives, unless `context`
+/// is destroyed first. Must be called on that thread.
 template <typename T, typename Handle>
 void deliver(QFuture<tl::expected<T, Error>> future, QObject* context, Handle handle)
 {
@@ -110,8 +110,7 @@ void deliver(QFuture<tl::expected<T, Error>> future, QObject* context, Handle ha
     watcher->setFuture(std::move(future));
 }
 
-/// All answers, in the order of the list; errors stay in their places. An empty list is ready at
-/// once.
+/// Collects all results, including errors, in input order. An empty list is ready immediately.
 template <typename T>
 [[nodiscard]] QFuture<std::vector<Result<T>>>
 all(std::vector<QFuture<tl::expected<T, Error>>> futures)

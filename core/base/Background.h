@@ -7,8 +7,9 @@
 
 namespace quorate {
 
-/// Runs `work`, which returns a T or a Result<T>, on the global thread pool. The answer arrives on
-/// the thread of `context`, or is Cancelled when that is gone. `work` must own all that it uses.
+/// Runs `work`, which returns a T or a Result<T>, on the global thread pool. The result arrives on
+/// the thread of `context`, or is Cancelled if `context` is destroyed. `work` must own everything
+/// it uses.
 template <typename T, typename Work>
 [[nodiscard]] Async<T> inBackground(QObject* context, Work work)
 {

@@ -10,14 +10,14 @@
 namespace quorate {
 namespace {
 
-/// In step with the other timers of whole seconds (ADR 11).
+/// Aligned with the other whole-second timers (ADR 11).
 constexpr Millis kBeat = Seconds(2);
-/// The event loop has stood still when it missed its beat by this. Our own choice: longer than a
-/// busy program takes for anything, shorter than an answer stays fresh (15 s).
+/// This long without a heartbeat counts as a gap. Our own choice: longer than a busy program takes
+/// for anything, shorter than a response stays fresh (15 s).
 constexpr Millis kGapMin = Seconds(5);
 
-/// Time that nobody can set, sleep included. The steady clock stands still meanwhile on Linux; on
-/// Windows (QueryPerformanceCounter) and macOS (CLOCK_MONOTONIC_RAW) it goes on.
+/// Monotonic time that includes sleep. std::chrono::steady_clock stops during sleep on Linux, but
+/// not on Windows (QueryPerformanceCounter) or macOS (CLOCK_MONOTONIC_RAW).
 std::chrono::nanoseconds steadyNow()
 {
 #ifdef Q_OS_LINUX
@@ -54,7 +54,7 @@ TimePoint SystemClock::awakeSince() const
         m_heart->start(kBeat);
         m_lastBeat = now();
     }
-    beat(); // after a gap, whoever asks may be called before the timer
+    beat(); // after a gap, the caller may run before the timer fires
     return m_awakeSince;
 }
 

@@ -9,8 +9,8 @@ class QTimer;
 
 namespace quorate {
 
-/// Where the time comes from. Injected everywhere, so that tests own it; nothing else may ask the
-/// system (tests/tidy).
+/// The time source. Injected everywhere so that tests control time; nothing else may read the
+/// system clock (tests/tidy).
 class Clock {
 public:
     Clock() = default;
@@ -18,16 +18,15 @@ public:
     Clock& operator=(const Clock&) = delete;
     virtual ~Clock() = default;
     [[nodiscard]] virtual TimePoint now() const = 0;
-    /// Since when this program runs without a gap: the computer slept, or the program was stopped
-    /// or stalled before. Whatever was asked, answered or allowed earlier is old, however short ago
-    /// it seems; so whoever acts on an answer compares this with the moment of the question. On the
-    /// thread that first asks for it.
+    /// The end of the last gap, when the computer slept or the program was stopped or stalled. Any
+    /// request, response or permission from before then is stale, however recent it seems. Before
+    /// acting on a response, compare this with the time of the request. Always call it on the same
+    /// thread.
     [[nodiscard]] virtual TimePoint awakeSince() const = 0;
 };
 
-/// The machine's clock, made steady: it starts at the wall time and then follows a clock that
-/// cannot be set and goes on while the computer sleeps, so that no observation ever looks younger
-/// than it is.
+/// A monotonic system clock. It starts at wall time, then follows a clock that cannot be set and
+/// keeps running during sleep, so an observation never looks more recent than it is.
 class SystemClock final : public Clock {
 public:
     SystemClock();
@@ -40,12 +39,12 @@ private:
 
     TimePoint m_start;
     std::chrono::nanoseconds m_steadyStart;
-    mutable std::unique_ptr<QTimer> m_heart; ///< beats from the first question on
+    mutable std::unique_ptr<QTimer> m_heart; ///< heartbeat, started by the first awakeSince()
     mutable TimePoint m_lastBeat;
     mutable TimePoint m_awakeSince;
 };
 
-/// A clock that moves when told to.
+/// A clock that is advanced by hand.
 class ManualClock final : public Clock {
 public:
     explicit ManualClock(TimePoint start = TimePoint(std::chrono::hours(24 * 365 * 56)))
@@ -56,7 +55,7 @@ public:
     [[nodiscard]] TimePoint awakeSince() const override { return m_awakeSince; }
     void advance(Millis by) { m_now += by; }
     void set(TimePoint at) { m_now = at; }
-    /// As when the computer sleeps for so long.
+    /// Simulates the computer sleeping.
     void sleep(Millis lasting)
     {
         m_now += lasting;

@@ -3,13 +3,14 @@
 
 #include <QtGlobal>
 
-/// QUORATE_DELAY_LOAD("libz.so.1", inflate) hides a C function, within one of our namespaces,
-/// behind one that loads the library at its first call (ADR 18). Any thread. On other systems than
-/// Linux it does nothing: their linkers have an option for this.
+/// QUORATE_DELAY_LOAD("libz.so.1", inflate) shadows a C function, within one of our namespaces,
+/// with a wrapper that loads the library on first call (ADR 18). Thread-safe. Linux only: it does
+/// nothing on other systems, whose linkers have an option for this.
 #ifdef Q_OS_LINUX
 
 namespace quorate {
-/// Never null. Without the library the installation is broken: the program ends and names it.
+/// Never returns null. A missing library means a broken installation: the program names it and
+/// exits.
 void* delayLoad(const char* library, const char* function);
 } // namespace quorate
 

@@ -8,29 +8,29 @@
 
 namespace quorate {
 
-/// What went wrong, by the way a caller can react to it. Closed: switches over it have no default.
+/// Errors, grouped by how a caller can react. A closed set: switches over it have no default.
 enum class ErrorKind {
     Transport,    ///< no connection, or it broke
     Tls,          ///< the certificate is not trusted, expired, changed, or names another host
-    Timeout,      ///< our own limit passed
+    Timeout,      ///< our own time limit expired
     Cancelled,    ///< we stopped it ourselves
     Unauthorized, ///< the credentials or the token are not accepted
-    Forbidden,    ///< known, but not allowed
+    Forbidden,    ///< authenticated, but not allowed
     NotFound,
-    Conflict,     ///< the state at the other side does not allow it now
+    Conflict,     ///< the server's current state does not allow it
     Server,       ///< 5xx, or an operation that the node itself reports as failed
-    Protocol,     ///< an answer that we cannot read, or that breaks a limit of ours
+    Protocol,     ///< a response that is malformed or exceeds our limits
     Validation,   ///< the input is wrong: file, argument, field
-    Precondition, ///< quorum, gate, check or read-only mode says no; nothing was sent
+    Precondition, ///< refused by quorum, gate, check or read-only mode; nothing was sent
     Storage,      ///< disk, database, keychain
-    Internal,     ///< a defect of ours
+    Internal,     ///< a bug in our code
 };
 
 QString toString(ErrorKind kind);
 
 /// A failure as a value. Layers add context (which node, which step) and never flatten it to a
-/// string; the text that a person reads is made from the fields, by `describe` (command line,
-/// journal) or in ui (translated).
+/// string. User-facing text is built from the fields, by `describe` (command line, journal) or in
+/// ui (translated).
 struct Error {
     ErrorKind kind = ErrorKind::Internal;
     int httpStatus = 0; ///< 0: there was none

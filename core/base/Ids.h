@@ -8,15 +8,14 @@
 
 namespace quorate {
 
-/// A text that identifies one kind of thing, so that a host name is never passed where an id is
-/// meant.
+/// A typed string id, so that a host name cannot be passed where an id is expected.
 template <typename Tag>
 struct StrongId {
     QString value;
 
     [[nodiscard]] bool isEmpty() const { return value.isEmpty(); }
-    /// Many are compared: equal ids are mostly copies that share their text, and those of one
-    /// cluster differ at their end.
+    /// Optimised for frequent use: equal ids usually share their string data, and ids within a
+    /// cluster differ at the end.
     bool operator==(const StrongId& other) const
     {
         const QStringView left(value);
@@ -32,10 +31,10 @@ struct StrongId {
     friend size_t qHash(const StrongId& id, size_t seed = 0) { return ::qHash(id.value, seed); }
 };
 
-using ClusterId = StrongId<struct ClusterTag>;     ///< ours: made when the cluster is connected
-using NodeId = StrongId<struct NodeTag>;           ///< the cluster's own name of the node
+using ClusterId = StrongId<struct ClusterTag>;     ///< assigned by us when connecting the cluster
+using NodeId = StrongId<struct NodeTag>;           ///< the cluster's own name for the node
 using PackageId = StrongId<struct PackageTag>;     ///< "<name>-<version>" as the node lists it
-using OperationId = StrongId<struct OperationTag>; ///< a node's long work
+using OperationId = StrongId<struct OperationTag>; ///< a long-running operation on a node
 using RunId = StrongId<struct RunTag>;
 using StepId = StrongId<struct StepTag>;           ///< within one plan: "0012"
 using ProcedureId = StrongId<struct ProcedureTag>; ///< "mss-appliance"

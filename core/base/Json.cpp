@@ -15,7 +15,7 @@ Error protocolError(const QString& message)
     return makeError(ErrorKind::Protocol, QStringLiteral("unreadable-answer"), message);
 }
 
-/// Depth and count are judged on the raw text, before a parser allocates anything for it.
+/// Checks depth and value count on the raw text, before the parser allocates anything.
 std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limits)
 {
     if (text.size() > limits.bytesMax) {

@@ -13,24 +13,24 @@
 
 namespace quorate {
 
-/// What we accept from a server or a file. Our own bounds: docs/limits.md.
+/// Our own limits on JSON from a server or a file (docs/limits.md).
 struct JsonLimits {
     qint64 bytesMax = 8 * 1024 * 1024;
     int depthMax = 32;
     int valuesMax = 200'000;
 };
 
-/// Parses text that must be one JSON object, within the limits. Protocol error otherwise; its
-/// message has the offset.
+/// Parses a single JSON object within the limits. Otherwise returns a Protocol error with the
+/// offset in its message.
 [[nodiscard]] Result<QJsonObject> parseJsonObject(const QByteArray& text,
                                                   const JsonLimits& limits = {});
 
-/// Reads typed fields of an object and remembers the first thing that was wrong, with its path
-/// ("members[2].state"), so that decoders read straight through and check once at the end:
-///   JsonReader in(object); node.name = in.string("name"); … return in.finish(node);
-/// A missing or wrong required field gives a default value and sets the error. `optional…` allows
-/// absence and null, not a wrong type. Texts longer than kTextMax and non-finite or non-integral
-/// numbers count as wrong.
+/// Reads typed fields of an object and records the first error with its path ("members[2].state"),
+/// so that decoders can read straight through and check once at the end:
+/// `JsonReader in(object); node.name = in.string("name"); … return in.finish(node);`
+/// A missing or invalid required field yields a default value and sets the error. `optional…`
+/// allows absence and null, but not a wrong type. Strings longer than kTextMax and non-finite or
+/// non-integral numbers are invalid.
 class JsonReader {
 public:
     static constexpr int kTextMax = 64 * 1024;
@@ -54,7 +54,7 @@ public:
     /// The objects of an array (absent: empty); reports elements that are not objects.
     std::vector<JsonReader> objects(const char* key);
     void absorb(const JsonReader& child);
-    /// Marks field `key` as wrong, for checks of the caller's own (enums, ranges).
+    /// Marks field `key` as invalid. For the caller's own checks (enums, ranges).
     void reject(const char* key, const QString& expected);
 
     [[nodiscard]] bool has(const char* key) const;

@@ -3,8 +3,7 @@
 
 namespace quorate {
 
-/// One visitor out of several lambdas, for std::visit over a closed variant: a missing alternative
-/// does not compile.
+/// Combines lambdas into one visitor for std::visit. A missing alternative is a compile error.
 template <typename... Cases>
 struct Overloaded : Cases... {
     using Cases::operator()...;

@@ -14,8 +14,7 @@ struct CallFree {
     }
 };
 
-/// Owns what a library in C gave, and gives it back: `using KeyPtr = Owned<EVP_PKEY,
-/// EVP_PKEY_free>;`
+/// Owns and frees an object from a C library: `using KeyPtr = Owned<EVP_PKEY, EVP_PKEY_free>;`
 template <typename T, auto Free>
 using Owned = std::unique_ptr<T, CallFree<Free>>;
 

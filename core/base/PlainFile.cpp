@@ -101,7 +101,7 @@ QString realPath(const QString& path)
     const QFileInfo info(path);
     const QString folder = QFileInfo(info.absolutePath()).canonicalFilePath();
     return info.exists()      ? info.canonicalFilePath()
-           : folder.isEmpty() ? info.absoluteFilePath() // which cannot be written then
+           : folder.isEmpty() ? info.absoluteFilePath() // no such folder, so not writable
                               : QDir(folder).filePath(info.fileName());
 }
 

@@ -7,28 +7,26 @@
 
 namespace quorate {
 
-/// The one way to open for reading what a person or another file has named. A FIFO, a device, a
-/// socket or a folder is refused at once: opening or reading one may wait for ever. Storage error
-/// `code`.
+/// Opens a file for reading. Use it for every path that comes from a user or another file. Rejects
+/// FIFOs, devices, sockets and folders, which could block forever. Fails with Storage error `code`.
 [[nodiscard]] Result<void> openPlainFile(QFile& file, const char* code = "cannot-read",
                                          QIODevice::OpenMode how = {});
-/// All that the file holds; Validation error "file-too-large" when that is more than `bytesMax`.
-/// Leaves no copy of the bytes elsewhere in memory.
+/// Reads the whole file. Validation error "file-too-large" if it exceeds `bytesMax`. Leaves no
+/// other copy of the bytes in memory.
 [[nodiscard]] Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax,
                                                const char* code = "cannot-read");
-/// For who writes with a QSaveFile of its own: whether the file may take that place.
+/// Checks that `path` is a regular file or does not exist. For callers with their own QSaveFile.
 [[nodiscard]] Result<void> mayWrite(const QString& path, const char* code = "cannot-write");
-/// Writes all of `bytes` under that name, or leaves what was there. A device, a FIFO or a folder is
-/// refused: it would be replaced by the file, `/dev/null` for all programs. Storage error `code`.
+/// Writes `bytes` atomically. Rejects devices, FIFOs and folders, because the file would replace
+/// them (even `/dev/null`, for all programs). Fails with Storage error `code`.
 [[nodiscard]] Result<void> savePlainFile(const QString& path, const QByteArray& bytes,
                                          const char* code = "cannot-write");
-/// For names that no person has written: whether nothing is there yet, or just these bytes.
-/// Conflict error "file-taken".
+/// For file names that the user did not choose: checks that the file does not exist or holds
+/// exactly these bytes. Otherwise Conflict error "file-taken".
 [[nodiscard]] Result<void> mayTakeName(const QString& path, const QByteArray& bytes);
-/// One spelling for a file, also for one that is not there yet.
+/// The canonical path, even if the file does not exist yet.
 [[nodiscard]] QString realPath(const QString& path);
-/// Whether `path` lies in `folder` itself, also when links are followed; or would, when it is not
-/// there yet.
+/// Whether `path` is directly inside `folder` after following links. It need not exist yet.
 bool liesIn(const QString& folder, const QString& path);
 
 } // namespace quorate

@@ -5,10 +5,10 @@ class QProcess;
 
 namespace quorate {
 
-/// Before the start: a group of its own, so that what the program starts in turn can be ended with
-/// it. Windows has none; there only the program itself ends.
+/// Call before starting the process. Gives it its own process group, so that its children can be
+/// killed with it. Windows has no groups; there only the process itself is killed.
 void giveOwnGroup(QProcess& process);
-/// Ends the program and its group at once. Nothing happens when it does not run.
+/// Kills the process and its group. Does nothing if it is not running.
 void killGroup(QProcess& process);
 
 } // namespace quorate

@@ -5,7 +5,7 @@
 
 namespace quorate {
 
-/// Whether the answer to a request leaves no doubt that nothing was begun.
+/// Whether the error proves that the request started nothing.
 [[nodiscard]] inline bool isRefusal(const Error& error)
 {
     switch (error.kind) {

@@ -12,10 +12,10 @@
 
 namespace quorate {
 
-/// An answer that comes later: exactly one Result, or (when its maker died) a Cancelled error.
-/// Finishes on the thread that made it; is consumed once (one andThen, deliver or all).
-/// Cancellation travels down by std::stop_token, never through the future. Why no coroutines and no
-/// `.then(context, …)`: docs/adr/0002-async.md.
+/// An asynchronous result: exactly one Result, or a Cancelled error if its producer was destroyed.
+/// Finishes on the thread that created it and is consumed once (by andThen, deliver or all).
+/// Cancellation propagates by std::stop_token, never through the future. See docs/adr/0002-async.md
+/// for why we avoid coroutines and `.then(context, …)`.
 template <typename T>
 using Async = QFuture<Result<T>>;
 
@@ -32,7 +32,7 @@ inline Error cancelledError()
                      QStringLiteral("The request was cancelled"));
 }
 
-/// A future that is finished already.
+/// Returns a future that is already finished.
 template <typename T>
 [[nodiscard]] Async<T> ready(Result<T> result)
 {
@@ -43,8 +43,8 @@ template <typename T>
     return promise.future();
 }
 
-/// The writing end, copyable so that several handlers can race; the first `resolve` wins, later
-/// ones are ignored.
+/// The producer side of an Async. Copyable so that several handlers can race: the first `resolve`
+/// wins and later ones are ignored.
 template <typename T>
 class Resolver {
 public:

@@ -9,8 +9,8 @@
 
 namespace quorate {
 
-/// How often, and how long to wait in between: doubling from `delayFirst` to `delayMax`. The
-/// defaults are k9s' attempts and the kubelet's lease back-off (docs/adr/0002-async.md).
+/// Exponential back-off: the delay doubles from `delayFirst` up to `delayMax`. The defaults are
+/// k9s' attempt count and the kubelet's lease back-off (docs/adr/0002-async.md).
 struct RetryPolicy {
     int attemptsMax = 15;
     Millis delayFirst{200};
@@ -26,7 +26,7 @@ using Scheduler = std::function<void(Millis delay, std::function<void()> work)>;
 
 namespace detail {
 
-/// Keeps itself alive through the answer or the pause that it waits for.
+/// Kept alive by the callback of the pending attempt or delay.
 template <typename T, typename Make>
 class RetryLoop : public std::enable_shared_from_this<RetryLoop<T, Make>> {
 public:
@@ -83,9 +83,9 @@ private:
 
 } // namespace detail
 
-/// Calls `make()` (which returns Async<T>) until it succeeds, fails for a reason that is not worth
-/// repeating (`Error::retryable`), or the attempts are used up; then the last error, with the
-/// number of attempts as context. A requested stop ends it at once, also during a pause.
+/// Calls `make()` (which returns Async<T>) until it succeeds, fails with an error that is not
+/// `retryable`, or runs out of attempts. In that case it returns the last error, with the attempt
+/// count as context. A stop request ends it immediately, even during a delay.
 template <typename Make>
 [[nodiscard]] auto retry(const RetryPolicy& policy, Make make, std::stop_token stop = {},
                          Scheduler scheduler = timerScheduler())

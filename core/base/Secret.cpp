@@ -42,7 +42,7 @@ void wipeBytes(QByteArray& bytes)
     if (bytes.isEmpty()) {
         return;
     }
-    char* start = bytes.data(); // detaches, so first
+    char* start = bytes.data(); // must come first because it detaches
     OPENSSL_cleanse(start, static_cast<size_t>(std::max(bytes.size(), bytes.capacity())));
 }
 

@@ -5,13 +5,12 @@
 
 namespace quorate {
 
-/// A password, token or key. Move-only; its memory is wiped when it goes. It has no stream operator
-/// and no conversion to QString: the only way in is `reveal`, at the one place that needs the
-/// bytes.
+/// A password, token or key. Move-only, and wiped on destruction. It has no stream operator and no
+/// conversion to QString: call `reveal` only where the bytes are needed.
 class Secret {
 public:
     Secret() = default;
-    /// Takes the bytes over; the caller's copy is the caller's to wipe.
+    /// Takes ownership of the bytes. The caller must wipe any copy it keeps.
     explicit Secret(QByteArray bytes);
     Secret(Secret&& other) noexcept;
     Secret& operator=(Secret&& other) noexcept;

@@ -5,9 +5,9 @@
 
 namespace quorate {
 
-/// Appends `utf8` to `out` as a JSON string, quotes included, without a QString in between: each
-/// copy of a secret can be wiped then. Source of what is escaped: RFC 8259 section 7. An `out` that
-/// must not move (and leave a copy behind) is reserved before: 6 bytes a byte and 2 more at most.
+/// Appends `utf8` to `out` as a quoted JSON string (RFC 8259 section 7). Avoids QString so that
+/// every copy of a secret can be wiped. To keep `out` from reallocating and leaving a copy behind,
+/// reserve 6 bytes per input byte, plus 2.
 void appendJsonText(QByteArray& out, const QByteArray& utf8);
 
 } // namespace quorate

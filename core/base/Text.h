@@ -5,10 +5,9 @@
 
 namespace quorate {
 
-/// "12.0 GB", "512 MB", "2.1 TB": powers of ten, as disk makers and the vendors' documents count.
+/// "12.0 GB", "512 MB", "2.1 TB": powers of ten, as used by disk makers and vendor documentation.
 QString toBytesText(qint64 bytes);
-/// For telling news from counts and times that go on: "3 of 10 pods" and "4 of 10 pods" are the
-/// same.
+/// For comparing messages while ignoring counters and times: "3 of 10 pods" equals "4 of 10 pods".
 QString withoutNumbers(QString text);
 
 } // namespace quorate

@@ -17,7 +17,7 @@ QString toIso(TimePoint time)
 
 Result<TimePoint> fromIso(const QString& text)
 {
-    // Qt reads a time without zone as local time: the answer would depend on this machine.
+    // Qt parses a time without a zone as local time, so the result would depend on the machine.
     static const QRegularExpression form(QRegularExpression::anchoredPattern(
         QStringLiteral("[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,9})?(Z|[+-"
                        "][0-9]{2}:[0-9]{2})")));

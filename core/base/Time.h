@@ -15,7 +15,7 @@ using TimePoint = std::chrono::sys_time<Millis>;
 /// "2026-11-21T10:04:05.123Z".
 QString toIso(TimePoint time);
 [[nodiscard]] Result<TimePoint> fromIso(const QString& text);
-/// "48 s", "12 min", "2 h 05 min", "6 d". For people: rounds down, one or two units.
+/// "48 s", "12 min", "2 h 05 min", "6 d". For display: rounded down, in one or two units.
 QString toDurationText(Millis duration);
 
 } // namespace quorate

@@ -7,7 +7,7 @@
 
 namespace quorate {
 
-/// major.minor.patch[+build]; "2.11" reads as 2.11.0. Ordered by number; the build counts last.
+/// major.minor.patch[+build]; "2.11" means 2.11.0. Ordered numerically, with the build last.
 struct Version {
     int major = 0;
     int minor = 0;

@@ -9,14 +9,14 @@
 namespace quorate {
 namespace {
 
-/// Unicode calls its two separators printable; they end a line all the same.
+/// Unicode's line and paragraph separators count as printable, but they break the line.
 bool isSeen(char32_t code)
 {
     return QChar::isPrint(code) && code != QChar::LineSeparator
            && code != QChar::ParagraphSeparator;
 }
 
-/// `escape` gets one character that is not seen, `kept` names those that stay.
+/// Calls `escape` for each invisible character, except those listed in `kept`.
 template <typename Escape>
 QString replaced(const QString& text, const char* kept, Escape escape)
 {
@@ -51,7 +51,7 @@ QString escapeOf(char32_t code)
                         : QStringLiteral("\\u%1").arg(uint(code), 4, 16, QLatin1Char('0'));
 }
 
-/// RFC 8259 section 7: beyond U+FFFF as two surrogates.
+/// RFC 8259 section 7: characters above U+FFFF become a surrogate pair.
 QString jsonEscapeOf(char32_t code)
 {
     QString out;

@@ -6,13 +6,13 @@
 
 namespace quorate {
 
-/// Text of nodes, files and servers as a person may be shown it, on one line: what steers a
-/// terminal, breaks the line, turns the direction of writing or cannot be seen stands there as
-/// "\x1b" or "\u202e". Text that holds none of it stays as it is, also when it was here before.
+/// Makes text from nodes, files and servers safe to display on one line. Terminal controls, line
+/// breaks, direction overrides and invisible characters are escaped as "\x1b" or "\u202e". Other
+/// text is unchanged, so applying it twice is harmless.
 QString visibleText(const QString& text);
-/// The same for texts of several lines: line ends and tabs stay.
+/// The same for multi-line text: keeps line breaks and tabs.
 QString visibleLines(const QString& text);
-/// One line of JSON with the same value as `object`, in which such characters are escaped.
+/// Serialises `object` as one line of JSON with those characters escaped.
 QByteArray visibleJson(const QJsonObject& object);
 
 } // namespace quorate

@@ -17,7 +17,7 @@ QByteArray commonPart(const BoardRow& row)
     if (row.place.isShared) {
         return row.chain.front().sha256;
     }
-    QByteArray issuers; // each has a certificate of its own, but by the same way to the root
+    QByteArray issuers; // the leaves may differ, but the path to the root must match
     for (std::size_t at = 1; at < row.chain.size(); ++at) {
         issuers += row.chain[at].sha256;
     }
@@ -26,7 +26,7 @@ QByteArray commonPart(const BoardRow& row)
 
 QString groupOf(const BoardRow& row)
 {
-    // Of a typed-in endpoint the addresses behind its name belong together.
+    // For a manually entered endpoint, all addresses of its name form one group.
     const QString what = row.place.clusterId.isEmpty() ? row.place.endpoint : row.place.role;
     return row.place.clusterId + QLatin1Char('\n') + what;
 }
@@ -44,7 +44,7 @@ Problem otherThan(const BoardRow& row, const BoardRow& usual, qsizetype others)
         QStringLiteral("Install the same on all of them"), false};
 }
 
-/// Tells those who are not as most of their group are.
+/// Flags rows that differ from the most common chain in their group.
 void compare(std::vector<BoardRow>& rows)
 {
     QHash<QString, std::vector<BoardRow*>> groups;
@@ -61,7 +61,7 @@ void compare(std::vector<BoardRow>& rows)
         if (counts.size() < 2) {
             continue;
         }
-        // Of equals the one that lasts longest is taken for what it should be: the newest.
+        // On a tie, assume that the chain that expires last (the newest) is the right one.
         const BoardRow* usual = *std::ranges::max_element(group, std::less{}, [&](const auto* row) {
             return std::pair(counts[commonPart(*row)], row->endsAt);
         });
@@ -79,7 +79,7 @@ Urgency urgencyOf(TimePoint end, TimePoint now)
     return !reminder ? Urgency::Fine : *reminder == 0 ? Urgency::Ended : Urgency::Soon;
 }
 
-/// Certificates that are no server's: nothing but their end is looked at.
+/// For non-server certificates, where only expiry is checked.
 std::vector<Certificate> withoutRoot(const Bundle& bundle)
 {
     std::vector<Certificate> chain = bundle.certificates;
@@ -89,7 +89,7 @@ std::vector<Certificate> withoutRoot(const Bundle& bundle)
     return chain;
 }
 
-/// What needs somebody first: ended, ending and refused, then what nobody knows, then the rest.
+/// Sort key: expired, expiring and rejected first, then unknown, then the rest.
 auto orderOf(const BoardRow& row)
 {
     const bool isUrgent =

@@ -7,54 +7,54 @@
 #include <array>
 #include <optional>
 
-/// Which certificates end when, over all places that show one. Pure.
+/// When certificates expire, across all places that serve one. Pure.
 namespace quorate::certificate {
 
-/// Days before its end on which a certificate is spoken of.
+/// Reminders are due this many days before a certificate expires.
 constexpr std::array kReminderDays{30, 14, 7, 1};
 
-/// What is told of a place beforehand.
+/// What is known about a place before it is checked.
 struct Place {
     QString clusterId{}; ///< empty: an endpoint that was typed in
-    QString cluster{};   ///< its name
+    QString cluster{};   ///< the cluster's name
     QString endpoint{};  ///< "gateway.example.com:443"
     QString role{};      ///< "API server"; may be empty
     QString host{};      ///< the name that clients ask for; empty: none in particular
-    /// All places of this cluster and role are to show the same certificate, not only certificates
-    /// of the same authority.
+    /// All places with this cluster and role must serve the same certificate, not just certificates
+    /// from the same authority.
     bool isShared = false;
-    /// It is for a server that is to be trusted by whoever comes. Of others only the end counts.
+    /// Any client should be able to trust this server. If false, only expiry is checked.
     bool isPublic = true;
     bool operator==(const Place&) const = default;
 };
 
-/// What was found there.
+/// The result of checking a place.
 struct Sighting {
     Place place{};
-    QString address{};  ///< one of several behind the name
-    Bundle shown{};     ///< empty with an `error`
+    QString address{};  ///< one of the addresses that the name resolves to
+    Bundle shown{};     ///< empty if `error` is set
     QString protocol{}; ///< "TLS 1.3"
     bool asksForCertificate = false;
     std::optional<Error> error{};
 };
 
 enum class Urgency {
-    Unknown, ///< nobody could look
+    Unknown, ///< could not be checked
     Fine,
-    Soon,  ///< within the first of kReminderDays
-    Ended, ///< already
+    Soon,  ///< expires within the first of kReminderDays
+    Ended, ///< expired
 };
 
 struct BoardRow {
-    QString id{}; ///< the same for the same place in every board
+    QString id{}; ///< identifies the place; stable across boards
     Place place{};
     QString address{};
-    std::vector<Certificate> chain{}; ///< the server's first; empty with an `error`
-    std::vector<Problem> problems{};  ///< errors first; also a chain that differs from the others'
-    bool isTrusted = false;           ///< only of public places
-    /// The first end of the chain: from then on somebody refuses it.
+    std::vector<Certificate> chain{}; ///< leaf first; empty if `error` is set
+    std::vector<Problem> problems{};  ///< errors first; includes mismatches within the group
+    bool isTrusted = false;           ///< only set for public places
+    /// The earliest expiry in the chain. From then on, some clients reject it.
     TimePoint endsAt{};
-    QString endsFirst{}; ///< whose end that is, when it is not the server's own; else empty
+    QString endsFirst{}; ///< the certificate that expires first; empty if it is the leaf
     Urgency urgency = Urgency::Unknown;
     QString protocol{};
     bool asksForCertificate = false;
@@ -62,25 +62,25 @@ struct BoardRow {
     bool operator==(const BoardRow&) const = default;
 };
 
-/// Whole days until then, rounded down; negative: that long ago.
+/// Whole days until `end`, rounded down; negative if it is in the past.
 [[nodiscard]] int daysUntil(TimePoint end, TimePoint now);
-/// The smallest of kReminderDays that has been reached; 0: it has ended; nullopt: none yet.
+/// The smallest of kReminderDays that has been reached; 0: expired; nullopt: none yet.
 [[nodiscard]] std::optional<int> reminderOf(TimePoint end, TimePoint now);
 
-/// Why clients refuse a certificate that has not ended; null: they do not.
+/// Why clients reject an unexpired certificate; null if they accept it.
 [[nodiscard]] const Problem* refusalOf(const BoardRow& row);
 
-/// What is to be said of one place. `authorities` are trusted there besides the system's.
+/// Builds the row for one place. `authorities` are trusted in addition to the system roots.
 [[nodiscard]] BoardRow boardRow(const Sighting& sighting,
                                 const std::vector<Certificate>& authorities, TimePoint now);
-/// The rows of one moment, the most urgent first, each with what it has in another way than those
-/// that belong together with it.
+/// Sorts the rows of one scan, most urgent first. Adds a problem to each row that differs from the
+/// rest of its group.
 [[nodiscard]] std::vector<BoardRow> arranged(std::vector<BoardRow> rows);
 
-/// iCalendar (RFC 5545): one event a certificate at its end, with an alarm on each of
-/// kReminderDays.
+/// iCalendar (RFC 5545): one event per certificate expiry, with an alarm for each of kReminderDays.
 [[nodiscard]] QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now);
-/// RFC 4180 with a heading line, UTF-8. No cell begins with what a spreadsheet takes for a formula.
+/// RFC 4180 with a header row, UTF-8. Cells are escaped so spreadsheets do not run them as
+/// formulas.
 [[nodiscard]] QByteArray toCsv(const std::vector<BoardRow>& rows, TimePoint now);
 
 } // namespace quorate::certificate

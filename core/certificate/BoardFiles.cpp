@@ -4,7 +4,7 @@
 #include <QDateTime>
 #include <QMap>
 
-/// The board as files for other programs.
+/// Exports the board as iCalendar and CSV.
 namespace quorate::certificate {
 namespace {
 
@@ -25,7 +25,7 @@ QString escaped(QString text)
         .replace(QLatin1Char('\n'), QLatin1String("\\n"));
 }
 
-/// Folds it where it is too long, never within a character.
+/// Folds long lines, never in the middle of a character.
 void addLine(QByteArray& out, const QString& line)
 {
     QByteArray rest = line.toUtf8();

@@ -13,33 +13,33 @@ struct x509_st; // OpenSSL's X509
 
 namespace quorate::certificate {
 
-/// One X.509 certificate as a value. `der` is the certificate; all else is read from it, texts as
-/// visibleText writes them.
+/// An X.509 certificate as a value. All fields are derived from `der`. Strings have been passed
+/// through visibleText.
 struct Certificate {
     QByteArray der;
-    QByteArray sha256;  ///< of `der`
-    QString name;       ///< what a sentence calls it: the CN, else the first name, else `subject`
-    QString subject;    ///< "CN = www.example.org, O = Example"
-    QString issuer;     ///< as `subject`
-    QString issuerName; ///< as `name`
-    QStringList names;  ///< DNS and IP names that it is for; not the CN
-    QStringList issuerUrls; ///< where it says that its issuer's certificate is (AIA)
+    QByteArray sha256;      ///< of `der`
+    QString name;           ///< display name: the CN, else the first of `names`, else `subject`
+    QString subject;        ///< "CN = www.example.org, O = Example"
+    QString issuer;         ///< same format as `subject`
+    QString issuerName;     ///< the issuer's display name
+    QStringList names;      ///< DNS names and IP addresses covered; excludes the CN
+    QStringList issuerUrls; ///< where to download the issuer's certificate (AIA)
     QString serial;         ///< hexadecimal
     QString key;            ///< "EC P-256", "RSA 2048", "ED25519"
-    QByteArray publicPart;  ///< of the key; the private one has the same
+    QByteArray publicPart;  ///< used to match the private key
     QString signature;      ///< "ecdsa-with-SHA256"
     TimePoint notBefore;
     TimePoint notAfter;
-    bool isAuthority = false;        ///< may issue others
+    bool isAuthority = false;        ///< may issue certificates
     bool isSelfIssued = false;       ///< subject and issuer are the same
-    std::shared_ptr<x509_st> parsed; ///< for OpenSSL, so that it is parsed once; never changed
+    std::shared_ptr<x509_st> parsed; ///< cached OpenSSL object; never modified
     bool operator==(const Certificate& other) const { return der == other.der; }
 };
 
-/// A private key that was read and, where it had to be, decrypted.
+/// A parsed private key, decrypted if necessary.
 struct PrivateKey {
     Secret pkcs8; ///< DER, not encrypted
-    QString kind; ///< as Certificate::key
+    QString kind; ///< same format as Certificate::key
     QByteArray publicPart;
     [[nodiscard]] bool belongsTo(const Certificate& certificate) const
     {
@@ -47,19 +47,19 @@ struct PrivateKey {
     }
 };
 
-/// Something that a person should know, one sentence each. `code` is stable.
+/// A finding for the user. `text` and `cure` are one sentence each. `code` is stable.
 struct Problem {
     QString code;
     QString text;
     QString cure;
-    bool isError = false; ///< it is why a certificate is not trusted, or why something was not read
+    bool isError = false; ///< makes a certificate untrusted or the input unreadable
     bool operator==(const Problem&) const = default;
 };
 
-/// What a file, a paste or a handshake brought. Whoever has neither a certificate nor a key finds a
-/// problem.
+/// The contents of a file, pasted text or a handshake. If there is neither a certificate nor a key,
+/// `problems` says why.
 struct Bundle {
-    std::vector<Certificate> certificates{}; ///< as they came, each once
+    std::vector<Certificate> certificates{}; ///< in input order, without duplicates
     std::vector<PrivateKey> keys{};
     std::vector<Problem> problems{};
     bool isOrdered = true; ///< a server would send them in this order; false for PKCS#7 and PKCS#12

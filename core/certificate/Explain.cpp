@@ -178,8 +178,7 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
                                  QStringLiteral("Renew both by then")));
         }
     }
-    std::size_t next =
-        0; // in the order of a path, each of its certificates is found behind the last
+    std::size_t next = 0; // counts the path's certificates that appear in order
     for (const Certificate& certificate : bundle.certificates) {
         next += next < path.size() && certificate.sha256 == path[next].sha256 ? 1 : 0;
     }

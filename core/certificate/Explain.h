@@ -4,7 +4,7 @@
 #include "core/certificate/Judge.h"
 #include "core/certificate/X509.h"
 
-/// Inside this folder: OpenSSL's answer, and its words for people.
+/// Internal: OpenSSL's verification result and its explanation for users.
 namespace quorate::certificate::detail {
 
 struct Objection {
@@ -13,14 +13,14 @@ struct Objection {
     Certificate certificate{};
 };
 
-/// From the server's certificate as far up as its issuers are known.
+/// The chain from the leaf up to the last known issuer.
 struct Path {
     bool isTrusted = false;
     std::vector<Objection> objections{};
     std::vector<Certificate> certificates{};
 };
 
-/// Errors first: why it is not trusted, then what else a person should know of it.
+/// Returns the reasons why the path is not trusted, followed by any warnings.
 [[nodiscard]] std::vector<Problem> explain(const Path& path, const Bundle& bundle,
                                            const Question& question);
 [[nodiscard]] Problem onlyKeys();

@@ -17,7 +17,7 @@ namespace {
     if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
     }
-    // No more room than the file needs, since all of it is wiped.
+    // Allocate no more than the file needs, because the whole buffer is wiped.
     QByteArray bytes = file.read(std::min<qint64>(file.size(), ReadLimits::kBytesMax + 1));
     Bundle bundle = readBundle(bytes, password);
     wipeBytes(bytes);
@@ -31,7 +31,7 @@ void nameFile(Bundle& bundle, const QString& path)
     }
 }
 
-/// A README beside certificates is no mistake; an encrypted key is one, and what only Java reads.
+/// Ignores unrelated files such as a README. Encrypted keys and Java key stores are still reported.
 void forgetStrangers(Bundle& bundle)
 {
     if (bundle.certificates.empty() && bundle.keys.empty()) {

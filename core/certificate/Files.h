@@ -6,16 +6,16 @@
 
 namespace quorate::certificate {
 
-/// Our own bound for one folder; /etc/ssl/certs has 300.
+/// Our own limit per folder; /etc/ssl/certs has 300 files.
 constexpr int kFilesMax = 2000;
 
-/// What files and folders hold together, each certificate and key once. Problems name their file
-/// when there are several; files of a folder that hold nothing of the kind are passed over. Storage
-/// "unreadable-file" for what was named and cannot be read.
+/// Reads files and folders into one bundle, without duplicates. With several files, each problem
+/// names its file. Unrelated files in a folder are skipped. Storage error "unreadable-file" if one
+/// of `paths` cannot be read.
 [[nodiscard]] Result<Bundle> readFiles(const QStringList& paths, const Secret& password = {});
-/// Those that a person wants to trust; Validation "no-authority" for a file without any.
+/// Reads certificates to trust. Validation error "no-authority" if a file contains none.
 [[nodiscard]] Result<std::vector<Certificate>> readAuthorities(const QStringList& paths);
-/// Adds what `more` has and `bundle` has not.
+/// Adds the contents of `more` to `bundle`, skipping duplicates.
 void merge(Bundle& bundle, Bundle more);
 
 } // namespace quorate::certificate

@@ -23,7 +23,7 @@ using detail::Objection;
 using detail::Path;
 using StorePtr = Owned<X509_STORE, X509_STORE_free>;
 using ContextPtr = Owned<X509_STORE_CTX, X509_STORE_CTX_free>;
-/// The stack alone: its certificates belong to the bundle.
+/// Frees only the stack; the bundle owns the certificates.
 void freeStack(STACK_OF(X509) * certificates) { sk_X509_free(certificates); }
 using CertificatesPtr = Owned<STACK_OF(X509), freeStack>;
 
@@ -33,9 +33,8 @@ void addSystemFolder(X509_STORE* store)
     X509_LOOKUP_add_dir(folder, nullptr, X509_FILETYPE_DEFAULT);
 }
 
-/// What `openssl verify` trusts when it is told no authority: the system's folder and its one file.
-/// Reading the file takes as long as 50 judgements, so it is read once, and again when one of them
-/// has changed.
+/// What `openssl verify` trusts by default: the system's CA folder and CA file. Reading the file
+/// takes as long as 50 verifications, so the store is cached until either changes.
 class SystemStore {
 public:
     [[nodiscard]] StorePtr take()
@@ -70,11 +69,11 @@ private:
 
     std::mutex m_mutex;
     StorePtr m_store;
-    QStringList m_state; ///< of the files when they were read
+    QStringList m_state; ///< state of the files when they were read
 };
 
-/// What `openssl verify -CAfile` trusts: the authorities, and the folder of the system's, but not
-/// the system's one file; that only when there are no others.
+/// What `openssl verify -CAfile` trusts: the given authorities and the system's CA folder. The
+/// system's CA file is used only if no authorities are given.
 StorePtr makeStore(const Question& question)
 {
     if (!question.onlyThese && question.authorities.empty()) {
@@ -113,7 +112,7 @@ struct Refusal {
 };
 using Refusals = std::vector<Refusal>;
 
-/// Notes what is wrong and lets OpenSSL go on, so that a person reads all of it at once.
+/// Verify callback: records the error and continues, so the user sees all problems at once.
 int note(int isGood, X509_STORE_CTX* context)
 {
     if (isGood == 0) {
@@ -124,7 +123,7 @@ int note(int isGood, X509_STORE_CTX* context)
     return 1;
 }
 
-/// The value of one that was handed to OpenSSL, or a new one of a root that it found by itself.
+/// Returns the Certificate that was passed to OpenSSL, or a new one for a root that OpenSSL found.
 Certificate valueOf(X509* x509, const Bundle& bundle, const Question& question)
 {
     for (const auto* list : {&bundle.certificates, &question.authorities}) {

@@ -6,30 +6,30 @@
 
 namespace quorate::certificate {
 
-/// For whom and when a server's certificate is to hold.
+/// The time, host and authorities to verify a server certificate against.
 struct Question {
     TimePoint at;
     QString host{};                         ///< a DNS name or an IP address; empty: any
-    std::vector<Certificate> authorities{}; ///< trusted besides the folder of the system's
-    bool onlyThese = false;                 ///< the system's do not count
+    std::vector<Certificate> authorities{}; ///< trusted in addition to the system folder
+    bool onlyThese = false;                 ///< ignore the system roots
 };
 
 struct Verdict {
     bool isTrusted = false;
-    std::vector<Problem> problems{};  ///< errors first; a trusted one may have others
-    std::vector<Certificate> chain{}; ///< the server's first, each followed by its issuer, no root
+    std::vector<Problem> problems{};  ///< errors first; may hold warnings even if trusted
+    std::vector<Certificate> chain{}; ///< leaf first, then each issuer; no root
 };
 
-/// "2027-01-31", "2027-01-31T12:00:00Z", or seconds since 1970, as openssl has them. Validation
-/// error.
+/// Parses "2027-01-31", "2027-01-31T12:00:00Z", or seconds since 1970 as used by openssl. Anything
+/// else is a Validation error.
 [[nodiscard]] Result<TimePoint> timeFrom(const QString& text);
 
-/// The server's certificate among others: the one that a key belongs to, else the first that issued
-/// no other. Null when there is none.
+/// Finds the server certificate: the one that matches a key, else the first that issued no other.
+/// Returns null if there is none.
 [[nodiscard]] const Certificate* findLeaf(const Bundle& bundle);
 
-/// Would a TLS client trust a server with these certificates? The answer is that of `openssl verify
-/// -purpose sslserver`; the problems say more than it does.
+/// Would a TLS client trust a server with these certificates? The result matches `openssl verify
+/// -purpose sslserver`, but the problems give more detail.
 [[nodiscard]] Verdict judge(const Bundle& bundle, const Question& question);
 
 } // namespace quorate::certificate

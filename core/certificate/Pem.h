@@ -7,17 +7,16 @@
 
 namespace quorate::certificate::detail {
 
-/// What stands between "-----BEGIN LABEL-----" and "-----END LABEL-----". May hold a key: whoever
-/// takes `der` wipes it.
+/// The content between "-----BEGIN LABEL-----" and "-----END LABEL-----". It may be a key, so the
+/// caller must wipe `der`.
 struct PemBlock {
     QByteArray label;
-    QByteArray
-        headers; ///< of a key that is encrypted in the old way ("DEK-Info: …"); lines end in \n
+    QByteArray headers; ///< for legacy key encryption ("DEK-Info: …"); lines end in \n
     QByteArray der;     ///< empty: the base64 is damaged
-    bool isCut = false; ///< its end is missing
+    bool isCut = false; ///< the END line is missing
 };
 
-/// Takes a text apart, block by block, wherever they stand in it and however its lines end.
+/// Finds PEM blocks anywhere in a text, one at a time. Accepts any line endings.
 class PemScanner {
 public:
     explicit PemScanner(const QByteArray& text)
@@ -30,7 +29,7 @@ private:
     qsizetype m_at = 0;
 };
 
-/// Base64 with any white space in it; empty when it is something else.
+/// Decodes base64, ignoring whitespace. The result is empty if the input is invalid.
 [[nodiscard]] QByteArray fromBase64(QByteArrayView text);
 
 } // namespace quorate::certificate::detail

@@ -15,13 +15,13 @@ namespace {
 
 constexpr char kSequence = 0x30; ///< the first byte of all DER that is read here
 
-/// Blocks that stand beside keys and certificates and say nothing that is needed.
+/// Blocks that often accompany keys and certificates and can be ignored.
 bool isCompanion(const QByteArray& label)
 {
     return label == "EC PARAMETERS" || label == "DH PARAMETERS" || label == "X509 CRL";
 }
 
-/// Text that Windows saved with two bytes a character. A PEM text has one byte of each only.
+/// Narrows UTF-16 text as saved by Windows. PEM is ASCII, so dropping zero bytes is enough.
 QByteArray narrowed(const QByteArray& bytes)
 {
     QByteArray out = bytes;
@@ -31,7 +31,7 @@ QByteArray narrowed(const QByteArray& bytes)
     return out;
 }
 
-/// What Java wrote until its version 9: JKS, and JCEKS.
+/// Key store formats that Java wrote before version 9: JKS and JCEKS.
 bool isJavaStore(const QByteArray& bytes)
 {
     return bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce");
@@ -51,7 +51,7 @@ void freeSafes(STACK_OF(PKCS7) * safes) { sk_PKCS7_pop_free(safes, PKCS7_free); 
 using BagsPtr = Owned<STACK_OF(PKCS12_SAFEBAG), freeBags>;
 using SafesPtr = Owned<STACK_OF(PKCS7), freeSafes>;
 
-constexpr int kDepthMax = 4; ///< of bags in bags; programs write one level
+constexpr int kDepthMax = 4; ///< nesting of bags; real programs write one level
 
 template <typename Parameters, typename Read>
 qint64 roundsIn(const ASN1_TYPE* value, Read read)
@@ -64,8 +64,7 @@ qint64 roundsIn(const ASN1_TYPE* value, Read read)
     return parameters ? ASN1_INTEGER_get(parameters->iter) : 0;
 }
 
-/// How often a cipher's key is derived from the password; 0 when it does not say, negative when the
-/// number is beyond all bounds.
+/// The iteration count of the key derivation; 0 if not specified, negative if out of range.
 qint64 roundsOf(const X509_ALGOR* algorithm)
 {
     using Pbe = Owned<PBEPARAM, PBEPARAM_free>;
@@ -107,7 +106,7 @@ void Reader::readText(const QByteArray& text)
     if (isPem) {
         return;
     }
-    QByteArray inner = fromBase64(text); // as a Kubernetes secret has it, for one
+    QByteArray inner = fromBase64(text); // for example, from a Kubernetes secret
     if (inner.startsWith(kSequence)) {
         readDer(inner);
     } else if (inner.contains("-----BEGIN ") || isJavaStore(inner)) {
@@ -141,7 +140,7 @@ void Reader::readOldKey(PemBlock& block)
         addLocked(QStringLiteral("private key"));
         return;
     }
-    // OpenSSL asks for at most `size` bytes; a longer password is none that it wrote.
+    // OpenSSL accepts at most `size` bytes, so it cannot have encrypted with a longer password.
     const auto answer = [](char* out, int size, int, void* password) {
         const QByteArray& word = static_cast<const Secret*>(password)->reveal();
         return word.size() > size ? -1 : int(std::copy(word.begin(), word.end(), out) - out);
@@ -178,7 +177,7 @@ bool Reader::readCertificates(const QByteArray& der)
     const unsigned char* end = at + der.size();
     bool found = false;
     while (at < end && !isFull()) {
-        // A "TRUSTED CERTIFICATE" is followed by what it is trusted or rejected for.
+        // A "TRUSTED CERTIFICATE" is followed by its trust settings.
         X509Ptr certificate(d2i_X509_AUX(nullptr, &at, end - at));
         if (!certificate) {
             certificate.reset(d2i_X509(nullptr, &at, end - at));
@@ -202,7 +201,7 @@ bool Reader::readKey(const QByteArray& der)
     return key != nullptr;
 }
 
-/// What people often take for a certificate.
+/// Recognises files that are often mistaken for a certificate.
 bool Reader::readOther(const QByteArray& der)
 {
     const unsigned char* at = raw(der);
@@ -383,7 +382,7 @@ std::optional<Reader::Word> Reader::wordOf(PKCS12* file)
     }
     const ASN1_INTEGER* rounds = nullptr;
     PKCS12_get0_mac(nullptr, nullptr, nullptr, &rounds, file);
-    const std::array<Word, 2> words{given, Word{}}; // without a password: the empty one, then none
+    const std::array<Word, 2> words{given, Word{}}; // without a password: try empty, then null
     const std::size_t count = m_password.isEmpty() ? 2 : 1;
     for (std::size_t at = 0; at < count; ++at) {
         if (!spend(rounds != nullptr ? ASN1_INTEGER_get(rounds) : 1)) {

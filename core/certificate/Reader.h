@@ -10,11 +10,10 @@
 
 #include <optional>
 
-/// Inside this folder: what readBundle collects while it reads.
+/// Internal: the parser behind readBundle.
 namespace quorate::certificate::detail {
 
-/// Makes ciphers available, while it lives, that OpenSSL 3 keeps apart since they are weak: RC2,
-/// RC4, DES.
+/// For its lifetime, enables the weak ciphers in OpenSSL 3's legacy provider: RC2, RC4, DES.
 using OldCiphers = Owned<OSSL_PROVIDER, OSSL_PROVIDER_unload>;
 [[nodiscard]] OldCiphers oldCiphers();
 
@@ -26,7 +25,7 @@ public:
     [[nodiscard]] Bundle take();
 
     void readText(const QByteArray& text);
-    /// Certificates behind one another, or one of anything else. False when it is none of these.
+    /// Reads concatenated certificates or one object of another kind. False if unrecognised.
     bool readDer(const QByteArray& der);
 
 private:
@@ -39,7 +38,7 @@ private:
     bool readPkcs12(const QByteArray& der);
     bool readOther(const QByteArray& der);
 
-    struct Word { ///< a password as PKCS#12 knows them: none is another than an empty one
+    struct Word { ///< a PKCS#12 password: null and empty are different
         const char* text = nullptr;
         int size = 0;
     };
@@ -54,10 +53,10 @@ private:
     void addProblem(const char* code, const QString& text, const QString& cure);
     void addLocked(const QString& what);
     [[nodiscard]] bool isFull() const;
-    /// Whether the file may have its key derived that many times more.
+    /// Charges key derivation rounds to the file's budget. Returns false if it is exceeded.
     [[nodiscard]] bool spend(qint64 rounds);
     [[nodiscard]] bool spend(const X509_ALGOR* algorithm);
-    /// What `attempt` decrypts, if need be with old ciphers, which is told once.
+    /// Runs `attempt` and retries with legacy ciphers on failure. Their use is reported once.
     template <typename Attempt>
     [[nodiscard]] auto decrypt(Attempt attempt)
     {

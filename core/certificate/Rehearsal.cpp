@@ -21,7 +21,7 @@ bool isTrusted(const Bundle& candidate, const QString& host, std::vector<Certifi
     return judge(candidate, {now, host, std::move(authorities)}).isTrusted;
 }
 
-/// Who is asked for trust at the upper end of a chain.
+/// The authority at the top of a chain.
 QString authorityOf(const std::vector<Certificate>& chain)
 {
     return chain.empty() ? QString() : chain.back().issuerName;
@@ -80,7 +80,7 @@ void checkNames(const RehearsalInput& input, Rehearsal& out)
     }
 }
 
-/// A name that only the present certificate has: somebody may come by it, though nobody said so.
+/// Checks for names that only the current certificate covers. Clients may still use them.
 void checkFormerNames(const RehearsalInput& input, Rehearsal& out)
 {
     QStringList lost;
@@ -140,8 +140,8 @@ void checkSharing(const RehearsalInput& input, Rehearsal& out)
     }
 }
 
-/// Problems of the certificate that no client forgives. That its root is unknown here is another
-/// thing: a place's forecast says who trusts it.
+/// Problems that no client tolerates. An unknown root is not one of them: each place's forecast
+/// says who trusts it.
 bool forbids(const Problem& problem)
 {
     return problem.isError && problem.code != QLatin1String("unknown-authority")

@@ -6,12 +6,12 @@
 /// What would happen if a cluster served another certificate. Pure.
 namespace quorate::certificate {
 
-/// A name by which somebody comes.
+/// A name that clients use to connect.
 struct NeededName {
     QString name{};
     QString who{};             ///< "users of the cluster", "users who open node-3 directly"
-    bool isRequired = true;    ///< without it nobody should go on
-    bool inCommonName = false; ///< the product wants it as CN too
+    bool isRequired = true;    ///< blocks the change if it is missing
+    bool inCommonName = false; ///< the product also requires it as the CN
     bool operator==(const NeededName&) const = default;
 };
 struct NameCheck {
@@ -27,7 +27,7 @@ struct NameCheck {
 
 enum class Outlook { Good, Doubtful, Bad };
 
-/// One place with the certificate in question.
+/// The expected result of serving the candidate at one place.
 struct Forecast {
     BoardRow now{}; ///< what it serves at present
     Outlook outlook = Outlook::Good;
@@ -37,11 +37,11 @@ struct Forecast {
 
 struct Rehearsal {
     std::vector<Certificate> chain{}; ///< as it would be served: in order, without the root
-    QString key{};                   ///< kind of the key that belongs to it; empty: it is not there
-    std::vector<Problem> problems{}; ///< of the certificate itself; errors forbid it
+    QString key{};                    ///< type of the matching key; empty: the key is missing
+    std::vector<Problem> problems{};  ///< with the certificate itself; errors are blocking
     std::vector<NameCheck> names{};
     std::vector<Forecast> places{};
-    QStringList blocking{}; ///< why it should not be applied, a sentence each
+    QStringList blocking{}; ///< reasons not to apply it, one sentence each
     QStringList warnings{};
     [[nodiscard]] bool isGood() const { return blocking.isEmpty(); }
     bool operator==(const Rehearsal&) const = default;
@@ -50,21 +50,21 @@ struct Rehearsal {
 struct RehearsalInput {
     std::vector<NeededName> names{};
     std::vector<BoardRow> places{}; ///< as they are now
-    /// Endpoints that get nothing from this cluster. One that serves the same certificate now, a
-    /// web server in front of it for one, needs the new one too.
+    /// Endpoints that this cluster does not update. Any that serves the same certificate today,
+    /// such as a web server in front of the cluster, needs the new one too.
     std::vector<BoardRow> others{};
-    std::vector<Certificate>
-        authorities{}; ///< that the cluster's clients trust besides the system's
+    /// Trusted by the cluster's clients in addition to the system roots.
+    std::vector<Certificate> authorities{};
 };
 
-/// Whether clients that ask for `name`, a DNS name or an address, accept the certificate as that.
+/// Whether the certificate is valid for `name`, a DNS name or an IP address.
 [[nodiscard]] bool covers(const Certificate& certificate, const QString& name);
 
 [[nodiscard]] Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input,
                                  TimePoint now);
 
-/// What differs between two pairs, a line each, by their certificates (PEM). Keys stand there as
-/// the fingerprint of their public half, which gives nothing away.
+/// Compares two pairs by their certificates (PEM) and returns one line per difference. Keys are
+/// shown as public key fingerprints, which reveal no secret.
 [[nodiscard]] QStringList differences(const QByteArray& beforePem, const QByteArray& afterPem);
 
 } // namespace quorate::certificate

@@ -27,7 +27,7 @@ constexpr int kCommonNameMax = 64; ///< ub-common-name, RFC 5280 appendix A
 struct Kind {
     const char* name;
     KeyKind kind;
-    int bits; ///< of RSA; 0: a curve
+    int bits; ///< RSA key size; 0: elliptic curve
     const char* curve;
 };
 constexpr Kind kKinds[] = {{"ec", KeyKind::EcP256, 0, "P-256"},
@@ -43,7 +43,7 @@ KeyPtr makeKey(KeyKind wanted)
                                   : EVP_RSA_gen(static_cast<unsigned int>(kind->bits)));
 }
 
-/// What ends in a number is an address or a mistake, never a name.
+/// A name whose last label is numeric is an IP address or a mistake, never a DNS name.
 bool endsInNumber(const QString& name)
 {
     bool isNumber = false;
@@ -176,7 +176,7 @@ Secret openKeyPem(const PrivateKey& key)
 {
     QByteArray text = key.pkcs8.reveal().toBase64();
     QByteArray pem;
-    pem.reserve(text.size() + text.size() / 64 + 80); // it must not move and leave a copy
+    pem.reserve(text.size() + text.size() / 64 + 80); // reallocating would leave a copy
     pem += "-----BEGIN PRIVATE KEY-----\n";
     for (qsizetype line = 0; line < text.size(); line += 64) {
         pem += QByteArrayView(text).sliced(line, std::min<qsizetype>(64, text.size() - line));

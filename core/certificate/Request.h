@@ -18,14 +18,14 @@ struct RequestWish {
     KeyKind key = KeyKind::EcP256;
 };
 struct SigningRequest {
-    QByteArray pem{}; ///< what the authority gets; no secret
+    QByteArray pem{}; ///< sent to the authority; not secret
     PrivateKey key{};
 };
-/// Makes a new key and asks for a certificate for it (PKCS#10). Validation "bad-name" for a name
-/// that no certificate can carry. RSA takes up to a second.
+/// Generates a key and a signing request for it (PKCS#10). Validation error "bad-name" if a name is
+/// not allowed in a certificate. RSA takes up to a second.
 [[nodiscard]] Result<SigningRequest> makeRequest(const RequestWish& wish);
 
-/// PKCS#8, encrypted with AES-256; the passphrase is not empty.
+/// PKCS#8, encrypted with AES-256. The passphrase must not be empty.
 [[nodiscard]] Result<QByteArray> lockedKeyPem(const PrivateKey& key, const Secret& passphrase);
 /// PKCS#8, not encrypted.
 [[nodiscard]] Secret openKeyPem(const PrivateKey& key);

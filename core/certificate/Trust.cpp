@@ -8,14 +8,14 @@
 namespace quorate::certificate {
 namespace {
 
-/// Java's clients look at the CN where there are no other names.
+/// Java clients fall back to the CN if there are no alternative names.
 bool isFor(const Certificate& leaf, const QString& host)
 {
     return host.isEmpty() || covers(leaf, host)
            || (leaf.names.isEmpty() && leaf.name.compare(host, Qt::CaseInsensitive) == 0);
 }
 
-/// Their lists hold authorities, and single certificates of servers that nobody vouches for.
+/// A trust list holds authorities as well as individually trusted server certificates.
 TrustCell cellOf(const TrustMember& who, const TrustMember& whom, TimePoint now)
 {
     TrustCell cell{.who = who.name, .whom = whom.name};

@@ -6,32 +6,32 @@
 
 #include <optional>
 
-/// Servers that trust each other's certificates, as replication needs it. Pure.
+/// Checks whether servers trust each other's certificates, as replication requires. Pure.
 namespace quorate::certificate {
 
 struct TrustMember {
-    QString name{}; ///< what it is called here
+    QString name{}; ///< display name
     QString host{}; ///< the name or address by which the others reach it; empty: any
-    std::vector<Certificate> shown{}; ///< what it serves, its own first
-    std::optional<Error> error{};     ///< why that is not known
-    /// Its list of trusted certificates; nullopt: nobody has said what is in it.
+    std::vector<Certificate> shown{}; ///< the chain it serves, leaf first
+    std::optional<Error> error{};     ///< why the chain is unknown
+    /// The member's trusted certificates; nullopt: unknown.
     std::optional<std::vector<Certificate>> trusted{};
     bool operator==(const TrustMember&) const = default;
 };
 
 struct TrustCell {
-    /// Misnamed: its certificate is not for the host, so that nobody accepts it there.
+    /// Misnamed: the certificate does not cover the host name, so every client rejects it.
     enum class State { Trusted, Missing, Misnamed, Unknown };
     QString who{};
     QString whom{};
     State state = State::Unknown;
-    QString through{};                ///< the authority or the certificate by which it is trusted
-    QStringList names{};              ///< of a misnamed one: for what its certificate is
-    std::optional<TimePoint> until{}; ///< when that, or the server's own certificate, ends first
+    QString through{};                ///< the authority or certificate that establishes trust
+    QStringList names{};              ///< for Misnamed: the names that the certificate covers
+    std::optional<TimePoint> until{}; ///< earliest expiry of `through` and the chain
     bool operator==(const TrustCell&) const = default;
 };
 
-/// Each member's word on each other one, in the order of the list.
+/// Returns whether each member trusts each of the others, in list order.
 [[nodiscard]] std::vector<TrustCell> trustAmong(const std::vector<TrustMember>& members,
                                                 TimePoint now);
 

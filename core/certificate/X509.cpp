@@ -22,7 +22,7 @@ using BioPtr = Owned<BIO, BIO_free_all>;
 using GeneralNamesPtr = Owned<GENERAL_NAMES, GENERAL_NAMES_free>;
 using AccessPtr = Owned<AUTHORITY_INFO_ACCESS, AUTHORITY_INFO_ACCESS_free>;
 
-/// A certificate is anybody's text: nothing in it may steer a terminal or turn a line around.
+/// Certificate text is untrusted: it must not control a terminal or change the text direction.
 QString textOf(const ASN1_STRING* string)
 {
     unsigned char* utf8 = nullptr;
@@ -105,7 +105,7 @@ TimePoint timeOf(const ASN1_TIME* time)
     }
     using namespace std::chrono;
     const sys_days day = year(parts.tm_year + 1900) / (parts.tm_mon + 1)
-                         / parts.tm_mday; // tm counts from 1900 and 0
+                         / parts.tm_mday; // tm: years from 1900, months from 0
     return day + hours(parts.tm_hour) + minutes(parts.tm_min) + seconds(parts.tm_sec);
 }
 
@@ -151,7 +151,7 @@ QByteArray publicPart(const EVP_PKEY* key)
             return bytes;
         }
     }
-    std::array<unsigned char, 64> bytes{}; // 57 of Ed448
+    std::array<unsigned char, 64> bytes{}; // Ed448 needs 57
     std::size_t size = bytes.size();
     const bool hasRaw =
         key != nullptr && EVP_PKEY_get_raw_public_key(key, bytes.data(), &size) == 1;
@@ -192,7 +192,7 @@ Certificate describe(X509* x509)
     out.notAfter = timeOf(X509_get0_notAfter(x509));
     out.isAuthority = X509_check_ca(x509) != 0 || (X509_get_extension_flags(x509) & EXFLAG_CA) != 0;
     out.isSelfIssued = X509_NAME_cmp(subject, issuer) == 0;
-    ERR_clear_error(); // an extension that cannot be read is an error to OpenSSL
+    ERR_clear_error(); // an unreadable extension leaves an error in OpenSSL's queue
     return out;
 }
 

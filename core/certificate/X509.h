@@ -7,7 +7,7 @@
 #include <openssl/evp.h>
 #include <openssl/x509.h>
 
-/// Inside this folder: OpenSSL's certificates and keys, and the values that are made of them.
+/// Internal: converts OpenSSL certificates and keys to our value types.
 namespace quorate::certificate::detail {
 
 using KeyPtr = Owned<EVP_PKEY, EVP_PKEY_free>;
@@ -19,14 +19,14 @@ using X509Ptr = Owned<X509, X509_free>;
     return reinterpret_cast<const unsigned char*>(bytes.constData());
 }
 
-/// Keeps a reference to it.
+/// The result holds a reference to `x509`.
 [[nodiscard]] Certificate describe(X509* x509);
 /// "EC P-256", "RSA 2048", "ED25519".
 [[nodiscard]] QString keyText(const EVP_PKEY* key);
-/// What tells one key from all others of its kind; empty for kinds that no TLS server uses.
+/// Bytes that identify a key among keys of its type. Empty for types that no TLS server uses.
 [[nodiscard]] QByteArray publicPart(const EVP_PKEY* key);
-/// IPv6, or four numbers without leading zeros: OpenSSL takes 010.1.1.1 for 10.1.1.1, browsers take
-/// it for 8.1.1.1.
+/// True for IPv6, or IPv4 without leading zeros: OpenSSL reads 010.1.1.1 as 10.1.1.1, but browsers
+/// read it as 8.1.1.1.
 [[nodiscard]] bool isAddress(const QString& name);
 
 } // namespace quorate::certificate::detail

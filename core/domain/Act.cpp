@@ -124,7 +124,7 @@ constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
      .title = "Stop service {service}",
      .titleOn = "Stop {service} on {node}",
      .isRepeatable = true,
-     .takesNodeAway = true, // where it serves users
+     .takesNodeAway = true, // if the service serves users
      .isPermanent = true,
      .verb = "does not serve",
      .consequence = "{node} is asked to stop its service {service}. Users of that service on this "
@@ -146,7 +146,7 @@ constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
     {.name = "redeploy",
      .title = "Redeploy {kind} {namespace}/{name}",
      .scope = Scope::Cluster,
-     .limit = kLongLimit, // its instances end one after the other
+     .limit = kLongLimit, // instances stop one after another
      .consequence = "Every instance of {namespace}/{name} is started anew, a few at a time, as the "
                     "workload itself "
                     "says. Its users may have to connect again.",
@@ -177,8 +177,8 @@ constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
      .question = "Are the logs of {node} cleared?"},
 }};
 
-// The fields of each act as JSON has them, for reading and writing alike. An act without a function
-// of its own has none.
+// The JSON fields of each act, for both reading and writing. An act without its own overload has no
+// fields.
 void visitFields(auto&, auto&) {}
 void visitFields(auto& in, act::Drain& a)
 {
@@ -206,7 +206,7 @@ void visitFields(auto& in, act::Redeploy& a)
     in.text("name", a.name);
 }
 
-/// Flags and seconds only where they are given, so that a plain drain reads (and hashes) as ever.
+/// Writes flags and seconds only if set, so that a plain drain keeps its JSON form and hash.
 struct FieldWriter {
     QJsonObject& object;
     void text(const char* key, const QString& value) { object[QLatin1String(key)] = value; }
@@ -226,7 +226,7 @@ struct FieldWriter {
 };
 
 struct FieldReader {
-    /// Our own bound: a grace or a limit beyond a day is a mistake.
+    /// Our own bound: a grace period or limit longer than a day is a mistake.
     static constexpr int kDaySeconds = 24 * 3600;
 
     JsonReader& in;

@@ -13,24 +13,23 @@
 
 namespace quorate {
 
-/// Everything Quorate can ask of a node or a cluster: a closed variant. What an act is stands in
-/// one row of the table in Act.cpp (ActInfo), and its fields beside it. Each act has a probe
-/// (core/platform): after an interruption the cluster is asked what is true before anything is sent
-/// again.
+/// Everything Quorate can ask of a node or a cluster, as a closed variant. Act.cpp describes each
+/// act in one table row (ActInfo) and lists its fields. Each act has a probe (core/platform): after
+/// an interruption, the cluster's actual state is checked before anything is resent.
 namespace act {
-/// Its work moves to the other nodes, and it takes no more. The fields are for platforms that move
-/// pods: consents are never taken for granted, and what is not given leaves the pod where it is and
-/// the drain failed with its name.
+/// Move the node's work to other nodes and stop it from taking more. The fields are for platforms
+/// that move pods. Consent is never assumed: without it the pod stays where it is, and the drain
+/// fails with an error that names the pod.
 struct Drain {
-    bool unmanagedToo = false; ///< consent: pods that nobody starts again elsewhere
+    bool unmanagedToo = false; ///< consent: pods that will not be recreated elsewhere
     bool localDataToo = false; ///< consent: pods whose data on the node (emptyDir) is lost
     std::optional<int>
-        graceSeconds{};   ///< for each pod to end; nullopt: what the pod itself asks for
-    int limitSeconds = 0; ///< for all of it; 0: the platform's own limit
+        graceSeconds{};   ///< time for each pod to stop; nullopt: the pod's own setting
+    int limitSeconds = 0; ///< for the whole drain; 0: the platform's own limit
     bool operator==(const Drain&) const = default;
 };
-/// What whoever follows a drain leaves it beyond its own limit, so that it can say itself what is
-/// still there. Our own choice.
+/// Extra time that callers wait beyond a drain's own limit, so that the drain can report what is
+/// still on the node. Our own choice.
 inline constexpr Millis kDrainEnding = Seconds(30);
 struct Resume {
     bool operator==(const Resume&) const = default;
@@ -46,8 +45,7 @@ struct StagePackage {
     PackageId package{};
     bool operator==(const StagePackage&) const = default;
 };
-/// Install the staged package. Source: docs/domain.md, MSS and CM
-/// (ks_upgrade.sh).
+/// Install the staged package. Source: docs/domain.md, MSS and CM (ks_upgrade.sh).
 struct InstallPackage {
     PackageId package{};
     bool operator==(const InstallPackage&) const = default;
@@ -56,7 +54,7 @@ struct InstallPackage {
 struct LookForUpdates {
     bool operator==(const LookForUpdates&) const = default;
 };
-/// Install the online updates that it found.
+/// Install the online updates that the node found.
 struct InstallUpdates {
     bool operator==(const InstallUpdates&) const = default;
 };
@@ -83,11 +81,11 @@ struct Manual {
     QString question{};
     bool operator==(const Manual&) const = default;
 };
-/// Let the node take no new work; what runs there stays. Undone by Resume.
+/// Stop the node from taking new work; running work stays. Undone by Resume.
 struct Cordon {
     bool operator==(const Cordon&) const = default;
 };
-/// Start every instance of a workload anew, a few at a time. Kind: "deployment", "statefulset",
+/// Restart every instance of a workload, a few at a time. Kind: "deployment", "statefulset",
 /// "daemonset".
 struct Redeploy {
     QString nameSpace{};
@@ -95,16 +93,16 @@ struct Redeploy {
     QString name{};
     bool operator==(const Redeploy&) const = default;
 };
-/// Every replica becomes stand-alone, then the primary. The servers remember what they were, so
-/// that nobody has to know the passphrase for RestoreReplication.
+/// Make every replica standalone, then the primary. The servers remember their former roles, so
+/// RestoreReplication needs no passphrase.
 struct SplitReplication {
     bool operator==(const SplitReplication&) const = default;
 };
-/// The primary first, then each replica, and every way between them is tested.
+/// Restore the primary first, then each replica, and test every connection between them.
 struct RestoreReplication {
     bool operator==(const RestoreReplication&) const = default;
 };
-/// What the services of the node wrote until now is gone.
+/// Delete everything that the node's services have logged so far.
 struct ClearLogs {
     bool operator==(const ClearLogs&) const = default;
 };
@@ -116,64 +114,63 @@ using Act =
                  act::ScaleCluster, act::StartService, act::StopService, act::Manual, act::Cordon,
                  act::Redeploy, act::SplitReplication, act::RestoreReplication, act::ClearLogs>;
 
-/// Of one node, or of the cluster as a whole (then any ready node may carry it).
+/// One node, or the whole cluster (in which case any ready node may perform the act).
 struct ActTarget {
     std::optional<NodeId> node{};
     bool operator==(const ActTarget&) const = default;
 };
 
-/// What an act is, whoever carries it out. In the texts {node} stands for the node's name, and
-/// {package}, {service} and so on for the act's own fields.
+/// Describes an act, regardless of who performs it. In the texts, {node} stands for the node's
+/// name, and {package}, {service} and so on for the act's own fields.
 struct ActInfo {
     enum class Scope {
-        Node,   ///< of one node
-        Any,    ///< of a node, or of the cluster: then any ready node may carry it
-        Cluster ///< never of a node
+        Node,   ///< targets one node
+        Any,    ///< targets a node, or the cluster (then any ready node may perform it)
+        Cluster ///< never targets a node
     };
 
     const char* name = "";    ///< "install-package": stable, for plans, journals and JSON
     const char* title = "";   ///< "Install package {package}"
     const char* titleOn = ""; ///< "Stop {service} on {node}"; empty: the title, then the node
     Scope scope = Scope::Any;
-    bool isRepeatable = false;       ///< doing it twice does no more than doing it once
+    bool isRepeatable = false;       ///< doing it twice has the same effect as doing it once
     bool takesNodeAway = false;      ///< from its users: see takesVoterAway
     bool isPermanent = false;        ///< the node does not come back by itself
     bool isDestructive = false;      ///< on production the node's name has to be typed
-    const char* verb = "is updated"; ///< what the quorum sentence says of the node meanwhile
+    const char* verb = "is updated"; ///< describes the node in the quorum sentence
     Millis expected{
-        0}; ///< out of the quorum for; 0: not known. A practice cluster's speed divides it
-    Millis limit = std::chrono::minutes(5); ///< then nobody goes on following it; the same
-    /// What is sent, and what it does to users. Empty: it is only done as a part of a run.
+        0}; ///< time out of the quorum; 0: unknown. Divided by a practice cluster's speed
+    Millis limit = std::chrono::minutes(5); ///< timeout for tracking the act; scaled likewise
+    /// What is sent and how it affects users. Empty if the act only occurs as part of a run.
     const char* consequence = "";
-    const char* consequenceByHand = ""; ///< where a person does it, and Quorate watches
-    const char* instructions = "";      ///< for a person, where no platform does it by machine
-    const char* question = "";          ///< whether that is done
+    const char* consequenceByHand = ""; ///< used when a person does it and Quorate watches
+    const char* instructions = "";      ///< for a person, if the platform cannot automate it
+    const char* question = "";          ///< asks whether the instructions were carried out
 };
 const ActInfo& infoOf(const Act& value);
-/// One of each kind, in their order.
+/// One act of each kind, in variant order.
 const std::vector<Act>& everyAct();
-/// A text of ActInfo for this act and this node.
+/// Fills in an ActInfo text for this act and node.
 QString actText(const char* text, const Act& value, const QString& node = {});
 
 QString actName(const Act& value);  ///< ActInfo::name
 QString actTitle(const Act& value); ///< "Drain", "Install package mss-appliance-14.2.0"
-/// False for services that only administrators use ("ssh"). One that we do not know counts as one
-/// that users work with.
+/// False for services that only administrators use ("ssh"). An unknown service is assumed to serve
+/// users.
 bool servesUsers(const QString& service);
-/// True for acts that take what the node does from its users (the gate is asked first): drain,
+/// True for acts that make the node unavailable to its users and so must pass the gate: drain,
 /// reboot, shutdown, install package, install updates, and stopping a service that serves users.
 bool takesVoterAway(const Act& value);
-/// True when doing it twice does no more than doing it once; others are never sent again without a
-/// probe.
+/// True if the act is idempotent. Other acts are never resent without a probe.
 bool isRepeatable(const Act& value);
 QJsonObject toJson(const Act& value);
 [[nodiscard]] Result<Act> actFromJson(const QJsonObject& object);
 
-/// What is true of an act, asked of the cluster.
+/// The state of an act, according to the cluster.
 enum class ProbeOutcome {
     Done,
-    NotDone, ///< nothing of it was begun, or nothing is known to the contrary and it is not so
-    Failed,  ///< begun under the same key, and ended without it: that key only repeats this answer
+    NotDone, ///< never started, or not in effect with no sign that it was started
+    Failed,  ///< started under the same key and failed; reusing the key only repeats this result
     Running,
     Unknown
 };
@@ -183,7 +180,7 @@ struct OperationStatus {
     enum class State { Running, Succeeded, Failed } state = State::Running;
     double progress = 0; ///< 0 … 1
     QString message{};
-    QString heldUpBy{}; ///< what keeps it from getting on, where that is known: "budget shop/web …"
+    QString heldUpBy{};           ///< what blocks progress, if known: "budget shop/web …"
     std::optional<Error> error{}; ///< set when Failed
     bool operator==(const OperationStatus&) const = default;
 };

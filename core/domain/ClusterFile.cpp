@@ -14,7 +14,7 @@ namespace quorate {
 namespace {
 
 constexpr auto kFormat = "quorate-cluster/1";
-constexpr double kSpeedMax = 100'000; ///< beyond it the vendors' minutes vanish below a millisecond
+constexpr double kSpeedMax = 100'000;   ///< above this, vendor minutes shrink below a millisecond
 constexpr int kSecretScanDepthMax = 32; ///< JsonLimits::depthMax
 
 Error invalid(const QString& code, const QString& message, const QString& cure = {})
@@ -41,8 +41,7 @@ std::optional<QString> secretFieldOf(const QJsonObject& object, int depth)
     return std::nullopt;
 }
 
-/// The first field, however deep, whose name says that it holds a secret, or that holds a private
-/// key.
+/// The first field, at any depth, that is named like a secret or contains a private key.
 std::optional<QString> secretField(const QJsonValue& value, int depth)
 {
     if (depth > kSecretScanDepthMax) {
@@ -195,7 +194,7 @@ Result<ClusterFile> ClusterFile::read(const QString& path)
     if (!parsed) {
         return fail(parsed.error().withContext(path));
     }
-    // The file may be anybody's: it must not choose what else is read from this computer.
+    // The file is untrusted: it must not make us read arbitrary files on this computer.
     const QString credentials = parsed->practice ? parsed->practice->credentialsFile : QString();
     if (!credentials.isEmpty() && !liesIn(folder, credentials)) {
         return fail(invalid(QStringLiteral("credentials-elsewhere"),

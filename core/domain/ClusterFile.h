@@ -20,8 +20,7 @@ struct ClusterFileNode {
     bool operator==(const ClusterFileNode&) const = default;
 };
 
-/// Only in the file of a practice cluster: its speed and its owner-readable
-/// credentials.
+/// Only in a practice cluster's file: its speed and its owner-readable credentials.
 struct PracticeSettings {
     double speed = 1;          ///< 60 makes a vendor's 15 minutes 15 seconds
     QString credentialsFile{}; ///< absolute, resolved against the cluster file's folder; empty when
@@ -51,8 +50,8 @@ struct ClusterFile {
     /// practice cluster.
     [[nodiscard]] static Result<ClusterFile> parse(const QByteArray& text, const QString& folder);
     [[nodiscard]] static Result<ClusterFile> read(const QString& path);
-    /// Of one node ("host", "host:9443", "https://host:9443"), without an id: which cluster it
-    /// belongs to is asked when it is connected. Validation "bad-address".
+    /// Builds a cluster file with one node ("host", "host:9443", "https://host:9443") and no id.
+    /// The node's cluster is discovered on connecting. Validation error "bad-address".
     [[nodiscard]] static Result<ClusterFile> ofAddress(const QString& address);
 };
 

@@ -28,17 +28,17 @@ struct NodeRecord {
     QString address{};                       ///< host:port
     std::optional<Observation> last{};       ///< the last complete answer, however old
     std::optional<TimePoint> attemptedAt{};  ///< when we last tried
-    std::optional<Error> error{};            ///< why the last try failed; nullopt when it succeeded
+    std::optional<Error> error{};            ///< why the last attempt failed; nullopt on success
     std::optional<TimePoint> failingSince{}; ///< first failure after the last success
     bool operator==(const NodeRecord&) const = default;
 
-    /// True when the last try succeeded.
+    /// True if the last attempt succeeded.
     [[nodiscard]] bool isReachable() const { return last.has_value() && !error.has_value(); }
 };
 
-/// All we know of a cluster at one moment. Immutable once published; every node of the cluster file
-/// is in it, and every member that any node names (such a one has no address and no answer of its
-/// own).
+/// All we know about a cluster at one moment. Immutable once published. Contains every node in the
+/// cluster file, plus any other member that a node reports (these have no address and no answer of
+/// their own).
 struct ClusterSnapshot {
     ClusterIdentity identity{};
     std::vector<NodeRecord> nodes{}; ///< in the order of the cluster file
@@ -49,8 +49,8 @@ struct ClusterSnapshot {
     /// The oldest of the reachable nodes' answers; nullopt when none is reachable.
     [[nodiscard]] std::optional<TimePoint> oldestAnswer() const;
     [[nodiscard]] std::optional<TimePoint> newestAnswer() const;
-    /// Every node that has answered says of itself that it is one of a practice cluster, and there
-    /// is one. What a cluster file or a plan says of that does not count.
+    /// True if at least one node has answered and all that have report being in a practice cluster.
+    /// What a cluster file or a plan claims is ignored.
     [[nodiscard]] bool isSandbox() const;
 };
 

@@ -73,8 +73,8 @@ NodeState nodeStateFrom(const QString& text)
 }
 PeerState peerStateFrom(const QString& text)
 {
-    // A peer that its observer reports as at work (not lost) is "busy" to us, whatever the work is
-    // called.
+    // A peer that is reported as out of service but not lost counts as "busy", whatever the exact
+    // state.
     const NodeState own = nodeStateFrom(text);
     if (own == NodeState::Draining || own == NodeState::Drained || own == NodeState::Updating
         || own == NodeState::Restarting || own == NodeState::Starting || own == NodeState::NotReady

@@ -10,7 +10,7 @@ namespace quorate {
 /// The systems of docs/domain.md that this build can work with. Text: "mss", "cm", "generic".
 enum class SystemKind { Mss, Cm, Generic };
 
-/// What a node says of its own state. `Unrecognised`: it answered with a word that we do not know.
+/// The state that a node reports for itself. `Unrecognised`: a value that we do not know.
 enum class NodeState {
     Ready,
     Draining,
@@ -24,7 +24,7 @@ enum class NodeState {
     Unrecognised,
 };
 
-/// What one node says of a peer. Grace: its last contact is late, but not yet over the limit.
+/// The state that a node reports for a peer. Grace: contact is overdue, but still within the limit.
 enum class PeerState { Ready, Busy, Grace, Down, Joining, Leaving, Unknown };
 
 /// A tag that the operator gives a cluster; production asks for typed names before destructive
@@ -38,7 +38,7 @@ QString toString(NodeState value);
 QString toString(PeerState value);
 QString toString(Environment value);
 QString toString(Severity value);
-/// The inverse of toString; nullopt for a word that is not ours.
+/// The inverse of toString; nullopt for unknown text.
 std::optional<SystemKind> systemKindFrom(const QString& text);
 NodeState nodeStateFrom(const QString& text); ///< Unrecognised when unknown
 PeerState peerStateFrom(const QString& text); ///< Unknown when unknown

@@ -17,16 +17,16 @@ struct Workload {
     QString name{};
     int wanted = 0;
     int ready = 0;
-    int updated = 0;     ///< instances of its newest form
-    int restarts = 0;    ///< of all containers of its instances, since these were made
-    QStringList nodes{}; ///< where its instances are; sorted, each once
+    int updated = 0;     ///< instances on the latest revision
+    int restarts = 0;    ///< total over all its containers since the instances were created
+    QStringList nodes{}; ///< where its instances run; sorted, no duplicates
     QStringList images{};
     QString progress{}; ///< "2 of 3 new instances are available"; empty when nothing is under way
-    std::optional<TimePoint> since{}; ///< when the latest of its running instances was started
+    std::optional<TimePoint> since{}; ///< start time of its newest running instance
     bool operator==(const Workload&) const = default;
 };
 
-/// What the cluster noted about one of its objects, most often because something did not work.
+/// An event that the cluster recorded for one of its objects, usually about a failure.
 struct ClusterEvent {
     TimePoint lastAt{};
     bool warning = false;
@@ -42,7 +42,7 @@ struct ClusterEvent {
 struct Inventory {
     TimePoint takenAt{};
     std::vector<Workload> workloads{};  ///< by namespace, then name
-    std::vector<ClusterEvent> events{}; ///< the latest first
+    std::vector<ClusterEvent> events{}; ///< newest first
     bool operator==(const Inventory&) const = default;
 };
 

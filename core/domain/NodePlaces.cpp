@@ -6,8 +6,8 @@
 namespace quorate {
 namespace {
 
-/// The nodes of the cluster file stand first, wherever an answer names them; where they are more,
-/// the table knows.
+/// Cluster file nodes come first in a snapshot, wherever an answer lists them. This many are
+/// scanned before falling back to the hash table.
 constexpr std::size_t kFirstMax = 8;
 
 } // namespace

@@ -7,17 +7,17 @@
 
 namespace quorate {
 
-/// Where the nodes stand in a snapshot. The members that an answer names mostly stand in the same
-/// order: asked for them one after the other it compares one text each; else it makes a table,
-/// once. For there may be thousands, in each look anew.
+/// Finds a node's index in a snapshot. Answers usually list members in snapshot order, so a
+/// sequential lookup costs one string comparison. Otherwise a hash table is built, once. This
+/// matters because every poll may look up thousands of nodes.
 class NodePlaces {
 public:
     explicit NodePlaces(
-        const std::vector<NodeRecord>& nodes); ///< must outlive this; each id is there once
+        const std::vector<NodeRecord>& nodes); ///< must outlive this; ids must be unique
 
     /// nullopt: no such node.
     [[nodiscard]] std::optional<std::size_t> find(const NodeId& node);
-    /// The next one asked for is probably the first again.
+    /// Hints that the next lookup is probably for the first node.
     void restart() { m_next = 0; }
 
 private:
@@ -25,7 +25,7 @@ private:
 
     const std::vector<NodeRecord>& m_nodes;
     std::size_t m_next = 0;
-    QHash<QString, std::size_t> m_table; ///< empty: not needed yet
+    QHash<QString, std::size_t> m_table; ///< built on demand
 };
 
 } // namespace quorate

@@ -26,11 +26,11 @@ struct ServiceState {
     bool operator==(const ServiceState&) const = default;
 };
 
-/// What a node says of itself. `optional` = it did not say.
+/// What a node reports about itself. An empty `optional` means "not reported".
 struct NodeSelf {
     QString name{};
     NodeState state = NodeState::Unrecognised;
-    QString stateText{}; ///< the node's own word, kept for Unrecognised
+    QString stateText{}; ///< as sent by the node; kept for Unrecognised
     Version version{};
     bool voter = false;
     bool learner = false;
@@ -42,38 +42,35 @@ struct NodeSelf {
     std::optional<qint64> diskFreeBytes{};
     std::optional<qint64> diskTotalBytes{};
     std::optional<double> load{};
-    std::optional<bool> updatesAvailable{}; ///< nullopt: not looked for yet
+    std::optional<bool> updatesAvailable{}; ///< nullopt: not checked yet
     std::optional<bool> rebootNeeded{};
     QString verification{}; ///< "passed", "failed", "running", "none", or empty
     std::vector<StagedPackage> stagedPackages{};
     std::vector<ServiceState> services{};
     std::vector<Condition> conditions{};
     bool sandbox = false;
-    bool worker = false;     ///< it only runs work and does not answer for itself: this is what its
-                             ///< cluster says of it
+    bool worker = false;     ///< only runs workloads and is not queried; data is from its cluster
     bool cordoned = false;   ///< it takes no new work; a voter still votes
-    bool secondHand = false; ///< it could not be asked itself: its cluster says this of it, and
-                             ///< nothing of its vote
+    bool secondHand = false; ///< not queried directly; data is from its cluster, vote unknown
     bool operator==(const NodeSelf&) const = default;
 };
 
-/// What a node says of one member of the cluster (itself included).
+/// What a node reports about one member of the cluster (possibly itself).
 struct PeerView {
     NodeId id{};
     QString name{};
     bool voter = false;
     bool learner = false;
     PeerState state = PeerState::Unknown;
-    QString stateText{}; ///< the word that was sent
+    QString stateText{}; ///< the state as it was sent
     std::optional<Version> version{};
     std::optional<TimePoint> lastContactAt{};
     std::optional<TimePoint>
-        graceEndsAt{}; ///< of a silent node, and also of one that is heard (from its last contact)
-    bool worker =
-        false; ///< it never votes, and nobody waits for it: not part of any question of quorum
-    bool cordoned = false;               ///< it takes no new work; a voter still votes
-    QString address{};                   ///< where its observer reaches it; may be empty
-    QString roles{};                     ///< the platform's own words: "control-plane,etcd"
+        graceEndsAt{};     ///< based on the last contact; also set for a responsive node
+    bool worker = false;   ///< never votes and is never waited for; irrelevant to quorum
+    bool cordoned = false; ///< it takes no new work; a voter still votes
+    QString address{};     ///< the address that the observer uses; may be empty
+    QString roles{};       ///< as the platform names them: "control-plane,etcd"
     std::vector<Condition> conditions{}; ///< what it reported to the cluster
     bool operator==(const PeerView&) const = default;
 };
@@ -84,12 +81,12 @@ struct ClusterView {
     qint64 term = 0;
     qint64 appliedIndex = 0;
     std::vector<PeerView> members{};
-    /// What a read that needs a majority has just shown of this node: true: it has contact with
-    /// one; false: it has none, whatever else it still answers; nullopt: the platform has no such
-    /// read, or it could not tell.
+    /// Result of a quorum read on this node. True: it is in contact with a majority. False: it is
+    /// not, even if it answers other requests. nullopt: the platform has no such read, or the
+    /// result was inconclusive.
     std::optional<bool> majority{};
-    /// What would prove who votes, where this node only takes others for voters and there may be
-    /// more: "etcd's client certificate". Empty: it knows.
+    /// Set if this node can only assume who the voters are, so there may be more. Names what is
+    /// needed to prove it: "etcd's client certificate". Empty if the voters are known.
     QString proofMissing{};
     bool operator==(const ClusterView&) const = default;
 };

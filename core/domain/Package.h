@@ -26,8 +26,7 @@ struct VersionRange {
     bool operator==(const VersionRange&) const = default;
 };
 
-/// What a package says of itself: the manifest in its head. Believed only after the signature was
-/// verified.
+/// The manifest in a package's header. Trusted only after the signature has been verified.
 struct PackageManifest {
     QString name{}; ///< "mss-appliance"
     SystemKind system = SystemKind::Generic;
@@ -37,8 +36,8 @@ struct PackageManifest {
     bool operator==(const PackageManifest&) const = default;
 };
 
-/// A package file that was read to its end once: manifest, size, digest and signature judged in the
-/// same pass.
+/// A package file that has been read in full. Manifest, size, digest and signature are checked in a
+/// single pass.
 struct Package {
     QString path{};
     PackageManifest manifest{};
@@ -51,7 +50,7 @@ struct Package {
     [[nodiscard]] PackageId id() const;
 };
 
-/// A package that lies on a node, as the node lists it.
+/// A package stored on a node, as the node lists it.
 struct StagedPackage {
     PackageId id{};
     QString name{};
@@ -59,7 +58,7 @@ struct StagedPackage {
     qint64 sizeBytes = 0;
     QByteArray sha256{}; ///< as the node computed it
     bool verified = false;
-    QString problem{}; ///< why not, when not verified
+    QString problem{}; ///< the reason, if not verified
     bool operator==(const StagedPackage&) const = default;
 };
 

@@ -10,7 +10,7 @@ WorkerViews workersIn(const ClusterSnapshot& snapshot)
     WorkerViews workers;
     workers.views.assign(snapshot.nodes.size(), nullptr);
     for (const NodeRecord& record : snapshot.nodes) {
-        // Who has a majority knows what is; what others say of workers they only remember.
+        // A node with a majority has current data on the workers; others only have old data.
         const auto rank = [](const Observation& answer) {
             const auto& majority = answer.cluster.majority;
             return std::pair(majority.value_or(false) ? 2 : majority ? 0 : 1, answer.observedAt);

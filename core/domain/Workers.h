@@ -5,18 +5,18 @@
 
 namespace quorate {
 
-/// The workers as the newest answer of any reached node has them, of one that has a majority where
-/// one has: they have nothing of their own to ask. Points into the snapshot that it was made from;
-/// one pass, for there may be thousands.
+/// Workers cannot be queried directly, so they are taken from the newest answer of a reachable
+/// node, preferably one with a majority. Points into the source snapshot. Built in one pass,
+/// because there may be thousands.
 struct WorkerViews {
-    const Observation* by = nullptr; ///< that answer; null: no node is reached
-    /// One for each node of the snapshot, in its order; null when the node has answered for itself,
-    /// or is no worker that is known.
+    const Observation* by = nullptr; ///< the answer used; null if no node is reachable
+    /// One entry per node, in snapshot order; null if the node answered for itself or is not a
+    /// known worker.
     std::vector<const PeerView*> views{};
 };
 WorkerViews workersIn(const ClusterSnapshot& snapshot);
 
-/// What a member reported to its cluster, in one line; empty: nothing.
+/// The problems that a member reported to its cluster, on one line; empty if none.
 QString troublesOf(const PeerView& view);
 
 } // namespace quorate

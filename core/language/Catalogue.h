@@ -10,19 +10,19 @@
 
 namespace quorate::language {
 
-/// A text of ours, and how another language says it.
+/// A source text and its translation.
 struct Message {
-    QString context{}; ///< the folder that it is in; for people who translate
+    QString context{}; ///< the source folder; a hint for translators
     QString source{};  ///< English
-    /// One; of a text with "%n" the one for 1 and the one for all other numbers. Empty: none yet.
+    /// One translation, or singular and plural if the source contains "%n". Empty: untranslated.
     QStringList texts{};
     bool operator==(const Message&) const = default;
 };
 using Catalogue = std::vector<Message>;
 
-/// Of Qt Linguist's form (*.ts). What is marked as unfinished there has no texts.
+/// Parses a Qt Linguist file (*.ts). Messages marked as unfinished get no texts.
 [[nodiscard]] Result<Catalogue> readCatalogue(const QByteArray& ts);
-/// `code`: "de".
+/// `code` is a language code, such as "de".
 [[nodiscard]] QByteArray writeCatalogue(const Catalogue& catalogue, const QString& code);
 
 } // namespace quorate::language

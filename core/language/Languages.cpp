@@ -65,7 +65,7 @@ QString languageOfSystem()
 void speak(const QString& code)
 {
     const QString spoken = code.isEmpty() ? languageOfSystem() : code;
-    const QLocale system = QLocale::system(); // whose dates and numbers are kept where they fit
+    const QLocale system = QLocale::system(); // keep its formats if the language matches
     const auto wanted = QLocale(spoken).language();
     const bool fits =
         system.language() == wanted || (spoken == kEnglish && system.language() == QLocale::C);
@@ -75,7 +75,7 @@ void speak(const QString& code)
     if (spoken == kEnglish) {
         return;
     }
-    auto* ofQt = new QTranslator(app); // for its own dialogs, where it is installed
+    auto* ofQt = new QTranslator(app); // for Qt's own dialogs, if installed
     if (ofQt->load(QStringLiteral("qtbase_") + spoken,
                    QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
         QCoreApplication::installTranslator(ofQt);

@@ -9,17 +9,17 @@ namespace quorate::language {
 
 struct Language {
     QString code{}; ///< "de"
-    QString name{}; ///< as those who speak it call it
+    QString name{}; ///< the language's native name
 };
 /// English first.
 [[nodiscard]] std::vector<Language> languages();
 
-/// By LC_ALL, LC_MESSAGES and LANG as all programs of a terminal, elsewhere as the system says; one
-/// of languages(), English where nothing fits.
+/// Uses LC_ALL, LC_MESSAGES and LANG like other terminal programs, otherwise the system setting.
+/// Returns a code from languages(); falls back to English.
 [[nodiscard]] QString languageOfSystem();
 
-/// What the application says from now on is in this language, with the dates and numbers that go
-/// with it; a window that is there already keeps its texts. `code`: empty for that of the system.
+/// Sets the application's language, including date and number formats. Existing windows keep their
+/// texts. An empty `code` selects the system language.
 void speak(const QString& code);
 
 } // namespace quorate::language

@@ -12,13 +12,13 @@
 namespace quorate::language {
 namespace {
 
-constexpr int kDepthMax = 5;         ///< phrases in gaps of phrases
-constexpr int kReadingsMax = 3000;   ///< of parts of one text; about 10 ms
-constexpr int kPlacesMax = 8;        ///< where a text is tried to be cut in two, for each mark
-constexpr qsizetype kSaidMax = 5000; ///< texts; a window shows some hundred
-constexpr int kLettersOfWeak = 4;    ///< "%1 on %2" fits by chance, too
+constexpr int kDepthMax = 5;         ///< nesting of phrases
+constexpr int kReadingsMax = 3000;   ///< substrings parsed per text; about 10 ms
+constexpr int kPlacesMax = 8;        ///< split positions tried per separator
+constexpr qsizetype kSaidMax = 5000; ///< cached texts; a window shows a few hundred
+constexpr int kLettersOfWeak = 4;    ///< "%1 on %2" can match by accident
 
-/// Between sentences and parts of sentences, the strongest first.
+/// Separators between sentences and clauses, strongest first.
 const char* const kMarks[] = {"\n", "  ", ". ", "; ", " · ", ": ", " (", ") ", ", "};
 
 bool isLetter(QChar character) { return character.isLetter(); }
@@ -38,7 +38,7 @@ QStringList wordsOf(QStringView text)
     return words;
 }
 
-/// Words that stand whole in it: one that touches a gap may go on there.
+/// Returns complete words only. A word that touches a gap may continue inside it.
 QStringList wholeWordsOf(const QStringList& literals)
 {
     QStringList words;
@@ -55,16 +55,16 @@ QStringList wholeWordsOf(const QStringList& literals)
     return words;
 }
 
-/// A part of a sentence that is put behind or before something: " is a voter", ", %1 needed",
-/// "Cluster file: ".
+/// Whether the phrase is a suffix, such as " is a voter" or ", %1 needed". In contrast, "Cluster
+/// file: " is a prefix.
 bool leansBack(const QString& phrase)
 {
     return !phrase.isEmpty()
            && (phrase.front().isSpace() || QStringLiteral(",;:.)").contains(phrase.front()));
 }
 
-/// Where each literal stands in `text`, and so what the gaps hold; nullopt when it does not fit.
-/// Each is taken where it comes first, or, `fromEnd`, last.
+/// Locates the literals in `text` and returns the contents of the gaps; nullopt if there is no
+/// match. Uses the first occurrence of each literal, or the last if `fromEnd` is set.
 std::optional<QStringList> heldBy(const QString& text, const QStringList& literals, bool fromEnd)
 {
     const QString& first = literals.front();
@@ -83,7 +83,7 @@ std::optional<QStringList> heldBy(const QString& text, const QStringList& litera
         const qsizetype before = fromEnd ? 0 : places[size_t(at - 1)] + literals.at(at - 1).size();
         const qsizetype end = fromEnd ? places[size_t(at + 1)] : places.back();
         const qsizetype room = end - literal.size();
-        // Two gaps side by side: one of them holds all.
+        // With two adjacent gaps, one gets all the text.
         const qsizetype found = literal.isEmpty() ? (fromEnd ? end : before)
                                 : room < before   ? -1
                                 : fromEnd         ? text.lastIndexOf(literal, room)
@@ -106,7 +106,7 @@ std::optional<QStringList> heldBy(const QString& text, const QStringList& litera
 
 } // namespace
 
-/// Each part of a text is read once.
+/// Caches results so that each substring is parsed once.
 struct Phrasebook::Work {
     QHash<QString, Reading> known{};
     int left = kReadingsMax;
@@ -125,7 +125,7 @@ Phrasebook::Phrasebook(const std::vector<Phrase>& phrases)
             m_words.insert(word.toLower());
         }
     }
-    // What is in the other language already stays so, but for what its gaps hold.
+    // Text that is already translated stays unchanged, except for the contents of its gaps.
     for (const Phrase& phrase : phrases) {
         add({phrase.to, phrase.to});
     }
@@ -140,7 +140,7 @@ void Phrasebook::add(const Phrase& phrase)
     }
     const bool leads = leansBack(phrase.from);
     const bool trails = phrase.from.back().isSpace();
-    if (trails && !phrase.from.front().isSpace()) { // also when nothing follows
+    if (trails && !phrase.from.front().isSpace()) { // also match when nothing follows
         add({phrase.from.trimmed(), phrase.to.trimmed()});
     }
     std::map<QString, int> numbers;
@@ -214,7 +214,7 @@ QString Phrasebook::translated(const QString& text) const
     return said;
 }
 
-/// Parts with another character in them are names: "node-1".
+/// Tokens that contain non-letters, such as "node-1", count as names.
 int Phrasebook::ownWordsIn(const QString& text) const
 {
     return int(std::ranges::count_if(text.split(QLatin1Char(' ')), [this](const QString& word) {
@@ -234,7 +234,7 @@ Phrasebook::Reading Phrasebook::read(const QString& text, Work& work, int depth)
     if (const auto known = work.known.constFind(text); known != work.known.constEnd()) {
         return *known;
     }
-    // What stands around it is not part of it: what is behind first, then what is before.
+    // Strip surrounding spaces and full stops: trailing ones first, then leading ones.
     const auto isAround = [](QChar c) { return c.isSpace() || c == QLatin1Char('.'); };
     qsizetype last = text.size();
     while (isAround(text.at(last - 1))) {
@@ -251,7 +251,7 @@ Phrasebook::Reading Phrasebook::read(const QString& text, Work& work, int depth)
         tryPhrases(text, best, work, depth);
         tryParts(text, best, work, depth);
     }
-    if (best.phrases == 0 && text.front().isUpper()) { // it begins a sentence, the phrase does not
+    if (best.phrases == 0 && text.front().isUpper()) { // may be capitalised to start a sentence
         Reading small = read(text.front().toLower() + text.mid(1), work, depth - 1);
         if (small.phrases > 0 && small.isBetterThan(best)) {
             small.text[0] = small.text.front().toUpper();
@@ -298,7 +298,7 @@ Phrasebook::Reading Phrasebook::fill(const Gapped& phrase, const QStringList& he
         if (isWeak && inner.words > 0) {
             return {{}, std::numeric_limits<int>::max(), 0};
         }
-        // Rather a sentence beside this phrase than one in its gap.
+        // Prefer a parse with a sentence next to this phrase over one with it inside a gap.
         const bool isCut = text.contains(QLatin1String(". ")) || text.contains(QLatin1String(", "))
                            || (isWeak && isLong);
         made.unread += inner.unread;
@@ -313,7 +313,7 @@ Phrasebook::Reading Phrasebook::fill(const Gapped& phrase, const QStringList& he
     return made;
 }
 
-/// Cut in two at one mark, at each of its places; where there are many, at all of them at once.
+/// Tries splitting in two at each occurrence of a separator. If there are many, splits at all.
 void Phrasebook::tryParts(const QString& text, Reading& best, Work& work, int depth) const
 {
     for (const char* const each : kMarks) {

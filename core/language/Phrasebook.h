@@ -10,11 +10,10 @@
 
 namespace quorate::language {
 
-/// Says finished sentences in another language. It knows the phrases that programs make sentences
-/// of ("%1 of %2 voters ready"), finds those that a text was made from, also several one after the
-/// other and one in the gap of another, and puts their translations together in the same way. Of
-/// all ways to read a text it takes the one that leaves the fewest letters unread: names, numbers,
-/// and what it does not know, which stay as they are.
+/// Translates sentences that are already formatted. It finds the phrases that a text was built from
+/// ("%1 of %2 voters ready"), even if they are concatenated or nested in a gap (a placeholder), and
+/// combines their translations in the same way. It picks the parse that leaves the fewest letters
+/// unmatched. Names, numbers and unknown text stay unchanged.
 class Phrasebook {
 public:
     struct Phrase {
@@ -22,28 +21,28 @@ public:
         QString to{};
     };
     explicit Phrasebook(const std::vector<Phrase>& phrases);
-    [[nodiscard]] QString translated(const QString& text) const; ///< from any thread
+    [[nodiscard]] QString translated(const QString& text) const; ///< thread-safe
 
 private:
-    /// What stands between gaps, and the gaps.
+    /// A phrase split into literal text and gaps.
     struct Pattern {
         QStringList literals{};  ///< one more than gaps
-        std::vector<int> gaps{}; ///< each a number: the same name, the same number
+        std::vector<int> gaps{}; ///< ids; gaps with the same name share an id
     };
     struct Gapped {
         Pattern from{};
         Pattern to{};
-        int letters = 0;        ///< that are its own
-        bool isFromEnd = false; ///< it is put behind something: what stands last is it
+        int letters = 0;        ///< letters in the literal text
+        bool isFromEnd = false; ///< a suffix phrase: match its last occurrence
     };
     struct Reading {
         QString text{};
-        int unread = 0;  ///< letters
-        int phrases = 0; ///< it was read as; fewer are better
-        int words = 0;   ///< left unread though they are ours: no names
+        int unread = 0;  ///< unmatched letters
+        int phrases = 0; ///< phrases matched; fewer is better
+        int words = 0;   ///< unmatched words found in m_words, so not names
         [[nodiscard]] bool isBetterThan(const Reading& other) const;
     };
-    struct Work; ///< what is known while one text is read
+    struct Work; ///< state while one text is parsed
 
     void add(const Phrase& phrase);
     void index();
@@ -56,10 +55,10 @@ private:
 
     QHash<QString, QString> m_whole; ///< phrases without gaps, without their full stop
     std::vector<Gapped> m_gapped;
-    QSet<QString> m_words;                     ///< of all phrases, in small letters: no names
-    QHash<QString, std::vector<int>> m_byWord; ///< of m_gapped, by the rarest word that each has
+    QSet<QString> m_words;                     ///< words of all phrases, lower case; not names
+    QHash<QString, std::vector<int>> m_byWord; ///< indices into m_gapped, by rarest word
     mutable QMutex m_mutex;
-    mutable QHash<QString, QString> m_said; ///< lately: most texts are shown again each second
+    mutable QHash<QString, QString> m_said; ///< cache: most texts are redrawn every second
 };
 
 } // namespace quorate::language

@@ -5,14 +5,13 @@
 
 namespace quorate {
 
-/// A text of core, a node, a file or a server as a person is shown it: in his language as far as it
-/// is ours, and as visibleText (core/base/VisibleText.h) writes it. Shown already, it stays as it
-/// is.
+/// Prepares text from core, a node, a file or a server for display. Applies visibleText
+/// (core/base/VisibleText.h) and translates our own phrases. Applying it twice changes nothing.
 [[nodiscard]] QString shownText(const QString& text);
 /// The same for texts of several lines.
 [[nodiscard]] QString shownLines(const QString& text);
-/// Where no name can stand, as on a button. Single words are said in his language only here:
-/// elsewhere "Test" may be a cluster.
+/// For text that cannot be a name, such as a button label. Only this function translates single
+/// words; elsewhere "Test" may be the name of a cluster.
 [[nodiscard]] QString shownWord(const QString& text);
 
 } // namespace quorate

@@ -16,7 +16,7 @@ bool isPredicate(const QString& source)
     return verb.match(source).hasMatch();
 }
 
-/// "What happened; what to do": an error has them as two texts.
+/// Errors store "What happened; what to do" as two texts, so add each half too.
 void addHalves(const QString& source, const QString& text, std::vector<Phrasebook::Phrase>& phrases)
 {
     const QString mark = QStringLiteral("; ");
@@ -35,7 +35,7 @@ std::vector<Phrasebook::Phrase> phrasesOf(const Catalogue& catalogue)
     std::vector<Phrasebook::Phrase> phrases;
     for (const Message& message : catalogue) {
         if (!message.source.trimmed().contains(QLatin1Char(' '))) {
-            continue; // a node may be called so
+            continue; // a single word could be a node's name
         }
         for (const QString& text : message.texts) {
             phrases.push_back({message.source, text});
@@ -67,7 +67,7 @@ QString Translator::translate(const char* context, const char* sourceText,
     if (std::strcmp(context, kFinished) == 0) {
         return m_phrases.translated(source);
     }
-    if (std::strcmp(context, "QShortcut") == 0) { // names of keys, which are read back
+    if (std::strcmp(context, "QShortcut") == 0) { // key names, which are parsed again
         return {};
     }
     const QStringList texts = m_texts.value(source);

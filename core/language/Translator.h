@@ -8,8 +8,8 @@
 
 namespace quorate::language {
 
-/// What `tr` and `shownText` ask once it is installed in the application. A text has one
-/// translation, wherever it stands: contexts are for people.
+/// Serves `tr` and `shownText` once installed in the application. A text has the same translation
+/// everywhere; contexts are only hints for translators.
 class Translator final : public QTranslator {
 public:
     explicit Translator(const Catalogue& catalogue, QObject* parent = nullptr);
@@ -22,10 +22,10 @@ private:
     Phrasebook m_phrases;
 };
 
-/// The context by which a finished sentence is asked for.
+/// The context used to translate an already formatted sentence.
 inline constexpr const char* kFinished = "finished";
 
-/// What finished sentences are read by.
+/// The phrases used to parse formatted sentences.
 [[nodiscard]] std::vector<Phrasebook::Phrase> phrasesOf(const Catalogue& catalogue);
 
 } // namespace quorate::language

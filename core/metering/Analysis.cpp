@@ -9,7 +9,7 @@
 namespace quorate::metering {
 namespace {
 
-constexpr int kWeeksMin = 8; ///< our own bound: fewer points make any line
+constexpr int kWeeksMin = 8; ///< our own limit: fewer points give no reliable trend
 
 using Seeker = std::pair<quint32, quint32>; // user and product
 
@@ -27,7 +27,7 @@ std::vector<std::pair<double, double>> wholePeriods(const PeakTable& table, cons
     return points;
 }
 
-/// Student's t for nine of ten (Cornish and Fisher's expansion of the normal one).
+/// Student's t for a 90% interval (Cornish-Fisher expansion of the normal quantile).
 double studentT(int freedom)
 {
     constexpr double z = 1.645;
@@ -117,7 +117,7 @@ WhatIf whatIf(const Usage& usage, const Groups& groups, const Selection& selecti
               quint32 licences, const Zone& zone, const TurnedAway& others)
 {
     const Sessions& sessions = usage.sessions();
-    std::vector<bool> isOut(sessions.size()); // never began
+    std::vector<bool> isOut(sessions.size()); // refused in this simulation
     std::set<qint64> days;
     WhatIf result;
     quint32 level = 0;
@@ -132,7 +132,7 @@ WhatIf whatIf(const Usage& usage, const Groups& groups, const Selection& selecti
         }
         return false;
     };
-    std::queue<qint64> leaving; // when those of the others who got in do
+    std::queue<qint64> leaving; // end times of admitted users from `others`
     std::size_t next = 0;
     const auto moveTo = [&](qint64 time) {
         for (;;) {
@@ -180,7 +180,7 @@ std::vector<Activity> activity(const Usage& usage, const Groups& groups, const S
             all[groups.ofSum[at]].usedMs += sum.usedMs;
         }
     }
-    // What a session that is left used before is in the sums.
+    // The sums already include what the remaining sessions used before `sumsUntil`.
     const qint64 usedFrom = groups.ofSum.empty() ? from : std::max(from, usage.sumsUntil());
     const std::size_t last = usage.sessionAt(selection.until.value_or(kNever));
     for (std::size_t at = 0; at < last; ++at) {

@@ -5,20 +5,21 @@
 
 namespace quorate::metering {
 
-/// What became of somebody who was refused.
+/// What happened to the user after a denial.
 struct DenialFate {
-    std::optional<qint64> gotInAt{}; ///< within the time that was given; nothing: a true denial
-    std::size_t wish = 0; ///< tries of one user for one product that follow each other share it
+    std::optional<qint64> gotInAt{}; ///< within the time limit; nullopt: a true denial
+    std::size_t wish = 0;            ///< shared by one user's consecutive attempts for one product
     [[nodiscard]] bool isTrue() const { return !gotInAt; }
 };
-/// Programs ask for several versions or pools in turn: in so soon, nobody was turned away.
+/// Programs try several versions or pools in turn. A user who gets in this soon was not turned
+/// away.
 constexpr qint64 kAtOnceMs = 10'000;
-constexpr qint64 kWithinMs = 10 * 60'000; ///< as long as a session may be silent, unless told
-/// One for each denial, in their order. Both have the same names.
+constexpr qint64 kWithinMs = 10 * 60'000; ///< default: as long as a session may be silent
+/// Returns one result per denial, in order. `denials` and `usage` must share their name tables.
 [[nodiscard]] std::vector<DenialFate> judgeDenials(const Usage& denials, const Usage& usage,
                                                    qint64 withinMs = kWithinMs);
 
-/// Who was turned away: when each first tried, and how long he would have stayed, as others did.
+/// Users who were turned away: the time of each first attempt, and the mean session length.
 struct TurnedAway {
     std::vector<qint64> at{};
     qint64 stayMs = 0;
@@ -26,11 +27,10 @@ struct TurnedAway {
 [[nodiscard]] TurnedAway turnedAway(const Usage& denials, const Usage& usage,
                                     const Selection& selection);
 
-/// What a pool of another size would have meant for all sessions that belong to a group, and for
-/// those who were turned away.
+/// The effect of a different pool size on all grouped sessions and on users who were turned away.
 struct WhatIf {
-    qint64 refused = 0; ///< who would not have got in
-    int days = 0;       ///< on which that was so
+    qint64 refused = 0; ///< attempts that would have been refused
+    int days = 0;       ///< days with at least one refusal
     bool operator==(const WhatIf&) const = default;
 };
 [[nodiscard]] WhatIf whatIf(const Usage& usage, const Groups& groups, const Selection& selection,
@@ -45,29 +45,29 @@ struct Activity {
 [[nodiscard]] std::vector<Activity> activity(const Usage& usage, const Groups& groups,
                                              const Selection& selection);
 
-/// The mean of the hourly peaks for each hour of the week, Monday first; negative where there are
-/// no data. `hourly` has one group besides none.
+/// The mean hourly peak for each hour of the week, Monday first; negative if there is no data.
+/// `hourly` must have one group besides group 0.
 using HeatMap = std::array<std::array<double, 24>, 7>;
 [[nodiscard]] HeatMap heatMap(const PeakTable& hourly, const Usage& usage, const Zone& zone);
 
-/// When a pool will not be enough, from its weekly peaks.
+/// Predicts from the weekly peaks when a pool will run out.
 struct Forecast {
     enum class Kind {
         TooShort,  ///< fewer than eight whole weeks
-        Reached,   ///< it is not enough already
-        Uncertain, ///< the peaks do not grow, or scatter too much to say that they do
-        Far,       ///< enough for longer than the data reach back
+        Reached,   ///< the pool is already too small
+        Uncertain, ///< the peaks do not grow, or vary too much to tell
+        Far,       ///< further ahead than the data goes back
         At,
     };
     Kind kind = Kind::TooShort;
-    int weeks = 0;       ///< that it rests on
+    int weeks = 0;       ///< weeks of data used
     qint64 at = 0;       ///< milliseconds since 1970, UTC
-    qint64 earliest = 0; ///< nine times out of ten it lies between these, if the growth stays
+    qint64 earliest = 0; ///< with `latest`: the 90% interval, if growth continues
     qint64 latest = 0;
 };
 [[nodiscard]] Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences);
 
-/// What a pool had at a moment; 0 when nobody has said it.
+/// The size of a pool at a given time; 0 if unknown.
 [[nodiscard]] int licencesAt(const Usage& usage, const QString& pool, qint64 at);
 
 } // namespace quorate::metering

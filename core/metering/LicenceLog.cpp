@@ -11,21 +11,21 @@
 // The debug log of a FlexNet licence server:
 //   9:00:01 (mlm) OUT: "MATLAB" jdoe@ws12  (2 licenses)
 //   9:40:00 (mlm) DENIED: "MATLAB" pete@ws13  (Licensed number of users already reached. (-4,342))
-// Its lines have no date. Now and then one says it: (lmgrd) TIMESTAMP 3/15/2024.
+// Lines have no date, except for an occasional (lmgrd) TIMESTAMP 3/15/2024.
 
 namespace quorate::metering::detail {
 namespace {
 
-constexpr int kLicencesMax = 10'000; ///< at once; more is a damaged line
+constexpr int kLicencesMax = 10'000; ///< per line; more means that the line is corrupt
 
-/// Daemons write their lines within moments of each other, not always in order. Our own bound.
+/// Daemons may write their lines slightly out of order. Our own limit.
 constexpr qint64 kDisorderMs = 60'000;
 
-/// What one licence that was taken is known by when it is given back.
+/// Matches a check-in to its check-out.
 using Key = std::array<quint32, 3>; // user, machine, product
 
-/// Follows the lines of one log. Times are local and relative to the first day until the log has
-/// named a date; until `finish` a session has their places in `m_times`.
+/// Parses one log line by line. Times are local, and relative to the first day until the log gives
+/// a date. Until `finish`, a session's start and end are indices into `m_times`.
 class LogReader {
 public:
     LogReader(const ReadOptions& options, Collector& into)
@@ -45,11 +45,11 @@ public:
         const qint64 clock = match.capturedView(1).toInt() * kHourMs
                              + match.capturedView(2).toInt() * qint64(60'000)
                              + match.capturedView(3).toInt() * qint64(1000);
-        if (clock + kHourMs < m_clock) { // less: the clocks were put back
+        if (clock + kHourMs < m_clock) { // past midnight; a smaller jump is a clock change
             ++m_day;
         }
         if (m_clock < 0
-            || clock - m_clock < kDayMs - kDisorderMs) { // else a late line of the day before
+            || clock - m_clock < kDayMs - kDisorderMs) { // else a late line from the previous day
             m_clock = clock;
         }
         if (match.capturedView(4).isEmpty()) {
@@ -70,7 +70,7 @@ public:
         const Zone& zone = m_options.zone;
         qint64 before = 0;
         for (qint64& time :
-             m_times) { // of an hour that comes twice, the order of the lines tells which
+             m_times) { // in a repeated hour, line order decides which occurrence is meant
             const Zone::Utc utc = zone.toUtc(time + *m_firstDay * kDayMs);
             time = utc.seen == Zone::Seen::Twice && utc.time + kDisorderMs < before ? utc.second
                                                                                     : utc.time;
@@ -132,13 +132,13 @@ private:
         if (!m_firstDay) {
             m_firstDay = day - m_day;
         }
-        m_day = day - *m_firstDay; // after days without a line
+        m_day = day - *m_firstDay; // days may have passed without a line
         if (text.contains(QLatin1String("started on"))) {
             cutAll();
         }
     }
 
-    /// A server that starts has given no licence yet.
+    /// Ends all open sessions: a server that has just started has no licences checked out.
     void cutAll()
     {
         for (auto& [key, sessions] : m_open) {
@@ -215,9 +215,9 @@ private:
     std::vector<Session> m_ended;
     std::vector<Session> m_denied;
     std::optional<qint64> m_firstDay = m_options.firstDay;
-    qint64 m_day = 0;            ///< from the first line
-    qint64 m_clock = -1;         ///< before the first line
-    std::vector<qint64> m_times; ///< of the lines that tell of use
+    qint64 m_day = 0;            ///< days since the first line
+    qint64 m_clock = -1;         ///< -1 before the first line
+    std::vector<qint64> m_times; ///< timestamps of the usage lines
     qint64 m_lastUse = 0;
     std::vector<Session> m_strays;
     qint64 m_cut = 0;

@@ -5,7 +5,7 @@
 #include <QDate>
 #include <QRegularExpression>
 
-// What `lmstat -a` prints of the moment:
+// The current status as printed by `lmstat -a`:
 //   Flexible License Manager status on Fri 3/15/2024 10:33
 //   Users of MATLAB:  (Total of 100 licenses issued;  Total of 2 licenses in use)
 //       jdoe ws12 /dev/pts/3 (v39) (lic1/27000 1101), start Fri 3/15 9:12, 2 licenses
@@ -41,7 +41,7 @@ public:
             static_cast<void>(m_into.idOf(field::Host, m_server.toStdString()));
         } else if (const auto found = pool.match(text); found.hasMatch()) {
             m_product = found.captured(1);
-            // Known also when nobody uses it: whoever did has ended.
+            // Register the product even if it is unused, so that its open sessions get closed.
             static_cast<void>(m_into.idOf(field::Product, m_product.toStdString()));
             m_into.reading().pools.push_back(
                 {m_product, m_into.reading().seenAt.value_or(0), found.capturedView(2).toInt()});
@@ -65,7 +65,7 @@ private:
     void add(const QRegularExpressionMatch& match, qint64 line)
     {
         const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
-        // The year is not said: the last time that this day was.
+        // No year is given, so use the most recent occurrence of this date.
         QDate day(m_today.year(), number(4), number(5));
         if (!day.isValid() || day > m_today) {
             day = QDate(m_today.year() - 1, number(4), number(5));

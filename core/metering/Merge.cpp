@@ -38,7 +38,7 @@ std::set<Identity> identitiesOf(const Sessions& sessions)
     return all;
 }
 
-/// Reads sorted sessions group by group: those that differ in their end only.
+/// Iterates over sorted sessions in groups that differ only in their end.
 class EndGroups {
 public:
     explicit EndGroups(const Sessions& sessions)
@@ -48,7 +48,7 @@ public:
     }
     [[nodiscard]] bool atEnd() const { return m_ends.empty(); }
     [[nodiscard]] const Session& first() const { return m_first; }
-    [[nodiscard]] std::vector<qint64>& ends() { return m_ends; } ///< in their order
+    [[nodiscard]] std::vector<qint64>& ends() { return m_ends; } ///< sorted
     void next()
     {
         m_ends.clear();
@@ -90,11 +90,11 @@ std::vector<qint64> mergedEnds(const std::vector<qint64>& stored, std::vector<qi
     incoming.erase(std::unique(incoming.begin(), incoming.end()), incoming.end());
     std::vector<qint64> news;
     std::ranges::set_difference(incoming, stored, std::back_inserter(news));
-    std::vector<qint64> before; // and are not in the file
+    std::vector<qint64> before; // stored ends that are not in the file
     std::ranges::set_difference(stored, incoming, std::back_inserter(before));
     std::vector<qint64> ends = stored;
     const bool opensAgain = !news.empty() && news.back() == kNever && !before.empty();
-    if (opensAgain) { // an older file: it has ended since
+    if (opensAgain) { // an older file: the session has ended since
         news.pop_back();
     }
     if (!news.empty() && !before.empty() && before.back() == kNever) {

@@ -9,7 +9,7 @@ namespace {
 constexpr std::array<const char*, field::Own> kFieldNames{
     "user", "machine", "address", "host", "product", "version", "pool", "reason", "nth"};
 
-constexpr QChar kBetween = u'\x1f'; ///< "unit separator": no name has it
+constexpr QChar kBetween = u'\x1f'; ///< "unit separator": never part of a name
 
 /// What Windows-1252 has where Latin-1 has control characters (0x80 to 0x9f).
 constexpr char16_t kWindows1252[] = u"\u20ac\u0081\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030"
@@ -22,7 +22,7 @@ QString withCluster(const QString& pool, const QString& cluster)
     return QStringLiteral("%1 (%2)").arg(pool, cluster);
 }
 
-/// Bytes of the UTF-8 character at the front of `raw`; 0 when there is none.
+/// The length in bytes of the first UTF-8 character in `raw`; 0 if it is invalid.
 qsizetype characterSize(std::string_view raw)
 {
     const auto lead = uchar(raw.front());

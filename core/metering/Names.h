@@ -12,7 +12,7 @@
 
 namespace quorate::metering {
 
-/// The texts that one field has had, by number; 0 is the empty one.
+/// The distinct values of one field, by id. Id 0 is the empty string.
 class NameTable {
 public:
     [[nodiscard]] quint32 size() const { return quint32(m_ends.size()); }
@@ -26,7 +26,7 @@ public:
         const std::string_view found = utf8(id);
         return QString::fromUtf8(found.data(), qsizetype(found.size()));
     }
-    /// The number that the text gets; whoever appends knows that it is new.
+    /// Returns the new id. The caller must ensure that the text is not in the table yet.
     quint32 append(std::string_view utf8);
 
 private:
@@ -34,11 +34,12 @@ private:
     std::vector<std::size_t> m_ends{0};
 };
 
-/// Pools of one name in two clusters are two. What field::Pool has, and all that tells pools apart,
-/// is a key: of a cluster's pool its name with the cluster's id behind it, of a file's its name.
+/// Identifies a pool; this is what field::Pool stores. Pools with the same name in two clusters are
+/// distinct, so the key is the name followed by the cluster id. For a pool from a file, it is just
+/// the name.
 struct PoolKey {
     QString name{};
-    QString cluster{}; ///< empty: a file told of it
+    QString cluster{}; ///< empty: the pool comes from a file
     [[nodiscard]] static PoolKey from(const QString& text);
     [[nodiscard]] QString text() const;
     bool operator==(const PoolKey&) const = default;
@@ -46,35 +47,35 @@ struct PoolKey {
 
 struct Names {
     std::array<NameTable, kFieldsMax> tables;
-    QStringList attributes; ///< the first belongs to the field that comes after our own
-    std::map<QString, QString> clusters{}; ///< what they are called, by id
+    QStringList attributes;                ///< names of the fields from field::Own onwards
+    std::map<QString, QString> clusters{}; ///< cluster names, by id
 
     [[nodiscard]] QString text(int field, quint32 id) const
     {
         return tables[std::size_t(field)].text(id);
     }
-    /// "user", "product", or what an attribute is called; -1 when nothing is.
+    /// Looks up "user", "product" or an attribute name. Returns -1 if there is no such field.
     [[nodiscard]] int fieldCalled(const QString& name) const;
     [[nodiscard]] QString nameOf(int field) const;
     /// "CAD"; "CAD (gateway-prod)" where several pools have that name.
     [[nodiscard]] QString shownPool(const QString& key) const;
-    /// Of the cluster that has the pool; empty: a file told of it.
+    /// The name of the pool's cluster; empty if the pool comes from a file.
     [[nodiscard]] QString clusterOf(const QString& key) const;
-    /// The keys of all pools of that name; "CAD (gateway-prod)" is one of them.
+    /// The keys of all pools with this name. "CAD (gateway-prod)" selects just one.
     [[nodiscard]] QStringList poolsCalled(const QString& name) const;
-    /// The same keys; one that is nobody's any more, as a saved report may have it, stands for all
-    /// pools of its name.
+    /// Returns `keys`, replacing each outdated key (from a saved report, for example) with the keys
+    /// of all pools of that name.
     [[nodiscard]] QStringList poolsMeant(const QStringList& keys) const;
     [[nodiscard]] int fieldCount() const { return field::Own + int(attributes.size()); }
 };
 
-/// Finds the numbers of texts as they stand in files, and gives new ones to those that are new.
+/// Maps raw text from files to ids, and assigns ids to new texts.
 class NameFinder {
 public:
     explicit NameFinder(NameTable& table);
-    /// `raw` may be UTF-8 or Windows-1252 and is cleaned: no spaces around it, accents composed.
+    /// `raw` may be UTF-8 or Windows-1252. It is trimmed, and accents are composed.
     quint32 idOf(std::string_view raw);
-    /// Texts in which a character was no UTF-8 and was taken for Windows-1252.
+    /// The number of texts with invalid UTF-8 that was read as Windows-1252.
     [[nodiscard]] int strayCount() const { return m_strays; }
 
 private:
@@ -92,7 +93,7 @@ private:
     int m_strays = 0;
 };
 
-/// Text of a file in UTF-8; bytes that are none are taken for Windows-1252, and `isMixed` is set.
+/// Decodes UTF-8. Invalid bytes are read as Windows-1252 and set `isMixed`.
 [[nodiscard]] QString decoded(std::string_view raw, bool* isMixed = nullptr);
 
 } // namespace quorate::metering

@@ -11,8 +11,8 @@ namespace quorate::metering {
 
 static_assert(Q_BYTE_ORDER == Q_LITTLE_ENDIAN, "columns are kept as bytes, the lowest first");
 
-/// Whole numbers, each in as few bytes as the greatest of them needs: a column that holds nothing
-/// but 0 takes no room at all. Ten million sessions fit into memory this way.
+/// A column of integers, each stored in as few bytes as the largest needs. An all-zero column takes
+/// no space. This lets ten million sessions fit in memory.
 class Packed {
 public:
     [[nodiscard]] std::size_t size() const { return m_size; }
@@ -32,7 +32,7 @@ public:
         ++m_size;
     }
     void append(const Packed& other);
-    /// Ready for `count` numbers as wide as those that are there.
+    /// Reserves space for `count` numbers at the current width.
     void reserve(std::size_t count) { m_bytes.reserve(count * m_width + kSlack); }
 
     void writeTo(QByteArray& bytes) const;

@@ -9,10 +9,10 @@ namespace quorate::metering {
 namespace {
 
 constexpr std::size_t kGroupsMax = 65'535;
-constexpr std::size_t kPartPeriods = 1000;    ///< of one thread
-constexpr std::size_t kPartChanges = 100'000; ///< of one thread, at least
+constexpr std::size_t kPartPeriods = 1000;    ///< per thread
+constexpr std::size_t kPartChanges = 100'000; ///< minimum per thread
 
-/// Which numbers of a field are chosen.
+/// The selected name ids of one field.
 struct Chosen {
     int field = 0;
     std::vector<quint16> ids; ///< 1 or 0
@@ -35,13 +35,13 @@ std::vector<Chosen> chosenOf(const Usage& usage, const Selection& selection)
     return all;
 }
 
-/// Gives the same number to the same texts.
+/// Assigns a group number to each distinct combination of names.
 class GroupNumbers {
 public:
     explicit GroupNumbers(Groups& groups)
         : m_groups(groups)
     {}
-    /// 0 when there are too many.
+    /// Returns 0 if there are too many groups.
     quint16 of(const std::vector<quint32>& names)
     {
         const std::lock_guard lock(m_mutex);
@@ -67,9 +67,9 @@ private:
     bool m_isFull = false;
 };
 
-constexpr std::size_t kTableMax = 1 << 20; ///< combinations of names for which a group is kept
+constexpr std::size_t kTableMax = 1 << 20; ///< name combinations in the group lookup table
 
-/// The sums that answer a question about the selection and these fields; nothing when none do.
+/// The kind of sum that can answer a query with this selection and these fields; nullopt if none.
 std::optional<HourSum::Of> sumsFor(const Selection& selection, std::vector<int> fields)
 {
     for (const auto& [field, texts] : selection.only) {
@@ -102,10 +102,11 @@ void groupSums(Groups& groups, GroupNumbers& numbers, const Usage& usage,
 }
 
 using Changes = std::span<const Usage::Change>;
-/// Moves the `level` of each group through the changes, and raises its `peak` with it.
+/// Applies the changes to each group's `level` and updates its `peak`.
 using Follow = std::function<void(Changes changes, qint32* level, qint32* peak)>;
 
-/// For one group, as of a chart: its figures stay in registers. `step(change)` is 1, 0 or -1.
+/// Fast path for a single group, as in a chart: the counters stay in registers. `step(change)`
+/// returns 1, 0 or -1.
 template <typename Step>
 Follow followOne(Step step)
 {
@@ -123,7 +124,7 @@ Follow followOne(Step step)
     };
 }
 
-/// Before `sumsUntil` sums take the place of the sessions, of which few are left.
+/// Before `sumsUntil`, uses the sums instead of the few remaining sessions.
 void addSums(PeakTable& table, const Usage& usage, const Groups& groups)
 {
     const std::size_t width = table.groups;
@@ -142,8 +143,8 @@ void addSums(PeakTable& table, const Usage& usage, const Groups& groups)
         while (period < table.periods() && table.bounds[period + 1] <= hour) {
             ++period;
         }
-        // When in its hour the peak was is not known: it counts for each period that the hour
-        // touches.
+        // The exact time of the peak is unknown, so it counts for every period that overlaps the
+        // hour.
         for (std::size_t each = period;
              each < table.periods() && table.bounds[each] < hour + kHourMs; ++each) {
             for (std::size_t group = 1; group < width; ++group) {
@@ -165,8 +166,7 @@ PeakTable peaksBy(const Follow& follow, const Usage& usage, const Groups& groups
         return table;
     }
     const qint64 first = usage.sums().empty() ? table.bounds.front() : usage.sumsUntil();
-    std::vector<std::size_t> from(periods
-                                  + 1); // of the changes of each period, and the last one's end
+    std::vector<std::size_t> from(periods + 1); // each period's first change, plus the end
     eachInParallel(periods / kPartPeriods + 1, [&](std::size_t part) {
         for (auto at = part * kPartPeriods; at < (part + 1) * kPartPeriods && at <= periods; ++at) {
             from[at] = usage.changeAt(std::max(table.bounds[at], first));
@@ -175,8 +175,8 @@ PeakTable peaksBy(const Follow& follow, const Usage& usage, const Groups& groups
     const auto changes = [&usage](std::size_t begin, std::size_t end) {
         return std::span(usage.changes()).subspan(begin, end - begin);
     };
-    // Each thread follows some periods as if nothing had been in use before; what was is added
-    // then. Part 0 is what was before the first period.
+    // Each thread processes some periods starting from level 0; the real starting level is added
+    // afterwards. Part 0 covers the time before the first period.
     const std::size_t parts =
         std::clamp<std::size_t>((from.back() - from.front()) / kPartChanges, 1, periods);
     std::vector<std::vector<qint32>> level(parts + 1, std::vector<qint32>(width));
@@ -225,7 +225,7 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
     }
     inParallel(sessions.size(), [&](std::size_t first, std::size_t last) {
         quint16* const marks = groups.ofSession.data();
-        for (const Chosen& each : chosen) { // without a branch, which no processor could foresee
+        for (const Chosen& each : chosen) { // branchless: a branch would be unpredictable
             for (std::size_t at = first; at < last; ++at) {
                 marks[at] &= each.ids[sessions.name(each.field, at)];
             }
@@ -238,7 +238,7 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
         }
         std::vector<quint16> quick(combinations <= kTableMax ? combinations : 0);
         std::vector<quint32> names(by.size());
-        const bool isByOne = by.size() == 1 && !quick.empty(); // the usual question
+        const bool isByOne = by.size() == 1 && !quick.empty(); // the common case
         for (std::size_t at = first; at < last; ++at) {
             if (const quint16 known = isByOne ? quick[sessions.name(by.front(), at)] : 0) {
                 marks[at] *= known;
@@ -301,8 +301,8 @@ PeakTable totalPeaks(const Usage& usage, const Selection& selection, std::vector
         groupSums(groups, numbers, usage, chosen, {}, *of);
     }
     const Sessions& sessions = usage.sessions();
-    // What each change adds, as two bits with a sign, by Change::bits: -1 and +1 for each chosen
-    // session.
+    // The delta of each change as a signed 2-bit value, indexed by Change::bits: -1 and +1 for each
+    // selected session.
     constexpr std::size_t kPerWord = 8;
     constexpr quint32 kAllChosen = 0xDDDD'DDDD;
     std::vector<quint32> steps((sessions.size() + kPerWord - 1) / kPerWord, kAllChosen);

@@ -5,22 +5,20 @@
 
 namespace quorate::metering {
 
-/// What a report is about.
+/// The time range and filters of a report.
 struct Selection {
-    std::optional<qint64> from{};  ///< in use or begun since then; milliseconds since 1970, UTC
-    std::optional<qint64> until{}; ///< and before then
-    /// Field → texts, one of which it has. All fields must fit.
+    std::optional<qint64> from{};  ///< in use at or after this time; ms since 1970, UTC
+    std::optional<qint64> until{}; ///< and before this time
+    /// Field → allowed values. A session must match every field.
     std::map<int, QStringList> only{};
     bool operator==(const Selection&) const = default;
 };
 
-/// To which group each session belongs: 0 is none, the others are told apart by their texts in the
-/// fields `by`.
+/// Assigns sessions to groups by their values in the fields `by`. Group 0 means not selected.
 struct Groups {
     std::vector<quint16> ofSession{};
-    std::vector<std::vector<quint32>>
-        names{}; ///< by group, then by field; the first stands for none
-    /// Of each of the usage's sums; empty when they cannot tell: they know pools and products only.
+    std::vector<std::vector<quint32>> names{}; ///< by group, then by field; includes group 0
+    /// The group of each hourly sum. Empty if a field other than pool or product is needed.
     std::vector<quint16> ofSum{};
     [[nodiscard]] std::size_t size() const { return names.size(); }
 };
@@ -31,7 +29,7 @@ struct Groups {
 /// The most that was in use at once, for each period and group.
 struct PeakTable {
     std::vector<qint64> bounds{}; ///< where the periods begin, and the end of the last one
-    std::size_t groups = 0;       ///< with the first, which stands for none
+    std::size_t groups = 0;       ///< including group 0
     std::vector<quint32> peaks{}; ///< by period, then by group
 
     [[nodiscard]] std::size_t periods() const { return bounds.empty() ? 0 : bounds.size() - 1; }
@@ -40,22 +38,22 @@ struct PeakTable {
         return peaks[period * groups + group];
     }
 };
-/// Of what was in use within `bounds`; a session that began before counts, too. Where there are
-/// only sums and a group has several of an hour, it is at most what they are together.
+/// The peaks within `bounds`, including sessions that began earlier. Where only sums remain and a
+/// group has several for one hour, their total is used as an upper bound.
 [[nodiscard]] PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bounds);
 
-/// The same for all of the selection as group 1. Quicker: it needs four bits for each session, not
-/// a group's number.
+/// Like `peaks`, with the whole selection as group 1. Faster, because it needs four bits per
+/// session instead of a group number.
 [[nodiscard]] PeakTable totalPeaks(const Usage& usage, const Selection& selection,
                                    std::vector<qint64> bounds);
 
-/// The periods that the selection and the data have in common; empty when there is none. Of a
-/// selection by user, for example, there are no data where only sums are kept. The first and the
-/// last period are cut to the selected time.
+/// The periods covered by both the selection and the data; may be empty. Times with only sums do
+/// not count if the selection needs more detail, such as the user. The first and last periods are
+/// clipped to the selected range.
 [[nodiscard]] std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection,
                                            Period period, const Zone& zone);
 
-/// The selected time as one period, which is empty where the data do not reach.
+/// The selected range as a single period, which is empty if it is outside the data.
 [[nodiscard]] std::vector<qint64> wholeOf(const Usage& usage, const Selection& selection);
 
 } // namespace quorate::metering

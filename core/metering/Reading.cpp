@@ -10,7 +10,7 @@ namespace {
 
 constexpr qint64 kSniffBytes = 64 * 1024;
 
-/// Which reader a file is for, by the lines that only it has.
+/// Picks the reader by looking for lines unique to each format.
 auto readerFor(const QString& head, QString& kind)
 {
     static const QRegularExpression log(QStringLiteral(

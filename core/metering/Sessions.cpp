@@ -4,7 +4,7 @@
 namespace quorate::metering {
 namespace {
 
-constexpr char kForm = 1; ///< of the bytes; another one is another number
+constexpr char kForm = 1; ///< serialisation format version
 
 } // namespace
 

@@ -9,27 +9,27 @@
 
 namespace quorate::metering {
 
-/// What is said of a session besides its times, as a text each. The numbers are those of the store:
-/// never change one. Beyond Own are attributes that came with files ("site", "department").
+/// The text fields of a session. The numbers are persisted: never change them. Fields from Own
+/// onwards are attributes imported from files ("site", "department").
 namespace field {
 enum Field : int { User, Machine, Address, Host, Product, Version, Pool, Reason, Nth, Own };
 }
-constexpr int kFieldsMax = 24; ///< fields of our own and attributes together; our own bound
+constexpr int kFieldsMax = 24; ///< built-in fields plus attributes; our own limit
 
 constexpr qint64 kNever = std::numeric_limits<qint64>::max();
 constexpr qint64 kDayMs = 86'400'000;
 constexpr qint64 kHourMs = 3'600'000;
 
-/// Somebody used a product from `start` up to, not including, `end`. Times are milliseconds since
-/// 1970, UTC; texts are numbers of a NameTable. A denial has the time at which it happened twice.
+/// One use of a product from `start` (inclusive) to `end` (exclusive). Times are milliseconds since
+/// 1970, UTC; texts are NameTable ids. For a denial, `start` and `end` are equal.
 struct Session {
     qint64 start = 0;
-    qint64 end = kNever; ///< kNever: nobody has told of it yet
+    qint64 end = kNever; ///< kNever: no end reported yet
     std::array<quint32, kFieldsMax> names{};
     bool operator==(const Session&) const = default;
 };
 
-/// Many sessions, a column each for what is known of them.
+/// Sessions stored column by column.
 class Sessions {
 public:
     /// No session may start before `base`.
@@ -50,18 +50,18 @@ public:
     }
     [[nodiscard]] Session at(std::size_t at) const;
     void append(const Session& session);
-    /// All of `other`, which does not start before our base and has the same names.
+    /// `other` must use the same name tables and must not start before our base.
     void append(const Sessions& other);
     void reserve(std::size_t count);
 
     [[nodiscard]] QByteArray toBytes() const;
-    /// Nothing when they are damaged.
+    /// Returns nullopt if the bytes are corrupt.
     [[nodiscard]] static std::optional<Sessions> fromBytes(qint64 base, QByteArrayView bytes);
 
 private:
     qint64 m_base;
-    Packed m_start;  ///< after the base
-    Packed m_length; ///< and 1; 0: it has not ended
+    Packed m_start;  ///< offset from the base
+    Packed m_length; ///< length + 1; 0: still open
     std::array<Packed, kFieldsMax> m_names;
 };
 

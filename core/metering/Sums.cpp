@@ -11,7 +11,7 @@ using Found = std::map<Key, HourSum>;
 
 qint64 hourOf(qint64 time) { return time / kHourMs * kHourMs; }
 
-/// What was in use in each hour, and which of it ended by the end of the span.
+/// Adds each hour's usage, and counts the sessions that ended by the end of the span.
 void addUse(Found& found, const Usage& usage, const Groups& groups, const Span& span)
 {
     std::vector<qint64> bounds;
@@ -32,7 +32,7 @@ void addUse(Found& found, const Usage& usage, const Groups& groups, const Span& 
         }
     }
     for (std::size_t at = 0; at < sums.size(); ++at) {
-        // A session without an end counts as far as the data reach.
+        // An open session counts up to the end of the data.
         sums[at].peak = table.bounds[at / table.groups] <= usage.until() ? table.peaks[at] : 0;
         if (sums[at] != HourSum()) {
             found[{table.bounds[at / table.groups], groups.names[at % table.groups]}] = sums[at];

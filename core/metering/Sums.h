@@ -5,15 +5,15 @@
 
 namespace quorate::metering {
 
-/// What is to be kept of `span`, which begins and ends with an hour (UTC), when its sessions and
-/// denials are deleted: a sum for each hour in which there was something. Sessions that end after
-/// the span stay, and are not counted as deleted. Both usages have the same names.
+/// The sums to keep when the sessions and denials in `span` are deleted, for each hour with
+/// activity. `span` must begin and end on the hour (UTC). Sessions that end after it are kept and
+/// not counted as deleted. `usage` and `denials` must share their name tables.
 [[nodiscard]] Result<std::vector<HourSum>> sumsOf(const Usage& usage, const Usage& denials,
                                                   const Span& span);
 
-/// What was deleted, of all pools.
+/// Totals of deleted data across all pools.
 struct Deleted {
-    qint64 until = 0; ///< before it there are only sums; 0: nothing was deleted
+    qint64 until = 0; ///< only sums exist before this time; 0: nothing was deleted
     qint64 sessions = 0;
     qint64 denials = 0;
     bool operator==(const Deleted&) const = default;

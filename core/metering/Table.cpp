@@ -9,8 +9,8 @@
 namespace quorate::metering::detail {
 namespace {
 
-/// Before any licence server wrote logs, and after all that we have to count; what lies outside was
-/// mistyped or stands for "none", and reports would count an hour each up to there. Our own choice.
+/// The range of plausible times; our own choice. It starts before any licence server wrote logs. A
+/// time outside it is a typo or means "none", and reports would count every hour up to it.
 constexpr qint64 kTimeFirst = 315'532'800'000; ///< 1980-01-01
 constexpr qint64 kTimeEnd = 4'102'444'800'000; ///< 2100-01-01
 
@@ -19,7 +19,7 @@ bool isEmpty(std::string_view cell)
     return cell.find_first_not_of(" \t") == std::string_view::npos;
 }
 
-/// What exports write where there is no time: the session still goes on.
+/// Placeholders that exports write for a missing time: the session is still open.
 bool meansNothing(std::string_view cell)
 {
     if (isEmpty(cell) || (cell.front() >= '0' && cell.front() <= '9')) {
@@ -66,8 +66,8 @@ std::optional<qint64> parseDuration(std::string_view cell, const TableHead& head
                    ? std::optional(qint64(std::llround(seconds * 1000)))
                    : std::nullopt;
     }
-    // "1,234" can be a thousand and more, or one and a bit; not where commas are for decimals and
-    // cells have another separator.
+    // In "1,234" the comma could mark thousands or decimals. Accept it only if cells are separated
+    // by ';', which implies decimal commas.
     constexpr qsizetype kThousands = 4;
     const qsizetype comma = text.indexOf(QLatin1Char(','));
     if (comma >= 0 && text.size() - comma == kThousands && head.separator != ';') {
@@ -81,7 +81,7 @@ std::optional<qint64> parseDuration(std::string_view cell, const TableHead& head
                : std::nullopt;
 }
 
-/// Reads the rows of a table whose head is known.
+/// Reads the rows of a table whose header is known.
 class TableRows {
 public:
     TableRows(const TableHead& head, const Zone& zone, quint8 order, Collector& into)
@@ -133,7 +133,7 @@ private:
     {
         const auto at = std::size_t(m_head.startColumn());
         const QString& head = m_head.cells.at(qsizetype(at));
-        // A letter first: few cells have to be decoded for this.
+        // Check for a leading letter first, so that few cells need decoding.
         return at < cells.size() && !cells[at].empty() && uchar(cells[at].front()) > '9'
                && decoded(cells[at]).trimmed() == head;
     }
@@ -195,7 +195,7 @@ private:
     std::vector<std::pair<int, std::size_t>> m_fields;
 };
 
-/// The rows below the head.
+/// Returns a reader positioned after the header.
 Result<RowReader> openRows(QIODevice& device, const ReadOptions& options, const TableHead& head)
 {
     device.seek(0);
@@ -209,8 +209,7 @@ Result<RowReader> openRows(QIODevice& device, const ReadOptions& options, const 
     return rows;
 }
 
-/// In which order the dates of the file are: what one date leaves open, another one settles. Reads
-/// on until only one order is left.
+/// Detects the file's date order. Reads dates until only one order fits them all.
 Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const TableHead& head,
                          Collector& into)
 {
@@ -219,7 +218,7 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
         return fail(std::move(rows).error());
     }
     quint8 left = options.dates;
-    std::optional<Trouble> open; // the first date that can be read in more than one way
+    std::optional<Trouble> open; // the first ambiguous date
     while (rows->nextRow()) {
         for (const int column : {head.startColumn(), head.end}) {
             if (column < 0 || std::size_t(column) >= rows->cells().size()) {
@@ -228,7 +227,7 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
             const std::string_view cell = rows->cells()[std::size_t(column)];
             const auto time = parseTime(cell);
             if (time && time->isSure && !open) {
-                return left; // so are the others, most likely; those that are not are told of
+                return left; // the rest are probably unambiguous too; exceptions are reported
             }
             if (!time || time->isSure || (time->orders & left) == 0) {
                 continue;
@@ -311,7 +310,7 @@ namespace quorate::metering {
 
 Result<Preview> previewTable(QIODevice& device, ReadOptions options)
 {
-    constexpr qint64 kRows = 200; ///< read for it
+    constexpr qint64 kRows = 200; ///< rows read for the preview
     constexpr std::size_t kSamples = 3;
     options.rowsMax = kRows;
     const auto head = detail::guessHead(device, options);

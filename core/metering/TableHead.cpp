@@ -9,13 +9,13 @@ namespace quorate::metering::detail {
 namespace {
 
 const QStringList kSpecial{QStringLiteral("start"), QStringLiteral("end"),
-                           QStringLiteral("duration"), QStringLiteral("time")}; ///< as Special
-constexpr int kHeadRowsMax = 50; ///< titles and export details may stand above the head
+                           QStringLiteral("duration"), QStringLiteral("time")}; ///< as in Special
+constexpr int kHeadRowsMax = 50; ///< titles and export details may precede the header
 enum Special : int { Start = 100, End, Duration, Time };
 
 struct Words {
     int meaning;
-    const char* words; ///< without case, accents, spaces and signs
+    const char* words; ///< lower case, without accents, spaces or punctuation
 };
 constexpr Words kWords[] = {
     {field::User,
@@ -59,7 +59,7 @@ constexpr Unit kUnits[] = {{"ms millis milliseconds", 1},
                            {"m min mins minute minutes minuten", 60'000},
                            {"h hour hours hrs std stunden", 3'600'000}};
 
-/// Letters and digits, small, without accents.
+/// Keeps only letters and digits, in lower case and without accents.
 QString plain(const QString& text)
 {
     QString word;
@@ -86,8 +86,8 @@ double unitCalled(const QString& word)
     return 0;
 }
 
-/// What a column is, by its name; -1: nothing that we know. "Start (UTC)" and "duration_min" say
-/// more than what they are.
+/// Identifies a column by its name; -1 if unknown. Names like "Start (UTC)" and "duration_min" also
+/// set the zone or unit in `head`.
 int meaningOf(const QString& cell, TableHead& head)
 {
     const qsizetype bracket =
@@ -116,7 +116,7 @@ int meaningOf(const QString& cell, TableHead& head)
     return -1;
 }
 
-/// Where the head keeps the column that has this meaning; null: nowhere.
+/// The member of `head` that stores the column index for this meaning; null if there is none.
 int* placeOf(TableHead& head, int meaning)
 {
     switch (meaning) {
@@ -150,7 +150,7 @@ QStringList textsOf(const std::vector<std::string_view>& cells)
     return texts;
 }
 
-/// The head that knows most columns, in a file read with this separator.
+/// Returns the header with the most recognised columns when using this separator.
 Result<TableHead> bestHead(QIODevice& device, const ReadOptions& options, char separator)
 {
     device.seek(0);

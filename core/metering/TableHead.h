@@ -5,18 +5,18 @@
 
 namespace quorate::metering::detail {
 
-/// Which column of a table has what; -1: none.
+/// A table's header: the column index of each value, or -1 if it has no column.
 struct TableHead {
     char separator = ',';
-    qint64 line = 0; ///< where it stands; 0: there is none
+    qint64 line = 0; ///< line number; 0: no header
     QStringList cells{};
     std::array<int, kFieldsMax> names{}; ///< by field
     int start = -1;
     int end = -1;
     int duration = -1;
-    int time = -1;      ///< of something that happened at once: a denial
-    double unitMs = 0;  ///< of a duration that is a bare number; 0: it does not say
-    bool isUtc = false; ///< the head says so of its times
+    int time = -1;      ///< for an instantaneous event: a denial
+    double unitMs = 0;  ///< unit of a duration given as a bare number; 0: unknown
+    bool isUtc = false; ///< the header marks times as UTC
     QStringList attributes{};
     QStringList unused{};
 
@@ -29,18 +29,17 @@ struct TableHead {
     [[nodiscard]] int known() const { return int(cells.size() - unused.size()); }
 };
 
-/// As Reading::head has them.
+/// Joins the cells in the format of Reading::head.
 [[nodiscard]] QString headText(const QStringList& cells);
-/// What was named for this file or else, before, for one with the same head.
+/// The column mapping for this file, or else an earlier one for a file with the same header.
 [[nodiscard]] const Columns& columnsFor(const QStringList& cells, const ReadOptions& options);
-/// What the cells would be as a head. Validation error "no-columns" when `options` name a column
-/// that is not there.
+/// Interprets the cells as a header. Ignores columns that `options` names but `cells` lacks.
 [[nodiscard]] TableHead readHead(const QStringList& cells, const ReadOptions& options);
-/// What each cell is taken for, as ReadOptions::columns name it; empty: nothing.
+/// The meaning of each cell, named as in ReadOptions::columns; empty: unused.
 [[nodiscard]] QStringList meaningsOf(const TableHead& head);
-/// The row that looks most like a head, also when it says too little.
+/// Returns the row that looks most like a header, even if it lacks required columns.
 [[nodiscard]] Result<TableHead> guessHead(QIODevice& device, const ReadOptions& options);
-/// Looks for the head in the first rows, with each separator that there is.
+/// Searches the first rows for the header, trying each supported separator.
 [[nodiscard]] Result<TableHead> findHead(QIODevice& device, const ReadOptions& options);
 
 } // namespace quorate::metering::detail

@@ -7,9 +7,9 @@ namespace quorate::metering {
 namespace {
 
 constexpr qint64 kPieceBytes = 1 << 20;
-constexpr std::size_t kQuotedMax = 64 * 1024; ///< a longer text in quotes is a quote too many
+constexpr std::size_t kQuotedMax = 64 * 1024; ///< longer quoted text implies a stray quote
 
-/// UTF-16 without a mark: letters of Western texts have a zero byte beside them.
+/// Detects UTF-16 without a byte-order mark: in Western text, every other byte is zero.
 std::optional<QStringConverter::Encoding> guessUtf16(const QByteArray& head)
 {
     qsizetype even = 0;
@@ -91,7 +91,7 @@ bool RowReader::startRow()
     return m_from < m_text.size() || fill();
 }
 
-/// What comes after a cell. A CR at the end of what was read may have its LF in the next piece.
+/// Reads the delimiter after a cell. A CRLF may be split across two chunks.
 RowReader::End RowReader::endAt(std::size_t& at)
 {
     if (at == m_text.size()) {
@@ -149,7 +149,7 @@ RowReader::End RowReader::takeQuoted(std::size_t& at)
     }
     if (const std::string_view after(m_text.data() + rest, at - rest); !isBlank(after)) {
         if (cell.find_first_of("\r\n") != std::string::npos) {
-            return End::Torn; // the quote that was found begins another cell, rows later
+            return End::Torn; // this quote opens another cell in a later row
         }
         cell += after;
     }

@@ -13,13 +13,13 @@
 
 namespace quorate::metering {
 
-/// A file as UTF-8, piece by piece, whatever it is in: a byte-order mark says it, zero bytes give
-/// UTF-16 away, or `encoding` is named. Without any of these the bytes are handed on as they are,
-/// and `decoded` makes texts of them.
+/// Reads a file in chunks and converts it to UTF-8. The encoding comes from a byte-order mark, from
+/// zero bytes (UTF-16) or from `encoding`. Otherwise the bytes pass through unchanged, for
+/// `decoded` to handle later.
 class TextSource {
 public:
     [[nodiscard]] static Result<TextSource> open(QIODevice& device, const QString& encoding);
-    /// Appends the next piece; false at the end.
+    /// Appends the next chunk. Returns false at the end of the file.
     bool read(std::string& text);
 
 private:
@@ -27,10 +27,10 @@ private:
         : m_device(device)
     {}
     QIODevice& m_device;
-    QStringDecoder m_decoder; ///< invalid: none is needed
+    QStringDecoder m_decoder; ///< invalid if no conversion is needed
 };
 
-/// A file line by line or, as a table, row by row.
+/// Reads a file line by line, or a table row by row.
 class RowReader {
 public:
     RowReader(TextSource source, char separator)
@@ -39,12 +39,12 @@ public:
     {}
     /// Reads a line as one cell, whatever is in it; false at the end.
     bool nextLine();
-    /// Reads a row; in quotes a cell may hold separators and line ends. False at the end.
+    /// Reads a row. Quoted cells may contain separators and line breaks. False at the end.
     bool nextRow();
-    /// Of the row; they hold until the next one is read.
+    /// The current row's cells. Valid until the next read.
     [[nodiscard]] const std::vector<std::string_view>& cells() const { return m_cells; }
-    [[nodiscard]] qint64 line() const { return m_line; } ///< its first one, from 1
-    /// A quote of this row was never closed: it is one line, with the quote as it stands there.
+    [[nodiscard]] qint64 line() const { return m_line; } ///< the row's first line, 1-based
+    /// The row has an unclosed quote. It was read as one line, with the quote taken literally.
     [[nodiscard]] bool isTorn() const { return m_isTorn; }
 
 private:
@@ -58,8 +58,8 @@ private:
     TextSource m_source;
     char m_separator;
     std::string m_text;
-    std::size_t m_from = 0; ///< of the row
-    bool m_isDone = false;  ///< nothing more comes
+    std::size_t m_from = 0; ///< start of the row in m_text
+    bool m_isDone = false;  ///< the source is exhausted
     std::vector<std::string_view> m_cells;
     std::deque<std::string> m_unquoted; ///< cells that held quotes
     qint64 m_line = 0;

@@ -11,7 +11,7 @@ namespace quorate::metering {
 namespace {
 
 constexpr qint64 kMinuteMs = 60'000;
-constexpr int kCenturyFrom = 1970; ///< a year of two digits is the first such from then on
+constexpr int kCenturyFrom = 1970; ///< two-digit years map to the 100 years starting here
 
 bool isDigit(char c) { return c >= '0' && c <= '9'; }
 bool isLetter(char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z'; }
@@ -112,7 +112,7 @@ std::optional<qint64> dayOf(const WrittenTime& time, quint8 order)
     }
 }
 
-/// Reads a text from its front.
+/// Consumes text from left to right.
 class Cursor {
 public:
     explicit Cursor(std::string_view text)
@@ -133,7 +133,7 @@ public:
             skip();
         }
     }
-    /// -1 when there is none; `digits` is how many it has.
+    /// Reads a number and sets `digits` to its length. Returns -1 if there is none.
     int number(int& digits)
     {
         int value = 0;
@@ -237,8 +237,8 @@ bool readWord(Cursor& in, WrittenTime& time)
                                [&word](const char* day) { return word.starts_with(day); });
 }
 
-/// Numbers without anything between them: 20240301, 20240301093000, seconds, milliseconds, or days
-/// as spreadsheets count them (45352.375, also with a comma).
+/// Parses a bare number: 20240301, 20240301093000, seconds, milliseconds, or a spreadsheet day
+/// number (45352.375, also with a comma).
 std::optional<WrittenTime> parseFigures(std::string_view text)
 {
     const std::size_t whole = std::min(text.find_first_not_of("0123456789"), text.size());
@@ -279,7 +279,7 @@ std::optional<WrittenTime> parseFigures(std::string_view text)
     return time;
 }
 
-/// The orders in which the numbers are a date.
+/// Determines which orders give a valid date.
 void judgeOrders(WrittenTime& time, int digitsFirst, int digitsLast, char separator)
 {
     quint8 possible = AnyOrder;

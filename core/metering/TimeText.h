@@ -10,39 +10,40 @@
 
 namespace quorate::metering {
 
-/// Which number of a date is which: 01/02/03 can be any of these.
+/// The order of the numbers in a date: 01/02/03 could be any of these.
 enum Order : quint8 { YearFirst = 1, DayFirst = 2, MonthFirst = 4, AnyOrder = 7 };
 
-/// A time as it is written, before it is known in which order and in which zone.
+/// A time as written, before its date order and time zone are resolved.
 struct WrittenTime {
-    std::array<int, 3> numbers{}; ///< of the date; two when the month has its name
+    std::array<int, 3> numbers{}; ///< date parts; only two if the month is a name
     int count = 0;
-    int month = 0;                ///< by its name
-    qint64 clock = -1;            ///< milliseconds of the day; -1: it has none
-    std::optional<qint64> offset; ///< from UTC, in milliseconds, when it says so
-    std::optional<qint64> utc;    ///< seconds or milliseconds since 1970
-    std::optional<qint64> local;  ///< a spreadsheet's number of days
-    quint8 orders = AnyOrder;     ///< in which its numbers are a date
-    bool isSame = false;          ///< whichever of these is meant
-    bool isSure = false;          ///< the date shows its order by itself
+    int month = 0;                ///< set if the month is a name
+    qint64 clock = -1;            ///< milliseconds since midnight; -1: date only
+    std::optional<qint64> offset; ///< from UTC, in milliseconds, if given
+    std::optional<qint64> utc;    ///< if written as seconds or milliseconds since 1970
+    std::optional<qint64> local;  ///< if written as a spreadsheet day number
+    quint8 orders = AnyOrder;     ///< the orders that give a valid date
+    bool isSame = false;          ///< all valid orders give the same date
+    bool isSure = false;          ///< the format determines the order
 };
 
-/// ISO 8601 and what people, databases and spreadsheets write. Nothing when it is no time.
+/// Parses ISO 8601 and formats used by people, databases and spreadsheets; nullopt if invalid.
 [[nodiscard]] std::optional<WrittenTime> parseTime(std::string_view text);
 
-/// Reads the times of one file: they share their order and their zone.
+/// Parses the times of one file, which share a date order and a time zone.
 class TimeReader {
 public:
     TimeReader(const Zone& zone, quint8 order)
         : m_zone(zone)
         , m_order(order)
     {}
-    /// Milliseconds since 1970, UTC. `notBefore`: of an hour that came twice, the first that is not
-    /// before it. Nothing when it is no time, or one that the clocks of the zone left out.
+    /// Returns milliseconds since 1970, UTC. In a repeated hour, picks the first occurrence that is
+    /// not before `notBefore`. Returns nullopt for an invalid time or one skipped by a clock
+    /// change.
     [[nodiscard]] std::optional<qint64> read(std::string_view text,
                                              qint64 notBefore = std::numeric_limits<qint64>::min());
 
-    // What was decided without being told.
+    // Counts of times that needed an assumption: no zone, a repeated hour, no time of day.
     [[nodiscard]] qint64 zoneless() const { return m_zoneless; }
     [[nodiscard]] qint64 twice() const { return m_twice; }
     [[nodiscard]] qint64 clockless() const { return m_clockless; }
@@ -55,7 +56,7 @@ private:
     qint64 m_zoneless = 0;
     qint64 m_twice = 0;
     qint64 m_clockless = 0;
-    qint64 m_hourLocal = std::numeric_limits<qint64>::min(); ///< the last hour that was plain
+    qint64 m_hourLocal = std::numeric_limits<qint64>::min(); ///< cache: the last unambiguous hour
     qint64 m_hourOffset = 0;
 };
 

@@ -9,10 +9,10 @@
 namespace quorate::metering {
 namespace {
 
-constexpr std::size_t kPartMin = 100'000; ///< less is done before a thread has started
+constexpr std::size_t kPartMin = 100'000; ///< less work is not worth starting a thread
 constexpr qint64 kSlotsMax = 1 << 21;
 
-/// Times as slots of the same width, a power of two: to divide by it takes no time.
+/// Maps times to slots of equal width. The width is a power of two, so division is a shift.
 struct Slots {
     qint64 from = 0;
     int shift = 14; ///< 16 s
@@ -28,7 +28,7 @@ struct Slots {
     [[nodiscard]] qint64 startOf(std::size_t slot) const { return from + (qint64(slot) << shift); }
 };
 
-/// The first index below `count` for which `isReached` holds; it goes on to hold.
+/// Binary search for the first index below `count` where `isReached`, which is monotonic, is true.
 template <typename Reached>
 std::size_t firstOf(std::size_t count, Reached isReached)
 {
@@ -123,8 +123,8 @@ bool Usage::isGap(qint64 from, qint64 until) const
               });
 }
 
-/// Sorts by counting: ends go into slots and are sorted there, then the starts, which are in their
-/// order already, come between them.
+/// Counting sort: ends are bucketed into slots and sorted there, then merged with the starts, which
+/// are already sorted.
 void Usage::orderChanges()
 {
     for (std::size_t at = 0; at < m_sessions.size(); ++at) {
@@ -132,7 +132,7 @@ void Usage::orderChanges()
         m_until = end == kNever ? m_until : std::max(m_until, end);
     }
     const Slots slots(m_from, m_until);
-    std::vector<quint32> begin(slots.of(m_until) + 2); // of the changes of each slot
+    std::vector<quint32> begin(slots.of(m_until) + 2); // index of each slot's first change
     for (std::size_t at = 0; at < m_sessions.size(); ++at) {
         const qint64 start = m_sessions.start(at);
         const qint64 end = m_sessions.end(at);
@@ -165,7 +165,7 @@ void Usage::orderChanges()
             for (quint32 at = begin[slot]; at < begin[slot + 1]; ++at) {
                 while (session < m_sessions.size()
                        && m_sessions.end(session) == m_sessions.start(session)) {
-                    ++session; // it was never in use
+                    ++session; // skip zero-length sessions
                 }
                 const bool isEnd = end != ends.end()
                                    && (session == m_sessions.size()

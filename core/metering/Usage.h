@@ -6,28 +6,28 @@
 
 namespace quorate::metering {
 
-/// A time, from its first to its last moment; milliseconds since 1970, UTC.
+/// A time range, from its first to its last moment; milliseconds since 1970, UTC.
 struct Span {
     qint64 from = 0;
     qint64 until = 0;
     bool operator==(const Span&) const = default;
 };
-/// Nobody works for so long now and then: weekends with a holiday before and after.
+/// The longest normal idle period: a weekend with a holiday on each side.
 constexpr qint64 kQuietMs = 5 * kDayMs;
-/// `spans` with one more; those that are less than kQuietMs apart become one. In their order.
+/// Adds `more` to `spans` and merges spans less than kQuietMs apart. The result is sorted.
 [[nodiscard]] std::vector<Span> joined(std::vector<Span> spans, const Span& more);
 
-/// What is left of an hour whose sessions were deleted: of all pools together, of one pool, or of
-/// one product in it.
+/// Totals for an hour whose sessions were deleted: for all pools, one pool, or one product in a
+/// pool.
 struct HourSum {
     enum class Of { All, Pool, Product };
     Of of = Of::All;
-    qint64 hour = 0; ///< where it begins, UTC
+    qint64 hour = 0; ///< start of the hour, UTC
     quint32 pool = 0;
     quint32 product = 0;
     qint64 peak = 0;
     qint64 usedMs = 0;
-    qint64 sessions = 0; ///< that were deleted; each is counted in one hour
+    qint64 sessions = 0; ///< deleted sessions; each is counted in one hour only
     qint64 denials = 0;
     bool operator==(const HourSum&) const = default;
 };
@@ -36,46 +36,44 @@ struct HourSum {
 struct PoolsAndSpans {
     std::vector<PoolSize> pools{};
     std::vector<PoolTerms> terms{};
-    std::vector<Span>
-        spans{}; ///< of which there are data; none: from the first to the last session
+    std::vector<Span> spans{};   ///< ranges with data; empty: first to last session
     std::vector<HourSum> sums{}; ///< by hour
-    qint64 sumsUntil = 0;        ///< before it, only `sums` tell what was in use; 0: no such time
+    qint64 sumsUntil = 0;        ///< before this time, usage comes from `sums` only; 0: never
 };
 
-/// All sessions that a report may ask about, in the order of their starts, and every moment at
-/// which one began or ended, in the order of time. Ten million take about 230 MB. Made once and
-/// then only read, by as many threads as like to.
+/// All sessions available to reports, sorted by start, plus every start and end in time order. Ten
+/// million take about 230 MB. Immutable, so any number of threads may read it.
 class Usage {
 public:
     Usage() = default;
-    /// `sessions` are in the order of their starts.
+    /// `sessions` must be sorted by start.
     Usage(Names names, Sessions sessions, PoolsAndSpans known = {});
 
     [[nodiscard]] const Names& names() const { return m_names; }
     [[nodiscard]] const Sessions& sessions() const { return m_sessions; }
-    /// By pool and time.
+    /// Sorted by pool and time.
     [[nodiscard]] const std::vector<PoolSize>& pools() const { return m_known.pools; }
-    /// Of one pool; empty when nobody has said them.
+    /// Empty if the pool's terms are unknown.
     [[nodiscard]] PoolTerms termsOf(const QString& pool) const;
     [[nodiscard]] const std::vector<HourSum>& sums() const { return m_known.sums; }
     [[nodiscard]] qint64 sumsUntil() const { return m_known.sumsUntil; }
     [[nodiscard]] bool isEmpty() const { return m_sessions.size() == 0 && sums().empty(); }
-    /// The first and the last moment that the data tell of. A session without an end is known to be
-    /// in use up to then.
+    /// The first and last moment covered by the data. An open session counts as in use up to the
+    /// last.
     [[nodiscard]] qint64 from() const { return m_from; }
     [[nodiscard]] qint64 until() const { return m_until; }
-    /// There are no data of this time: nothing is known, not even that nobody used anything.
+    /// True if there is no data for this range. Usage is then unknown, not zero.
     [[nodiscard]] bool isGap(qint64 from, qint64 until) const;
 
-    /// A moment at which the use changes. Of those at the same time, ends come first: a session is
-    /// in use up to, not including, its end.
+    /// The start or end of a session. At equal times, ends come first, because the end is
+    /// exclusive.
     struct Change {
         quint32 bits = 0;
         [[nodiscard]] std::size_t session() const { return bits >> 1; }
         [[nodiscard]] bool isStart() const { return (bits & 1) != 0; }
     };
     [[nodiscard]] const std::vector<Change>& changes() const { return m_changes; }
-    /// The first change after all that ended at `time` or before, and began before it.
+    /// The index of the first change that is a start at or after `time`, or an end after `time`.
     [[nodiscard]] std::size_t changeAt(qint64 time) const;
     /// The first session that begins at `time` or later.
     [[nodiscard]] std::size_t sessionAt(qint64 time) const;
@@ -98,7 +96,7 @@ private:
 
 /// Calls `work` for 0 … count - 1, on as many threads as there are processors.
 void eachInParallel(std::size_t count, const std::function<void(std::size_t)>& work);
-/// Calls `work(first, last)` for parts of 0 … count that are worth a thread each.
+/// Splits 0 … count into ranges large enough for a thread and calls `work(first, last)` on each.
 void inParallel(std::size_t count, const std::function<void(std::size_t, std::size_t)>& work);
 
 } // namespace quorate::metering

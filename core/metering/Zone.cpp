@@ -12,7 +12,7 @@
 namespace quorate::metering {
 namespace {
 
-// Usage that anybody reports lies between; outside, the offset of the nearer end holds.
+// All realistic usage falls within these years. Outside them, the nearest offset applies.
 constexpr int kYearFirst = 1980;
 constexpr int kYearLast = 2060;
 
@@ -76,7 +76,7 @@ std::size_t Zone::spanAt(qint64 utc) const
 
 Zone::Utc Zone::toUtc(qint64 local) const
 {
-    // Offsets are less than a day, so only the spans around the same figure in UTC can hold it.
+    // Offsets are less than a day, so only spans within a day of `local` can match.
     const std::size_t first = spanAt(local - kDayMs);
     const std::size_t last = spanAt(local + kDayMs);
     std::vector<qint64> found;
@@ -98,7 +98,7 @@ Zone::Utc Zone::toUtc(qint64 local) const
     return {found.front(), found.size() > 1 ? Seen::Twice : Seen::Once, found.back()};
 }
 
-/// Of the period that is `later` periods after that of `utc`.
+/// The start of the period that comes `later` periods after the one containing `utc`.
 qint64 Zone::beginning(Period period, qint64 utc, int later) const
 {
     using namespace std::chrono;

@@ -14,7 +14,8 @@ namespace quorate::metering {
 enum class Period { Hour, Day, Week, Month }; ///< a week begins on Monday
 [[nodiscard]] Result<Period> periodCalled(const QString& name);
 
-/// The clocks of one place: quick in both directions, unlike QTimeZone. Milliseconds since 1970.
+/// A time zone that converts quickly both ways, unlike QTimeZone. Times are milliseconds since
+/// 1970.
 class Zone {
 public:
     Zone(); ///< UTC
@@ -25,15 +26,15 @@ public:
     [[nodiscard]] const QString& name() const { return m_name; }
     [[nodiscard]] qint64 toLocal(qint64 utc) const { return utc + m_spans[spanAt(utc)].offset; }
 
-    enum class Seen { Once, Twice, Never }; ///< by those who watch the clock when it is put forward
+    enum class Seen { Once, Twice, Never }; ///< how often a local time occurs, given clock changes
     struct Utc {
-        qint64 time = 0; ///< the first of two; when it never was, the moment of the change
+        qint64 time = 0; ///< the first occurrence; for Never, the time of the clock change
         Seen seen = Seen::Once;
-        qint64 second = 0; ///< of two
+        qint64 second = 0; ///< the second occurrence, for Twice
     };
     [[nodiscard]] Utc toUtc(qint64 local) const;
 
-    /// The beginnings of all periods that `from` to `to` touch, and the end of the last one.
+    /// The start of each period that overlaps `from` to `to`, plus the end of the last one.
     [[nodiscard]] std::vector<qint64> bounds(Period period, qint64 from, qint64 to) const;
 
 private:
@@ -46,7 +47,7 @@ private:
     [[nodiscard]] qint64 beginning(Period period, qint64 utc, int later) const;
 
     QString m_name;
-    std::vector<Span> m_spans; ///< the first is since ever
+    std::vector<Span> m_spans; ///< the first has no lower bound
 };
 
 } // namespace quorate::metering

@@ -12,8 +12,8 @@ namespace quorate::net {
 namespace {
 
 constexpr int kPollMs = 20;             // how soon a stop or the end of a pause is noticed
-constexpr qint64 kReportMs = 100;       // of progress, to the listener
-constexpr double kPatienceShare = 0.05; // of the time, beside UploadOptions::patience
+constexpr qint64 kReportMs = 100;       // interval between progress reports
+constexpr double kPatienceShare = 0.05; // of elapsed time, added to UploadOptions::patience
 
 using Report = std::function<void(const UploadProgress&)>;
 
@@ -34,7 +34,7 @@ public:
         const Owned<CURLM, curl_multi_cleanup> multi(curl_multi_init());
         UploadPack pack{m_options, m_window, TlsPolicy::make(m_options.trust), multi.get(), {}, {}};
         pack.clock.start();
-        ProxyChoice proxies; // the system's
+        ProxyChoice proxies; // uses the system's proxy settings
         for (const UploadTarget& target : m_options.targets) {
             pack.transfers.push_back(
                 std::make_unique<UploadTransfer>(pack, target, proxies.proxyFor(target.createUrl)));
@@ -86,7 +86,7 @@ private:
             if (message->msg != CURLMSG_DONE) {
                 continue;
             }
-            const CURL* handle = message->easy_handle; // the message goes with the handle
+            const CURL* handle = message->easy_handle; // removing the handle frees the message
             const CURLcode code = message->data.result;
             for (const auto& transfer : pack.transfers) {
                 if (transfer->handle() == handle) {
@@ -172,7 +172,7 @@ Async<UploadReport> BulkUpload::start(UploadOptions options, std::stop_token sto
     auto future = m_out.future();
     m_onStop.emplace(std::move(stop), [source = m_stop]() mutable { source.request_stop(); });
     auto shared = std::make_shared<const UploadOptions>(std::move(options));
-    // Both closures come back to our thread; when we are gone they are dropped with us.
+    // Both closures post to this object's thread. Posted calls are dropped if it is destroyed.
     const Report report = [this, shared](const UploadProgress& progress) {
         QMetaObject::invokeMethod(
             this,

@@ -13,18 +13,18 @@
 
 namespace quorate::net {
 
-/// One server that shall get the file (tus 1.0).
+/// A server to upload the file to (tus 1.0).
 struct UploadTarget {
     QString id;     ///< the caller's name for it
-    QUrl createUrl; ///< POST here makes an upload
-    QUrl resumeUrl; ///< not empty: an upload that was begun earlier
+    QUrl createUrl; ///< a POST here creates an upload
+    QUrl resumeUrl; ///< if set, an earlier upload to resume
     std::shared_ptr<const Secret> bearer;
-    QString idempotencyKey; ///< of the creation
+    QString idempotencyKey; ///< for the creation request
 };
 
 struct UploadProgress {
     QString id;
-    qint64 bytesDone = 0; ///< taken by the server, or on the way to it
+    qint64 bytesDone = 0; ///< received by the server, or in flight
     qint64 bytesTotal = 0;
     double bytesPerSecond = 0; ///< over the last 2 s
     enum class Phase { Waiting, Sending, Verifying } phase = Phase::Waiting;
@@ -33,9 +33,9 @@ struct UploadProgress {
 struct UploadOutcome {
     QString id;
     std::optional<Error> error;
-    QUrl url;             ///< of the upload, for resuming; empty when none was made
-    QByteArray packageId; ///< header "Quorate-Package" of the last answer
-    qint64 bytesSent = 0; ///< by this upload, counted with what was sent twice
+    QUrl url;             ///< for resuming; empty if no upload was created
+    QByteArray packageId; ///< "Quorate-Package" header of the last response
+    qint64 bytesSent = 0; ///< by this upload, including resent bytes
 };
 
 struct UploadReport {
@@ -45,42 +45,40 @@ struct UploadReport {
 
 struct UploadOptions {
     QString path;
-    qint64 sizeBytes = 0; ///< another size on disk is refused: "package-changed"
-    QByteArray metadata;  ///< Upload-Metadata, as tus wants it
+    qint64 sizeBytes = 0; ///< a different size on disk fails with "package-changed"
+    QByteArray metadata;  ///< the Upload-Metadata header, in tus format
     std::vector<UploadTarget> targets;
     TrustPolicy trust;
-    TimePoint now;             ///< for judging certificates
-    RetryPolicy retry;         ///< tries without any progress in between
+    TimePoint now;             ///< for validating certificates
+    RetryPolicy retry;         ///< counts consecutive attempts without progress
     Millis connectLimit{5000}; ///< docs/limits.md
-    Millis stallLimit{30'000}; ///< no byte moved for so long
+    Millis stallLimit{30'000}; ///< maximum time without progress
     Millis verifyLimit{
-        600'000}; ///< the server's own check after the last byte: a step's limit (SUC)
-    Millis patience{
-        500};       ///< of all with one that is slower, and 5 % of the time beside it; see below
-    int slots = 24; ///< of the shared window: 24 MiB, below the 64 MB budget
+        600'000};         ///< the server's final check; a System Upgrade Controller step's limit
+    Millis patience{500}; ///< wait for a slow sender, plus 5 % of elapsed time; see below
+    int slots = 24;       ///< buffers in the shared window: 24 MiB, below the 64 MB budget
     qint64 slotBytes = 1024 * 1024;
     std::function<void(const UploadProgress&)> listener; ///< on the thread that called start
 };
 
-/// Sends one file to many servers at once, over libcurl on a thread of its own, reading it once.
+/// Sends one file to many servers in parallel, reading it once. Runs libcurl on its own thread.
 ///
-/// The window: the file passes through a ring of `slots` buffers that all senders share. A sender
-/// that needs the next buffer waits while another of the pack still needs the oldest or has not
-/// begun yet, but all such waiting together is bounded (`patience` and 5 % of the time for each
-/// sender that is waited for): then that one is left behind and reads for itself, most likely from
-/// the page cache. So a slow server never holds up the fast ones, and equal ones read the file
-/// once.
+/// The file passes through a window: a ring of `slots` buffers shared by all senders. A sender that
+/// needs the next buffer waits while another still needs the oldest one or has not started. The
+/// total wait for each slow sender is limited to `patience` plus 5 % of the elapsed time. After
+/// that it is left behind and reads the file itself, most likely from the page cache. So a slow
+/// server never holds up fast ones, and equally fast ones share a single read.
 ///
-/// Broken connections are resumed at the offset that the server names, at any byte.
+/// After a broken connection, the upload resumes at whatever byte offset the server reports.
 class BulkUpload final : public QObject {
     Q_OBJECT
 public:
     explicit BulkUpload(QObject* parent = nullptr);
-    /// Stops what is under way and waits for the thread (at most some 100 ms).
+    /// Cancels the upload and joins the thread (about 100 ms at most).
     ~BulkUpload() override;
 
-    /// Once. Succeeds with an outcome per target; fails only when nothing could be begun (the
-    /// file).
+    /// Call once. Returns an outcome per target. Fails as a whole only if the file is unusable or
+    /// the upload is cancelled.
     [[nodiscard]] Async<UploadReport> start(UploadOptions options, std::stop_token stop);
 
 private:

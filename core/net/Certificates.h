@@ -12,9 +12,9 @@
 
 namespace quorate::net {
 
-/// The chain that a server shows, leaf first, for a person to look at before trusting it. Makes a
-/// handshake, trusts nothing, sends nothing, hangs up. Goes the way that requests go: `route` says
-/// which, but for its identity, which is not shown. Errors: Transport, Timeout (`limit`; 5 s dial,
+/// Fetches a server's chain, leaf first, for the user to review before trusting it. Performs a
+/// handshake and disconnects, trusting nothing and sending no data. Uses `route` as requests do,
+/// but presents no client certificate. Errors: Transport, Timeout (`limit`; 5 s to connect,
 /// docs/limits.md), Tls "tls-handshake-failed", Cancelled.
 [[nodiscard]] Async<QList<QSslCertificate>> fetchCertificates(QString host, int port,
                                                               std::stop_token stop,

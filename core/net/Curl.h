@@ -7,7 +7,7 @@
 
 namespace quorate::net {
 
-/// With the libraries that it brings it would take a tenth of the time to the first window.
+/// Loaded on demand: with its dependencies, it would take a tenth of the time to the first window.
 inline constexpr auto kLibcurl = "libcurl.so.4";
 QUORATE_DELAY_LOAD(kLibcurl, curl_easy_cleanup);
 QUORATE_DELAY_LOAD(kLibcurl, curl_easy_getinfo);

@@ -8,14 +8,14 @@
 namespace quorate::net {
 namespace {
 
-constexpr long kWinsockRefused = 10'061; // WSAECONNREFUSED, which is not Windows' own ECONNREFUSED
+constexpr long kWinsockRefused = 10'061; // WSAECONNREFUSED; differs from Windows' ECONNREFUSED
 
 Error transport(const QString& name, const QString& text, const QString& cure = {})
 {
     return makeError(ErrorKind::Transport, name, text, cure);
 }
 
-/// `reason`: OpenSSL's words, in which the alert of the other side is named.
+/// `reason` is OpenSSL's error text, which names the peer's alert.
 Error handshake(const QString& reason)
 {
     const auto says = [&reason](const char* word) { return reason.contains(QLatin1String(word)); };
@@ -38,7 +38,7 @@ Error noProxy(const QString& proxy, const QString& what)
                                     "address is right"));
 }
 
-/// With a proxy, libcurl itself resolves and connects to that one only.
+/// With a proxy, libcurl resolves and connects only to the proxy.
 Error notConnected(const FailedTransfer& failed, const QString& reason)
 {
     long number = 0;
@@ -79,25 +79,25 @@ Error explain(const FailedTransfer& failed)
         return timeoutError(QStringLiteral("connect-timeout"),
                             QStringLiteral("No connection within %1 s"), failed.limits.connect);
     case CURLE_COULDNT_RESOLVE_HOST:
-    case CURLE_COULDNT_RESOLVE_PROXY: // which libcurl says only of some proxies
+    case CURLE_COULDNT_RESOLVE_PROXY: // libcurl reports this only for some proxies
         return failed.proxy.isEmpty()
                    ? transport(QStringLiteral("host-not-found"),
                                QStringLiteral("The name of the node cannot be resolved"),
                                QStringLiteral("Check the address and the name service"))
                    : noProxy(failed.proxy, QStringLiteral("has a name that cannot be resolved"));
-    case CURLE_PROXY: // it answers, and has no connection for us
+    case CURLE_PROXY: // the proxy responded but did not connect us
         return transport(
             QStringLiteral("proxy-refused"),
             QStringLiteral("The proxy %1 does not connect us to the node: %2")
                 .arg(failed.proxy, reason),
             QStringLiteral("Check that the node is up, and may be reached from there"));
     case CURLE_COULDNT_CONNECT: return notConnected(failed, reason);
-    case CURLE_UNSUPPORTED_PROTOCOL: // libcurl's word for an answer without a head, too
+    case CURLE_UNSUPPORTED_PROTOCOL: // also reported for a response without headers
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_BAD_CONTENT_ENCODING:
         return makeError(ErrorKind::Protocol, QStringLiteral("not-http"),
                          QStringLiteral("The answer is not HTTP"));
-    case CURLE_OUT_OF_MEMORY: // libcurl's word for a header line beyond its own limit, too
+    case CURLE_OUT_OF_MEMORY: // also reported for a header line over libcurl's own limit
         return tooLargeError(QStringLiteral("The head of the answer"),
                              failed.limits.headerBytesMax);
     case CURLE_GOT_NOTHING:
@@ -106,12 +106,12 @@ Error explain(const FailedTransfer& failed)
     case CURLE_SEND_FAIL_REWIND:
     case CURLE_RECV_ERROR:
         if (reason.contains(
-                QLatin1String("alert"))) { // the answer to our own certificate (TLS 1.3)
+                QLatin1String("alert"))) { // our client certificate was rejected (TLS 1.3)
             return handshake(reason);
         }
         return transport(QStringLiteral("connection-cut"),
                          QStringLiteral("The connection was cut before the answer was complete"));
-    default: // libcurl's list is long and open: whatever else it says, no answer came
+    default: // libcurl's list is open-ended; any other code means no response
         return transport(QStringLiteral("connection-failed"), reason);
     }
 }

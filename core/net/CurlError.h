@@ -10,26 +10,27 @@ namespace quorate::net {
 struct FailedTransfer {
     CURL* handle = nullptr;
     int code = 0;      ///< CURLcode
-    const char* words; ///< where `prepareTransfer` let libcurl leave them
+    const char* words; ///< the error buffer passed to `prepareTransfer`
     const CurlTrust& trust;
     QString endpoint;
     HttpLimits limits;
-    QString proxy; ///< `proxyText` of the one in between
+    QString proxy; ///< `proxyText` of the proxy in use
 };
 
-/// Tls: the judge's refusal, "client-certificate-refused" (the server's word about ours) or
-/// "tls-handshake-failed". Timeout: "connect-timeout". Protocol: "not-http", "answer-too-large".
+/// Converts the failure to an Error that names the endpoint and any proxy.
+/// Tls: a trust error, "client-certificate-refused" (by the server), "tls-handshake-failed".
+/// Timeout: "connect-timeout". Protocol: "not-http", "answer-too-large".
 /// Transport: "proxy-unreachable", "proxy-refused", "host-not-found", "connection-refused",
-/// "connection-cut", "connection-failed". The endpoint is in it, and the proxy where there is one.
+/// "connection-cut", "connection-failed".
 Error explainTransfer(const FailedTransfer& failed);
 
-/// No answer came through `proxy`: then it is named, because nobody can tell whose silence that is.
-/// An empty one changes nothing.
+/// Names `proxy` in an error about a missing response, since either the proxy or the server may be
+/// at fault. Does nothing if `proxy` is empty.
 Error throughProxy(Error error, const QString& proxy);
 
 /// Protocol "answer-too-large".
 Error tooLargeError(const QString& what, qint64 limit);
-/// Timeout; `text` has a place for the seconds.
+/// A Timeout error; `text` has a placeholder for the seconds.
 Error timeoutError(const QString& code, const QString& text, Millis limit);
 
 } // namespace quorate::net

@@ -16,12 +16,12 @@
 namespace quorate::net {
 namespace {
 
-/// A console asks the same servers all day. By itself libcurl keeps four connections for each
-/// transfer under way, and a sweep of more servers than that would begin anew each time. Our own
-/// choice: more than any cluster has.
+/// A console polls the same servers all day. By default libcurl caches four connections per active
+/// transfer, so polling more servers than that would reconnect every time. Our own choice: more
+/// than any cluster needs.
 constexpr long kConnectionsKept = 1024;
 
-/// Names what has the control character, and never shows it.
+/// Names the header with the control character, but never shows its value.
 Error badLine(const QByteArray& line)
 {
     const QByteArray name = line.left(line.indexOf(':'));
@@ -57,7 +57,7 @@ void CurlHeaders::append(QByteArray line)
     if (hasControls(line)) {
         m_error = badLine(line);
     } else {
-        m_list = curl_slist_append(m_list, line.constData()); // which copies it
+        m_list = curl_slist_append(m_list, line.constData()); // copies the line
     }
     wipeBytes(line);
 }
@@ -90,14 +90,14 @@ void addHeaderLine(HttpHeaders& headers, const QByteArray& line)
     }
 }
 
-/// Of one socket. Kept when libcurl has no use for it, since the system soon gives its number to
-/// another.
+/// The notifiers of one socket. Kept after libcurl is done with it, since the OS soon reuses the
+/// descriptor.
 struct CurlLoop::Watch {
     std::unique_ptr<QSocketNotifier> read;
     std::unique_ptr<QSocketNotifier> write;
 };
 
-/// C functions that libcurl calls.
+/// libcurl callbacks.
 struct CurlLoop::Hooks {
     static int socket(CURL*, curl_socket_t socket, int what, void* user, void*)
     {
@@ -149,7 +149,7 @@ CurlLoop::~CurlLoop()
     while (!m_transfers.empty()) {
         remove(m_transfers.begin()->first);
     }
-    curl_multi_cleanup(m_multi); // closes what is kept
+    curl_multi_cleanup(m_multi); // closes the cached connections
     // We may be inside a notifier's signal.
     for (auto& [socket, watch] : m_watches) {
         for (auto* notifier : {watch->read.release(), watch->write.release()}) {
@@ -201,7 +201,7 @@ void CurlLoop::act(qintptr socket, int events)
     m_beforeWork();
     int running = 0;
     curl_multi_socket_action(m_multi, static_cast<curl_socket_t>(socket), events, &running);
-    const QPointer<CurlLoop> self(this); // whoever is called may delete us
+    const QPointer<CurlLoop> self(this); // a callback may delete us
     for (CURL* handle : std::exchange(m_received, {})) {
         if (const auto at = m_transfers.find(handle); at != m_transfers.end()) {
             at->second->onReceived();
@@ -212,7 +212,7 @@ void CurlLoop::act(qintptr socket, int events)
     }
     int left = 0;
     while (const CURLMsg* message = self ? curl_multi_info_read(m_multi, &left) : nullptr) {
-        CURL* handle = message->easy_handle; // the message goes with the handle
+        CURL* handle = message->easy_handle; // removing the handle frees the message
         const int code = message->data.result;
         const auto at = m_transfers.find(handle);
         if (message->msg == CURLMSG_DONE && at != m_transfers.end()) {

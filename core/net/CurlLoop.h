@@ -19,10 +19,10 @@ using CURLM = void;
 
 namespace quorate::net {
 
-/// Before anything else of libcurl; may be called often and from every thread.
+/// Call before using libcurl. Safe to call repeatedly and from any thread.
 void initialiseCurl();
 
-/// Header lines for CURLOPT_HTTPHEADER: all that any request of ours says in its head. They may
+/// Header lines for CURLOPT_HTTPHEADER. All our request headers go through this class. They may
 /// hold a token, so their memory is wiped.
 class CurlHeaders {
 public:
@@ -31,15 +31,15 @@ public:
     CurlHeaders(const CurlHeaders&) = delete;
     CurlHeaders& operator=(const CurlHeaders&) = delete;
 
-    /// "Name: value"; an empty value is sent as one, where libcurl would leave the header out.
+    /// Adds "Name: value". Also sends an empty value, which libcurl would normally omit.
     void add(const QByteArray& name, const QByteArray& value);
-    /// libcurl shall not add this header by itself.
+    /// Stops libcurl from adding this header itself.
     void leaveOut(const QByteArray& name);
-    /// As CURLOPT_HTTPHEADER wants it.
+    /// Adds a raw line in CURLOPT_HTTPHEADER format.
     void append(QByteArray line);
     void clear();
     [[nodiscard]] curl_slist* list() const { return m_list; } ///< null when empty
-    /// Of a line that was not taken because of its control characters: nothing may be sent then.
+    /// Set if a line was rejected for containing control characters. Do not send the request then.
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
 
 private:
@@ -47,40 +47,39 @@ private:
     std::optional<Error> m_error;
 };
 
-/// What each of our transfers tells libcurl: HTTP/1.1 over https only, who we are, the limit for
-/// connecting, and where to leave its words on an error (CURL_ERROR_SIZE bytes, which must outlive
-/// the transfer).
+/// Sets the options common to all transfers: HTTP/1.1 over https only, the user agent, the connect
+/// timeout and the error buffer (CURL_ERROR_SIZE bytes; must outlive the transfer).
 void prepareTransfer(CURL* handle, Millis connectLimit, char* errorText);
-/// A line of an answer's head as libcurl hands it over. A status line begins anew: what stood there
-/// was of an interim answer.
+/// Adds a response header line from libcurl. A status line clears `headers`, because the earlier
+/// ones belonged to an interim response.
 void addHeaderLine(HttpHeaders& headers, const QByteArray& line);
 
-/// What a CurlLoop tells of one handle; always from the event loop and outside of libcurl, so that
-/// all of it may be called again, and the handle's owner and the loop itself may go.
+/// CurlLoop's callbacks for one handle. They run from the event loop, never inside libcurl, so they
+/// may call libcurl and may destroy the handle's owner or the loop itself.
 class CurlTransfer {
 public:
     virtual ~CurlTransfer() = default;
-    /// After CurlLoop::markReceived.
+    /// Called after CurlLoop::markReceived.
     virtual void onReceived() = 0;
-    /// The handle has left the loop.
+    /// Called after the handle has been removed from the loop.
     virtual void onDone(int curlCode) = 0;
 };
 
-/// Transfers of libcurl, driven by the event loop of the thread on which this lives: its sockets
-/// through QSocketNotifier, its time through one QTimer. Keeps connections for later transfers.
+/// Drives libcurl transfers from this thread's event loop, using QSocketNotifier for sockets and
+/// one QTimer for timeouts. Caches connections for later transfers.
 class CurlLoop final : public QObject {
 public:
     /// `beforeWork` is called each time before libcurl reads or sends anything.
     explicit CurlLoop(std::function<void()> beforeWork, QObject* parent = nullptr);
     ~CurlLoop() override;
 
-    /// Both must outlive the transfer, or `remove` it before.
+    /// Both arguments must stay alive until the transfer ends or is removed.
     void add(CURL* handle, CurlTransfer& transfer);
-    /// Ends a transfer without a word; harmless when it has ended.
+    /// Aborts a transfer without a callback. Harmless if it has already ended.
     void remove(CURL* handle);
-    /// Those that are kept; only while there is no transfer.
+    /// Closes the cached connections. Call only while no transfer is active.
     void closeConnections();
-    /// From a callback of libcurl: `onReceived` shall follow.
+    /// Schedules `onReceived`. Call from a libcurl callback.
     void markReceived(CURL* handle) { m_received.push_back(handle); }
 
 private:

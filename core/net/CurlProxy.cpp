@@ -22,7 +22,7 @@ bool isAnySet(std::initializer_list<const char*> variables)
                        [](const char* name) { return !qEnvironmentVariableIsEmpty(name); });
 }
 
-/// Qt takes http_proxy for every address that has no variable of its own.
+/// Qt falls back to http_proxy for any scheme without its own variable.
 bool namesOnlyPlainProxy()
 {
     return isAnySet({"http_proxy", "HTTP_PROXY"}) && !isAnySet({"https_proxy", "HTTPS_PROXY"});
@@ -61,7 +61,7 @@ QString proxyText(const QNetworkProxy& proxy)
 
 void prepareProxy(CURL* handle, const QNetworkProxy& proxy)
 {
-    curl_easy_setopt(handle, CURLOPT_NOPROXY, ""); // what the environment says was asked before
+    curl_easy_setopt(handle, CURLOPT_NOPROXY, ""); // ProxyChoice already checked the environment
     if (!isProxy(proxy)) {
         curl_easy_setopt(handle, CURLOPT_PROXY, "");
         return;

@@ -14,10 +14,9 @@ using CURL = void;
 
 namespace quorate::net {
 
-/// The given proxy, or the system's, but never the system's for this machine itself. As with
-/// kubectl and curl, http_proxy in the environment is not for https. What the system said of an
-/// address is kept for a while: each question takes a thread of its own, and the window's waits for
-/// it. Lives on one thread.
+/// Chooses the given proxy, or else the system's, which is never used for localhost. As with
+/// kubectl and curl, http_proxy does not apply to https. System lookups are cached for a while,
+/// because each starts a thread and blocks the GUI thread. Not thread-safe.
 class ProxyChoice {
 public:
     explicit ProxyChoice(std::optional<QNetworkProxy> fixed = {})
@@ -36,11 +35,10 @@ private:
     std::map<QString, Answer> m_answers; ///< one client has few addresses
 };
 
-/// "127.0.0.1:1080", for people; empty: there is no proxy. Never its user or password.
+/// "127.0.0.1:1080", for display; empty if there is no proxy. Never includes user or password.
 [[nodiscard]] QString proxyText(const QNetworkProxy& proxy);
 
-/// Tells libcurl of an HTTP or SOCKS 5 proxy, or that there is none; the environment is not asked
-/// again.
+/// Configures an HTTP or SOCKS 5 proxy, or none. Makes libcurl ignore the environment.
 void prepareProxy(CURL* handle, const QNetworkProxy& proxy);
 
 } // namespace quorate::net

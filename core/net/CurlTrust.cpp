@@ -23,7 +23,7 @@ using X509Ptr = std::unique_ptr<X509, decltype(&X509_free)>;
 using StorePtr = std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)>;
 using KeyPtr = std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)>;
 
-/// From its bytes, not its handle: Qt's TLS library need not be OpenSSL.
+/// Converts through DER, not the native handle: Qt's TLS backend may not be OpenSSL.
 X509Ptr toOpenSsl(const QSslCertificate& certificate)
 {
     const QByteArray der = certificate.toDer();
@@ -31,7 +31,7 @@ X509Ptr toOpenSsl(const QSslCertificate& certificate)
     return {d2i_X509(nullptr, &at, der.size()), &X509_free};
 }
 
-/// Never asks a terminal for the password of an encrypted key.
+/// Stops OpenSSL from prompting on the terminal for an encrypted key's password.
 int noPassword(char*, int, int, void*) { return -1; }
 
 KeyPtr toOpenSsl(const Secret& keyPem)
@@ -57,7 +57,7 @@ QSslCertificate toQt(X509* certificate)
 StorePtr storeOf(const QList<QSslCertificate>& authorities)
 {
     StorePtr store(X509_STORE_new(), &X509_STORE_free);
-    // Whoever is named is trusted, also one that another authority vouches for, as with kubectl.
+    // Trust every listed authority, even an intermediate one, as kubectl does.
     X509_STORE_set_flags(store.get(), X509_V_FLAG_PARTIAL_CHAIN);
     for (const QSslCertificate& authority : authorities) {
         if (const X509Ptr certificate = toOpenSsl(authority)) {
@@ -68,8 +68,8 @@ StorePtr storeOf(const QList<QSslCertificate>& authorities)
     return store;
 }
 
-/// Where the system keeps a folder for OpenSSL, the one authority that is needed is looked up in
-/// it. Elsewhere all 140 are read, once, while the first connection waits.
+/// If the system has an OpenSSL certificate folder, authorities are looked up there on demand.
+/// Otherwise all 140 are loaded once, which delays the first connection.
 X509_STORE* systemStore()
 {
     static const StorePtr store = [] {
@@ -146,7 +146,7 @@ std::shared_ptr<const TlsPolicy> TlsPolicy::make(TrustPolicy trust, const Client
     return out;
 }
 
-/// What a connection keeps.
+/// State that stays with a connection.
 struct CurlTrust::State {
     std::shared_ptr<const TlsPolicy> policy;
     QString host;
@@ -162,11 +162,12 @@ struct CurlTrust::State {
     }
 };
 
-/// C functions that libcurl and OpenSSL call.
+/// libcurl and OpenSSL callbacks.
 struct CurlTrust::Hooks {
     using Shared = std::shared_ptr<State>;
 
-    /// Where a context keeps its share of the state, so that it goes with the connection.
+    /// The ex_data index where an SSL_CTX holds its reference to the state, which is released with
+    /// the connection.
     static int slot()
     {
         static const int index = SSL_CTX_get_ex_new_index(
@@ -188,8 +189,8 @@ struct CurlTrust::Hooks {
         if (!self->pinned && X509_verify_cert(context) != 1) {
             errors.append(QSslError(toQt(X509_STORE_CTX_get_error(context)), toQt(leaf)));
         }
-        // What our judge says of a chain without errors and a host without a pin is known, and its
-        // copy of the certificate costs a tenth of the handshake.
+        // Skip `judge` for a valid chain and an unpinned host: the verdict is known, and copying
+        // the certificate costs a tenth of the handshake.
         const bool isPlain = leaf != nullptr && !self->pinned && errors.isEmpty();
         self->verdict = isPlain ? TrustVerdict{TrustDecision::Trusted, {}} : self->judged(errors);
         const bool trusted = self->verdict->decision == TrustDecision::Trusted;
@@ -241,12 +242,12 @@ void CurlTrust::apply(CURL* handle) const
 {
     curl_easy_setopt(handle, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
     curl_easy_setopt(handle, CURLOPT_SSL_VERIFYPEER, 1L);
-    // The exact certificate was accepted by a person, who saw its names.
+    // No host name check for a pin: the user saw this certificate's names and accepted it.
     curl_easy_setopt(handle, CURLOPT_SSL_VERIFYHOST, m_state->pinned ? 0L : 2L);
     curl_easy_setopt(handle, CURLOPT_SSL_SESSIONID_CACHE, 0L);
     curl_easy_setopt(handle, CURLOPT_SSL_CTX_FUNCTION, &Hooks::prepare);
     curl_easy_setopt(handle, CURLOPT_SSL_CTX_DATA, &m_state);
-    curl_easy_setopt(handle, CURLOPT_CAINFO, nullptr); // ours are set for each context
+    curl_easy_setopt(handle, CURLOPT_CAINFO, nullptr); // we set the authorities per context
     curl_easy_setopt(handle, CURLOPT_CAPATH, nullptr);
 }
 
@@ -260,7 +261,7 @@ Error CurlTrust::refusal(const QString& endpoint) const
     if (hasRefused()) {
         return trustError(*m_state->verdict, endpoint);
     }
-    // The chain was good: what libcurl checks beyond it is the name.
+    // The chain was valid, and the only other thing libcurl checks is the host name.
     return trustError(
         m_state->judged({QSslError(QSslError::HostNameMismatch, toQt(m_state->leaf.get()))}),
         endpoint);

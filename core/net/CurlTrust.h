@@ -12,9 +12,8 @@ using CURL = void;
 
 namespace quorate::net {
 
-/// A trust policy and a client certificate as OpenSSL wants them: made once, shown by many
-/// connections, also of several threads. Without authorities in the policy it holds those of the
-/// system, as Qt finds them.
+/// A trust policy and client certificate in OpenSSL form. Built once and shared by many
+/// connections, across threads. If the policy has no authorities, the system's are used.
 class TlsPolicy {
 public:
     [[nodiscard]] static std::shared_ptr<const TlsPolicy> make(TrustPolicy trust,
@@ -34,11 +33,11 @@ private:
     std::unique_ptr<Material> m_material;
 };
 
-/// The trust policy for the connections of one libcurl handle: same judge as everywhere. The
-/// certificate is judged inside the handshake, so no byte of a request leaves before. What a
-/// connection needs of it lives as long as the connection, which libcurl may keep for other
-/// handles. A server cannot ask for a second handshake on a connection (TLS 1.2 renegotiation), and
-/// sessions are never resumed: every connection shows its certificate once, at its beginning.
+/// Applies the trust policy, through `judge`, to the connections of one libcurl handle. The
+/// certificate is verified during the handshake, before any request data is sent. The state that a
+/// connection needs lives as long as the connection, which libcurl may reuse for other handles. TLS
+/// 1.2 renegotiation and session resumption are disabled, so the server presents its certificate
+/// exactly once per connection, at the start.
 class CurlTrust {
 public:
     CurlTrust(std::shared_ptr<const TlsPolicy> policy, const QUrl& url, TimePoint now);
@@ -46,9 +45,9 @@ public:
     CurlTrust(const CurlTrust&) = delete;
     CurlTrust& operator=(const CurlTrust&) = delete;
 
-    /// Once after each curl_easy_reset. This must live until the handle's transfer has ended.
+    /// Call once after each curl_easy_reset. This object must outlive the handle's transfer.
     void apply(CURL* handle) const;
-    /// The last handshake was ended by our judge.
+    /// Whether our trust policy rejected the last handshake.
     [[nodiscard]] bool hasRefused() const;
     /// Why the last handshake was refused; for CURLE_PEER_FAILED_VERIFICATION.
     [[nodiscard]] Error refusal(const QString& endpoint) const;

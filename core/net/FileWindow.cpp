@@ -42,7 +42,7 @@ qint64 FileWindow::readFile(qint64 offset, char* out, qint64 max)
     while (done < max) {
         const qint64 got = m_file.read(out + done, max - done);
         if (got <= 0) {
-            return -1; // the size was checked: an early end means that somebody changes the file
+            return -1; // the size was checked, so an early end means the file has changed
         }
         done += got;
     }

@@ -10,23 +10,24 @@
 
 namespace quorate::net {
 
-/// A file as seen through a ring of buffers that moves forward: [begin, end) is in memory. Private
-/// to BulkUpload; one thread.
+/// A sliding window over a file, held in a ring of buffers: [begin, end) is in memory. Private to
+/// BulkUpload; not thread-safe.
 class FileWindow {
 public:
     FileWindow(const QString& path, int slots, qint64 slotBytes);
 
-    /// Storage error when it cannot be read, Validation "package-changed" when its size is another.
+    /// Storage error if the file is unreadable; Validation "package-changed" if its size differs.
     [[nodiscard]] Result<void> open(qint64 sizeBytes);
-    /// Where the ring begins; before the first read.
+    /// Sets where the window starts. Call before the first read.
     void startAt(qint64 offset) { m_begin = m_end = offset; }
 
-    /// Up to `max` bytes at `offset`: from the ring; at its end by moving it; elsewhere by a read
-    /// of its own. 0 at the end of the file, -1 when the file cannot be read or has become shorter.
+    /// Reads up to `max` bytes at `offset`. A read at the end of the window advances it; one
+    /// outside goes directly to the file. Returns 0 at end of file, -1 if the file is unreadable or
+    /// has shrunk.
     [[nodiscard]] qint64 read(qint64 offset, char* out, qint64 max);
-    /// True when a read at `offset` would push the oldest buffer out.
+    /// Whether a read at `offset` would evict the oldest buffer.
     [[nodiscard]] bool wouldMove(qint64 offset) const;
-    /// Inside the oldest buffer: whoever is here is left behind by the next move.
+    /// Whether `offset` is in the oldest buffer, which the next advance evicts.
     [[nodiscard]] bool isOldest(qint64 offset) const;
     [[nodiscard]] bool isBehind(qint64 offset) const { return offset < m_begin; }
     [[nodiscard]] qint64 size() const { return m_size; }

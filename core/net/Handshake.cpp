@@ -15,14 +15,14 @@
 namespace quorate::net {
 namespace {
 
-/// Notes that the server wants a certificate, and has none.
+/// Records that the server requested a client certificate, and supplies none.
 int refuseCertificate(SSL* ssl, X509**, EVP_PKEY**)
 {
     *static_cast<bool*>(SSL_get_app_data(ssl)) = true;
     return 0;
 }
 
-/// Old protocols and weak keys too: they are to be seen, and nothing is sent after the handshake.
+/// Allows old protocols and weak keys so that we can report them. No data follows the handshake.
 SSL_CTX* openContext()
 {
     static const Owned<SSL_CTX, SSL_CTX_free> context = [] {
@@ -52,7 +52,7 @@ QList<QByteArray> certificatesOf(const SSL* ssl)
     return list;
 }
 
-/// "TLSv1.3" → "TLS 1.3"; OpenSSL calls the first one "TLSv1".
+/// "TLSv1.3" → "TLS 1.3". OpenSSL calls TLS 1.0 "TLSv1".
 QString protocolOf(const SSL* ssl)
 {
     const QString text = QString::fromLatin1(SSL_get_version(ssl));
@@ -61,7 +61,7 @@ QString protocolOf(const SSL* ssl)
                : QString(text).replace(QLatin1Char('v'), QLatin1Char(' '));
 }
 
-/// Owns itself until it has answered.
+/// Deletes itself after delivering its result.
 class Handshake final : public QObject {
 public:
     Handshake(const TlsEndpoint& endpoint, const HandshakeOptions& options)
@@ -163,7 +163,7 @@ private:
         }
     }
 
-    /// Also of a handshake that the server has ended, for lack of our certificate most often.
+    /// Works even if the server aborted the handshake, usually for lack of a client certificate.
     bool finishWithChain()
     {
         Served served;
@@ -213,7 +213,7 @@ private:
     }
 
     OpeningTalk m_talk;
-    bool m_isOpen; ///< for TLS
+    bool m_isOpen; ///< ready to start TLS
     QString m_endpoint;
     QString m_name;
     QTcpSocket m_socket;

@@ -14,25 +14,24 @@
 
 namespace quorate::net {
 
-/// Where a server shows its certificate.
+/// Where a server presents its certificate.
 struct TlsEndpoint {
-    QString host{}; ///< a name or an address; a name is also what is asked for (SNI)
+    QString host{}; ///< a name or an address; a name is also sent as SNI
     int port = 443;
     Opening opening = Opening::None;
-    [[nodiscard]] QString text() const; ///< "host:443"; "postgresql://host:5433" when its port says
-                                        ///< something else
+    [[nodiscard]] QString text() const; ///< "host:443"; "postgresql://host:5433" if non-standard
     bool operator==(const TlsEndpoint&) const = default;
 };
 
-/// "HOST:PORT" or "SCHEME://HOST[:PORT]" with https, tls, ldaps, postgresql, smtp or ldap. Without
-/// a scheme the port tells: 5432, 25 and 587, 389. Validation "bad-endpoint".
+/// Parses "HOST:PORT" or "SCHEME://HOST[:PORT]" with https, tls, ldaps, postgresql, smtp or ldap.
+/// Without a scheme, ports 5432, 25, 587 and 389 imply the protocol. Validation "bad-endpoint".
 [[nodiscard]] Result<TlsEndpoint> parseEndpoint(const QString& text);
 
-/// What a handshake brought.
+/// The result of a handshake.
 struct Served {
-    QList<QByteArray> certificates{}; ///< DER, in the order in which they came
+    QList<QByteArray> certificates{}; ///< DER, in the order received
     QString protocol{};               ///< "TLS 1.3"
-    bool asksForCertificate = false;  ///< of its clients
+    bool asksForCertificate = false;  ///< the server requested a client certificate
     bool operator==(const Served&) const = default;
 };
 
@@ -41,26 +40,27 @@ constexpr Millis kHandshakeMax{5000};
 
 struct HandshakeOptions {
     Millis limit = kHandshakeMax;
-    HttpRoute route{}; ///< its identity is not shown
-    QString address{}; ///< connect there instead of to the host; the name asked for stays
+    HttpRoute route{}; ///< its client certificate is not presented
+    QString address{}; ///< connect here instead of to the host; SNI is unchanged
 };
 
-/// Makes a handshake, trusts nothing, sends nothing, hangs up. Also of a server that demands a
-/// certificate and then refuses. On the thread of the caller, which never waits. Errors: Transport
-/// "connection-failed", Timeout "connect-timeout", Tls "tls-handshake-failed", Cancelled.
+/// Performs a handshake and disconnects, trusting nothing and sending no data. Works even if the
+/// server rejects us for lack of a client certificate. Runs on the caller's thread without
+/// blocking. Errors: Transport "connection-failed", Timeout "connect-timeout", Tls
+/// "tls-handshake-failed", Cancelled.
 [[nodiscard]] Async<Served> shakeHands(TlsEndpoint endpoint, HandshakeOptions options,
                                        std::stop_token stop);
 
 /// One address behind a name, and what it served.
 struct Visit {
-    QString address{}; ///< empty: not known, since a proxy or nobody found it
+    QString address{}; ///< empty if a proxy resolved the name or the lookup failed
     Result<Served> served;
 };
 using LookUpHost = std::function<Async<QStringList>(QString host)>;
 
-/// A handshake with each address behind the name, all at once. At least one visit. Of addresses
-/// that do not answer only those are told whose kind (IPv4, IPv6) others answered by; all when
-/// nobody did. Through a proxy there is one visit. `lookUp`: null: the system's.
+/// Performs a handshake with every address of the host, in parallel. Returns at least one visit,
+/// and exactly one through a proxy. If only one address family (IPv4, IPv6) responds, the other is
+/// omitted. A null `lookUp` uses the system resolver.
 [[nodiscard]] Async<std::vector<Visit>> visitAll(TlsEndpoint endpoint, std::stop_token stop,
                                                  Millis limit = kHandshakeMax,
                                                  const LookUpHost& lookUp = {});

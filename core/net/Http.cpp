@@ -11,7 +11,7 @@
 namespace quorate::net {
 namespace {
 
-constexpr int kDetailMax = 1000; // of a server's own words in an error: a few lines for a person
+constexpr int kDetailMax = 1000; // characters of server text in an error: a few lines
 
 ErrorKind kindForStatus(int status)
 {

@@ -17,27 +17,27 @@
 
 namespace quorate::net {
 
-/// Bounds of one request: docs/limits.md. Nothing that a server sends is trusted to be small, or to
-/// end.
+/// Limits for one request (docs/limits.md). A response is never assumed to be small or finite.
 struct HttpLimits {
-    Millis connect{5000};                    ///< from dialling to the request being sent
-    Millis total{15000};                     ///< until the answer is complete; 0: no such limit
-    Millis idle{0};                          ///< without a byte of the answer; 0: no such limit
-    qint64 bodyBytesMax = 8LL * 1024 * 1024; ///< of the answer, also with a sink
-    qint64 headerBytesMax = 64LL * 1024;     ///< of the answer's head
+    Millis connect{5000};                    ///< from connecting until the request is sent
+    Millis total{15000};                     ///< until the response is complete; 0: no limit
+    Millis idle{0};                          ///< without receiving a byte; 0: no limit
+    qint64 bodyBytesMax = 8LL * 1024 * 1024; ///< response body, even with a sink
+    qint64 headerBytesMax = 64LL * 1024;     ///< response headers
 };
 
-/// A line break in what a request says in its head would begin a header of its own. So nothing with
-/// a control character is sent there: see CurlHeaders.
+/// Whether `text` has control characters. They are never sent in request headers, where a line
+/// break would inject a new header. See CurlHeaders.
 [[nodiscard]] bool hasControls(const QByteArray& text);
 
-/// A name may be there several times.
+/// A name may occur more than once.
 using HttpHeaders = QList<std::pair<QByteArray, QByteArray>>;
 
-/// When the server says that it answered ("Date", to the second); nullopt: it does not say.
+/// The time in the "Date" header, to the second; nullopt if there is none.
 [[nodiscard]] std::optional<TimePoint> serverTime(const HttpHeaders& headers);
 
-/// Takes the body of a 2xx answer as it arrives. An error ends the request with that error.
+/// Receives the body of a 2xx response as it arrives. Returning an error aborts the request with
+/// it.
 using HttpSink = std::function<Result<void>(const QByteArray& part)>;
 
 struct HttpRequest {
@@ -50,17 +50,16 @@ struct HttpRequest {
     QString idempotencyKey; ///< becomes "Idempotency-Key"
     HttpLimits limits;
     HttpSink sink;                          ///< null: the body is collected
-    std::function<void(int status)> onHead; ///< called once, when the head of the answer is there
-    qint64 expectedBytes =
-        0; ///< of the body, where its head does not tell: memory for it is taken at once
-    bool newConnection = false; ///< none that is kept: it may lead nowhere any more
-    bool anyStatus = false;     ///< an answer of any status is an answer, not only 2xx and 304
+    std::function<void(int status)> onHead; ///< called once, when the response headers arrive
+    qint64 expectedBytes = 0;               ///< body size to reserve if there is no Content-Length
+    bool newConnection = false;             ///< do not reuse a cached connection, which may be dead
+    bool anyStatus = false;                 ///< accept any status, not only 2xx and 304
 
-    /// GET, HEAD and OPTIONS change nothing at the other side and may be sent again.
+    /// GET, HEAD and OPTIONS change nothing on the server and may be retried.
     [[nodiscard]] bool isSafe() const;
 };
 
-/// A 2xx or 304 answer; everything else is an Error, unless `HttpRequest::anyStatus` was asked for.
+/// A 2xx or 304 response. Any other status is an Error, unless `HttpRequest::anyStatus` is set.
 struct HttpResponse {
     int status = 0;
     HttpHeaders headers;
@@ -71,12 +70,12 @@ struct HttpResponse {
     [[nodiscard]] QByteArray header(const QByteArray& name) const; ///< empty when absent
 };
 
-/// Cancelled "stood-still", of whatever was under way when this program stood still
-/// (Clock::awakeSince): who wants it still, has to decide anew whether to ask.
+/// Cancelled "stood-still", for requests that were in flight during a gap (Clock::awakeSince). The
+/// caller must decide whether to send them again.
 Error stoodStillError();
-/// scheme://host:port/path: what errors may show of a URL.
+/// scheme://host:port/path: the part of a URL that errors may show.
 QString endpointOf(const QUrl& url);
-/// The Error for a status of 300 and more; reads problem+json when it is one (code, title, detail).
+/// The Error for a status of 300 or above. Uses code, title and detail from a problem+json body.
 Error errorForStatus(const HttpResponse& response);
 /// The body as one JSON object; the endpoint and request id go into the error.
 [[nodiscard]] Result<QJsonObject> jsonBody(const HttpResponse& response,

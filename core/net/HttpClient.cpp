@@ -32,13 +32,13 @@ HttpClient::HttpClient(TrustPolicy policy, HttpRoute route, std::shared_ptr<cons
 
 HttpClient::~HttpClient()
 {
-    shutDown(); // before the loop, which libcurl's handles are in
+    shutDown(); // before destroying the loop, which holds the libcurl handles
 }
 
 const TrustPolicy& HttpClient::policy() const { return m_settings->tls->trust(); }
 
-// The answers are given at once: a caller that keeps this client alive until it is answered would
-// otherwise keep it for ever where no event loop runs any more.
+// Fails pending requests immediately. Otherwise, once the event loop has stopped, a caller that
+// holds this client until it gets a result would hold it forever.
 void HttpClient::shutDown()
 {
     m_closed = true;
@@ -48,8 +48,7 @@ void HttpClient::shutDown()
     }
 }
 
-/// Servers answered, and connections were open, in another time: the cluster has gone on without
-/// us.
+/// Responses and connections from before a gap are stale: the cluster may have changed since.
 void HttpClient::noticeGap()
 {
     const TimePoint awakeSince = m_settings->clock->awakeSince();
@@ -62,7 +61,7 @@ void HttpClient::noticeGap()
         exchange->stopWith(stoodStillError());
     }
     m_loop->closeConnections();
-    m_proxies->forget(); // a laptop wakes in another network
+    m_proxies->forget(); // a laptop may wake up on another network
 }
 
 Async<HttpResponse> HttpClient::send(HttpRequest request, std::stop_token stop)
@@ -77,8 +76,7 @@ Async<HttpResponse> HttpClient::send(HttpRequest request, std::stop_token stop)
                  QStringLiteral("\"%1\" is not an https address").arg(endpointOf(request.url)),
                  QStringLiteral("Write it as https://host:port")));
     }
-    if (hasControls(
-            request.method)) { // all else that the head says goes through CurlHeaders or QUrl
+    if (hasControls(request.method)) { // CurlHeaders and QUrl check the headers and the URL
         return ready<HttpResponse>(fail(ErrorKind::Validation, QStringLiteral("bad-method"),
                                         QStringLiteral("The request's method is not a word")));
     }
@@ -104,7 +102,7 @@ void HttpClient::launchNext(const QString& server)
            && m_launched[server].size() < std::size_t(kConnectionsPerServer)) {
         const QPointer<HttpExchange> exchange = waiting.front();
         waiting.pop_front();
-        if (exchange && !exchange->hasEnded()) { // it may have met its limit while it waited
+        if (exchange && !exchange->hasEnded()) { // it may have timed out in the queue
             m_launched[server].insert(exchange);
             exchange->launch(*m_loop, m_proxies->proxyFor(exchange->url()));
         }

@@ -20,33 +20,33 @@ class HttpExchange;
 class ProxyChoice;
 struct HttpSettings;
 
-/// HTTPS for one cluster, over libcurl (ADR 10): strict TLS by its trust policy, bounded answers,
-/// no redirects, cookies or cache. Lives on one thread (the GUI thread) and answers there; never
-/// blocks. When it goes, or after `shutDown`, everything under way answers Cancelled.
+/// HTTPS client for one cluster, using libcurl (ADR 10): strict TLS under its trust policy, bounded
+/// responses, no redirects, cookies or cache. Lives and delivers results on the GUI thread; never
+/// blocks. On destruction or `shutDown`, pending requests fail with Cancelled.
 ///
-/// No byte of a request leaves before the certificate of the connection was judged: see CurlTrust.
-/// Connections are kept for later requests, at most kConnectionsPerServer for one host:port; what
-/// comes beyond them waits its turn. None outlives a gap (Clock::awakeSince): then everything under
-/// way ends with `stoodStillError` before another byte is read or sent.
+/// No request data is sent before the server's certificate is verified; see CurlTrust. Connections
+/// are reused, at most kConnectionsPerServer per host:port; further requests are queued. No
+/// connection survives a gap (Clock::awakeSince): pending requests fail with `stoodStillError`
+/// before another byte is read or sent.
 class HttpClient final : public QObject {
     Q_OBJECT
 public:
-    static constexpr int kConnectionsPerServer = 6; ///< what browsers keep to
+    static constexpr int kConnectionsPerServer = 6; ///< the limit that browsers use
 
     HttpClient(TrustPolicy policy, std::shared_ptr<const Clock> clock, QObject* parent = nullptr);
     HttpClient(TrustPolicy policy, HttpRoute route, std::shared_ptr<const Clock> clock,
                QObject* parent = nullptr);
     ~HttpClient() override;
 
-    /// One try. Errors: Transport, Tls, Timeout, Cancelled, Protocol, or by status
-    /// (errorForStatus).
+    /// No retries. Errors: Transport, Tls, Timeout, Cancelled, Protocol, or from errorForStatus.
     [[nodiscard]] Async<HttpResponse> send(HttpRequest request, std::stop_token stop);
 
-    /// Fixed for the life of the client: a connection was judged by it, and another policy needs
-    /// another client.
+    /// Fixed for the client's lifetime, because open connections were verified against it. A
+    /// different policy needs a new client.
     [[nodiscard]] const TrustPolicy& policy() const;
     void shutDown();
-    /// By itself with the next request, or when anything comes in; for what only listens.
+    /// Checks for a gap. This happens automatically on each request and on incoming data, so only
+    /// callers that just listen need it.
     void noticeGap();
 
 private:
@@ -58,7 +58,7 @@ private:
     std::set<HttpExchange*> m_exchanges;
     std::map<QString, std::set<HttpExchange*>> m_launched; ///< by host:port
     std::map<QString, std::deque<QPointer<HttpExchange>>> m_waiting;
-    TimePoint m_awakeSince; ///< when all this was begun
+    TimePoint m_awakeSince; ///< Clock::awakeSince for the current requests and connections
     bool m_closed = false;
 };
 

@@ -8,7 +8,7 @@
 namespace quorate::net {
 namespace {
 
-/// Of what a server only announces, memory is taken in advance up to here. Our own choice.
+/// The most memory to reserve for an announced body size. Our own choice.
 constexpr qint64 kReserveMax = 16LL * 1024 * 1024;
 
 constexpr long kOn = 1;
@@ -18,7 +18,7 @@ QByteArray hostAndPort(const QUrl& url)
     return hostPortText(url.host(QUrl::FullyEncoded), url.port(443)).toLatin1();
 }
 
-/// RFC 9110 section 7.2: without the port that https has by itself.
+/// Omits the default https port (RFC 9110 section 7.2).
 QByteArray hostHeader(const QUrl& url)
 {
     return url.port(443) == 443 ? hostAndPort(url).chopped(4) : hostAndPort(url);
@@ -26,7 +26,7 @@ QByteArray hostHeader(const QUrl& url)
 
 } // namespace
 
-/// C functions that libcurl calls, from within CurlLoop: they only collect.
+/// libcurl callbacks, run inside CurlLoop. They only collect data.
 struct HttpExchange::Hooks {
     /// Connected, and the request is about to be sent.
     static int connected(void* user, char*, char*, int, int)
@@ -128,7 +128,7 @@ void HttpExchange::setHooks()
 
 void HttpExchange::onReceived()
 {
-    const QPointer<HttpExchange> self(this); // whoever is called may end us
+    const QPointer<HttpExchange> self(this); // a callback may delete us
     if (m_response.status > 0 && m_request.onHead) {
         std::exchange(m_request.onHead, nullptr)(m_response.status);
     }
@@ -143,7 +143,7 @@ void HttpExchange::handToSink()
         return;
     }
     const HttpSink sink = m_request.sink;
-    const QPointer<HttpExchange> self(this); // it may end us
+    const QPointer<HttpExchange> self(this); // the sink may delete us
     if (auto taken = sink(std::exchange(m_forSink, {})); !taken && self) {
         stopWith(std::move(taken).error());
     }
@@ -185,7 +185,7 @@ bool HttpExchange::takeHeaderLine(const QByteArray& line)
 
 void HttpExchange::onHead()
 {
-    constexpr long kFinal = 200; // what is below is interim (RFC 9110 section 15.2)
+    constexpr long kFinal = 200; // lower statuses are interim (RFC 9110 section 15.2)
     long status = 0;
     curl_easy_getinfo(m_handle, CURLINFO_RESPONSE_CODE, &status);
     if (status < kFinal) {
@@ -199,7 +199,7 @@ void HttpExchange::onHead()
     }
 }
 
-/// A long body that grows piece by piece is copied several times.
+/// Avoids copying a large body repeatedly as it grows.
 void HttpExchange::reserveBody()
 {
     curl_off_t length = 0;
@@ -229,7 +229,7 @@ bool HttpExchange::takePart(const char* bytes, qint64 size)
     return true;
 }
 
-/// libcurl then ends the transfer, and `outcome` finds the error.
+/// Makes libcurl abort the transfer; `outcome` then returns the error.
 bool HttpExchange::refuse(Error error)
 {
     m_ownError = std::move(error);
@@ -279,7 +279,7 @@ void HttpExchange::finish(Result<HttpResponse> result)
     m_headers.clear();
     m_result = std::move(result);
     Q_EMIT ended();
-    // From the event loop, so that a continuation may delete the client, and with it our loop.
+    // Queued, so that a continuation may delete the client and its loop.
     QMetaObject::invokeMethod(this, &HttpExchange::answer, Qt::QueuedConnection);
     deleteLater();
 }
@@ -295,7 +295,7 @@ void HttpExchange::prepare(const QNetworkProxy& proxy)
 {
     QUrl url = m_request.url;
     if (!m_peerName.isEmpty()) {
-        // Another name is asked for and verified, at the same address.
+        // Connect to the same address, but use the peer name for SNI and verification.
         m_connectTo = curl_slist_append(m_connectTo, ("::" + hostAndPort(url)).constData());
         curl_easy_setopt(m_handle, CURLOPT_CONNECT_TO, m_connectTo);
         m_headers.add("Host", hostHeader(url));
@@ -310,7 +310,7 @@ void HttpExchange::prepare(const QNetworkProxy& proxy)
     prepareBody();
     prepareProxy(m_handle, proxy);
     m_trust.apply(m_handle);
-    m_headers.add("Accept-Encoding", "identity"); // else it is unpacked, and bounds mean nothing
+    m_headers.add("Accept-Encoding", "identity"); // decompression would bypass the size limits
     if (!m_request.idempotencyKey.isEmpty()) {
         m_headers.add("Idempotency-Key", m_request.idempotencyKey.toUtf8());
     }

@@ -16,15 +16,15 @@
 
 namespace quorate::net {
 
-/// What all exchanges of one client share.
+/// Settings shared by all exchanges of one client.
 struct HttpSettings {
     std::shared_ptr<const TlsPolicy> tls;
     QString peerName; ///< see HttpRoute
     std::shared_ptr<const Clock> clock;
 };
 
-/// One request and its answer; private to HttpClient. Its total limit counts from the beginning,
-/// what else there is from `launch`.
+/// One request and its response; private to HttpClient. The total timeout includes time in the
+/// queue; the others count from `launch`.
 class HttpExchange final : public QObject, private CurlTransfer {
     Q_OBJECT
 public:
@@ -32,14 +32,14 @@ public:
     ~HttpExchange() override;
 
     [[nodiscard]] Async<HttpResponse> start(std::stop_token stop);
-    /// Dials, or takes a connection that `loop` has kept. Once.
+    /// Connects, or reuses a connection cached by `loop`. Call once.
     void launch(CurlLoop& loop, const QNetworkProxy& proxy);
     void stopWith(Error error);
     [[nodiscard]] const QUrl& url() const { return m_request.url; }
     [[nodiscard]] bool hasEnded() const { return m_result.has_value() || m_out.isResolved(); }
 
 Q_SIGNALS:
-    void ended(); ///< the answer follows from the event loop; deletes itself then
+    void ended(); ///< the event loop then delivers the result and deletes this object
 
 private:
     struct Hooks;
@@ -66,17 +66,17 @@ private:
     CurlTrust m_trust;
     CURL* m_handle = nullptr;
     QPointer<CurlLoop> m_loop; ///< null before `launch`
-    QString m_proxy;           ///< for people; empty: none
+    QString m_proxy;           ///< for display; empty: none
     CurlHeaders m_headers;
     curl_slist* m_connectTo = nullptr;
     char m_errorText[256] = {}; // CURL_ERROR_SIZE
     QTimer m_totalTimer;
     QTimer m_idleTimer;
-    std::optional<Error> m_ownError; ///< why we ended it ourselves; wins over what libcurl reports
-    HttpResponse m_response;         ///< its status is 0 until the head is there
+    std::optional<Error> m_ownError; ///< why we aborted; overrides libcurl's error
+    HttpResponse m_response;         ///< status is 0 until the headers arrive
     qint64 m_headBytes = 0;
     qint64 m_bodyBytes = 0;
-    QByteArray m_forSink; ///< received, not handed on yet
+    QByteArray m_forSink; ///< received, but not yet passed to the sink
     std::optional<Result<HttpResponse>> m_result;
     Resolver<HttpResponse> m_out;
     std::optional<std::stop_callback<std::function<void()>>> m_onStop;

@@ -12,8 +12,8 @@
 
 namespace quorate::net {
 
-/// A client certificate: its chain, leaf first, and the private key of the leaf as PEM. Not a
-/// QSslKey, which knows RSA and EC only.
+/// A client certificate: its chain, leaf first, and the leaf's private key as PEM. Not a QSslKey,
+/// which supports only RSA and EC.
 struct ClientIdentity {
     QList<QSslCertificate> chain;
     std::shared_ptr<const Secret> key;
@@ -21,11 +21,11 @@ struct ClientIdentity {
     [[nodiscard]] bool isEmpty() const { return chain.isEmpty(); }
 };
 
-/// How connections are made, beyond whom they trust. Fixed for the life of a client.
+/// Connection settings other than trust. Fixed for the lifetime of a client.
 struct HttpRoute {
-    ClientIdentity identity; ///< empty: no certificate is shown
-    QString peerName; ///< asked for (SNI) and verified instead of the address's host; empty: that
-    std::optional<QNetworkProxy> proxy; ///< also for this machine itself; none: the system's choice
+    ClientIdentity identity; ///< empty: no client certificate
+    QString peerName;        ///< if set, replaces the URL's host for SNI and verification
+    std::optional<QNetworkProxy> proxy; ///< used even for localhost; nullopt: the system's
 };
 
 } // namespace quorate::net

@@ -14,14 +14,14 @@ const QByteArray kSslRequest = QByteArray::fromHex("0000000804d2162f");
 const QByteArray kStartTls = QByteArray::fromHex("301d02010177188016") + "1.3.6.1.4.1.1466.20037";
 constexpr char kExtendedResponse = 0x78;
 
-/// One element of BER; `size` counts its head too.
+/// One BER element; `size` includes its header.
 struct Element {
     char tag = 0;
     QByteArray content;
     qsizetype size = 0;
 };
 
-/// nullopt: it is not complete, or longer than anything that is expected here.
+/// Returns nullopt if the element is incomplete or implausibly long.
 std::optional<Element> readElement(const QByteArray& bytes)
 {
     if (bytes.size() < 2) {
@@ -43,7 +43,7 @@ std::optional<Element> readElement(const QByteArray& bytes)
     return Element{bytes.at(0), bytes.mid(head, length), head + length};
 }
 
-/// The last line of a whole reply of SMTP ("250-…" goes on, "250 …" ends); empty: more is to come.
+/// The last line of an SMTP reply ("250-…" continues, "250 …" ends); empty if incomplete.
 QByteArray lastLine(const QByteArray& received)
 {
     if (!received.endsWith('\n')) {
@@ -110,7 +110,7 @@ QByteArray OpeningTalk::takeSmtp()
     } else if (m_step == 2) {
         m_state = State::Ready;
     } else {
-        // An address instead of a name, as RFC 5321 has it for clients without one.
+        // An address literal, as RFC 5321 specifies for clients without a name.
         return m_step++ == 0 ? QByteArray("EHLO [127.0.0.1]\r\n") : QByteArray("STARTTLS\r\n");
     }
     return {};

@@ -6,14 +6,14 @@
 
 namespace quorate::net {
 
-/// What is said before TLS begins: some protocols begin in the clear and have to be asked for it.
+/// The negotiation before TLS. Some protocols start in plain text and upgrade on request.
 enum class Opening { None, PostgreSql, Smtp, Ldap };
 
-/// The client's side of that talk. Pure: bytes in, bytes out.
+/// The client side of that negotiation. Pure: bytes in, bytes out.
 class OpeningTalk {
 public:
-    /// Longer talks are none of these protocols: RFC 5321 allows 512 bytes a line, and servers send
-    /// some 20 lines.
+    /// None of these protocols needs more: RFC 5321 allows 512 bytes per line, and servers send
+    /// about 20 lines.
     static constexpr qsizetype kBytesMax = 64 * 1024;
 
     enum class State { Talking, Ready, Refused };
@@ -22,9 +22,9 @@ public:
         : m_opening(opening)
     {}
 
-    /// What the client says when it is connected; may be nothing.
+    /// The bytes to send after connecting; may be empty.
     [[nodiscard]] QByteArray first() const;
-    /// Takes what the server said; returns what to answer.
+    /// Consumes bytes from the server and returns the reply.
     [[nodiscard]] QByteArray take(const QByteArray& received);
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const QString& refusal() const { return m_refusal; } ///< one sentence
@@ -38,7 +38,7 @@ private:
     Opening m_opening;
     State m_state = State::Talking;
     QByteArray m_received;
-    int m_step = 0; ///< of SMTP: greeting, EHLO, STARTTLS
+    int m_step = 0; ///< SMTP only: greeting, EHLO, STARTTLS
     QString m_refusal;
 };
 

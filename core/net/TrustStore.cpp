@@ -31,7 +31,7 @@ QString distinguishedName(const QStringList& common, const QStringList& organisa
     return parts.join(QStringLiteral(", "));
 }
 
-/// Qt knows the algorithm and the size of a key; the name of a curve is OpenSSL's.
+/// Describes the key. Falls back to OpenSSL's type name for algorithms that Qt does not know.
 QString keyText(const QSslCertificate& certificate)
 {
     const QSslKey key = certificate.publicKey();
@@ -61,7 +61,8 @@ bool labelMatches(const QString& pattern, const QString& host)
     if (!pattern.startsWith(QStringLiteral("*."))) {
         return pattern.compare(host, Qt::CaseInsensitive) == 0;
     }
-    // A star stands for exactly one label, and never for a top-level domain (RFC 6125 6.4.3).
+    // A wildcard matches exactly one label, never directly under a top-level domain (RFC 6125
+    // 6.4.3).
     const auto dot = host.indexOf(QLatin1Char('.'));
     const QString parent = pattern.mid(2);
     return dot > 0 && parent.contains(QLatin1Char('.'))
@@ -108,12 +109,12 @@ TrustDecision decisionFor(QSslError::SslError error)
     case QSslError::UnableToVerifyFirstCertificate:
     case QSslError::SelfSignedCertificate:
     case QSslError::SelfSignedCertificateInChain:
-    case QSslError::CertificateSignatureFailed: // by a CA of a name that we know, with another key
+    case QSslError::CertificateSignatureFailed: // a known CA name, but a different key
     case QSslError::CertificateUntrusted: return TrustDecision::Unknown;
     case QSslError::CertificateExpired: return TrustDecision::Expired;
     case QSslError::CertificateNotYetValid: return TrustDecision::NotYetValid;
     case QSslError::HostNameMismatch: return TrustDecision::WrongHost;
-    default: return TrustDecision::Broken; // every other error of a foreign enum is a refusal
+    default: return TrustDecision::Broken; // reject on any other Qt error
     }
 }
 
@@ -254,7 +255,7 @@ Error trustError(const TrustVerdict& judged, const QString& endpoint)
     case TrustDecision::NotYetValid: code = QStringLiteral("certificate-not-yet-valid"); break;
     case TrustDecision::Broken: code = QStringLiteral("certificate-broken"); break;
     }
-    // "what happened; what to do" is one sentence for a dialog and two fields for an Error.
+    // Split the dialog's "what happened; what to do" into the Error's message and cure.
     const auto cut = judged.text.indexOf(QStringLiteral("; "));
     Error error = makeError(ErrorKind::Tls, code, judged.text.left(cut));
     if (cut >= 0) {

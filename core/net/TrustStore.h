@@ -14,7 +14,7 @@
 
 namespace quorate::net {
 
-/// A certificate as a person is shown it before trusting it.
+/// The certificate details that the user sees before trusting it.
 struct CertificateInfo {
     QString subject;
     QString issuer;
@@ -27,13 +27,13 @@ struct CertificateInfo {
     QStringList problems; ///< in words: "expired 3 days ago", "does not name 10.0.0.5"
     bool operator==(const CertificateInfo&) const = default;
 };
-/// "host:port" as pins are keyed: lower case, IPv6 in brackets.
+/// "host:port", the key for pins: lower case, IPv6 in brackets.
 QString hostPortText(const QString& host, int port);
 QByteArray certificateSha256(const QSslCertificate& certificate);
 /// DNS and IP SANs, or the CN when there are none.
 QStringList certificateNames(const QSslCertificate& certificate);
 bool certificateNamesHost(const QSslCertificate& certificate, const QString& host);
-/// `host`: whose it is to be; empty for an authority or a publisher.
+/// `host` is the expected host; empty for an authority or a publisher.
 CertificateInfo describeCertificate(const QSslCertificate& certificate, const QString& host,
                                     TimePoint now);
 /// "9C:1E:40:…"
@@ -41,9 +41,9 @@ QString fingerprintText(const QByteArray& sha256);
 
 enum class TrustDecision { Trusted, Unknown, Changed, Expired, WrongHost, NotYetValid, Broken };
 
-/// Who is trusted for one cluster: its CA, or the system roots, and pins by host:port. A pin is
-/// exact: another certificate at a pinned host:port is `Changed`, even one that a CA would vouch
-/// for, until a person decides.
+/// What we trust for one cluster: its CA or the system roots, plus pins by host:port. A pin is
+/// exact: any other certificate at a pinned host:port is `Changed`, even if a CA signed it, until
+/// the user decides.
 struct TrustPolicy {
     QList<QSslCertificate> authorities; ///< empty: system roots
     std::map<QString, QByteArray> pins; ///< host:port → SHA-256
@@ -51,9 +51,9 @@ struct TrustPolicy {
 };
 struct TrustVerdict {
     TrustDecision decision = TrustDecision::Unknown;
-    QString text; ///< one sentence with what to do
+    QString text; ///< one sentence, including what to do
 };
-/// Judges what a handshake brought. Pure. `errors` are those of a verification against
+/// Decides whether to trust a server's chain. Pure. `errors` come from verifying it against
 /// `authorities`.
 TrustVerdict judge(const TrustPolicy& policy, const QString& host, int port,
                    const QList<QSslCertificate>& chain, const QList<QSslError>& errors,

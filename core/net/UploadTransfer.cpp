@@ -11,9 +11,9 @@ namespace quorate::net {
 namespace {
 
 constexpr long kUploadBuffer = 2 * 1024 * 1024; // libcurl's maximum: fewer, larger writes
-constexpr qint64 kAnswerBytesMax = 64 * 1024;   // problem+json is some hundred bytes
+constexpr qint64 kAnswerBytesMax = 64 * 1024;   // problem+json is a few hundred bytes
 constexpr long kAnswerLimitMs = 15'000;         // interactive (docs/limits.md)
-constexpr qint64 kRateMs = 2000;                // "speed of the last moment", Platform.h
+constexpr qint64 kRateMs = 2000;                // window for StagingProgress::bytesPerSecond
 
 bool sameServer(const QUrl& a, const QUrl& b)
 {
@@ -22,7 +22,7 @@ bool sameServer(const QUrl& a, const QUrl& b)
 
 } // namespace
 
-/// What libcurl calls.
+/// libcurl callbacks.
 struct UploadTransfer::Hooks {
     static size_t read(char* out, size_t size, size_t count, void* user)
     {
@@ -49,8 +49,8 @@ struct UploadTransfer::Hooks {
         return static_cast<size_t>(filled);
     }
 
-    /// When a kept connection dies, libcurl would send the request again with its old offset; we
-    /// ask the server for the offset instead.
+    /// When a reused connection dies, libcurl would resend the request with its old offset. We ask
+    /// the server for the offset instead.
     static int refuseRewind(void*, curl_off_t, int) { return CURL_SEEKFUNC_FAIL; }
 
     static size_t header(char* line, size_t size, size_t count, void* user)
@@ -222,7 +222,7 @@ void UploadTransfer::onDone(int curlCode)
                            QStringLiteral("The package can no longer be read to its end"),
                            QStringLiteral("Choose the package again")));
     } else if (status >= 300) {
-        onStatusError(static_cast<int>(status)); // also when the server hung up after saying no
+        onStatusError(static_cast<int>(status)); // even if the server then closed the connection
     } else if (curlCode != CURLE_OK) {
         const Error error = curlError(curlCode);
         error.kind == ErrorKind::Tls ? failWith(error) : tryAgain(error);
@@ -245,7 +245,7 @@ void UploadTransfer::onAnswer(int status)
         m_outcome.url = url;
         m_created = true;
         m_furthest = 0;
-        ask(); // a repeated creation may meet an upload that has bytes already
+        ask(); // a retried creation may return an upload that already has data
         return;
     }
     onOffset();
@@ -266,7 +266,8 @@ void UploadTransfer::onOffset()
     }
     m_furthest = offset;
     m_outcome.packageId = answer.header("Quorate-Package").left(200);
-    // Cut right after the last byte: all is there, and nobody has told the server that it is all.
+    // If the connection broke right after the last byte, the server has all the data but has not
+    // finalised the upload.
     const bool unfinished =
         m_state == State::Asking && m_outcome.packageId.isEmpty() && !m_toldWhole;
     if (offset == m_pack.options.sizeBytes && !unfinished) {

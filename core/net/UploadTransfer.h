@@ -16,26 +16,27 @@ namespace quorate::net {
 
 class UploadTransfer;
 
-/// What a transfer needs of the whole; lives on the worker thread.
+/// State shared by all transfers of one upload. Lives on the worker thread.
 struct UploadPack {
     const UploadOptions& options;
     FileWindow& window;
-    std::shared_ptr<const TlsPolicy> tls; ///< of options.trust
+    std::shared_ptr<const TlsPolicy> tls; ///< built from options.trust
     void* multi = nullptr;                ///< CURLM
-    QElapsedTimer clock;                  ///< for rates and limits of time
+    QElapsedTimer clock;                  ///< for rates and timeouts
     std::vector<std::unique_ptr<UploadTransfer>> transfers;
 
     [[nodiscard]] qint64 nowMs() const { return clock.elapsed(); }
-    /// May `who` push the oldest buffer out now? Leaves others behind when their patience is used
-    /// up.
+    /// Whether `who` may evict the oldest buffer now. Leaves behind transfers that have been waited
+    /// for too long.
     bool mayMove(const UploadTransfer& who);
-    /// Would `transfer` miss the oldest buffer?
+    /// Whether `transfer` still needs the oldest buffer.
     [[nodiscard]] bool needsOldest(const UploadTransfer& transfer) const;
-    /// Charges the time since the last round to those that others wait for.
+    /// Charges the time since the last round to the transfers that hold up others.
     void chargeWaiting(qint64 milliseconds);
 };
 
-/// One target: create or ask, send, try again; a state machine driven by libcurl's messages.
+/// The upload to one target: create it or query its offset, send, retry. A state machine driven by
+/// libcurl's messages.
 class UploadTransfer {
 public:
     UploadTransfer(UploadPack& pack, const UploadTarget& target, QNetworkProxy proxy);
@@ -45,7 +46,7 @@ public:
 
     void begin();
     void onDone(int curlCode);
-    /// Limits of time, back-off, waking up.
+    /// Handles timeouts, back-off and unpausing.
     void tick();
     void cancel();
 
@@ -56,7 +57,7 @@ public:
     }
     [[nodiscard]] bool isSending() const { return m_state == State::Sending; }
     [[nodiscard]] bool isPaused() const { return m_paused; }
-    /// On its way to its first byte, wherever that will be: mostly the first of the file.
+    /// Still preparing to send. The start offset is not known yet, but is usually 0.
     [[nodiscard]] bool isBeginning() const
     {
         return !m_hasSent && (m_state == State::Creating || m_state == State::Asking);
@@ -66,7 +67,7 @@ public:
     [[nodiscard]] UploadProgress progress();
 
     bool leftBehind = false; ///< the others no longer wait for it
-    qint64 waitedForMs = 0;  ///< how long they have
+    qint64 waitedForMs = 0;  ///< how long the others have waited for it
 
 private:
     enum class State { Creating, Asking, Sending, Resting, Done, Failed };
@@ -101,14 +102,14 @@ private:
     qint64 m_headerBytes = 0;
     QByteArray m_body;
     char m_errorText[256] = {}; // CURL_ERROR_SIZE
-    qint64 m_start = 0;         ///< offset of the present PATCH
+    qint64 m_start = 0;         ///< offset of the current PATCH
     qint64 m_position = 0;      ///< next byte of the file for libcurl
-    qint64 m_furthest = 0;      ///< of what the server said it has
+    qint64 m_furthest = 0;      ///< the offset that the server last confirmed
     bool m_paused = false;
     bool m_fileFailed = false;
     bool m_created = false;
-    bool m_hasSent = false;   ///< it has tried
-    bool m_toldWhole = false; ///< an empty PATCH at the end was sent
+    bool m_hasSent = false;   ///< sending was attempted
+    bool m_toldWhole = false; ///< the final empty PATCH was sent
     int m_attempt = 0;
     qint64 m_restUntilMs = 0;
     qint64 m_movedAtMs = 0;

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-/// Endpoints as people write them, and all addresses behind one.
+/// Parses and formats endpoints, and visits all addresses of one.
 namespace quorate::net {
 namespace {
 
@@ -18,7 +18,7 @@ struct Scheme {
     Opening opening;
     int port;
 };
-/// The first with a port and an opening is what that port means by itself.
+/// The first entry with a given port sets that port's default protocol.
 constexpr Scheme kSchemes[] = {{"https", Opening::None, 443},
                                {"tls", Opening::None, 443},
                                {"ldaps", Opening::None, 636},
@@ -56,7 +56,7 @@ Async<QStringList> lookUpBySystem(const QString& host)
 
 bool isSixth(const QString& address) { return address.contains(QLatin1Char(':')); }
 
-/// Leaves out the kind of address by which nobody here can be reached.
+/// If only one address family (IPv4, IPv6) responded, drops the other.
 std::vector<Visit> worthTelling(std::vector<Visit> visits)
 {
     const auto answers = [&visits](bool sixth) {

@@ -9,11 +9,11 @@ struct evp_md_ctx_st;
 
 namespace quorate::package::detail {
 
-/// What a signature may digest its content with.
+/// The digest algorithms that a signature may use.
 enum class DigestKind { Sha256, Sha384, Sha512 };
 
-/// A digest over all that was added. OpenSSL's, which uses the processor's own instructions: Qt's
-/// takes several times as long, and a package has gigabytes.
+/// An incremental digest. Uses OpenSSL for its hardware acceleration: Qt takes several times as
+/// long, and packages run to gigabytes.
 class Digest {
 public:
     explicit Digest(DigestKind kind);
@@ -22,7 +22,7 @@ public:
     ~Digest();
 
     void add(const QByteArray& bytes);
-    /// Of what was added so far; more may follow.
+    /// The digest of the data so far. More can be added afterwards.
     [[nodiscard]] QByteArray result() const;
 
 private:

@@ -10,8 +10,8 @@ namespace quorate::package {
 namespace {
 
 constexpr int kDepthMax = 8;
-constexpr int kRangesMax = 100;                   ///< our own bound
-constexpr qint64 kPayloadMax = 1'000'000'000'000; ///< 1 TB; our own bound
+constexpr int kRangesMax = 100;                   ///< our own limit
+constexpr qint64 kPayloadMax = 1'000'000'000'000; ///< 1 TB; our own limit
 
 Error manifestError(const Error& cause)
 {

@@ -10,17 +10,17 @@ namespace quorate::package::detail {
 inline constexpr char kMagic[] = "QPKG1\n";
 inline constexpr int kMagicBytes = 6;
 inline constexpr int kLengthBytes = 4;
-inline constexpr int kManifestBytesMax = 64 * 1024; ///< of the format
+inline constexpr int kManifestBytesMax = 64 * 1024; ///< set by the format
 inline constexpr int kHeadBytesMax = kMagicBytes + kLengthBytes + kManifestBytesMax;
 
 struct Head {
-    Result<PackageManifest> manifest; ///< believed after the signature was verified
-    std::optional<qint64> fileBytes;  ///< what the whole file must have, by the manifest
+    Result<PackageManifest> manifest; ///< trust it only after verifying the signature
+    std::optional<qint64> fileBytes;  ///< expected file size according to the manifest
 };
 
-/// Reads the head of a package. "package-not-a-package" when it does not begin like one,
-/// "package-truncated" when `bytes` (the first kHeadBytesMax of the file, or all of it) ends inside
-/// the manifest.
+/// Parses the package header. `bytes` is the first kHeadBytesMax of the file, or all of it. Errors:
+/// "package-not-a-package" if it does not start like a package, "package-truncated" if it ends
+/// inside the manifest.
 [[nodiscard]] Result<Head> parseHead(const QByteArray& bytes);
 
 } // namespace quorate::package::detail

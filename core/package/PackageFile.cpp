@@ -13,8 +13,8 @@
 namespace quorate::package {
 namespace {
 
-constexpr qint64 kSignatureBytesMax =
-    1024 * 1024; ///< a CMS with a long chain has 10 KB; our own bound
+/// Our own limit; a CMS with a long chain is 10 KB.
+constexpr qint64 kSignatureBytesMax = 1024 * 1024;
 constexpr qint64 kChunkBytes = 1024 * 1024;
 constexpr char kUnreadable[] = "package-unreadable";
 
@@ -77,14 +77,14 @@ public:
         , m_stop(stop)
     {}
 
-    /// For a signature over another digest than the SHA-256 that packages are known by.
+    /// Adds a second digest if the signature does not use SHA-256, which identifies packages.
     void digestAlsoWith(DigestKind kind)
     {
         if (kind != DigestKind::Sha256) {
             m_other.emplace(kind);
         }
     }
-    /// The next chunk; false at the end, and when there is an error.
+    /// Reads the next chunk. Returns false at the end or on error.
     bool next()
     {
         if (m_stop.stop_requested()) {
@@ -111,7 +111,7 @@ public:
         }
         return true;
     }
-    /// The rest; false when there is an error.
+    /// Reads the rest. Returns false on error.
     bool toEnd()
     {
         while (next()) {
@@ -123,7 +123,7 @@ public:
     [[nodiscard]] const QByteArray& head() const { return m_head; }
     [[nodiscard]] qint64 bytes() const { return m_bytes; }
     [[nodiscard]] QByteArray sha256() const { return m_sha256.result(); }
-    /// In the kind that was asked for, SHA-256 otherwise.
+    /// The digest requested with digestAlsoWith, otherwise SHA-256.
     [[nodiscard]] QByteArray signedDigest() const
     {
         return m_other ? m_other->result() : m_sha256.result();
@@ -149,8 +149,8 @@ Result<Package> inspectDevice(QIODevice& device, const Inputs& inputs, const Pro
     if (signature) {
         pass.digestAlsoWith(signature->digest());
     }
-    // The head first, from the same pass: a file that is not a package, or that a stranger signed,
-    // is not read to its end.
+    // Check the header first, in the same pass. This stops early if the file is not a package or
+    // its signer is untrusted.
     pass.next();
     if (pass.error()) {
         return fail(*pass.error());
@@ -196,8 +196,8 @@ Result<Package> inspectDevice(QIODevice& device, const Inputs& inputs, const Pro
 
 } // namespace detail
 
-/// Gives back what OpenSSL keeps for this thread. By itself it does so when the thread ends, which
-/// may be after the program's own end has begun.
+/// Frees OpenSSL's thread-local state. OpenSSL would do so at thread exit, but the program may
+/// already be shutting down by then.
 struct OpensslThread {
     OpensslThread() = default;
     ~OpensslThread() { OPENSSL_thread_stop(); }

@@ -25,11 +25,10 @@ struct PublisherTrust {
 [[nodiscard]] Result<Package>
 inspectPackage(const QString& path, const PublisherTrust& trust, const Clock& clock,
                const std::function<void(qint64, qint64)>& progress = {}, std::stop_token stop = {});
-/// The manifest alone, from the head of a package; not verified. For fuzzing and for error
-/// messages.
+/// Parses just the manifest JSON, without verifying it. Used for fuzzing.
 [[nodiscard]] Result<PackageManifest> parseManifest(const QByteArray& json);
 
-/// What tells at a glance whether a file was touched.
+/// A cheap way to tell whether a file was modified.
 struct FileStamp {
     qint64 sizeBytes = 0;
     TimePoint modifiedAt;
@@ -42,15 +41,14 @@ struct FileStamp {
                                         const std::function<void(qint64, qint64)>& progress = {},
                                         std::stop_token stop = {});
 
-/// What a package was when it was verified.
+/// The state of a package file when it was verified.
 struct PackageFacts {
     qint64 sizeBytes = 0;
     QByteArray sha256;
-    std::optional<FileStamp>
-        stamp; ///< taken then, by this process; an equal one spares reading the file
+    std::optional<FileStamp> stamp; ///< taken by this process; a match skips rehashing
 };
-/// Is the file still what was verified? Cheapest first: size, then the stamp, then the SHA-256.
-/// "package-changed" or "package-unreadable" otherwise. For the start of a run.
+/// Checks at the start of a run that the file has not changed since verification. Cheapest first:
+/// size, stamp, then SHA-256. Errors: "package-changed", "package-unreadable".
 [[nodiscard]] Result<void>
 confirmUnchanged(const QString& path, const PackageFacts& facts,
                  const std::function<void(qint64, qint64)>& progress = {},

@@ -50,7 +50,7 @@ Result<std::vector<CertificatePtr>> readPublishers(const PublisherTrust& trust)
         while (X509* certificate = PEM_read_bio_X509(in.get(), nullptr, nullptr, nullptr)) {
             out.emplace_back(certificate);
         }
-        ERR_clear_error(); // the end of a PEM text is an error to OpenSSL
+        ERR_clear_error(); // OpenSSL reports the end of PEM input as an error
         if (out.size() == before) {
             return fail(ErrorKind::Validation, QStringLiteral("publisher-unreadable"),
                         QStringLiteral("The certificate of a trusted publisher cannot be read"),
@@ -77,10 +77,10 @@ std::optional<DigestKind> digestOf(CMS_SignerInfo* info)
 /// -3: exactly one attribute of this kind, with exactly one value (RFC 5652, section 11).
 constexpr int kExactlyOne = -3;
 
-/// The digest of the content among the signed attributes; nothing when there is none, or not one,
-/// or when they are about content of another type. RFC 5652 lets a signature do without attributes;
-/// then it covers the content itself, and one over attributes could be passed off as one over a
-/// content that looks like them: such a one is not taken.
+/// Returns the content digest from the signed attributes. Empty if there is not exactly one, or if
+/// the content type differs. RFC 5652 also allows signing the content directly, without attributes.
+/// We reject that: a signature over attributes could be passed off as one over content that looks
+/// like them.
 QByteArray signedDigest(CMS_ContentInfo* cms, CMS_SignerInfo* info)
 {
     const auto* type = static_cast<const ASN1_OBJECT*>(CMS_signed_get0_data_by_OBJ(
@@ -126,7 +126,7 @@ struct Signature::State {
     X509* signer = nullptr;         ///< borrowed from the certificates
     CMS_SignerInfo* info = nullptr; ///< borrowed from the cms
     DigestKind digest = DigestKind::Sha256;
-    QByteArray contentDigest; ///< as the signed attributes say
+    QByteArray contentDigest; ///< from the signed attributes
 };
 
 Signature::Signature() = default;
@@ -189,9 +189,9 @@ QString Signature::signer() const
 
 DigestKind Signature::digest() const { return m_state->digest; }
 
-// Who signed is judged by verifySigner, with our clock; these two only tell whether the bytes are
-// those that were signed. They do what CMS_verify does, but that reads and digests the whole
-// content by itself, a second time.
+// verifySigner checks the signer, using our clock. These two functions only check that the bytes
+// are the ones that were signed. CMS_verify does the same, but would read and hash the whole
+// content a second time.
 
 Result<void> Signature::verifyAttributes() const
 {

@@ -9,7 +9,7 @@
 
 namespace quorate::package::detail {
 
-/// A detached CMS SignedData (DER) and the publishers that may have made it.
+/// A detached CMS SignedData (DER), to be verified against trusted publishers.
 class Signature {
 public:
     Signature();
@@ -19,16 +19,16 @@ public:
     Signature& operator=(const Signature&) = delete;
     ~Signature();
 
-    /// "package-signature-broken" when it is not one signature over signed attributes with a digest
-    /// that we take.
+    /// Fails with "package-signature-broken" unless there is exactly one signature, over signed
+    /// attributes and with a supported digest.
     [[nodiscard]] static Result<Signature> parse(const QByteArray& der);
-    /// What the content has to be digested with.
+    /// The algorithm to hash the content with.
     [[nodiscard]] DigestKind digest() const;
-    /// Did the signer's key sign these attributes, the content's digest among them? Needs no
-    /// content: "package-signature-broken".
+    /// Checks that the signer's key signed the attributes, which include the content digest. Does
+    /// not need the content. Error: "package-signature-broken".
     [[nodiscard]] Result<void> verifyAttributes() const;
-    /// Is this the digest that was signed? "package-signature-broken". Means something after
-    /// verifyAttributes only.
+    /// Checks that `digest` is the one that was signed. Only meaningful after verifyAttributes.
+    /// Error: "package-signature-broken".
     [[nodiscard]] Result<void> verifyContent(const QByteArray& digest) const;
     /// Does the signer's certificate equal a publisher's, or chain up to one, at this time?
     /// "package-signed-by-stranger", "package-signer-expired", "publisher-unreadable".

@@ -7,54 +7,54 @@
 
 namespace quorate::platform {
 
-/// Something of a cluster that shows a certificate.
+/// A part of a cluster that presents a certificate.
 struct CertificateSite {
-    certificate::Place place{}; ///< its cluster is filled in by who knows it
+    certificate::Place place{}; ///< the caller fills in its cluster
     net::TlsEndpoint endpoint{};
-    QString address{};      ///< connect there instead of looking up the endpoint's host
-    QByteArray known{};     ///< the certificates, where no handshake shows them: PEM or DER
-    bool mayBeShut = false; ///< often out of reach from here: then there is nothing to tell
+    QString address{};      ///< connect here instead of resolving the endpoint's host
+    QByteArray known{};     ///< PEM or DER certificates that no handshake would show
+    bool mayBeShut = false; ///< often unreachable from here, which is not reported
 };
 
-/// A certificate with its key that a cluster serves and that can be exchanged for another.
+/// A replaceable certificate and key that a cluster serves.
 struct CertificatePair {
     QString id{};          ///< "cluster"; on Kubernetes "shop/web-tls"
-    QByteArray chainPem{}; ///< in use now; empty: it is not read unasked, since its key is with it
-    /// Of what was read: `exchange` is refused when there is another by then.
+    QByteArray chainPem{}; ///< in use now; empty if stored with the key and so read only on request
+    /// The version that was read. `exchange` fails if it has changed since.
     QString version{};
     std::vector<certificate::NeededName> names{};
     QStringList usedBy{};      ///< "ingress shop/web"
-    bool isDefault = false;    ///< a person who names none means this one
-    bool keepsFormer = false;  ///< the cluster has the pair before this one, and can bring it back
-    QByteArray formerSha256{}; ///< of that pair's certificate
-    std::vector<CertificateSite> sites{}; ///< that serve it
+    bool isDefault = false;    ///< used when the user names no pair
+    bool keepsFormer = false;  ///< the cluster keeps the previous pair and can restore it
+    QByteArray formerSha256{}; ///< fingerprint of the previous certificate
+    std::vector<CertificateSite> sites{}; ///< the sites that serve it
 };
 
 struct CertificateExchange {
     QString id{};
     QString version{};
     QByteArray chainPem{};
-    std::shared_ptr<const Secret> keyPem{}; ///< not encrypted; null: back to the former pair, which
-                                            ///< the cluster keeps (CertificatePair::keepsFormer)
+    std::shared_ptr<const Secret> keyPem{}; ///< unencrypted; null: revert (see `keepsFormer`)
 };
 
-/// Optional interface of a Platform: which certificates a cluster serves, and exchanging them.
+/// Optional interface of a Platform: lists and replaces the certificates that a cluster serves.
 class Certificates {
 public:
     virtual ~Certificates() = default;
-    /// All that shows a certificate, also to others than users.
+    /// Every site that presents a certificate, including internal ones.
     [[nodiscard]] virtual Async<std::vector<CertificateSite>>
     certificateSites(std::stop_token stop) = 0;
     [[nodiscard]] virtual Async<std::vector<CertificatePair>>
     certificatePairs(std::stop_token stop) = 0;
-    /// The pair in use with its key, to be kept for the way back. Null: the cluster keeps it.
+    /// Reads the current pair, including its key, for rollback. Null if the cluster keeps it
+    /// itself.
     [[nodiscard]] virtual Async<std::shared_ptr<const Secret>> readPair(QString id,
                                                                         std::stop_token stop) = 0;
-    /// Lets the cluster check it as if it were meant; nothing changes. Conflict "pair-changed" for
-    /// another `version`. Answers what would differ, a line each, fingerprints instead of keys.
+    /// A dry run on the cluster. Conflict "pair-changed" if `version` is out of date. Returns one
+    /// line per difference, with fingerprints instead of keys.
     [[nodiscard]] virtual Async<QStringList> rehearseExchange(CertificateExchange exchange,
                                                               std::stop_token stop) = 0;
-    /// Ends when the cluster has it; that all sites serve it takes longer. Errors as above.
+    /// Finishes when the cluster has the pair; the sites take longer to serve it. Errors as above.
     [[nodiscard]] virtual Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
                                                std::stop_token stop) = 0;
 };

@@ -6,18 +6,18 @@
 
 namespace quorate::platform {
 
-/// Optional interface of a Platform: backups that lie on its nodes, and their copies here.
-/// `act::TakeBackup` makes one and brings it here.
+/// Optional interface of a Platform: backups stored on its nodes, and their local copies.
+/// `act::TakeBackup` creates and downloads one.
 class KeptBackups {
 public:
     virtual ~KeptBackups() = default;
-    /// Of one node; copies are looked for in `folder`.
+    /// Lists one node's backups and looks for local copies in `folder`.
     [[nodiscard]] virtual Async<std::vector<product::Backup>> backups(NodeId node, QString folder,
                                                                       std::stop_token stop) = 0;
-    /// Brings one and its key into `folder`; answers the path.
+    /// Downloads a backup and its key into `folder`. Returns the path.
     [[nodiscard]] virtual Async<QString> fetchBackup(NodeId node, QString id, QString folder,
                                                      std::stop_token stop) = 0;
-    /// From the node only; copies here stay.
+    /// Deletes a backup from the node. Local copies remain.
     [[nodiscard]] virtual Async<bool> removeBackup(NodeId node, QString id, IdempotencyKey key,
                                                    std::stop_token stop) = 0;
 };

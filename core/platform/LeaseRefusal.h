@@ -5,8 +5,7 @@
 
 namespace quorate::platform {
 
-/// Forbidden "lease-not-permitted": the lease cannot be written in this place, and what to do about
-/// it.
+/// Forbidden "lease-not-permitted": the lease cannot be written in this namespace.
 [[nodiscard]] inline Error leaseNotPermitted(const QString& nameSpace, const QString& why)
 {
     return makeError(
@@ -19,8 +18,8 @@ namespace quorate::platform {
             "lease-namespace NAME, or in the window when connecting it again"));
 }
 
-/// Why this user may not hold the lease; nullopt: he may, or the platform has none. Without it
-/// nothing is changed: two consoles would not see each other.
+/// Why this user may not hold the lease; nullopt if allowed, or if the platform has no lease. No
+/// changes are made without it, because two consoles would not see each other.
 [[nodiscard]] inline std::optional<Error> leaseRefusal(const Capabilities& able)
 {
     const auto found = able.forbidden.find(QStringLiteral("lease"));

@@ -6,23 +6,24 @@
 
 namespace quorate::platform {
 
-/// Optional interface of a Platform: nodes join the cluster and are removed from it. Both are long
-/// work that `Platform::follow` tells of; the cluster itself refuses what would cost its majority.
+/// Optional interface of a Platform: joins and removes nodes. Both are long-running operations,
+/// tracked with `Platform::follow`. The cluster itself refuses changes that would cost its
+/// majority.
 class Members {
 public:
     virtual ~Members() = default;
     /// Nodes that could join.
     [[nodiscard]] virtual Async<std::vector<quorum::Candidate>>
     candidates(std::stop_token stop) = 0;
-    /// What a person does so that a new machine becomes a candidate; empty: it does so by itself.
+    /// Instructions for making a new machine a candidate; empty if that is automatic.
     [[nodiscard]] virtual QString howToBringOne() const { return {}; }
-    /// What `join` sends, to be read before.
+    /// A preview of the requests that `join` sends.
     [[nodiscard]] virtual QString joinRequests(const NodeId& newcomer) const = 0;
     [[nodiscard]] virtual Async<OperationStatus> join(NodeId newcomer, IdempotencyKey key,
                                                       std::stop_token stop) = 0;
-    /// What `removeMember` sends, to be read before.
+    /// A preview of the requests that `removeMember` sends.
     [[nodiscard]] virtual QString removalRequests(const NodeId& member) const = 0;
-    /// Also of a node that is lost.
+    /// Also works for a lost node.
     [[nodiscard]] virtual Async<OperationStatus> removeMember(NodeId member, IdempotencyKey key,
                                                               std::stop_token stop) = 0;
 };

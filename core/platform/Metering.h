@@ -9,7 +9,7 @@
 
 namespace quorate::platform {
 
-/// Somebody who uses something at this moment.
+/// A session that is currently active.
 struct LiveSession {
     QString id{};
     QString user{};
@@ -19,7 +19,7 @@ struct LiveSession {
     QString product{};
     QString pool{};
     TimePoint since{};
-    TimePoint lastSeen{}; ///< its last sign of life; one is due every ten minutes
+    TimePoint lastSeen{}; ///< the last heartbeat; one is due every ten minutes
     bool operator==(const LiveSession&) const = default;
 };
 
@@ -31,23 +31,23 @@ struct PoolLevel {
     bool operator==(const PoolLevel&) const = default;
 };
 
-/// What has happened since the last question.
+/// What has happened since the last request.
 struct UsageNews {
     metering::Reading reading{};
-    QString cursor{};    ///< for the next question
-    bool isMore = false; ///< there is more already
+    QString cursor{};    ///< for the next request
+    bool isMore = false; ///< more data is already available
 };
 
-/// Optional interface of a Platform: the cluster tells who uses what.
+/// Optional interface of a Platform: the cluster reports who uses what.
 class Metering {
 public:
     virtual ~Metering() = default;
-    /// All that is in use now.
+    /// All active sessions.
     [[nodiscard]] virtual Async<std::vector<LiveSession>> sessionsNow(std::stop_token stop) = 0;
     [[nodiscard]] virtual Async<std::vector<PoolLevel>> poolsNow(std::stop_token stop) = 0;
-    /// Sessions that began or ended, denials, and the sizes of pools. An empty cursor: as far back
-    /// as the cluster keeps them; what comes twice does no harm. Error "cursor-invalid" when it is
-    /// older than that.
+    /// Returns sessions that began or ended, denials and pool sizes. An empty cursor starts at the
+    /// oldest data the cluster keeps; duplicates are harmless. Error "cursor-invalid" if the cursor
+    /// is older than that.
     [[nodiscard]] virtual Async<UsageNews> newsSince(QString cursor, std::stop_token stop) = 0;
 };
 

@@ -5,12 +5,12 @@
 
 namespace quorate::platform {
 
-/// A way from a node onwards that a system has. It names no host: that is always the one at which
-/// the node answers this console.
+/// A link to a node's web console, shell or logs. It has no host: that is always the one at which
+/// this console reaches the node.
 struct NodeDoor {
     enum class Kind { Console, Shell, Logs } kind = Kind::Console;
     QString path{}; ///< of the web console: "/adminconsole"
-    QString user{}; ///< of the shell, where it is always the same
+    QString user{}; ///< the shell user, if it is fixed
     bool operator==(const NodeDoor&) const = default;
 };
 

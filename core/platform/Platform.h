@@ -16,32 +16,31 @@
 
 namespace quorate::platform {
 
-/// Same key = same intent: a node that has seen it answers with the first outcome and does not act
+/// Identifies one intent. A node that has seen the key returns the first outcome and does not act
 /// again.
 struct IdempotencyKey {
     QString value;
     bool operator==(const IdempotencyKey&) const = default;
 };
 
-/// What a platform can do by machine; acts outside the list become manual steps.
+/// What a platform can automate. Other acts become manual steps.
 struct Capabilities {
-    std::set<QString> acts; ///< names by quorate::actName
+    std::set<QString> acts; ///< names from quorate::actName
     bool lease = false;     ///< it can hold the coordinator lease on the cluster itself
     bool staging = false;   ///< packages can be put on nodes ahead of time
-    /// What it could do, but may not here, with the reason: by act name, or "lease". For disabled
-    /// actions.
+    /// Supported but not permitted here: act name or "lease" → reason. For disabled actions.
     std::map<QString, QString> forbidden{};
-    QString leaseNamespace{}; ///< where the lease is kept; empty: there is but one place for it
-    /// What the cluster itself is known by, wherever and by whatever name it is reached: on
-    /// Kubernetes the UID of the namespace kube-system. Empty: it has none, or may not be asked.
+    QString leaseNamespace{}; ///< where the lease is kept; empty if there is no choice
+    /// The cluster's own identifier, independent of how it is reached: on Kubernetes, the UID of
+    /// the kube-system namespace. Empty if there is none or we may not read it.
     QString clusterId{};
-    /// What a person does on the node itself while `perform` sends nothing and watches until it is
-    /// done; not in `acts`, so that plans take them for the manual steps that they are.
+    /// Acts that a person does on the node, while `perform` sends nothing and watches for
+    /// completion. They are not in `acts`, so plans treat them as manual steps.
     std::set<QString> byHand{};
-    /// Acts that end when the stop token of `perform` is requested, also after it has answered.
-    /// What was done until then stays.
+    /// Acts that the stop token of `perform` can stop, even after it has returned a result. Work
+    /// already done is not undone.
     std::set<QString> stoppable{};
-    std::vector<NodeDoor> doors{}; ///< from each node onwards; at most one of each kind
+    std::vector<NodeDoor> doors{}; ///< offered by every node; at most one of each kind
     [[nodiscard]] bool isByHand(const Act& value) const { return byHand.contains(actName(value)); }
     [[nodiscard]] bool canStop(const Act& value) const
     {
@@ -50,18 +49,18 @@ struct Capabilities {
     [[nodiscard]] bool can(const Act& value) const { return acts.contains(actName(value)); }
 };
 
-/// The right to coordinate changes of a cluster. Default life 180 s, renewed:
-/// docs/limits.md.
+/// The right to coordinate changes to a cluster. Lasts 180 s by default and is renewed
+/// (docs/limits.md).
 struct Lease {
     QString owner;        ///< "ops1@workstation, run 7f3a"
-    TimePoint acquiredAt; ///< both by this computer's clock, whatever the cluster's says
+    TimePoint acquiredAt; ///< both times use the local clock, not the cluster's
     TimePoint expiresAt;
     QString note;
     bool ours = false;
     bool operator==(const Lease&) const = default;
 
-    /// As given by a cluster whose clock shows `ahead` more than ours. It tells its time in whole
-    /// seconds, and the answer took its way: less than two seconds are no difference.
+    /// Corrects the times for a cluster whose clock is `ahead` of ours. Ignores less than two
+    /// seconds, because the cluster reports whole seconds and the response takes time to arrive.
     void setClockAhead(Millis ahead)
     {
         if (std::chrono::abs(ahead) >= Seconds(2)) {
@@ -71,7 +70,7 @@ struct Lease {
     }
 };
 
-/// Bytes at rest on a node, and the speed of the last moment.
+/// The bytes uploaded to a node so far, and the current speed.
 struct StagingProgress {
     NodeId node;
     qint64 bytesDone = 0;
@@ -83,10 +82,9 @@ struct StagingProgress {
 using StagingListener =
     std::function<void(const StagingProgress&)>; ///< called on the platform's thread
 
-/// How Quorate talks to one cluster. Every call answers on the thread that made the platform (the
-/// GUI thread); none blocks. Each has its own limit of time inside, so that a node which hangs
-/// becomes a Timeout, never silence. The stop token cancels: the answer is then a Cancelled error.
-/// Errors carry the node in their context.
+/// How Quorate talks to one cluster. No call blocks; results arrive on the thread that created the
+/// platform (the GUI thread). Every call has a built-in time limit, so a hung node yields a
+/// Timeout. A stop request yields Cancelled. Errors name the node in their context.
 class Platform {
 public:
     Platform() = default;
@@ -95,50 +93,48 @@ public:
     virtual ~Platform() = default;
 
     [[nodiscard]] virtual Capabilities capabilities() const = 0;
-    /// Asks the cluster what this user may do; `capabilities` is complete once it has answered. A
-    /// platform that knows by itself has nothing to ask.
+    /// Asks the cluster what this user may do; `capabilities` is complete afterwards. Does nothing
+    /// on a platform with fixed capabilities.
     [[nodiscard]] virtual Async<bool> prepare(std::stop_token stop)
     {
         return stop.stop_requested() ? ready<bool>(fail(cancelledError())) : ready<bool>(true);
     }
-    /// This console is not ready to ask anybody yet, because a program that signs in is still at
-    /// it. That time is not the nodes'.
+    /// Whether requests are waiting for a sign-in program to finish. That time does not count
+    /// against the nodes.
     [[nodiscard]] virtual bool isSigningIn() const { return false; }
-    /// The nodes as the cluster lists them now, asked at an address that outlives them (a load
-    /// balancer). None: there is no such address, or nobody there can tell for certain.
+    /// The cluster's current node list, for example from an address that outlives the nodes (a load
+    /// balancer). Empty if there is no reliable source.
     [[nodiscard]] virtual Async<std::vector<ClusterFileNode>> findNodes(std::stop_token stop)
     {
         Q_UNUSED(stop)
         return ready<std::vector<ClusterFileNode>>({});
     }
-    /// What this node says of itself and of every peer.
+    /// What this node reports about itself and its peers.
     [[nodiscard]] virtual Async<Observation> observe(NodeId node, std::stop_token stop) = 0;
-    /// Starts an act. The gate was asked already; the platform does not judge. Conflict when the
-    /// node refuses.
+    /// Starts an act. The caller has checked the gate; the platform does not. Conflict if the node
+    /// refuses.
     [[nodiscard]] virtual Async<OperationId> perform(ActTarget target, Act act, IdempotencyKey key,
                                                      std::stop_token stop) = 0;
-    /// One look at an operation. NotFound when the node does not know it. The caller polls (a
-    /// rebooting node does not answer for minutes: that is a Transport error, not a failed
-    /// operation).
+    /// Fetches an operation's status once; the caller polls. NotFound if the node does not know it.
+    /// A rebooting node is silent for minutes: that is a Transport error, not a failed operation.
     [[nodiscard]] virtual Async<OperationStatus> follow(ActTarget target, OperationId operation,
                                                         std::stop_token stop) = 0;
-    /// Is it done? Asked by key first (did the node ever get it?), then by the state of the world.
-    /// `before` is the last observation of the node from before the act, when there is one (boot
-    /// id, version).
+    /// Checks whether an act is done: first by key (did the node ever get it?), then by the actual
+    /// state. `before` is the node's last observation before the act, if any (boot id, version).
     [[nodiscard]] virtual Async<ProbeOutcome> probe(ActTarget target, Act act, IdempotencyKey key,
                                                     std::optional<Observation> before,
                                                     std::stop_token stop) = 0;
-    /// Puts the package on all `nodes` at the same time, reading the file once; resumes what an
-    /// earlier try left. Succeeds when each node has it and verified it; otherwise the first error,
-    /// after all have ended.
+    /// Uploads the package to all `nodes` in parallel, reading the file once and resuming earlier
+    /// attempts. Succeeds when every node has verified it. Otherwise returns the first error, after
+    /// all uploads have ended.
     [[nodiscard]] virtual Async<std::vector<StagedPackage>> stage(Package package,
                                                                   std::vector<NodeId> nodes,
                                                                   StagingListener listener,
                                                                   std::stop_token stop) = 0;
 
-    /// An optional interface (Workloads.h and others beside this file), for what only some
-    /// platforms have. Validation "not-offered" where this one lacks it. Ask anew each time: the
-    /// pointer is good until control returns to the event loop.
+    /// Returns an optional interface (Workloads.h and others in this folder), or Validation
+    /// "not-offered" if this platform lacks it. Do not store the pointer: it is valid only until
+    /// control returns to the event loop.
     template <typename Interface>
     [[nodiscard]] Result<Interface*> offered()
     {
@@ -146,15 +142,15 @@ public:
             return static_cast<Interface*>(found);
         });
     }
-    /// What `offered` asks: the address of exactly this interface.
+    /// Implements `offered`. Must return a pointer to exactly this interface type.
     [[nodiscard]] virtual Result<void*> findOffered(std::type_index type)
     {
         Q_UNUSED(type)
         return notOffered();
     }
 
-    /// The lease: acquire (Conflict names the owner and its age), renew, release. `owner` must be
-    /// the same text.
+    /// Acquire, renew and release must use the same `owner`. A Conflict on acquiring names the
+    /// lease's current owner and age.
     [[nodiscard]] virtual Async<Lease> acquireLease(QString owner, QString note,
                                                     std::stop_token stop) = 0;
     [[nodiscard]] virtual Async<Lease> renewLease(QString owner, std::stop_token stop) = 0;
@@ -170,8 +166,8 @@ protected:
     }
 };
 
-/// `askOffered<Workloads>(platform, [](Workloads& of) { return of.inventory({}); })`: what the call
-/// answers, or why there is nobody to call.
+/// Calls an optional interface and returns the result, or an error if it is unavailable:
+/// `askOffered<Workloads>(platform, [](Workloads& of) { return of.inventory({}); })`
 template <typename Interface, typename Call>
 [[nodiscard]] auto askOffered(Platform& platform, Call call)
     -> decltype(call(std::declval<Interface&>()))

@@ -6,9 +6,8 @@
 
 namespace quorate::platform {
 
-/// What a failed look says about whether an act was done: not to be able to tell is an outcome
-/// (`Unknown`), what a person must mend first (certificate, credentials, rights, a defect of ours)
-/// stays an error.
+/// Turns a failed probe into the outcome `Unknown`. Errors that a person must fix first
+/// (certificate, credentials, permissions, a bug) remain errors.
 [[nodiscard]] inline Result<ProbeOutcome> softened(Result<ProbeOutcome> outcome)
 {
     if (outcome) {

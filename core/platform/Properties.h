@@ -6,33 +6,32 @@
 
 namespace quorate::platform {
 
-/// Optional interface of a Platform: how its services are set, and what they write. Services are
-/// those that `Workloads` lists.
+/// Optional interface of a Platform: the settings and logs of the services that `Workloads` lists.
 class Properties {
 public:
     virtual ~Properties() = default;
     [[nodiscard]] virtual Async<std::vector<product::PropertySet>>
     propertySets(product::ServiceId service, std::stop_token stop) = 0;
-    /// Changes the set if it still has the tag of `set`; answers it as it is then. Conflict
-    /// "changed-meanwhile" when somebody was faster: read it again. `tryOnly`: the cluster judges
-    /// the change and keeps nothing.
+    /// Applies the changes if `set.tag` is still current, and returns the updated set. Conflict
+    /// "changed-meanwhile" if someone else changed it first: read it again. With `tryOnly`, the
+    /// cluster validates the change without saving it.
     [[nodiscard]] virtual Async<product::PropertySet>
     changeProperties(product::ServiceId service, product::PropertySet set,
                      std::vector<product::PropertyChange> changes, bool tryOnly, IdempotencyKey key,
                      std::stop_token stop) = 0;
-    /// Starts its instances anew: those of one node, or all of them a few at a time as the platform
-    /// does it. A service that has one instance a node (kind "service") is done node by node.
+    /// Restarts the service's instances: on one node, or all in the platform's rolling restart. A
+    /// service with one instance per node (kind "service") is restarted node by node.
     [[nodiscard]] virtual Async<OperationStatus> redeploy(product::ServiceId service,
                                                           std::optional<NodeId> node,
                                                           IdempotencyKey key,
                                                           std::stop_token stop) = 0;
-    /// The replacing of its instances that a change has begun by itself, to be followed.
+    /// Returns the rollout that a change triggered automatically, so that it can be followed.
     [[nodiscard]] virtual Async<OperationStatus> rollout(product::ServiceId service,
                                                          std::stop_token stop) = 0;
-    /// What its instances wrote in the last time, oldest first.
+    /// The service's log lines for the `last` period, oldest first.
     [[nodiscard]] virtual Async<std::vector<product::LogLine>>
     serviceLog(product::ServiceId service, Millis last, std::stop_token stop) = 0;
-    /// What all services of one node wrote, oldest first. Only where `Capabilities::doors` has it.
+    /// The logs of all services on one node, oldest first. Only if `Capabilities::doors` has Logs.
     [[nodiscard]] virtual Async<std::vector<product::LogLine>> nodeLog(NodeId node, Millis last,
                                                                        std::stop_token stop)
     {

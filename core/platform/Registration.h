@@ -12,112 +12,108 @@ class QObject;
 
 namespace quorate::platform {
 
-/// What a platform is made from.
+/// The parameters for creating a platform.
 struct PlatformRequest {
     ClusterFile file{};
     net::TrustPolicy trust{};
     QString user{};
-    std::shared_ptr<const Secret> password{}; ///< or the access data that opened it (Opening)
-    std::shared_ptr<const Secret>
-        etcd{};               ///< sealed certificate and key for etcd; null: etcd is not asked
-    QString leaseNamespace{}; ///< empty: the platform's own choice
+    std::shared_ptr<const Secret> password{}; ///< or the access data from Opening
+    std::shared_ptr<const Secret> etcd{};     ///< sealed etcd certificate and key; null: skip etcd
+    QString leaseNamespace{};                 ///< empty: the platform's default
 };
 
-/// One node as it is before anybody signs in: does it answer, and is its certificate trusted?
+/// A check before sign-in: does the node respond, and is its certificate trusted?
 struct ReachRequest {
     QUrl address{};
     net::TrustPolicy trust{};
-    QString platform{}; ///< of the cluster file
-    std::shared_ptr<const Secret>
-        password{}; ///< when it is known already; only for what it says of the way
+    QString platform{};                       ///< from the cluster file
+    std::shared_ptr<const Secret> password{}; ///< if already known; used only for its route
 };
 
-/// An option of the command line for clusters of one platform.
+/// A platform-specific command-line option.
 struct Option {
     const char* name = "";  ///< "--etcd-key"
-    const char* value = ""; ///< what follows it, for the help; empty: a switch
+    const char* value = ""; ///< the argument's name in the help; empty: a switch
     const char* help = "";
-    const char* label =
-        ""; ///< of the field in which the window asks for such a file; empty: it does not
-    bool namesCluster = false; ///< in place of a cluster file
+    const char* label = "";    ///< label of its file field in the GUI; empty: no field
+    bool namesCluster = false; ///< can replace a cluster file
 };
 using Given = QHash<QString, QStringList>; ///< options with their values, as on a command line
 
-/// One cluster that a file of access data (a kubeconfig) opens, and as whom.
+/// One cluster and user in a file of access data (a kubeconfig).
 struct Entry {
     QString name{};
     QString cluster{};
     QString user{};
-    QString leaseNamespace{}; ///< where the lease is kept unless another place is chosen
+    QString leaseNamespace{}; ///< the default namespace for the lease
     bool operator==(const Entry&) const = default;
 };
 
-/// A file of access data may come from anybody: what it wants of this computer is asked first.
+/// Access data is untrusted, so the user must approve anything it runs or reads on this computer.
 struct Question {
     QString title{};   ///< "To sign in, this kubeconfig runs a program. Is it the right one?"
-    QString subject{}; ///< the program with its arguments, or files, a line each
+    QString subject{}; ///< the program with its arguments, or files, one per line
     QString hint{};
     QString yes{};    ///< "Let it run"
-    Given approval{}; ///< what to open it with after a yes
-    Error refusal{};  ///< the same for a command line, with the option that says yes
+    Given approval{}; ///< options to pass to `open` after approval
+    Error refusal{};  ///< for the command line; names the option that approves
 };
 
-/// What connecting with access data begins with.
+/// The result of opening access data, which is the first step in connecting.
 struct Opening {
-    std::optional<Question> question{}; ///< then nothing else is set
-    ClusterFile file{};                 ///< of one node without an id, which `lookUp` completes
+    std::optional<Question> question{}; ///< if set, nothing else is
+    ClusterFile file{};                 ///< has one node without an id; `lookUp` completes it
     QString user{};
     std::shared_ptr<Secret> password{}; ///< the access data, sealed for the keychain
     std::shared_ptr<Secret> etcd{};     ///< as in PlatformRequest
-    QStringList warnings{};             ///< whole sentences, for the person who connects
+    QStringList warnings{};             ///< full sentences, shown to the user
 };
 
-/// What a window says around a file of access data.
+/// GUI text for a file of access data.
 struct AccessTexts {
-    const char* source = ""; ///< "A kubeconfig opens a Kubernetes cluster, for reading first."
-    const char* which = "";  ///< "Which context of the kubeconfig?"
-    const char* more = ""; ///< "Etcd (optional)": over the fields of the options that have a label
+    const char* source = "";   ///< "A kubeconfig opens a Kubernetes cluster, for reading first."
+    const char* which = "";    ///< "Which context of the kubeconfig?"
+    const char* more = "";     ///< "Etcd (optional)": heading above the labelled options
     const char* moreHint = ""; ///< below them
 };
 
-/// One platform, as the rest of the program uses it; what is true of all its clusters is in
-/// PlatformFacts. Its folder has a function `registration`, which the build finds by its name.
+/// A platform's entry points for the rest of the program. Facts common to all its clusters are in
+/// PlatformFacts. Its folder defines a function `registration`, which the build finds by name.
 struct Registration {
     QString name{};
-    // Access data, for platforms that have some. Nobody is asked anything.
+    // Access data, for platforms that use it. None of these sends a request.
     AccessTexts texts{};
     std::vector<Option> options{};
-    /// Nullopt: the file is of another kind.
+    /// Returns nullopt if the file is of another kind.
     std::optional<Result<std::vector<Entry>>> (*entriesOf)(const QString& file) = nullptr;
-    /// `file`: the one that a person has opened, and `entry` the name of what he chose of it; both
-    /// empty: what the options say. Null: a user and a password open its clusters.
+    /// Opens the `entry` that the user chose in `file`. If both are empty, the options decide. Null
+    /// if the platform signs in with a user name and password.
     Result<Opening> (*open)(const QString& file, const QString& entry,
                             const Given& given) = nullptr;
-    /// Whether the lease may be kept in a namespace of this name. Null: it has but one place.
+    /// Validates a lease namespace name. Null if the lease has a fixed location.
     Result<void> (*checkLeaseNamespace)(const QString& name) = nullptr;
 
-    // Clusters. All answer on the thread of Surroundings::root.
+    // Clusters. All results arrive on the thread of Surroundings::root.
     std::function<std::unique_ptr<Platform>(const PlatformRequest&)> make{};
-    /// Tls errors as net::trustError; true: it answered and is trusted.
+    /// Returns true if the node responded and is trusted. Tls errors come from net::trustError.
     std::function<Async<bool>(const ReachRequest&)> reach{};
-    /// What the node shows to whoever asks, by the way that `reach` went.
+    /// Fetches the node's certificate chain over the same route as `reach`.
     std::function<Async<QList<QSslCertificate>>(const ReachRequest&)> fetchCertificates{};
-    /// The cluster file of the cluster that the request's only node belongs to, in that node's own
-    /// words.
+    /// Asks the request's only node about its cluster and returns the cluster file.
     std::function<Async<ClusterFile>(const PlatformRequest&)> lookUp{};
 };
 
-/// What platforms are given of the program.
+/// What the program provides to platforms.
 struct Surroundings {
     std::shared_ptr<const Clock> clock{};
-    QObject* root = nullptr;                               ///< what they make lives below it
-    std::function<void(const QString& what)> sayWaiting{}; ///< for somebody outside of this program
+    QObject* root = nullptr;                               ///< parent of their objects
+    std::function<void(const QString& what)> sayWaiting{}; ///< reports a wait on something external
 };
 std::vector<Registration> registrations(const Surroundings& around);
 
-/// The same without surroundings: for access data alone.
+/// The same without Surroundings; only for handling access data.
 const std::vector<Registration>& accessRegistrations();
-/// Of an unknown platform an empty one.
+/// Returns an empty registration for an unknown platform.
 const Registration& accessOf(const QString& platform);
 
 } // namespace quorate::platform

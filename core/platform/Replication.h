@@ -7,22 +7,22 @@
 
 namespace quorate::platform {
 
-/// What a server needs for its role; the same on all.
+/// The settings that a server needs for its role; the same on all servers.
 struct ReplicationSettings {
     QString transport{};                        ///< "http", "https"
     std::shared_ptr<const Secret> passphrase{}; ///< null for a stand-alone server
-    int lockSeconds = 180;                      ///< of the vendor's; domain.md
+    int lockSeconds = 180;                      ///< the vendor's default (docs/limits.md)
 };
 
-/// Optional interface of a Platform: servers that replicate. Each call is one request to one server
-/// and has ended when it answers.
+/// Optional interface of a Platform: replication between servers. Each call is one request to one
+/// server and is complete when the response arrives.
 class Replication {
 public:
     virtual ~Replication() = default;
     [[nodiscard]] virtual Async<product::ReplicationState> replication(NodeId node,
                                                                        std::stop_token stop) = 0;
-    /// One step of `setUpSteps` or `takeApartSteps`. A test that does not pass is a Conflict with
-    /// its outcome as code.
+    /// Runs one step of `setUpSteps` or `takeApartSteps`. A failed test is a Conflict with the
+    /// test's outcome as its code.
     [[nodiscard]] virtual Async<bool> carryOut(product::ReplicationStep step,
                                                ReplicationSettings settings, IdempotencyKey key,
                                                std::stop_token stop) = 0;

@@ -12,7 +12,7 @@ namespace quorate::platform {
 class Workloads {
 public:
     virtual ~Workloads() = default;
-    /// Workloads and events, as they are now.
+    /// The current workloads and events.
     [[nodiscard]] virtual Async<Inventory> inventory(std::stop_token stop) = 0;
 };
 

@@ -5,7 +5,7 @@
 
 namespace quorate::procedure::detail {
 
-/// What every check gets: the snapshot judged once.
+/// The input of every check. The snapshot is assessed only once.
 struct CheckInput {
     const CheckSpec& spec;
     const ClusterSnapshot& snapshot;
@@ -13,10 +13,10 @@ struct CheckInput {
     const quorum::Assessment& assessment;
 
     [[nodiscard]] bool isDone(const NodeId& node) const;
-    /// A whole number of the spec's parameters; 0 when it is absent.
+    /// An integer parameter of the spec; 0 if absent.
     [[nodiscard]] qint64 number(const char* key) const;
     [[nodiscard]] QString nameOf(const NodeId& node) const;
-    /// By its own word or any other's: it does not answer for itself, and nobody waits for it.
+    /// True if any node, itself included, reports it as a worker: never queried or waited for.
     [[nodiscard]] bool isWorker(const NodeRecord& node) const;
 };
 
@@ -27,7 +27,7 @@ struct Finding {
     QString text;
 };
 
-/// Findings that are not passed, or one that is passed.
+/// Either all failed and unknown findings, or a single passed one.
 using Findings = std::vector<Finding>;
 using CheckFunction = Findings (*)(const CheckInput&);
 

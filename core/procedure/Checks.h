@@ -14,7 +14,7 @@ struct CheckResult {
     QString title;
     Severity severity = Severity::Error;
     CheckOutcome outcome = CheckOutcome::Unknown;
-    std::optional<NodeId> node; ///< the node that fails it, when it is one
+    std::optional<NodeId> node; ///< the failing node, if the result is about one node
     QString text;               ///< what was found: "node-3 has 11.2 GB free, 12.3 GB needed"
     QString cure;
     /// A failed or unknown Error blocks; a failed Warning needs a named override (`id`), which is
@@ -32,14 +32,14 @@ struct CheckContext {
     std::optional<PackageId> package;
     std::optional<QByteArray> packageSha256;
     qint64 packageBytes = 0;
-    bool haveBackup = false;        ///< taken and downloaded by this run already, or not wanted
+    bool haveBackup = false;        ///< already taken and downloaded by this run, or not required
     std::optional<NodeId> nextNode; ///< before-each-node scope; nullopt: all nodes
-    std::vector<NodeId> doneNodes;  ///< upgraded already: newer version is right for them
+    std::vector<NodeId> doneNodes;  ///< already upgraded, so the newer version is expected
     Version targetVersion;
     quorum::Policy policy;
 };
 
-/// The ids of the catalogue, and the parameters that a procedure may give a check (whole numbers).
+/// The check ids in the catalogue, and the integer parameters that a procedure may pass to a check.
 QStringList checkIds();
 QStringList checkParameters(const QString& id);
 

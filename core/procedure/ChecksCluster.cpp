@@ -24,7 +24,7 @@ bool isAtWork(NodeState state)
     return false;
 }
 
-/// A member that does not vote has no verdict; it is judged by its own word.
+/// A non-voting member has no verdict, so its own reported state is used.
 Finding judgeBystander(const CheckInput& in, const NodeRecord& node)
 {
     const QString name = in.nameOf(node.id);
@@ -109,8 +109,8 @@ Findings checkDisagreements(const CheckInput& in)
 
 namespace {
 
-/// Somebody means to take a cordoned node out. Before the start one may be: its turn can come
-/// first.
+/// A cordon means that someone intends to take the node out. Before the run starts, one cordoned
+/// node is allowed, because it can go first.
 bool isCordonedByOthers(const CheckInput& in, const NodeRecord& node)
 {
     const auto isCordoned = [&in](const NodeRecord& one) {

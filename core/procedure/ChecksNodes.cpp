@@ -8,8 +8,7 @@
 namespace quorate::procedure::detail {
 namespace {
 
-/// Asks `judge` about every node that has ever answered; nodes that have not are unknown. Workers
-/// are left out.
+/// Calls `judge` for every node that has ever answered; the rest are unknown. Skips workers.
 template <typename Judge>
 Findings eachNode(const CheckInput& in, const QString& good, Judge judge)
 {
@@ -43,7 +42,7 @@ const StagedPackage* stagedOf(const NodeSelf& self, const PackageId& package)
     return found == self.stagedPackages.end() ? nullptr : &*found;
 }
 
-/// Why the package on a node is not good; nullopt when it is.
+/// What is wrong with the package on a node; nullopt if nothing.
 std::optional<QString> stagingProblem(const StagedPackage* staged, const CheckContext& context)
 {
     if (staged == nullptr) {
@@ -78,7 +77,7 @@ Findings checkConditions(const CheckInput& in)
         });
 }
 
-/// Left in place beside newer ones they can cut users off. Source: docs/domain.md.
+/// Obsolete activation files left next to newer ones can cut users off. Source: docs/domain.md.
 Findings checkActivations(const CheckInput& in)
 {
     return eachNode(
@@ -195,8 +194,7 @@ Findings checkDisk(const CheckInput& in)
                             return unknown(QStringLiteral("%1 does not say how much space is free")
                                                .arg(in.nameOf(node.id)));
                         }
-                        // What is staged is taken off the node's figure already; what is not will
-                        // be.
+                        // Free space already reflects a staged package; others still need room.
                         const bool isStaged =
                             in.context.package && stagedOf(self, *in.context.package) != nullptr;
                         const qint64 needed = base + (isStaged ? 0 : in.context.packageBytes);

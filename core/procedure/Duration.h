@@ -7,11 +7,11 @@
 
 namespace quorate::procedure {
 
-/// "15 min", "1500 ms", "2 h": one whole number and one unit, as in procedures and plans. nullopt
-/// when it is not that, or longer than kDurationMax.
+/// "15 min", "1500 ms", "2 h": one integer and one unit, as in procedures and plans. durationFrom
+/// returns nullopt for any other text, or for more than kDurationMax.
 inline constexpr Millis kDurationMax = std::chrono::hours(24 * 7);
 std::optional<Millis> durationFrom(const QString& text);
-/// Exact, in the largest unit that divides it: what durationFrom reads back.
+/// Formats with the largest unit that divides exactly. The inverse of durationFrom.
 QString durationText(Millis duration);
 
 } // namespace quorate::procedure

@@ -18,7 +18,7 @@
 namespace quorate::procedure {
 namespace {
 
-constexpr int kFilesMax = 200; ///< of an operator's folder. Our own bound
+constexpr int kFilesMax = 200; ///< in an operator's folder. Our own bound
 constexpr int kListMax = 100;  ///< paths, checks, obligations of one procedure. Our own bound
 constexpr Millis kStabilisationMin = Seconds(10);           ///< docs/limits.md
 constexpr Millis kStabilisationMax = std::chrono::hours(1); ///< docs/limits.md: range 0 to 60 min
@@ -139,8 +139,7 @@ std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in)
     return out;
 }
 
-/// The check of versions works from its parameters alone, so the procedure's own paths go into
-/// them.
+/// The version check only sees its parameters, so the procedure's paths are copied into them.
 void fillPaths(Procedure& procedure)
 {
     for (CheckSpec& check : procedure.checks) {

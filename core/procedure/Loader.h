@@ -5,10 +5,10 @@
 
 namespace quorate::procedure {
 
-/// Reads a procedure. Validation errors name file:line:column, the field, and what it may be;
-/// unknown fields and capabilities are errors; bounded in size, depth and number of steps.
-/// `resources/procedures/procedure.schema.json` is the same contract for editors; a test holds the
-/// two together.
+/// Parses a procedure. Validation errors name file:line:column, the field and its allowed values.
+/// Unknown fields and capabilities are errors. Size, depth and step count are limited.
+/// `resources/procedures/procedure.schema.json` is the same contract for editors; a test keeps the
+/// two in sync.
 [[nodiscard]] Result<Procedure> parseProcedure(const QByteArray& yaml, const QString& fileName);
 /// All procedures that come with Quorate (compiled in), then those of `folder` (operator's copies;
 /// may be empty).

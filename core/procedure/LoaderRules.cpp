@@ -91,7 +91,8 @@ void LoaderRules::followNode(yaml::MapReader& in, const StepTemplate& step)
     }
 }
 
-/// Otherwise a node is ready, and of no use to anybody, when the next one's turn comes.
+/// Tracks what is switched off on a node. It must be switched on again before the next node's turn,
+/// or the node would be ready but serve nobody.
 void LoaderRules::followSwitches(yaml::MapReader& in, const StepTemplate& step)
 {
     const auto* stop = step.act ? std::get_if<act::StopService>(&*step.act) : nullptr;

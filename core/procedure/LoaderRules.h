@@ -8,9 +8,9 @@
 
 namespace quorate::procedure::detail {
 
-/// What has to hold between the steps of a procedure, told the steps in their order: a gate before
-/// whatever takes a node away, a wait-back after it, what is switched off on a node switched on
-/// again, and obligations that are opened, then closed.
+/// Checks the rules that span several steps; add the steps in order. A step that takes a node away
+/// needs a gate before it and a wait-back after it. Whatever is switched off on a node must be
+/// switched on again. Obligations must be opened, then closed.
 class LoaderRules {
 public:
     explicit LoaderRules(const Procedure& head)
@@ -19,9 +19,9 @@ public:
 
     void enterEach();
     void leaveEach(yaml::Report& report, const yaml::Node& at, const QString& path);
-    /// Takes the step's obligations from the file, too.
+    /// Also reads the step's obligations from the file.
     void add(yaml::MapReader& in, StepTemplate& step);
-    /// Nothing may be left open when all steps were read.
+    /// Call after the last step. Reports anything left open.
     void finish(yaml::Report& report, const yaml::Node& list) const;
 
 private:
@@ -31,10 +31,10 @@ private:
     [[nodiscard]] bool knowsObligation(const QString& id) const;
 
     const Procedure& m_head;
-    std::map<QString, int> m_opened; ///< obligation → the each that it was opened in, 0: none
+    std::map<QString, int> m_opened; ///< obligation → the `each` block that opened it; 0: none
     std::set<QString> m_closed;
     int m_eachCount = 0;
-    int m_each = 0; ///< 0: outside
+    int m_each = 0; ///< the current `each` block; 0: none
     bool m_asked = false;
     bool m_out = false;
     QStringList m_owed; ///< steps that the node still needs before the next one's turn

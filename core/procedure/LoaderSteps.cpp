@@ -10,12 +10,12 @@
 namespace quorate::procedure::detail {
 namespace {
 
-constexpr int kStepsMax = 300; ///< of one procedure; the longest shipped one has 25. Our own bound
-constexpr int kTimesMax = 10;  ///< rounds of one repeat. Our own bound
+constexpr int kStepsMax = 300;    ///< per procedure; the longest shipped one has 25. Our own bound
+constexpr int kTimesMax = 10;     ///< rounds of one repeat. Our own bound
 constexpr int kAttemptsMax = 64;  ///< docs/limits.md: retries per node (CAU)
 constexpr int kBlockDepthMax = 1; ///< a repeat inside each; nothing needs more
 
-/// Where a list of steps stands, for what may be in it.
+/// The context of a step list, which determines what it may contain.
 struct Place {
     QString path;
     bool inEach = false;
@@ -243,8 +243,8 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     return step;
 }
 
-/// Plain steps before the first inner block are the block's own; later ones become a `once` of
-/// their own, since a block's steps come before its blocks.
+/// Plain steps before the first inner block belong to this block. Later ones are wrapped in a
+/// `once`, because a block's steps run before its inner blocks.
 void StepReader::fill(Block& block, const yaml::Node& list, const Place& place)
 {
     if (list.items.empty()) {

@@ -6,7 +6,7 @@
 
 namespace quorate::procedure::detail {
 
-/// Reads the `steps` of a procedure: a list of blocks. What is wrong goes to the report.
+/// Reads a procedure's `steps`, a list of blocks. Errors go to `report`.
 std::vector<Block> readBlocks(yaml::Report& report, const yaml::Node& list, const Procedure& head);
 
 } // namespace quorate::procedure::detail

@@ -4,7 +4,7 @@
 namespace quorate::procedure::detail {
 namespace {
 
-/// CipherTrust Manager has no page for it: docs/domain.md.
+/// CipherTrust Manager has no web page for upgrades: docs/domain.md.
 constexpr char kUpgradeScript[] =
     "On {node}, signed in as the administrator over SSH, run the upgrade script on the staged "
     "package {package} and wait until it ends.";

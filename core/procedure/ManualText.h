@@ -5,8 +5,8 @@
 
 namespace quorate::procedure::detail {
 
-/// What a person does in place of an act that the platform cannot perform: exact instructions and
-/// the question that proves it. `where` is the node's name, or empty for the cluster.
+/// The manual replacement for an act that the platform cannot perform: exact instructions and a
+/// confirmation question. `where` is the node's name, or empty for the cluster.
 act::Manual manualFor(const Act& act, const QString& where, SystemKind system);
 
 } // namespace quorate::procedure::detail

@@ -10,8 +10,8 @@
 namespace quorate::procedure {
 namespace {
 
-constexpr int kValueMax = 1000; ///< characters; a plan takes 4000 for a whole text. Our own bound
-constexpr Millis kDayMax = std::chrono::hours(24); ///< act::Drain takes no more
+constexpr int kValueMax = 1000; ///< characters; a plan allows 4000 per text. Our own bound
+constexpr Millis kDayMax = std::chrono::hours(24); ///< the maximum that act::Drain accepts
 
 bool isTrue(const QString& text) { return text == QLatin1String("true"); }
 

@@ -7,14 +7,14 @@
 
 namespace quorate::procedure {
 
-/// Of a procedure, by id, as texts.
+/// A procedure's parameter values as strings, by id.
 using ParameterValues = std::map<QString, QString>;
 
-/// Nothing wrong with `value` for a parameter of this type: empty. Otherwise what it must be.
+/// Returns an empty string if `value` is valid for this type, otherwise what is expected.
 QString parameterProblem(ParameterType type, const QString& value);
 
-/// The procedure's defaults, and `given` over them. Validation errors "parameter-unknown" and
-/// "bad-parameter", which name the parameter and what it may be.
+/// The procedure's defaults, overridden by `given`. The validation errors "parameter-unknown" and
+/// "bad-parameter" name the parameter and what is allowed.
 [[nodiscard]] Result<ParameterValues> parameterValues(const Procedure& procedure,
                                                       const ParameterValues& given);
 
@@ -23,13 +23,12 @@ namespace detail {
 /// A flag that is true, or any other value that is not empty.
 bool isGiven(const ParameterValues& values, const QString& id);
 
-/// The names in braces of a text: "{command}".
+/// The placeholder names in a text: "{command}".
 QStringList placeholdersIn(const QString& text);
-/// Puts the values in place of their names, then `node` in place of "{node}", also where a value
-/// has it.
+/// Replaces placeholders with their values, then "{node}" with `node`, including inside values.
 QString filledIn(const QString& text, const ParameterValues& values, const QString& node);
 
-/// Sets the fields of a drain that parameters fill in.
+/// Sets the drain fields that come from parameters.
 void fillDrain(act::Drain& drain, const std::map<QString, QString>& from,
                const ParameterValues& values);
 

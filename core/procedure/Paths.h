@@ -5,15 +5,15 @@
 
 namespace quorate::procedure {
 
-/// May a node go from one version to the other? At least one path must contain both; with
-/// oneMinorAtATime the minor number grows by at most 1 and the major number stays.
+/// May a node go from one version to the other? At least one path must contain both. With
+/// oneMinorAtATime, the minor number may grow by at most 1 and the major number must not change.
 [[nodiscard]] bool supportsPath(const std::vector<SupportedPath>& paths, const Version& from,
                                 const Version& to);
 /// Does any of the paths begin at this version?
 [[nodiscard]] bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from);
 /// ">=2.8.0 <2.9.0 to >=2.9.0 <2.10.0, one minor at a time; …": for people, checks and plans.
 QString pathsText(const std::vector<SupportedPath>& paths);
-/// The inverse; parts that are not paths are left out.
+/// The inverse of pathsText. Ignores parts that are not paths.
 std::vector<SupportedPath> pathsFrom(const QString& text);
 
 } // namespace quorate::procedure

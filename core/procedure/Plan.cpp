@@ -4,7 +4,7 @@
 namespace quorate::procedure {
 namespace {
 
-/// Rounds of a repeat after the first are there in case; nobody expects them.
+/// Rounds after the first are only a fallback, so they add no expected time.
 Millis expectedOf(const PlanStep& step) { return step.round > 1 ? Millis(0) : step.expected; }
 
 /// A later point at the same time replaces the earlier one, and a point that changes nothing is

@@ -9,13 +9,13 @@ namespace quorate::procedure {
 
 /// One concrete step. Everything a run needs is in it; nothing is looked up in the procedure again.
 struct PlanStep {
-    StepId id; ///< "0012": its place, zero-padded
+    StepId id; ///< "0012": its position, zero-padded
     StepKind kind = StepKind::Act;
     QString title;
     std::optional<NodeId> node; ///< nullopt: the cluster
     std::optional<Act> act;
     When when = When::Always;
-    int round = 1; ///< of a repeat
+    int round = 1; ///< iteration of a `repeat` block
     Millis expected{0};
     Millis warnAfter{0};
     Millis limit{0};
@@ -59,13 +59,13 @@ struct Plan {
     std::optional<PlanPackage> package;
     std::map<NodeId, Version> sourceVersions;
     Version targetVersion;
-    std::map<QString, QString> parameters; ///< what the operator chose, beside the defaults
-    std::vector<NodeId> order;             ///< of leaving; leader last
+    std::map<QString, QString> parameters; ///< operator choices other than the defaults
+    std::vector<NodeId> order;             ///< the order in which nodes leave; leader last
     int voters = 0;
     quorum::Policy policy; ///< freshness, reserve
     Millis stabilisation{0};
     Millis greenInterval = Seconds(10);
-    double speed = 1; ///< of a practice cluster; all times here are divided by it already
+    double speed = 1; ///< practice cluster speed; all times here are already divided by it
     bool cutsUsersOff = false;
     QString userImpact;
     QString undo;

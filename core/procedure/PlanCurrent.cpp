@@ -7,7 +7,7 @@
 namespace quorate::procedure {
 namespace {
 
-/// Line by line as `toYaml` writes it, so that people find the line again.
+/// The same lines that `toYaml` writes, so that people can find them in the file.
 QStringList linesOf(const Plan& plan, const QString& hash)
 {
     return QString::fromUtf8(detail::planText(plan, detail::PlanTextParts::All, hash))

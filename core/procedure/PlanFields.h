@@ -7,11 +7,10 @@
 
 namespace quorate::procedure::detail {
 
-/// Which parts of a plan go into its text. What lies on this workstation (paths) is no part of the
-/// hash.
+/// Which parts of a plan go into its text. Local paths are not part of the hash.
 enum class PlanTextParts { All, Hashed };
 
-/// The plan's text without its `hash:` line; `hashLine` is put where it belongs when not empty.
+/// The plan as text. Includes a `hash:` line only if `hash` is not empty.
 QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash);
 
 /// The fields of each map of a plan file.

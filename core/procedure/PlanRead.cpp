@@ -66,7 +66,7 @@ constexpr yaml::Limits kLimits{32 * 1024 * 1024, 8, 2'000'000};
 constexpr qint64 kVotersMax = 1000;
 constexpr qint64 kSizeMax = 1'000'000'000'000'000;
 constexpr int kSha256Bytes = 32;
-constexpr qsizetype kNameMax = 128; ///< of a node or parameter; YAML bounds a map's keys
+constexpr qsizetype kNameMax = 128; ///< node and parameter names; YAML limits key length
 
 class PlanReader {
 public:
@@ -258,7 +258,7 @@ private:
         return name == word("drain") ? drain(in) : *read;
     }
 
-    /// A field that means nothing here would be lost without a word.
+    /// Rejects fields that do not apply here, which would otherwise be silently dropped.
     static void refuse(yaml::MapReader& in, const QStringList& keys)
     {
         for (const QString& key : keys) {

@@ -11,7 +11,7 @@
 namespace quorate::procedure {
 namespace {
 
-/// Writes "name: value" lines. What is empty or as usual is left out, so that steps stay short.
+/// Writes "name: value" lines. Omits empty and default values to keep steps short.
 class Writer {
 public:
     [[nodiscard]] const QByteArray& written() const { return m_text; }

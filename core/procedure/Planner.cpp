@@ -14,8 +14,8 @@ namespace {
 
 using detail::refuse;
 
-/// The versions that the nodes run now; every node has to have said its own. Without a package only
-/// the voters matter: a worker does not answer for itself.
+/// The nodes' current versions; each node must have reported its own. Without a package only voters
+/// matter, since workers are not queried directly.
 Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
                                              const quorum::Assessment& assessment, bool votersOnly)
 {
@@ -43,8 +43,8 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
     return versions;
 }
 
-/// The nodes that the operator chose, in the order of leaving. Only voters: of others nobody could
-/// tell that they are back.
+/// The nodes that the operator chose, in leave order. Only voters are allowed, because other nodes
+/// cannot be shown to be back.
 Result<std::vector<NodeId>> chosenOf(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                      const quorum::Assessment& assessment,
                                      const std::vector<NodeId>& wanted)
@@ -67,7 +67,7 @@ Result<std::vector<NodeId>> chosenOf(const Procedure& procedure, const ClusterSn
         const bool isWanted = wanted.empty() || std::ranges::find(wanted, node) != wanted.end();
         return assessment.verdictOf(node) == nullptr || !isWanted;
     });
-    // A cordoned node keeps every other one from leaving: its turn comes first.
+    // A cordoned node blocks all others from leaving, so it goes first.
     std::stable_partition(order.begin(), order.end(), [&](const NodeId& node) {
         const NodeRecord* record = snapshot.node(node);
         return node != assessment.leader && record->last && record->last->self.cordoned;
@@ -75,8 +75,7 @@ Result<std::vector<NodeId>> chosenOf(const Procedure& procedure, const ClusterSn
     return order;
 }
 
-/// Every node of the snapshot once: what quorum orders, and before it what takes no part in the
-/// vote.
+/// Every node in the snapshot once: non-voters first, then the result of quorum::leaveOrder.
 std::vector<NodeId> orderOf(const ClusterSnapshot& snapshot, const quorum::Assessment& assessment)
 {
     const std::vector<NodeId> voters = quorum::leaveOrder(snapshot, assessment);
@@ -91,8 +90,8 @@ std::vector<NodeId> orderOf(const ClusterSnapshot& snapshot, const quorum::Asses
     return order;
 }
 
-/// With a package, nodes that run its version already stay as they are: a plan made after a run
-/// that was cut short does only the rest.
+/// Removes the nodes that already run the package's version from the order, and returns them. A
+/// plan made after a run was cut short then covers only the remaining nodes.
 std::vector<NodeId> takeOnTarget(Plan& plan)
 {
     std::vector<NodeId> left;
@@ -137,7 +136,8 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.backupFolder = procedure.wantsBackup ? options.backupFolder : QString();
 }
 
-/// Order, versions and package of a procedure that installs one; `left` are the nodes that have it.
+/// Sets order, versions and package for a procedure that installs one. `left` receives the nodes
+/// that already run its version.
 Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
                             const Package& package, const quorum::Assessment& assessment,
                             std::vector<NodeId>& left)
@@ -177,7 +177,7 @@ Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const Cluster
     return detail::judgeTested(procedure, plan);
 }
 
-/// Whether the nodes elect a leader at all, as far as they say.
+/// True if any node reports an election term, meaning that the cluster elects a leader.
 bool hasTerms(const ClusterSnapshot& snapshot)
 {
     return std::ranges::any_of(snapshot.nodes, [](const NodeRecord& node) {

@@ -15,11 +15,11 @@ struct PlanOptions {
         capabilities; ///< act names that the platform can do; others become manual steps
     std::map<QString, QString> parameters{}; ///< what differs from the procedure's defaults
     std::vector<NodeId> nodes{}; ///< only these leave; empty: all. Only without a package
-    /// Kept, when the same nodes leave, whoever leads by now; empty: the leader is last.
+    /// Used if it lists the same nodes, even if the leader has changed; empty: leader last.
     std::vector<NodeId> order{};
 };
 
-/// The names of all acts, for a platform that can do everything by machine.
+/// The names of all acts, for a platform that can automate everything.
 [[nodiscard]] std::set<QString> allActs();
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and
@@ -33,18 +33,18 @@ struct PlanOptions {
                                     const std::optional<Package>& package,
                                     const PlanOptions& options);
 
-/// Is this plan, wherever it comes from, what its procedure gives for the cluster as it is now?
-/// `options` has what is not the operator's choice (speed, age limit, capabilities); the rest is
-/// taken from the plan. Only its time, its order and warnings that no longer apply may differ.
-/// Precondition "procedure-gone" (`procedure` is null), "procedure-changed", "plan-outdated" with
-/// the first line that differs, and all errors of `makePlan`. Pure.
+/// Checks that a plan from any source matches what its procedure yields for the cluster now.
+/// `options` supplies what the operator does not choose (speed, age limit, capabilities); the rest
+/// comes from the plan. Only its time, its order and warnings that no longer apply may differ.
+/// Precondition errors: "procedure-gone" (`procedure` is null), "procedure-changed",
+/// "plan-outdated" with the first differing line, and all errors of `makePlan`. Pure.
 [[nodiscard]] Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
                                      const ClusterSnapshot& snapshot,
                                      const std::optional<Package>& package, PlanOptions options);
 
-/// What keeps every one of `procedures` from ever installing the package on the cluster as it is:
-/// "wrong-system", "package-not-newer", "unsupported-path" as of `makePlan`. Nodes whose version is
-/// not known are left out. Pure.
+/// Fails if none of `procedures` could install the package on the cluster in its current state:
+/// "wrong-system", "package-not-newer" or "unsupported-path", as in `makePlan`. Ignores nodes whose
+/// version is unknown. Pure.
 [[nodiscard]] Result<void> judgePackage(const std::vector<Procedure>& procedures,
                                         const ClusterSnapshot& snapshot, const Package& package);
 
@@ -52,8 +52,8 @@ struct PlanOptions {
 /// text without the hash line and local paths; it is in the text as `hash:`.
 QByteArray toYaml(const Plan& plan);
 QString planHash(const Plan& plan);
-/// Reads it back; Validation error with file:line:column; "plan-hash-mismatch" when the text was
-/// changed by hand.
+/// Parses a plan. Validation errors give file:line:column; "plan-hash-mismatch" means that the text
+/// was edited by hand.
 [[nodiscard]] Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName);
 QJsonObject toJson(const Plan& plan);
 

@@ -237,7 +237,7 @@ Result<void> judgePackage(const std::vector<Procedure>& procedures, const Cluste
         if (judged) {
             return judged;
         }
-        verdict = verdict ? judged : verdict; // the first one's reason
+        verdict = verdict ? judged : verdict; // keep the first error
     }
     return verdict;
 }

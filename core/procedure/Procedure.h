@@ -13,14 +13,14 @@
 
 namespace quorate::procedure {
 
-/// When a step is carried out; judged on a fresh observation of its node at the moment it comes up.
+/// A step's condition. Evaluated on a fresh observation of its node when the step is reached.
 enum class When { Always, UpdatesAvailable, RebootNeeded, NotOnTarget, RestartedSinceGate };
 
-/// What a step is. Act: sends something. Others only look, wait or ask.
+/// Only Act sends something. The other kinds observe, wait or ask.
 enum class StepKind {
     Checks,       ///< run the preflight checks of a scope again
     Gate,         ///< may this node leave?
-    Act,          ///< perform, follow to its end
+    Act,          ///< perform it and track it to completion
     WaitBack,     ///< until the node is back (quorum/Back.h)
     WaitAllReady, ///< until every node is ready, with stabilisation
     Manual,       ///< a person does it and confirms
@@ -33,8 +33,8 @@ struct RetryPolicy {
     bool operator==(const RetryPolicy&) const = default;
 };
 
-/// A debt that a step opens and another closes ("SSH started on node-1"). Opened in `each` it is
-/// one for each node: the planner makes "ID/NODE" of it.
+/// An obligation that one step opens and another closes ("SSH started on node-1"). Inside `each`
+/// there is one per node, which the planner names "ID/NODE".
 struct ObligationSpec {
     QString id;
     QString title;
@@ -47,7 +47,7 @@ enum class ParameterType {
     Duration ///< whole seconds, at most a day; empty: none
 };
 
-/// What the operator may choose before planning. Values are texts, as they are typed.
+/// A value that the operator may set before planning. Values are strings, as typed.
 struct ParameterSpec {
     QString id;
     ParameterType type = ParameterType::Text;
@@ -63,12 +63,12 @@ struct StepTemplate {
     /// Fields of the act that a parameter fills in: "grace" → "pod-grace".
     std::map<QString, QString> fromParameters;
     QString onlyWith;           ///< planned only when this parameter is neither empty nor false
-    QString onlyWithout;        ///< … only when it is
+    QString onlyWithout;        ///< planned only when this parameter is empty or false
     bool takesNodeAway = false; ///< a manual step that may take the node out
     When when = When::Always;
     Millis expected{0};
     Millis warnAfter{0}; ///< 0: no warning
-    Millis limit{0};     ///< after it a person is asked; every step has one
+    Millis limit{0};     ///< timeout after which a person is asked; every step has one
     RetryPolicy retry;
     bool pointOfNoReturn = false;
     std::optional<QString> opensObligation;
@@ -89,8 +89,7 @@ struct Block {
 };
 
 struct CheckSpec {
-    QString
-        id; ///< of the check catalogue (core/procedure/Checks.h): "all-nodes-ready", "disk-free", …
+    QString id; ///< a check in core/procedure/Checks.h: "all-nodes-ready", "disk-free", …
     Severity severity = Severity::Error;
     QString title;
     QString cure;
@@ -111,15 +110,15 @@ struct Procedure {
     ProcedureId id;
     QString title; ///< "MSS appliance, one node at a time"
     SystemKind system = SystemKind::Generic;
-    QString platform;       ///< only clusters that are reached by it; empty: any
-    QString sourceDocument; ///< the vendor's
+    QString platform;       ///< only for clusters on this platform; empty: any
+    QString sourceDocument; ///< the vendor's document
     QString sourceSection;
     std::vector<SupportedPath> paths; ///< without a package only `from` matters
-    bool cutsUsersOff = false;        ///< then the operator's typed consent is needed
+    bool cutsUsersOff = false;        ///< requires the operator's typed consent
     QString userImpact;               ///< one sentence
-    bool needsPackage = true; ///< false: nothing is installed, and single nodes can be chosen
+    bool needsPackage = true; ///< false: nothing is installed, and individual nodes can be chosen
     bool wantsBackup = false;
-    std::vector<QString> capabilities; ///< act names that must be possible
+    std::vector<QString> capabilities; ///< names of the acts that must be supported
     Millis stabilisation = std::chrono::minutes(2);
     std::vector<ParameterSpec> parameters;
     std::vector<ObligationSpec> obligations;

@@ -7,9 +7,8 @@
 
 namespace quorate::procedure::detail {
 
-/// Divides times by a practice cluster's speed, and keeps them above what a real process on a busy
-/// workstation needs: its nodes restart as real processes, and they are asked every 500 ms at the
-/// quickest.
+/// Divides durations by a practice cluster's speed, with minimums that suit a busy workstation.
+/// Practice nodes restart as real processes, and are polled at most every 500 ms.
 class Scale {
 public:
     static constexpr double kSpeedMax = 3600; ///< an hour in a second; our own bound
@@ -36,14 +35,14 @@ public:
         return divided(value, kGreenIntervalMin);
     }
     [[nodiscard]] Millis pause(Millis value) const { return divided(value, kPauseMin); }
-    /// The policy's times are divided by their maker already; only the floor is ours.
+    /// The policy's durations are already scaled, so this only applies the minimum.
     [[nodiscard]] Millis freshness(Millis value) const
     {
         return m_speed > 1 ? std::max(value, kFreshnessMin) : value;
     }
 
 private:
-    /// 0 stays 0 (it means "none"); never longer than it was.
+    /// 0 stays 0 (it means "none"). The result never exceeds `value`.
     [[nodiscard]] Millis divided(Millis value, Millis floor) const
     {
         const Millis scaled(qint64(double(value.count()) / m_speed));

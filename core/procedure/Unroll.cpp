@@ -96,13 +96,13 @@ private:
                 manualFor(act, step.node ? nameOf(*step.node) : QString(), m_procedure.system);
             step.repeatable = false;
         } else if (const auto* drain = std::get_if<act::Drain>(&act)) {
-            // The operator's own limit ends the drain, not ours for its step.
+            // The step's limit must not expire before the operator's drain limit.
             step.limit =
                 std::max<Millis>(step.limit, Seconds(drain->limitSeconds) + act::kDrainEnding);
         }
     }
 
-    /// In `each` a debt is every node's own.
+    /// Inside `each`, every node gets its own obligation.
     std::optional<QString> obligation(const std::optional<QString>& id,
                                       const std::optional<NodeId>& node)
     {

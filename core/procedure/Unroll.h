@@ -6,11 +6,11 @@
 
 namespace quorate::procedure::detail {
 
-/// Steps of one plan; more are not unrolled, and the planner refuses. 7 nodes of the longest
-/// procedure: 200. Our own bound.
+/// Maximum steps per plan. Beyond it, unrolling stops and the planner refuses. The longest
+/// procedure has 200 steps for 7 nodes. Our own bound.
 inline constexpr int kPlanStepsMax = 50'000;
 
-/// What steps are made concrete with.
+/// What is needed to turn step templates into concrete steps.
 struct UnrollInput {
     const ClusterSnapshot& snapshot;
     const std::vector<NodeId>& voters;
@@ -18,8 +18,8 @@ struct UnrollInput {
     const ParameterValues& parameters;
 };
 
-/// Fills `plan.steps` and `plan.obligations` from the procedure's blocks; everything else of the
-/// plan must be set.
+/// Fills `plan.steps` and `plan.obligations` from the procedure's blocks. All other plan fields
+/// must already be set.
 void unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input);
 
 /// What the operator has to know or accept before the run, most serious first.

@@ -61,7 +61,7 @@ std::optional<PlanWarning> aboutManual(const Plan& plan)
             .arg(plan.steps.size())};
 }
 
-/// What a drain may destroy is asked for in so many words, once for the whole plan.
+/// Asks for explicit consent to whatever a drain may destroy, once for the whole plan.
 void addConsents(const Plan& plan, std::vector<PlanWarning>& out)
 {
     const auto any = [&plan](bool act::Drain::*consent) {

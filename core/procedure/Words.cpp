@@ -21,7 +21,7 @@ constexpr std::array<std::pair<StepKind, const char*>, 5> kKinds{
 
 QStringList words(const char* text) { return QString::fromLatin1(text).split(QLatin1Char(' ')); }
 
-/// Of all that a platform can be asked for.
+/// The names of the acts that a platform can be asked to perform.
 QStringList actNames(bool alsoOfCluster)
 {
     QStringList out;

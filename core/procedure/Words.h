@@ -7,17 +7,15 @@
 
 namespace quorate::procedure {
 
-/// A word of a procedure or plan, all of which are plain ASCII.
+/// A procedure or plan keyword. All keywords are plain ASCII.
 inline QString word(const char* latin1) { return QString::fromLatin1(latin1); }
 
-/// The words that procedures and plans are written in. The schema is held against these lists by a
-/// test.
+/// The keywords of procedures and plans. A test checks the schema against these lists.
 QString toString(When value); ///< "updates-available"
 std::optional<When> whenFrom(const QString& text);
 const QStringList& whenWords();
 
-/// The word of a step: its act's name, or "checks", "gate", "wait-back", "wait-all-ready",
-/// "manual".
+/// A step's keyword: its act's name, or "checks", "gate", "wait-back", "wait-all-ready", "manual".
 QString stepWord(StepKind kind, const std::optional<Act>& act);
 std::optional<StepKind> stepKindFrom(const QString& word); ///< Act for the name of an act
 const QStringList& stepWords();
@@ -37,14 +35,14 @@ const QStringList& users();
 const QStringList& parameter();
 const QStringList& obligation();
 const QStringList& check();
-const QStringList& block(); ///< of an item of a step list that is a block: exactly one of these
+const QStringList& block(); ///< a block in a step list has exactly one of these
 const QStringList& once();
 const QStringList& each();
 const QStringList& onOne();
 const QStringList& repeat();
 const QStringList& step();
 const QStringList& retry();
-const QStringList& ofDrain(); ///< those of step() that only a drain has
+const QStringList& ofDrain(); ///< the step() fields that only a drain has
 } // namespace field
 
 } // namespace quorate::procedure

@@ -19,7 +19,7 @@
 namespace quorate::procedure::yaml {
 namespace {
 
-/// Ends the parser at once; never leaves this file.
+/// Thrown to abort parsing; never escapes this file.
 struct Refusal {
     int line;
     int column;
@@ -60,7 +60,7 @@ int depthOf(const Node& node)
     return node.kind == Kind::Map || node.kind == Kind::Sequence ? below + 1 : 0;
 }
 
-/// What a tag says of YAML's own kinds: "binary" of !!binary; the tag itself for all others.
+/// The short name of a standard YAML tag ("binary" for !!binary). Other tags are unchanged.
 QString ownTag(const std::string& tag)
 {
     const QString text = QString::fromStdString(tag);
@@ -81,7 +81,7 @@ QByteArray decodedBinary(const Node& node)
     return out.decoded;
 }
 
-/// Builds the tree from the parser's events and stops it at the first thing that we do not take.
+/// Builds the tree from parser events, and aborts at the first unsupported construct.
 class Builder final : public YAML::EventHandler {
 public:
     explicit Builder(const Limits& limits)
@@ -143,7 +143,7 @@ private:
         Node node;
         bool haveKey = false;
         std::set<QString> keys;
-        std::optional<std::size_t> mergeAt{}; ///< its entry `<<`
+        std::optional<std::size_t> mergeAt{}; ///< index of the `<<` entry
         YAML::anchor_t anchor = YAML::NullAnchor;
     };
     struct Anchored {
@@ -214,7 +214,7 @@ private:
     {
         if (anchor != YAML::NullAnchor) {
             const int nodes = nodesOf(node);
-            count(nodes, mark); // our copy of it is memory too
+            count(nodes, mark); // the stored copy uses memory too
             m_anchors[anchor] = {node, nodes, depthOf(node)};
         }
     }

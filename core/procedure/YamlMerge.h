@@ -5,9 +5,9 @@
 
 namespace quorate::procedure::yaml {
 
-/// Puts the fields of the maps that the entry `at` (`<<`) names in its place; private to `parse`.
-/// Of several maps the first that has a field counts, and a field of `node` itself before them all.
-/// Returns what is wrong, or nothing.
+/// Replaces the merge entry (`<<`) at index `at` with the fields of its maps; private to `parse`.
+/// Earlier maps override later ones. A field of `node` overrides them all, but must come after `<<`
+/// to do so. Returns an error message, or an empty string.
 [[nodiscard]] QString mergeMaps(Node& node, std::size_t at);
 
 } // namespace quorate::procedure::yaml

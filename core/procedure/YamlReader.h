@@ -12,10 +12,10 @@
 
 namespace quorate::procedure::yaml {
 
-/// What is shared by the readers of one file: its name, and the first thing that was wrong.
+/// State shared by the readers of one file: its name and the first error.
 struct Report {
     QString fileName;
-    QString code; ///< of the error: "bad-procedure", "bad-plan"
+    QString code; ///< the error code: "bad-procedure", "bad-plan"
     QString cure;
     std::optional<Error> error;
 
@@ -23,12 +23,11 @@ struct Report {
     void reject(int line, int column, const QString& field, const QString& text);
 };
 
-/// Reads the fields of one map straight through; what is wrong goes to the report, and a default
-/// value comes back, so that callers check once at the end (like JsonReader). A field that is not
-/// in `fields` is wrong.
+/// Reads the fields of one map. On an error it records it in the report and returns a default, so
+/// callers check only once at the end (like JsonReader). A field not in `fields` is an error.
 class MapReader {
 public:
-    static constexpr int kTextMax = 4000; ///< characters of one text; our own bound
+    static constexpr int kTextMax = 4000; ///< characters per string; our own bound
 
     MapReader(Report& report, const Node& node, QString path, const QStringList& fields);
 
@@ -38,7 +37,7 @@ public:
 
     QString text(const QString& key); ///< required, not empty
     QString textOr(const QString& key, const QString& fallback);
-    QString idText(const QString& key); ///< small letters, digits, dashes; starts with a letter
+    QString idText(const QString& key); ///< lowercase letters, digits, dashes; starts with a letter
     bool flagOr(const QString& key, bool fallback);
     qint64 integer(const QString& key, qint64 min, qint64 max);
     qint64 integerOr(const QString& key, qint64 fallback, qint64 min, qint64 max);
@@ -53,11 +52,10 @@ public:
     QByteArray hex(const QString& key, int bytes);
     QStringList texts(const QString& key);
 
-    /// The value of a field that must be a map or a sequence (required); an empty one when it is
-    /// wrong.
+    /// The value of a required map or sequence field; an empty node on error.
     const Node& map(const QString& key);
     const Node& sequence(const QString& key);
-    /// The same, where absence means empty.
+    /// As above, but a missing field counts as empty.
     const Node& mapOrEmpty(const QString& key);
     const Node& sequenceOrEmpty(const QString& key);
 
@@ -72,7 +70,7 @@ private:
     QString m_path;
 };
 
-/// "a, b or c": what a field may be.
+/// "a, b or c": a field's allowed values.
 QString oneOf(const QStringList& allowed);
 
 } // namespace quorate::procedure::yaml

@@ -17,7 +17,7 @@ struct KnownProduct {
     const char* title;
 };
 
-/// Add-ons whose files the vendor's documents name. Source: docs/domain.md.
+/// Add-ons whose files are named in the vendor's documentation. Source: docs/domain.md.
 constexpr std::array kAddOns{
     KnownProduct{"automated_signon_for_mainframe", "Automated Sign-On for Mainframe"},
     KnownProduct{"automated_signon_for_hostaccess", "Automated Sign-On for Host Access"},
@@ -69,7 +69,7 @@ Result<Activation> fromName(const QString& name)
     return out;
 }
 
-/// Two lines: an object, and "sha256:" with the hash of that line.
+/// Two lines: a JSON object, then "sha256:" and the hash of the first line.
 Result<ActivationFile> readContent(const Activation& named, const QByteArray& content)
 {
     const qsizetype end = content.indexOf('\n');
@@ -96,7 +96,7 @@ Result<ActivationFile> readContent(const Activation& named, const QByteArray& co
     if (in.error()) {
         return damaged(named.file, in.error()->message);
     }
-    if (!file.system) { // of a system that this version does not know: certainly not this one
+    if (!file.system) { // a system unknown to this version cannot be the target system
         file.system = SystemKind::Generic;
     }
     if (product != named.product || !version || *version != named.version) {

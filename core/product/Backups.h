@@ -11,21 +11,21 @@
 
 namespace quorate::product {
 
-/// A backup that a node lists, and whether it lies on this computer too.
+/// A backup listed by a node, and its local copy if there is one.
 struct Backup {
     NodeId node{};
     QString nodeName{};
     QString id{};
     TimePoint createdAt{};
-    Version version{}; ///< of the node then: a newer backup is never restored on an older version
+    Version version{}; ///< the node's version then; never restored onto an older one
     qint64 sizeBytes = 0;
     QByteArray sha256{};   ///< as the node lists it
-    QString path{};        ///< of its copy here; empty: there is none
+    QString path{};        ///< the local copy; empty: none
     bool complete = false; ///< the copy has its key and all its bytes
     bool operator==(const Backup&) const = default;
 };
 
-/// After this a backup counts as old. Our own choice: a week's changes can be made again by hand.
+/// A backup counts as old after this. Our own choice: a week's changes can be redone by hand.
 inline constexpr Millis kBackupOldAfter = std::chrono::hours(7 * 24);
 
 struct BackupState {
@@ -33,10 +33,10 @@ struct BackupState {
     QString text{}; ///< "The newest complete backup here is of node-1, 3 h old"
     bool operator==(const BackupState&) const = default;
 };
-/// How well the cluster could be restored from what lies on this computer.
+/// How well the cluster could be restored from the local copies.
 [[nodiscard]] BackupState judgeBackups(const std::vector<Backup>& backups, TimePoint now);
 
-/// What the nodes may forget: on each node all but the newest `keep`.
+/// The backups that may be deleted: all but the newest `keep` on each node.
 [[nodiscard]] std::vector<Backup> backupsBeyond(std::vector<Backup> backups, int keep);
 
 } // namespace quorate::product

@@ -6,7 +6,7 @@
 namespace quorate::product {
 namespace {
 
-/// One file among the others, against what the nodes have.
+/// Checks a file against the other selected files and against what the nodes have.
 class ActivationJudge {
 public:
     ActivationJudge(const std::vector<NodeProducts>& nodes, SystemKind system, TimePoint now)
@@ -95,7 +95,7 @@ private:
 
 bool mayBeBase(const Activation& what) { return what.kind != ProductKind::AddOn; }
 
-/// A node that would have add-ons and nothing that they could add to.
+/// Checks for a node that would have add-ons but no base product.
 QString missingBase(const std::vector<JudgedActivation>& files,
                     const std::vector<NodeProducts>& nodes)
 {

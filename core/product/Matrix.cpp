@@ -24,8 +24,8 @@ Matrix emptyMatrix(const ClusterSnapshot& snapshot)
     return matrix;
 }
 
-/// What most have is right; where two are equally frequent, the greater text, which is the newer
-/// version as a rule. What is not known is no difference.
+/// The most common value counts as correct. On a tie the greater string wins, which is usually the
+/// newer version. Unknown values are not differences.
 void markDifferences(MatrixRow& row)
 {
     std::map<QString, int> counts;
@@ -129,7 +129,7 @@ void addProducts(Matrix& matrix, const std::vector<NodeProducts>& products, Time
     }
 }
 
-/// A row for each certificate that any node trusts beside those of its system.
+/// Adds a row for each certificate that any node trusts in addition to its system roots.
 void addTrusted(Matrix& matrix, const std::vector<NodeProducts>& products)
 {
     std::map<QString, MatrixRow> rows; // by name and fingerprint

@@ -7,10 +7,10 @@
 
 namespace quorate::product {
 
-/// What one node has of one thing.
+/// The state of one item on one node.
 struct Cell {
     QString text{};       ///< "14.1.0", "14.1.0 starting", "—": has none; "?": not known
-    QString note{};       ///< a sentence about it; empty: nothing to say
+    QString note{};       ///< an optional explanatory sentence
     bool differs = false; ///< from what most nodes have
     bool warns = false;   ///< expired or obsolete
     bool operator==(const Cell&) const = default;
@@ -20,15 +20,15 @@ struct MatrixRow {
     QString id{};              ///< "version", "product host_access", "package mss-appliance-14.2.0"
     QString title{};           ///< "Host Access for the Cloud"
     QString kind{};            ///< "system", "base", "add-on", "package", "deployment"
-    std::vector<Cell> cells{}; ///< one a node, in the order of `Matrix::nodes`
+    std::vector<Cell> cells{}; ///< one per node, in the order of `Matrix::nodes`
     bool differs = false;
     bool operator==(const MatrixRow&) const = default;
 };
 
-/// Things × nodes: what is not the same everywhere comes first.
+/// Items × nodes. Rows that differ between nodes come first.
 struct Matrix {
     std::vector<NodeId> nodes{};
-    QStringList names{}; ///< of the nodes
+    QStringList names{}; ///< node names
     std::vector<MatrixRow> rows{};
     bool operator==(const Matrix&) const = default;
     [[nodiscard]] int differences() const; ///< rows that differ
@@ -39,8 +39,8 @@ struct Matrix {
 /// Version, products and staged packages of the nodes that have an address.
 [[nodiscard]] Matrix productMatrix(const ClusterSnapshot& snapshot,
                                    const std::vector<NodeProducts>& products, TimePoint now);
-/// Where the instances of each workload are. Only one that belongs on every node (a daemon set, a
-/// service of an appliance) can differ.
+/// Where each workload's instances run. Only workloads that belong on every node (a daemon set, an
+/// appliance service) can be marked as different.
 [[nodiscard]] Matrix workloadMatrix(const ClusterSnapshot& snapshot, const Inventory& inventory);
 
 } // namespace quorate::product

@@ -30,8 +30,8 @@ bool has(const NodeProducts& node, const Activation& wanted)
     });
 }
 
-/// One request brings all files that come from one node, so each time the node that has most of
-/// what is missing gives them.
+/// One request copies all files from one source, so always pick the node that has the most missing
+/// files.
 void addCopies(Parity& parity, const NodeProducts& target,
                const std::vector<NodeProducts>& products, std::vector<Activation> missing)
 {
@@ -108,7 +108,7 @@ void compareProducts(Parity& parity, const std::vector<NodeProducts>& products)
     parity.mends.insert(parity.mends.end(), removals.begin(), removals.end());
 }
 
-/// Each certificate that is still good and that any node trusts, by its fingerprint.
+/// All unexpired certificates that any node trusts, by fingerprint.
 std::map<QString, TrustedCertificate> trustedByAny(const std::vector<NodeProducts>& products,
                                                    TimePoint now)
 {
@@ -124,8 +124,8 @@ std::map<QString, TrustedCertificate> trustedByAny(const std::vector<NodeProduct
     return all;
 }
 
-/// One request a node: all that it lacks. Whom a cluster trusts is for a person to say, so each
-/// certificate is named with its fingerprint.
+/// One request per node adds all its missing certificates. Trust is the operator's decision, so
+/// each certificate is listed with its fingerprint.
 void compareTrust(Parity& parity, const std::vector<NodeProducts>& products, TimePoint now)
 {
     const auto all = trustedByAny(products, now);
@@ -148,7 +148,7 @@ void compareTrust(Parity& parity, const std::vector<NodeProducts>& products, Tim
     }
 }
 
-/// Versions and staged packages: told, and mended by a run or by staging.
+/// Versions and staged packages are only reported. A run or staging fixes them.
 void compareRest(Parity& parity, const ClusterSnapshot& snapshot)
 {
     const Matrix matrix = productMatrix(snapshot, {}, snapshot.takenAt);
@@ -175,7 +175,7 @@ void compareRest(Parity& parity, const ClusterSnapshot& snapshot)
                                    : QStringLiteral("Stage %1 on every node").arg(row.title)});
         }
     }
-    // The same words for several nodes are one thing to do.
+    // Merge identical manual instructions for several nodes.
     std::set<QString> said;
     std::erase_if(parity.mends, [&said](const Mend& mend) {
         return mend.kind == Mend::Kind::ByHand && !said.insert(mend.text).second;

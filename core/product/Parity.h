@@ -6,32 +6,32 @@
 
 namespace quorate::product {
 
-/// One thing that makes the nodes alike again.
+/// One fix that brings the nodes back in line.
 struct Mend {
-    /// Copy: put activation files of another node on this one. Remove: take obsolete ones away.
-    /// Trust: let this node trust certificates that others do. ByHand: nothing that is done from
-    /// here at once; the text says how.
+    /// Copy: copy activation files from another node. Remove: delete obsolete files. Trust: add
+    /// certificates that other nodes trust. ByHand: cannot be done directly from here; `text`
+    /// explains how.
     enum class Kind { Copy, Remove, Trust, ByHand } kind = Kind::ByHand;
     NodeId node{};
     QString nodeName{};
-    NodeId from{}; ///< of Copy
+    NodeId from{}; ///< for Copy
     QStringList files{};
-    std::vector<TrustedCertificate> certificates{}; ///< of Trust
+    std::vector<TrustedCertificate> certificates{}; ///< for Trust
     QString text{}; ///< "Copy activation.x-14.1.0.jaw from node-1 to node-3"
     bool operator==(const Mend&) const = default;
 };
 
 struct Parity {
-    QStringList differences{}; ///< a sentence each
-    std::vector<Mend> mends{}; ///< in the order in which they are to be done
-    QStringList unseen{};      ///< nodes that did not say what they have
+    QStringList differences{}; ///< one sentence each
+    std::vector<Mend> mends{}; ///< in execution order
+    QStringList unseen{};      ///< nodes that did not report their products
     bool operator==(const Parity&) const = default;
     [[nodiscard]] bool isAlike() const { return differences.isEmpty() && unseen.isEmpty(); }
 };
 
-/// What the nodes do not have in common, and the fewest requests that mend it. No product is taken
-/// from a node to make it like the others: what one has, all get. Obsolete files go last, when the
-/// newer ones are there. Certificates that have ended are nobody's loss.
+/// The differences between nodes, and the fewest requests that fix them. Products are never removed
+/// to make nodes match: if one node has a product, all get it. Obsolete files are removed last,
+/// once the newer ones are in place. Expired certificates are ignored.
 [[nodiscard]] Parity parityOf(const ClusterSnapshot& snapshot,
                               const std::vector<NodeProducts>& products);
 

@@ -75,7 +75,7 @@ std::vector<PropertyChange> changesOf(const PropertySet& set, const PropertyEdit
     for (const auto& [key, wanted] : edits) {
         const Property* present = set.find(key);
         const auto before = valueOf(set, key);
-        // What is removed and has a usual value stays there with that value.
+        // Removing a property that has a default resets it to that default.
         const auto after = wanted || present == nullptr ? wanted : present->usual;
         if (before != after) {
             changes.push_back({key, before, wanted});

@@ -9,7 +9,7 @@
 
 namespace quorate::product {
 
-/// What a platform calls one thing that it keeps running.
+/// Identifies a service or workload on a platform.
 struct ServiceId {
     QString kind{}; ///< "service", "deployment", "statefulset", "daemonset"
     QString nameSpace{};
@@ -19,13 +19,13 @@ struct ServiceId {
 };
 
 enum class PropertyType { Text, Number, Boolean, Url };
-PropertyType propertyTypeFrom(const QString& text); ///< Text when it is another word
+PropertyType propertyTypeFrom(const QString& text); ///< unknown words map to Text
 
 struct Property {
     QString key{};
     QString value{};
     PropertyType type = PropertyType::Text;
-    std::optional<QString> usual{}; ///< what holds when it is removed; nullopt: nothing then
+    std::optional<QString> usual{}; ///< the default, used after removal; nullopt: none
     QString description{};
     bool operator==(const Property&) const = default;
 };
@@ -34,11 +34,11 @@ struct Property {
 struct PropertySet {
     QString id{};    ///< within its service: "properties", "configmap web-config"
     QString title{}; ///< "Properties", "ConfigMap shop/web-config"
-    QString tag{};   ///< another one after every change by anybody
-    /// A change replaces the instances by itself; otherwise they go on with the old values until
-    /// the service is redeployed.
+    QString tag{};   ///< changes whenever anyone modifies the set
+    /// A change replaces the instances automatically. If false, they keep the old values until the
+    /// service is redeployed.
     bool redeploysItself = false;
-    std::vector<Property> properties{}; ///< by key
+    std::vector<Property> properties{}; ///< sorted by key
     bool operator==(const PropertySet&) const = default;
     [[nodiscard]] const Property* find(const QString& key) const;
 };
@@ -48,26 +48,26 @@ using PropertyEdits = std::map<QString, std::optional<QString>>;
 
 struct PropertyChange {
     QString key{};
-    std::optional<QString> before{}; ///< nullopt: it was not there
-    std::optional<QString> after{};  ///< nullopt: it goes
+    std::optional<QString> before{}; ///< nullopt: added
+    std::optional<QString> after{};  ///< nullopt: removed
     bool operator==(const PropertyChange&) const = default;
 };
 
-/// Why the value cannot be right; empty: nothing to say against it.
+/// Why the value is invalid; empty if no problem was found.
 [[nodiscard]] QString problemOf(const Property& property, const QString& value);
 /// The edits that change something.
 [[nodiscard]] std::vector<PropertyChange> changesOf(const PropertySet& set,
                                                     const PropertyEdits& edits);
-/// What has become different between two readings of one set: what others did meanwhile.
+/// The differences between two reads of one set, that is, what others changed in the meantime.
 [[nodiscard]] std::vector<PropertyChange> changesBetween(const PropertySet& before,
                                                          const PropertySet& now);
 /// The keys that others and these edits set to different values.
 [[nodiscard]] QStringList clashes(const std::vector<PropertyChange>& theirs,
                                   const PropertyEdits& ours);
-/// What takes the changes back, on a set that has them.
+/// The edits that revert these changes once they have been applied.
 [[nodiscard]] PropertyEdits undoOf(const std::vector<PropertyChange>& changes);
-/// It holds a password, key or token, by its name or within its value (a URL, a whole file): such
-/// values are not shown or written down.
+/// Whether the name or part of the value (a URL, a whole file) indicates a password, key or token.
+/// Such values are never shown or recorded.
 [[nodiscard]] bool isSecret(const QString& key, const QString& value);
 /// "- session.timeout.minutes = 30" and "+ session.timeout.minutes = 45", a line each. Secrets are
 /// left out.

@@ -22,7 +22,7 @@ const ReplicationPeer* peerOf(const ReplicationState& server, const NodeId& id)
     return found == server.peers.end() ? nullptr : &*found;
 }
 
-/// A test from one server to the other, as it came out last.
+/// Checks the result of the latest test from one server to the other.
 void judgeTest(std::vector<ReplicationFinding>& out, const ReplicationState& from,
                const ReplicationState& to)
 {
@@ -198,7 +198,8 @@ std::vector<ReplicationStep> takeApartSteps(const Servers& servers)
     std::vector<ReplicationStep> steps;
     for (const auto role : {ReplicationRole::Replica, ReplicationRole::Primary}) {
         for (const ReplicationState& server : servers) {
-            if ((server.error ? ReplicationRole::Replica : server.role) == role) { // it may be one
+            // A server whose role is unknown may be a replica.
+            if ((server.error ? ReplicationRole::Replica : server.role) == role) {
 
                 steps.push_back(roleStep(server, ReplicationRole::Standalone));
             }

@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-/// Stand-alone servers that are tied by replication: one hands its settings to the others. Source:
+/// Separate servers linked by replication: one sends its settings to the others. Source:
 /// docs/domain.md, MSR.
 namespace quorate::product {
 
@@ -23,8 +23,8 @@ QString vendorWord(ReplicationRole role); ///< "Stand-alone", "Master", "Slave"
 struct ReplicationPeer {
     NodeId id{};
     std::optional<TimePoint> testedAt{};
-    QString outcome{}; ///< of the last test: "passed", "passphrase-differs" …; empty: never tested
-    QString text{};    ///< the same in words
+    QString outcome{}; ///< last test result: "passed", "passphrase-differs" …; empty: never tested
+    QString text{};    ///< the outcome, for display
     bool operator==(const ReplicationPeer&) const = default;
 };
 
@@ -36,7 +36,7 @@ struct ReplicationState {
     int lockSeconds = 180;
     std::vector<ReplicationPeer> peers{};
     std::map<QString, QString> packageData{}; ///< files that are not replicated, with their SHA-256
-    std::optional<Error> error{};             ///< why the rest is not known
+    std::optional<Error> error{};             ///< why the other fields are unknown
     bool operator==(const ReplicationState&) const = default;
 };
 
@@ -45,23 +45,23 @@ struct ReplicationFinding {
     QString text{};
     bool operator==(const ReplicationFinding&) const = default;
 };
-/// What is wrong with the replication as a whole; nothing: it works, or nobody replicates.
+/// Problems with the replication as a whole. Empty if it works or is not in use.
 [[nodiscard]] std::vector<ReplicationFinding>
 judgeReplication(const std::vector<ReplicationState>& servers);
 
 struct ReplicationStep {
     enum class Kind { SetRole, AddPeer, TestPeer, CopyData } kind = Kind::SetRole;
     NodeId node{};
-    ReplicationRole role = ReplicationRole::Standalone; ///< of SetRole
-    NodeId peer{};                                      ///< of the others
+    ReplicationRole role = ReplicationRole::Standalone; ///< for SetRole
+    NodeId peer{};                                      ///< for all other kinds
     QString text{};
     bool operator==(const ReplicationStep&) const = default;
 };
-/// The primary's role first, then each replica with the primary added and tested there, then each
-/// replica added and tested on the primary; package data last.
+/// Sets the primary's role, then adds and tests the primary on each replica, then adds and tests
+/// each replica on the primary. Package data is copied last.
 [[nodiscard]] std::vector<ReplicationStep> setUpSteps(const std::vector<ReplicationState>& servers,
                                                       const NodeId& primary);
-/// Every replica first, the primary last: also before an upgrade.
+/// Replicas first, the primary last. The same order applies before an upgrade.
 [[nodiscard]] std::vector<ReplicationStep>
 takeApartSteps(const std::vector<ReplicationState>& servers);
 

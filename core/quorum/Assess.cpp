@@ -20,7 +20,7 @@ Judgement judgeOwnWord(const Evidence& evidence, const Observation& answer)
                                                              : VoterState::Down,
                 VoterReason::SaysNotReady};
     }
-    // When it has just proved contact with a majority, it votes, whatever others last heard of it.
+    // A node that just proved contact with a majority is voting, whatever its peers last saw.
     const bool isAlone =
         !answer.cluster.majority
         && (wordsOfDown(evidence, answer.node).mostSayDown() || lacksMajority(evidence, answer));
@@ -28,7 +28,7 @@ Judgement judgeOwnWord(const Evidence& evidence, const Observation& answer)
                    : Judgement{VoterState::Ready, VoterReason::SaysReady};
 }
 
-/// The peers do not settle it: which of our own troubles is it?
+/// Why we have no fresh answer. Used when the peers' reports are inconclusive.
 VoterReason reasonOfSilence(const NodeRecord* record)
 {
     if (!record || !record->last) {
@@ -39,11 +39,11 @@ VoterReason reasonOfSilence(const NodeRecord* record)
 
 bool isGivenUp(const PeerWords& words)
 {
-    // One peer that still sees it is enough for doubt, and doubt is "unknown".
+    // If even one peer still sees the node, its state is unknown.
     return words.mostSayDown() && words.ready == 0;
 }
 
-/// ": etcd does not answer": the first trouble that the node names itself.
+/// ": etcd does not answer": the first problem that the node itself reports.
 QString troubleOf(const NodeSelf& self)
 {
     const auto found = std::ranges::find_if(self.conditions, [](const Condition& condition) {
@@ -54,8 +54,8 @@ QString troubleOf(const NodeSelf& self)
 
 struct Said {
     Predicate predicate{};
-    QString addition{}; ///< of its own verdict
-    Predicate aside{};  ///< where it is told together with others
+    QString addition{}; ///< appended to the node's own verdict
+    Predicate aside{};  ///< appended when the node is listed with others
 };
 
 Said tellOwnWord(const Evidence& evidence, const Observation& answer, VoterReason reason)
@@ -108,7 +108,7 @@ Said tellGrace(const PeerWords& words)
              QStringLiteral(" (their peers wait %1)").arg(limit)}};
 }
 
-/// Why we hear nothing from a node. One that answers, only not us, is not called unreachable.
+/// Why we get no data from a node. One that responds but rejects us is not called unreachable.
 Predicate unheard(const NodeRecord& record)
 {
     if (record.error && record.error->kind == ErrorKind::Unauthorized) {
@@ -124,7 +124,7 @@ Predicate unheard(const NodeRecord& record)
 
 Said tellSilence(const NodeRecord* record, const PeerWords& words)
 {
-    QString peersWait; // they still see it, and this is how long its last sign of life lasts
+    QString peersWait; // if peers still see the node: when their grace time ends
     if (words.ready > 0 && words.graceEndsAt) {
         peersWait = QStringLiteral("; its peers wait until ") + clockText(*words.graceEndsAt);
     }
@@ -219,13 +219,11 @@ ClusterState stateOf(const detail::Evidence& evidence, const Assessment& a)
     if (a.ready >= a.majority) {
         return a.margin == 0 && a.voters > 1 ? ClusterState::AtRisk : ClusterState::Quorate;
     }
-    // A node that has just read with a majority's consent knows better than any count: those who
-    // are not ready may have voted all the same.
+    // A successful quorum read overrides the count: nodes that are not ready may still have voted.
     if (!evidence.haveMajority.empty()) {
         return ClusterState::AtRisk;
     }
-    // That nobody whom we reach has contact with a majority does not settle it: those whom we do
-    // not reach may be one.
+    // Even if no reachable node has contact with a majority, the unreachable nodes may form one.
     return a.ready + a.unknown < a.majority ? ClusterState::Lost : ClusterState::Unknown;
 }
 
@@ -280,8 +278,7 @@ std::vector<detail::Judgement> detail::countInto(const Evidence& evidence, Asses
     a.margin = a.ready - a.majority;
     a.proofMissing = evidence.proofMissing;
     if (a.voters > 1 && !a.proofMissing.isEmpty()) {
-        a.margin =
-            std::min(a.margin, 0); // with those who may vote unseen, it may take all of these
+        a.margin = std::min(a.margin, 0); // with unreported voters, all of these may be needed
     }
     a.state = stateOf(evidence, a);
     a.leader = evidence.leader;

@@ -52,7 +52,7 @@ void readTroubles(const Observation& answer, const QString& name, BackReading& r
     }
     for (const Condition& condition : answer.self.conditions) {
         if (condition.severity == Severity::Error) {
-            // While it starts or updates, an error can still go by itself.
+            // While the node starts or updates, an error may still clear by itself.
             reading.failed = reading.failed || !isInTransition(answer.self.state);
             reading.missing.append(QStringLiteral("%1 reports: %2").arg(name, condition.text));
         }
@@ -103,7 +103,7 @@ void readLag(const Evidence& evidence, const Observation& answer, const BackCrit
             isLeaders ? other->self.appliedIndex : std::max(reference, other->self.appliedIndex);
     }
     if (!reference) {
-        return; // nobody counts positions here
+        return; // no other node reports a log position
     }
     if (!answer.self.appliedIndex) {
         reading.missing.append(name + QStringLiteral(" does not say how far it has caught up"));

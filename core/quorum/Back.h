@@ -5,7 +5,7 @@
 
 namespace quorate::quorum {
 
-/// What a node must show to count as back: more than to call itself ready.
+/// What a node must show to count as back. Reporting ready is not enough.
 struct BackCriteria {
     NodeId node{};
     std::optional<Version> version{}; ///< the target; nullopt: any
@@ -17,27 +17,26 @@ struct BackCriteria {
     Millis greenInterval = Seconds(10);
 };
 
-/// One reading against the criteria: all that is still missing, in words ("version is 14.1.0,
+/// One reading checked against the criteria, with a text for each unmet one ("version is 14.1.0,
 /// expected 14.2.0").
 struct BackReading {
     bool green = false;
-    bool wrongVersion =
-        false;           ///< ready again, but on another version than the target: never success
-    bool failed = false; ///< verification failed or an error condition: waiting will not help
+    bool wrongVersion = false; ///< ready, but not on the target version; never a success
+    bool failed = false;       ///< verification failed or an error condition: waiting will not help
     QStringList missing{};
 };
 
 /// The readings so far. Pure: feed each fresh observation once.
 struct BackProgress {
-    std::optional<TimePoint> greenSince{}; ///< first green reading of the unbroken row
+    std::optional<TimePoint> greenSince{}; ///< first green reading of the current streak
     std::optional<TimePoint> lastGreen{};
     int greenCount = 0; ///< readings at least `greenInterval` apart
     bool operator==(const BackProgress&) const = default;
 };
 BackProgress advance(BackProgress progress, const BackReading& reading, TimePoint observedAt,
                      const BackCriteria& criteria);
-/// A row of green readings breaks when nothing was read for longer than this: nobody knows what
-/// happened meanwhile (a workstation that slept).
+/// A green streak ends if there is no reading for longer than this (the workstation slept, say),
+/// because anything may have happened in between.
 Millis gapMax(const BackCriteria& criteria);
 /// True when stable for `stabilisation` with `greenReadings` readings.
 bool isBack(const BackProgress& progress, const BackCriteria& criteria);

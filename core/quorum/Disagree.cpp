@@ -6,7 +6,7 @@
 namespace quorate::quorum::detail {
 namespace {
 
-/// What is found, in words only where somebody reads them.
+/// Collects disagreements. Builds their texts only if requested.
 class List {
 public:
     explicit List(bool explains)
@@ -53,7 +53,7 @@ void membership(const Evidence& evidence, List& list)
     for (const NodeRecord& record : evidence.snapshot->nodes) {
         const std::optional<Role> role = evidence.members.roleOf(record.id);
         if (role == Role::Worker) {
-            continue; // workers are never asked themselves; there may be thousands
+            continue; // workers are never queried directly; there may be thousands
         }
         const Observation* answer = evidence.freshOf(record.id);
         const bool inFile = !record.address.isEmpty() || record.last || record.attemptedAt;
@@ -143,8 +143,7 @@ void reachability(const Evidence& evidence, List& list)
                          [&] { return whoReports("%1 %2 as down, but other peers still see it"); });
             }
         } else if (answer->cluster.majority == std::optional(true)) {
-            // What its peers last heard is not of its vote: it has just read with a majority's
-            // consent.
+            // The node just passed a quorum read, so it votes whatever its peers last saw.
         } else if (isReady && words.down > 0) {
             list.add(DisagreementKind::Reachability,
                      words.mostSayDown() ? Severity::Error : Severity::Warning, [&] {

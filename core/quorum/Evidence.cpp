@@ -10,16 +10,15 @@
 namespace quorate::quorum::detail {
 namespace {
 
-/// An answer counts when the last try succeeded and it is not older than the limit. One that is as
-/// far in the future (a stored snapshot, a corrected clock) counts for nothing either.
+/// An answer counts if the last attempt succeeded and it is no older than the limit. The same limit
+/// applies to timestamps in the future (a stored snapshot, a corrected clock).
 bool isFresh(const NodeRecord& record, TimePoint now, const Policy& policy)
 {
     return record.isReachable() && now - record.last->observedAt <= policy.freshnessMax
            && record.last->observedAt - now <= policy.freshnessMax;
 }
 
-/// Who votes and who learns, as one node has it: two answers agree on the members when these are
-/// equal.
+/// Voters and learners according to one node. Two answers agree on membership if these are equal.
 using Roles = std::map<NodeId, Role>;
 
 Role roleOf(const PeerView& member)
@@ -45,7 +44,7 @@ Roles rolesIn(const Observation& answer)
     return roles;
 }
 
-/// What would prove who votes; empty when one of them knows.
+/// What is needed to prove who votes; empty if any answer has that proof.
 QString missingProof(const std::vector<const Observation*>& answers)
 {
     const bool anyKnows = std::ranges::any_of(
@@ -59,8 +58,8 @@ struct Camp {
     qint64 appliedIndex = 0;
 };
 
-/// Who knows wins over who assumes; then more answers, the later term, the longer log, and more
-/// members (the more cautious choice).
+/// Proven membership beats assumed membership. Ties go to more answers, then the later term, the
+/// longer log, and more members (the more cautious choice).
 bool isWeaker(const std::pair<const Roles, Camp>& a, const std::pair<const Roles, Camp>& b)
 {
     const auto weight = [](const std::pair<const Roles, Camp>& camp) {
@@ -70,7 +69,7 @@ bool isWeaker(const std::pair<const Roles, Camp>& a, const std::pair<const Roles
     return weight(a) < weight(b);
 }
 
-/// The same members in the same order: the usual case, told without building anything.
+/// Same members in the same order. Detects the usual case without allocating.
 bool namesSame(const Observation& a, const Observation& b)
 {
     return std::equal(a.cluster.members.begin(), a.cluster.members.end(), b.cluster.members.begin(),
@@ -79,7 +78,7 @@ bool namesSame(const Observation& a, const Observation& b)
                       });
 }
 
-/// None when it names no voter: then it has no opinion.
+/// Returns null if the answer lists no voter: it then has no opinion on membership.
 Camp* campOf(const Observation& answer, std::map<Roles, Camp>& camps)
 {
     for (auto& [roles, camp] : camps) {
@@ -93,7 +92,7 @@ Camp* campOf(const Observation& answer, std::map<Roles, Camp>& camps)
     return anyVoter ? &camps[std::move(roles)] : nullptr;
 }
 
-/// Everybody who answers names the same members: the usual case, in which nobody has to be weighed.
+/// True if all answers list the same members. This is the usual case and needs no ranking.
 bool agreeOnMembers(const std::vector<const Observation*>& answers)
 {
     if (answers.empty()) {
@@ -213,7 +212,7 @@ void chooseLeader(Evidence& evidence)
     }
 }
 
-/// Its peers have given it up, and its machine says that nobody listens there.
+/// True if a peer reports the voter down and its machine refuses connections.
 bool isOff(const Evidence& evidence, const Known& voter)
 {
     return voter.record && voter.record->error
@@ -305,8 +304,8 @@ std::optional<NodeId> leaderNamedBy(const Observation& answer)
     return answer.self.leader ? std::optional(answer.node) : answer.cluster.leader;
 }
 
-/// Answers mostly name their members in the same order: `place` is where to look first, and then
-/// where it was found.
+/// Answers usually list members in the same order. `place` is the index to try first, and is set to
+/// the index found.
 const PeerView* viewAt(const Observation& answer, const NodeId& about, std::size_t& place)
 {
     const std::vector<PeerView>& members = answer.cluster.members;
@@ -384,7 +383,7 @@ QStringList missingServices(const Evidence& evidence, const Known& node)
 bool lacksMajority(const Evidence& evidence, const Observation& answer)
 {
     if (answer.cluster.members.empty()) {
-        return false; // it names nobody, so nothing can be held against it
+        return false; // it lists no members, so there is no evidence against it
     }
     const int majority = majorityOf(static_cast<int>(evidence.voters.size()));
     int seen = 0;
@@ -394,8 +393,8 @@ bool lacksMajority(const Evidence& evidence, const Observation& answer)
         const PeerView* view = viewAt(answer, voter.id, place);
         ++place;
         const PeerState state = view ? view->state : PeerState::Unknown;
-        // A late contact still counts while there is a leader: it is how the node would learn of
-        // losing it.
+        // An overdue peer still counts while the node reports a leader, since losing the majority
+        // would show up as losing the leader.
         const bool late = state == PeerState::Grace && leaderNamedBy(answer).has_value();
         const bool alive = voter.id == answer.node || late || state == PeerState::Ready
                            || state == PeerState::Busy || state == PeerState::Joining

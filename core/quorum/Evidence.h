@@ -7,34 +7,34 @@
 
 namespace quorate::quorum::detail {
 
-/// A node with what is known of it.
+/// A node and what is known about it.
 struct Known {
     NodeId id{};
-    const NodeRecord* record = nullptr;  ///< null: the snapshot does not have it
-    const Observation* answer = nullptr; ///< null: it gives no fresh one
+    const NodeRecord* record = nullptr;  ///< null: not in the snapshot
+    const Observation* answer = nullptr; ///< null: no fresh answer
 };
 
-/// What the fresh answers say together. Points into the snapshot that it was made from.
+/// The fresh answers, merged. Points into the source snapshot.
 struct Evidence {
     const ClusterSnapshot* snapshot = nullptr;
     TimePoint now{};
     Policy policy{};
     std::vector<const Observation*> fresh{};     ///< answers that count, in the snapshot's order
-    std::vector<const Observation*> ofMembers{}; ///< those of them that members gave
+    std::vector<const Observation*> ofMembers{}; ///< the subset that came from members
     bool membersKnown = false;                   ///< some fresh answer names the members
-    Members members{};           ///< as most fresh answers have it; else every node, as a voter
-    std::vector<Known> voters{}; ///< in the snapshot's order, those that it lacks at the end
+    Members members{};           ///< as most fresh answers report; otherwise all nodes, as voters
+    std::vector<Known> voters{}; ///< in snapshot order; those not in the snapshot come last
     std::vector<const Observation*>
-        odd; ///< fresh answers that name other voters or learners than most
+        odd; ///< fresh answers with a minority view of voters or learners
     std::optional<NodeId> leader{};
-    bool leaderExpected = false;        ///< there are terms, so somebody should lead
+    bool leaderExpected = false;        ///< terms are reported, so there should be a leader
     std::vector<NodeId> haveMajority{}; ///< voters that have just proved contact with a majority
-    std::vector<NodeId> lackMajority{}; ///< voters that answer, but have just failed to
-    QString proofMissing{}; ///< ClusterView::proofMissing, of those who name the members
-    /// The voters that we do not hear would be a majority by themselves: that those who answer do
-    /// not hear them either may as well be a cut, with us on the smaller side.
+    std::vector<NodeId> lackMajority{}; ///< voters that answer, but just failed to prove it
+    QString proofMissing{}; ///< ClusterView::proofMissing of the answers behind `members`
+    /// The silent voters could form a majority on their own. Even if the answering nodes cannot
+    /// reach them either, this may be a partition with us on the smaller side.
     bool othersMayServe = false;
-    bool anyCalledDown = false; ///< some fresh answer calls a member down
+    bool anyCalledDown = false; ///< some fresh answer reports a member as down
 
     [[nodiscard]] const Observation* freshOf(const NodeId& node) const;
     [[nodiscard]] Known known(const NodeId& node) const;
@@ -44,36 +44,35 @@ struct Evidence {
 };
 Evidence gather(const ClusterSnapshot& snapshot, TimePoint now, const Policy& policy);
 
-/// The leader that a node names: itself when it says that it leads.
+/// The leader according to this node: the node itself if it claims to lead.
 std::optional<NodeId> leaderNamedBy(const Observation& answer);
 
-/// What the fresh members other than `about` say of it, counted.
+/// Counts of the states that the other fresh members report for `about`.
 struct PeerWords {
-    int peers = 0; ///< all who were asked, also those who say nothing of it
+    int peers = 0; ///< all peers consulted, including those that do not mention the node
     int ready = 0;
     int busy = 0;
     int grace = 0;
     int down = 0;
     std::vector<NodeId> sayDown{};
-    std::optional<TimePoint> graceEndsAt{}; ///< the latest that any of them gives
+    std::optional<TimePoint> graceEndsAt{}; ///< the latest that any peer reports
     NodeState work =
-        NodeState::Unrecognised; ///< what it is at; the first of NodeState's order when they differ
+        NodeState::Unrecognised; ///< what it is doing; the lowest value if peers disagree
     [[nodiscard]] bool mostSayDown() const { return 2 * down > peers; }
 };
 PeerWords wordsAbout(const Evidence& evidence, const NodeId& about);
-/// The same for whoever only asks about those that somebody calls down; mostly there are none.
+/// Like wordsAbout, but returns an empty result if no member is reported down (the usual case).
 PeerWords wordsOfDown(const Evidence& evidence, const NodeId& about);
 
-/// Services for users that stand still on a node while another one runs them: for their users it
-/// is out, whatever it calls itself.
+/// User-facing services that are stopped on this node but running on another. For their users the
+/// node is out, whatever state it reports.
 QStringList missingServices(const Evidence& evidence, const Known& node);
 
-/// True when a node that calls itself ready sees fewer than a majority of the voters, while another
-/// voter that it does not see answers us as ready: one of the two is on the wrong side of a
-/// partition, and it is this one.
+/// True if a node that reports ready sees less than a majority of the voters, while a voter that it
+/// cannot see reports ready to us. This node is then on the wrong side of a partition.
 bool lacksMajority(const Evidence& evidence, const Observation& answer);
 
-/// How a voter counts. `tell` puts it into words, for whoever reads them.
+/// How a voter counts. `tell` produces the text when it is needed.
 struct Judgement {
     VoterState state = VoterState::Unknown;
     VoterReason reason = VoterReason::NeverSeen;
@@ -87,11 +86,11 @@ struct Judged {
 };
 Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judgement);
 
-/// The judgement of each voter, and their numbers in `a`.
+/// Judges each voter and stores the totals in `a`.
 std::vector<Judgement> countInto(const Evidence& evidence, Assessment& a);
 
 std::vector<Disagreement> findDisagreements(const Evidence& evidence, bool planned);
-/// Those of them that are about members, leader and contact; without words where nobody reads them.
+/// Only the disagreements about membership, leader and reachability. No texts unless `explains`.
 std::vector<Disagreement> findConflicts(const Evidence& evidence, bool explains);
 Sentence makeSentence(const Evidence& evidence, const Assessment& assessment,
                       const std::vector<Judged>& judged, const std::vector<NodeId>& planned);
@@ -102,8 +101,8 @@ namespace quorate::quorum {
 
 struct Reading {
     detail::Evidence evidence{};
-    std::vector<detail::Judgement> judgements{}; ///< of evidence.voters
-    Assessment numbers{};                        ///< without words
+    std::vector<detail::Judgement> judgements{}; ///< parallel to evidence.voters
+    Assessment numbers{};                        ///< without texts
 };
 
 } // namespace quorate::quorum

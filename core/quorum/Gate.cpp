@@ -11,11 +11,11 @@ using detail::Evidence;
 using detail::Judgement;
 using detail::Known;
 
-/// One question to the gate with everything that its rules look at.
+/// One gate request, with everything that the rules need.
 struct Case {
     const Evidence& evidence;
-    const Assessment& assessment;             ///< its numbers
-    const std::vector<Judgement>& judgements; ///< of evidence.voters
+    const Assessment& assessment;             ///< counts only
+    const std::vector<Judgement>& judgements; ///< parallel to evidence.voters
     const GateRequest& request;
     const Judgement* leaving = nullptr; ///< null: it is not a voter
     QString name{};
@@ -27,7 +27,7 @@ struct Case {
     {
         return assessment.majority + std::max(evidence.policy.reserve, 0);
     }
-    /// Of the known voters enough would stay; with those that nobody has named, maybe not.
+    /// Enough of the known voters would remain, but perhaps not if there are unreported voters.
     [[nodiscard]] bool failsWorstCase() const
     {
         return !assessment.proofMissing.isEmpty() && !request.drainOnly && cost > 0
@@ -35,8 +35,7 @@ struct Case {
     }
 };
 
-/// Collects what a rule finds; No beats Unknown, Unknown beats Yes. Words are made only where
-/// somebody reads them.
+/// Collects a rule's findings; No beats Unknown, Unknown beats Yes. Builds texts only if requested.
 class Finding {
 public:
     Finding(GateRule rule, const Case& c)
@@ -47,7 +46,7 @@ public:
     void add(Verdict verdict, Tell tell)
     {
         if (verdict == Verdict::No && m_verdict != Verdict::No) {
-            m_texts.clear(); // what is certain is said alone
+            m_texts.clear(); // a definite No replaces the uncertain findings
         }
         if (m_verdict != Verdict::No || verdict == Verdict::No) {
             m_verdict = verdict;
@@ -90,17 +89,17 @@ bool lacksFreshInput(VoterReason reason)
     return true;
 }
 
-/// A worker does not answer for itself, and acts on it are sent to its cluster: that some node sees
-/// it is enough.
+/// A worker is not queried directly, and acts on it are sent to its cluster. It is enough that some
+/// node sees it.
 bool isSeenWorker(const Evidence& evidence, const NodeId& node)
 {
     return evidence.members.roleOf(node) == detail::Role::Worker && !evidence.fresh.empty();
 }
 
-/// Taken out of service on purpose, by whomever: it may be switched off at any moment.
+/// Someone took the node out of service on purpose, so it may be switched off at any moment.
 bool isCordoned(const Known& node) { return node.answer && node.answer->self.cordoned; }
 
-/// Every voter but the one that is to leave.
+/// Visits every voter except the one that is leaving.
 template <typename Each>
 void forOthers(const Case& c, Each each)
 {
@@ -125,8 +124,7 @@ GateReason freshness(const Case& c)
                 .arg(c.evidence.nameOf(node), last);
         });
     };
-    // The node that the act is sent to must have answered itself; of the others its peers' word is
-    // enough.
+    // The target node must have answered directly. For the others, peer reports are enough.
     if (!c.evidence.freshOf(c.request.leaving) && !isSeenWorker(c.evidence, c.request.leaving)) {
         missing(c.request.leaving);
     }
@@ -161,7 +159,7 @@ GateReason nodeKnown(const Case& c)
     });
 }
 
-/// At work by its own word or its peers': a learner or worker that is out counts here too.
+/// True if the node or its peers report it as busy. Learners and workers count too.
 bool isOtherMemberOut(const Evidence& evidence, const NodeId& node)
 {
     if (const Observation* answer = evidence.freshOf(node)) {
@@ -388,7 +386,7 @@ const GateReason* reasonOf(const GateVerdict& gate, GateRule rule, Verdict verdi
     return found != gate.reasons.end() && found->verdict == verdict ? &*found : nullptr;
 }
 
-/// "drain node-3": what was to be done, as a person would say it.
+/// "drain node-3": the requested act in plain words.
 QString wantedText(const Case& c)
 {
     static const std::pair<QString, QString> verbs[] = {
@@ -418,7 +416,7 @@ QString refuse(const Case& c, const GateVerdict& gate)
         .arg(wantedText(c), texts.join(QStringLiteral("; ")), cureFor(first->rule, c));
 }
 
-/// What we do not know mostly has one cause that several rules name in their way; it is told once.
+/// Several rules often return Unknown for the same cause, so only one reason is reported.
 QString couldNotTell(const Case& c, const GateVerdict& gate)
 {
     for (const GateRule rule :

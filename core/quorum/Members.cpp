@@ -9,7 +9,7 @@ namespace {
 
 using Entry = std::pair<NodeId, Role>;
 
-constexpr std::size_t kFew = 16; ///< looked through as quickly as searched
+constexpr std::size_t kFew = 16; ///< up to here, linear search is as fast as binary search
 
 } // namespace
 

@@ -11,16 +11,16 @@
 
 namespace quorate::quorum::detail {
 
-/// Worker: runs work only, and is no part of any question of quorum.
+/// Worker: only runs workloads and is irrelevant to quorum.
 enum class Role { Voter, Learner, Worker, Other };
 
-/// The role of each member. Those that may count are few and kept in the order of their ids;
-/// workers, of which there may be thousands in each look, are only looked up.
+/// The role of each member. The few non-workers are kept sorted by id. Workers, possibly thousands
+/// per snapshot, only support lookup.
 class Members {
 public:
-    void set(const NodeId& node, Role role);                ///< the last word about a node holds
-    void reserve(std::size_t members, std::size_t workers); ///< workers: how many of them
-    [[nodiscard]] std::optional<Role> roleOf(const NodeId& node) const; ///< nullopt: no member
+    void set(const NodeId& node, Role role);                ///< the last call for a node wins
+    void reserve(std::size_t members, std::size_t workers); ///< `members` includes workers
+    [[nodiscard]] std::optional<Role> roleOf(const NodeId& node) const; ///< nullopt: not a member
     [[nodiscard]] bool contains(const NodeId& node) const { return roleOf(node).has_value(); }
     [[nodiscard]] bool isVoter(const NodeId& node) const;
     [[nodiscard]] std::size_t size() const;
@@ -30,9 +30,9 @@ public:
     }
 
 private:
-    [[nodiscard]] const Role* find(const NodeId& node) const; ///< null: none but workers
+    [[nodiscard]] const Role* find(const NodeId& node) const; ///< null for workers and non-members
 
-    std::vector<std::pair<NodeId, Role>> m_butWorkers; ///< in order of the ids
+    std::vector<std::pair<NodeId, Role>> m_butWorkers; ///< sorted by id
     QSet<NodeId> m_workers;
 };
 

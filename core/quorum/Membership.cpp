@@ -26,7 +26,7 @@ MemberMoment momentOf(const QString& when, int voters, int ready)
     return moment;
 }
 
-/// What speaks for and against, in the order in which a person reads it.
+/// Collects the check results in display order.
 class Cautions {
 public:
     explicit Cautions(std::vector<MemberCheck>& out)
@@ -36,7 +36,7 @@ public:
     {
         m_out.push_back({title, verdict, text});
     }
-    /// `isGood` decides; a text for each outcome.
+    /// Adds Yes with `good` or No with `bad`, depending on `isGood`.
     void decide(const QString& title, bool isGood, const QString& good, const QString& bad)
     {
         add(title, isGood ? Verdict::Yes : Verdict::No, isGood ? good : bad);

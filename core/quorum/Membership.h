@@ -12,12 +12,12 @@ struct Candidate {
     QString address{};
     Version version{};
     bool ready = false;
-    std::optional<bool> sameProducts{}; ///< and the same version; nullopt: nobody said
-    bool learns = false; ///< it gets the cluster's data already, and only has to be let vote
+    std::optional<bool> sameProducts{}; ///< and the same version; nullopt: not reported
+    bool learns = false; ///< already receives the cluster's data; only needs promotion to voter
     bool operator==(const Candidate&) const = default;
 };
 
-/// How the cluster stands after one step of a change of its members, if nothing fails meanwhile.
+/// The state of the cluster after one step of a membership change, assuming nothing fails.
 struct MemberMoment {
     QString when{}; ///< "after node-3 was removed"
     int voters = 0;
@@ -28,8 +28,8 @@ struct MemberMoment {
     bool operator==(const MemberMoment&) const = default;
 };
 
-/// A caution of the vendor's documents, looked at. No: it is refused; Unknown: it cannot be seen
-/// from here, or is a person's to weigh.
+/// The result of checking one caution from the vendor's documentation. No: the change is refused.
+/// Unknown: it cannot be checked from here, or a person must decide.
 struct MemberCheck {
     QString title{};
     Verdict verdict = Verdict::Yes;
@@ -38,15 +38,15 @@ struct MemberCheck {
 };
 
 struct MemberForecast {
-    std::vector<MemberMoment> moments{}; ///< the present one first
+    std::vector<MemberMoment> moments{}; ///< the current state first
     std::vector<MemberCheck> checks{};
     [[nodiscard]] QString
-    refusal() const; ///< the texts of the checks that say No; empty: it may be
+    refusal() const; ///< the texts of the checks that say No; empty if allowed
     bool operator==(const MemberForecast&) const = default;
 };
 
-/// Adds the newcomer and removes the member; when both are given the member goes first, as the
-/// vendor asks for replacements. Source: docs/domain.md.
+/// Forecasts adding `newcomer` and removing `leaving`. If both are given, the removal comes first,
+/// as the vendor requires for replacements. Source: docs/domain.md.
 [[nodiscard]] MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
                                              const std::optional<NodeId>& leaving,
                                              const std::optional<Candidate>& newcomer,

@@ -7,7 +7,7 @@
 namespace quorate::quorum {
 namespace {
 
-/// "node-2" before "node-10": runs of digits compare by their number.
+/// "node-2" before "node-10": runs of digits compare numerically.
 bool isNaturallyLess(const QString& a, const QString& b)
 {
     qsizetype i = 0;

@@ -14,21 +14,19 @@ int majorityOf(int voters);
 enum class VoterState { Ready, Down, Unknown };
 QString toString(VoterState state); ///< "ready", "down", "unknown"
 
-/// Why a voter counts as it does; three different truths are kept apart.
+/// Why a voter is counted as ready, down or unknown.
 enum class VoterReason {
-    SaysReady,    ///< it answered within the limit and is ready
-    SaysNotReady, ///< it answered and is not (drained, updating, starting…)
-    PeersSayDown, ///< we cannot reach it, and a majority of its reachable peers report it down
-    PeersSayBusy, ///< we cannot reach it, and a majority of its reachable peers report it at work
-    InGrace,      ///< we cannot reach it; its peers' grace time is not over
-    CannotReach,  ///< we cannot reach it; peers say nothing against it, or do not say
-    Stale,        ///< its last answer is older than the limit
-    NeverSeen,    ///< no answer yet
-    IsolatedFromPeers, ///< it calls itself ready, but a majority of the reachable peers report it
-                       ///< down, or it has no contact with a majority itself although others answer
-                       ///< as ready
-    NoMajority,        ///< it answers, but a read that needs a majority fails on it
-                       ///< (ClusterView::majority)
+    SaysReady,         ///< it answered within the limit and is ready
+    SaysNotReady,      ///< it answered and is not ready (drained, updating, starting…)
+    PeersSayDown,      ///< we cannot reach it, and a majority of its reachable peers report it down
+    PeersSayBusy,      ///< we cannot reach it, and a majority of its reachable peers report it busy
+    InGrace,           ///< we cannot reach it; its peers' grace time is not over
+    CannotReach,       ///< we cannot reach it; peers report no problem, or nothing at all
+    Stale,             ///< its last answer is older than the limit
+    NeverSeen,         ///< no answer yet
+    IsolatedFromPeers, ///< it reports ready, but most reachable peers report it down, or it has no
+                       ///< contact with a majority although others report ready
+    NoMajority,        ///< it answers, but a quorum read fails on it (ClusterView::majority)
 };
 QString toString(VoterReason reason); ///< "says-ready", "in-grace"
 
@@ -42,10 +40,9 @@ struct VoterVerdict {
     bool operator==(const VoterVerdict&) const = default;
 };
 
-/// By counting voters. Where a node has proved its contact with a majority by a read that needs
-/// one, that settles what counting leaves open: AtRisk with a margin below 0 is a cluster that
-/// serves, but how many may fail is not known. Lost only when those whom nobody has heard could not
-/// be a majority.
+/// Determined by counting voters. If the count is inconclusive, a successful quorum read on any
+/// node decides: AtRisk with a negative margin means that the cluster is serving, but it is unknown
+/// how many nodes may fail. Lost only if the silent voters could not form a majority.
 enum class ClusterState { Quorate, AtRisk, Lost, Unknown };
 QString toString(ClusterState state); ///< "quorate", "at-risk", "lost", "unknown"
 
@@ -67,19 +64,16 @@ struct Disagreement {
     bool operator==(const Disagreement&) const = default;
 };
 
-/// Limits and choices of one cluster. Times are already divided by a practice cluster's speed.
+/// Limits and settings of one cluster. Times are already divided by a practice cluster's speed.
 struct Policy {
-    /// An answer older than this counts as not given. It says nothing
-    /// of the cluster any more: docs/limits.md.
+    /// Answers older than this are ignored as stale. Source: docs/limits.md.
     Millis freshnessMax = Seconds(15);
-    /// Voters that must remain beyond the majority after an act: the operator's
-    /// choice.
+    /// Voters that must remain beyond the majority after an act. Chosen by the operator.
     int reserve = 0;
     bool operator==(const Policy&) const = default;
 };
 
-/// The quorum sentence in its two parts: bold head and the rest. The same text
-/// everywhere.
+/// The quorum sentence in two parts: the bold head and the rest. The same text everywhere.
 struct Sentence {
     QString head{}; ///< "3 of 3 voters ready"
     QString tail{}; ///< ", 2 needed. One node may fail without stopping the cluster."
@@ -93,12 +87,12 @@ struct Assessment {
     int down = 0;
     int unknown = 0;
     int majority = 0;
-    int margin = 0; ///< ready − majority; negative below it; at most 0 while `proofMissing`
-    /// What would prove who votes; there may be voters that nobody has named. Empty: it is known.
+    int margin = 0; ///< ready − majority; may be negative; at most 0 if `proofMissing` is set
+    /// What is needed to prove who votes. If set, there may be unreported voters.
     QString proofMissing{};
     ClusterState state = ClusterState::Unknown;
     std::vector<VoterVerdict> verdicts{}; ///< one for each voter, in the snapshot's order
-    std::optional<NodeId> leader{}; ///< the one that most fresh views of the highest term name
+    std::optional<NodeId> leader{};       ///< according to most fresh views of the highest term
     std::vector<Disagreement> disagreements{};
     Sentence sentence{};
     QStringList reasons{};                  ///< why it is not plainly quorate; empty when it is
@@ -108,14 +102,13 @@ struct Assessment {
     [[nodiscard]] const VoterVerdict* verdictOf(const NodeId& node) const;
 };
 
-/// Judges a snapshot as of `now`. Which members are voters: what most fresh views say; with no
-/// fresh view, every node of the snapshot (state is then unknown anyway). `leavingPlanned` names
-/// nodes that a run has taken out on purpose, for the sentence only ("node-2 is restarting
-/// (planned)").
+/// Assesses a snapshot as of `now`. The voters are those that most fresh views report or, with no
+/// fresh view, all nodes (the state is then unknown anyway). `leavingPlanned` lists nodes that a
+/// run took out on purpose; it only affects the sentence ("node-2 is restarting (planned)").
 Assessment assess(const ClusterSnapshot& snapshot, TimePoint now, const Policy& policy = {},
                   const std::vector<NodeId>& leavingPlanned = {});
 
-/// What `assess` counts, without its words.
+/// The counts of `assess`, without the texts.
 struct VoterCount {
     int voters = 0;
     int ready = 0;
@@ -149,20 +142,18 @@ struct GateRequest {
     QString verb{};         ///< "restarts", "is drained": for the sentence
     Millis expected{0};     ///< how long it will be out; 0: not known
     bool permanent = false; ///< shutdown: it does not come back by itself
-    bool drainOnly =
-        false; ///< its work moves away and no more: where votes are etcd's it keeps its
-    /// Nodes that also have to leave in this plan; leader last is judged among them. A single act
-    /// on the leader while others are not to leave is allowed (with a word about the election).
+    bool drainOnly = false; ///< only its work moves away; an etcd member keeps its vote
+    /// Other nodes that still have to leave in this plan, for the leader-last rule. If there are
+    /// none, an act on the leader is allowed (with a note about the election).
     std::vector<NodeId> stillToLeave{};
-    /// Nodes that this very run holds out (an install after its own drain): not "somebody else".
+    /// Nodes that this run took out itself (an install after its own drain): not "somebody else".
     std::vector<NodeId> heldByUs{};
-    /// The operator accepted in so many words that the service stops. Only heeded for a cluster of
-    /// one node.
+    /// The operator explicitly accepted an outage. Only applies to a single-node cluster.
     bool outageAccepted = false;
-    /// False: reasons and refusal stay without words, for whoever asks often and goes on after a
-    /// Yes.
+    /// False: omit the texts of the reasons and the refusal. For frequent callers that simply
+    /// continue after a Yes.
     bool explains = true;
-    bool tells = true; ///< false: the sentence stays without words, too
+    bool tells = true; ///< false: omit the sentence too
 };
 
 struct GateVerdict {

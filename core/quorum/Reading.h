@@ -7,15 +7,15 @@
 
 namespace quorate::quorum {
 
-/// A snapshot as of one moment, for whoever asks several questions about it: its answers are put
-/// together and its voters judged once. Points into the snapshot.
+/// A snapshot evaluated at one moment, for callers with several queries: answers are merged and
+/// voters judged only once. Points into the snapshot.
 struct Reading;
 std::shared_ptr<const Reading> read(const ClusterSnapshot& snapshot, TimePoint now,
                                     const Policy& policy = {});
 
 VoterCount countVoters(const Reading& reading);
-/// As `assess`, for checks and waits, with words only for what is wrong: ready voters have no text,
-/// mixed versions and an even count are not listed, and there is no summary.
+/// Like `assess`, but for checks and waits, with texts only for problems. Ready voters have no
+/// text, mixed versions and an even count are not listed, and there is no summary.
 Assessment findFaults(const Reading& reading);
 GateVerdict decideLeave(const Reading& reading, const GateRequest& request);
 BackReading readBack(const Reading& reading, const BackCriteria& criteria);

@@ -12,8 +12,8 @@ struct Group {
     QStringList names;
 };
 
-/// "node-2 and node-3 are down, node-4 is restarting (planned)": everybody who is not ready, or
-/// nothing.
+/// "node-2 and node-3 are down, node-4 is restarting (planned)": all voters that are not ready.
+/// Empty if there are none.
 QString whoIsOut(const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
 {
     std::vector<Group> groups;
@@ -42,7 +42,7 @@ QString whoIsOut(const std::vector<Judged>& judged, const std::vector<NodeId>& p
     return allAlone ? joined(parts) : parts.join(QStringLiteral(", "));
 }
 
-/// Every node fails: where all do it in the same way, and that is not silence, it is said.
+/// For when every node fails. Names the cause if it is the same for all and is not just silence.
 QString whyNone(const std::vector<NodeRecord>& nodes)
 {
     const auto all = [&nodes](ErrorKind kind) {
@@ -60,7 +60,7 @@ QString whyNone(const std::vector<NodeRecord>& nodes)
     return QStringLiteral("Quorate cannot reach any node");
 }
 
-/// Nothing fresh at all: we know about ourselves only, and say so.
+/// The sentence for when there is no fresh answer. It claims nothing about the cluster's state.
 Sentence cutOff(const Evidence& evidence)
 {
     const auto& nodes = evidence.snapshot->nodes;
@@ -71,14 +71,14 @@ Sentence cutOff(const Evidence& evidence)
     const bool allFail = std::ranges::all_of(nodes, [](const NodeRecord& r) {
         return r.error.has_value() || (!r.last && !r.attemptedAt && r.address.isEmpty());
     });
-    std::optional<TimePoint> since; // when the last of them fell silent
+    std::optional<TimePoint> since; // when the last node fell silent
     for (const NodeRecord& record : nodes) {
         if (record.last) {
             since = std::max(since,
                              std::optional(record.failingSince.value_or(record.last->observedAt)));
         }
     }
-    std::optional<TimePoint> heard; // of those that answered whenever they were asked
+    std::optional<TimePoint> heard; // the newest answer from a reachable node
     for (const NodeRecord& record : nodes) {
         if (record.isReachable()) {
             heard = std::max(heard, std::optional(record.last->observedAt));
@@ -108,7 +108,7 @@ Sentence ofOne(const Assessment& a, const QString& out)
     const QString consequence =
         a.state == ClusterState::Lost
             ? QStringLiteral(". It is the only node: there is no service.")
-        : a.state == ClusterState::AtRisk // it has just proved its majority: itself
+        : a.state == ClusterState::AtRisk // it just proved a majority of one
             ? QStringLiteral(". It is the only node: it serves for now, but is not ready.")
             : QStringLiteral(". It is the only node: it is not known whether there is service.");
     return {head, QStringLiteral(": ") + out + consequence};
@@ -128,7 +128,7 @@ QString howManyMayFail(const Assessment& a)
              a.margin == 1 ? QStringLiteral("node") : QStringLiteral("nodes"));
 }
 
-/// Fewer answer us than it takes, but one of them has just proved that the majority is there.
+/// Less than a majority answers us, but one node has just proved that a majority exists.
 QString provedElsewhere(const Evidence& evidence, const QString& out)
 {
     const QString name = evidence.nameOf(evidence.haveMajority.front());

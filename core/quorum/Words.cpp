@@ -29,14 +29,14 @@ Predicate predicateOf(NodeState state, const QString& word)
     case NodeState::Stopped: return {QStringLiteral("is stopped"), QStringLiteral("are stopped")};
     case NodeState::Unrecognised: break;
     }
-    const QString shown = word.left(40); // a node's own text is never trusted to be short
+    const QString shown = word.left(40); // text from a node may be of any length
     return {QStringLiteral("reports the unknown state \"%1\"").arg(shown),
             QStringLiteral("report the unknown state \"%1\"").arg(shown)};
 }
 
 QString clockText(TimePoint time)
 {
-    // Iso text: 2026-11-21T10:41:20.123Z
+    // ISO format: 2026-11-21T10:41:20.123Z
     return toIso(time).mid(11, 8) + QStringLiteral(" UTC");
 }
 

@@ -8,16 +8,16 @@
 
 namespace quorate::quorum::detail {
 
-/// What is said of one node and of several: "is down" / "are down".
+/// A phrase in singular and plural: "is down" / "are down".
 struct Predicate {
     QString one{};
     QString many{};
     bool operator==(const Predicate&) const = default;
 };
 
-/// What a node in this state is doing; `word` is the node's own word, shown when we do not know it.
+/// What a node in this state is doing. `word` is the raw state, shown if it is unrecognised.
 Predicate predicateOf(NodeState state, const QString& word);
-/// The same word for one and for several.
+/// Uses the same text for singular and plural.
 Predicate same(const QString& text);
 
 /// "10:41:20 UTC": absolute, so that a text stays the same from one reading to the next.
@@ -26,7 +26,7 @@ QString clockText(TimePoint time);
 QString joined(const QStringList& parts);
 /// "one" … "seven", then digits. Seven: the most voters that are supported (etcd).
 QString countWord(int count);
-/// The text with its first letter as a capital.
+/// Capitalises the first letter.
 QString capital(QString text);
 
 } // namespace quorate::quorum::detail

@@ -7,7 +7,7 @@
 
 namespace quorate::report {
 
-/// A line of the activity log; as core/store keeps it.
+/// An activity log entry, as stored by core/store.
 struct ActivityLine {
     qint64 sequence = 0;
     TimePoint at;
@@ -21,7 +21,7 @@ struct EvidenceInput {
     RunId run;
     procedure::Plan plan;
     std::vector<run::JournalRecord> journal; ///< complete, from the first record on
-    std::vector<ActivityLine> activity;      ///< of the run's cluster; cut to the run's time here
+    std::vector<ActivityLine> activity;      ///< the cluster's log; trimmed to the run on export
     TimePoint madeAt;
     QString madeBy;           ///< "user@host"
     QString program;          ///< "quorate 0.1.0"
@@ -32,9 +32,9 @@ struct EvidenceInput {
 inline constexpr auto kEvidenceFormat = "quorate-evidence/1";
 
 /// Writes the archive: manifest.json with manifest.sig and signer.pem, plan.yaml, journal.jsonl,
-/// report.html, report.json, activity.jsonl. Everything but the activity is made from plan and
-/// journal, so that a reader can make it again. Same input, same bytes. Replaces the file at once
-/// or leaves it. "journal-broken" when the journal is not in order, Storage "evidence-not-written".
+/// report.html, report.json, activity.jsonl. Everything but the activity is derived from the plan
+/// and the journal, so a reader can reproduce it. Same input, same bytes. Replaces the file
+/// atomically. Errors: "journal-broken" for an invalid journal, Storage "evidence-not-written".
 [[nodiscard]] Result<void> writeEvidence(const QString& path, const EvidenceInput& input);
 
 } // namespace quorate::report

@@ -14,10 +14,10 @@ inline constexpr auto kPageName = "report.html";
 inline constexpr auto kReportName = "report.json";
 inline constexpr auto kActivityName = "activity.jsonl";
 
-/// One record a line, keys sorted, hashes in hex.
+/// One record per line, keys sorted, hashes in hex.
 QByteArray journalLines(const std::vector<run::JournalRecord>& records);
-/// Refuses what `journalLines` would not have written; names the line. Validation error
-/// "evidence-journal-unreadable".
+/// Rejects anything that `journalLines` would not have written. The Validation error
+/// "evidence-journal-unreadable" names the line.
 [[nodiscard]] Result<std::vector<run::JournalRecord>> journalFromLines(const QByteArray& text);
 QByteArray activityLines(const std::vector<ActivityLine>& lines);
 QByteArray reportText(const QJsonObject& report);

@@ -7,7 +7,7 @@ using namespace detail;
 
 namespace {
 
-// Dark on light, for paper; nothing may be fetched, whatever a hostile name holds.
+// Dark on light, for printing. The policy blocks all fetches, even if a name is malicious.
 constexpr auto kHead = R"(<!DOCTYPE html>
 <html lang="en"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">

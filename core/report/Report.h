@@ -9,18 +9,18 @@
 
 namespace quorate::report {
 
-/// Something that a reader of the run wants to know of, besides its steps.
+/// A notable event in a run, other than a step.
 struct Moment {
     TimePoint at;
-    QString kind; ///< "attention": a person was needed; "command": one decided; "resumed"
+    QString kind; ///< "attention": a person was needed; "command": a person decided; "resumed"
     QString text; ///< the attention's title, or the command's name
-    QString by;   ///< who, where it was a person
+    QString by;   ///< the person who acted, if any
     bool operator==(const Moment&) const = default;
 };
 
-/// What the view of a run does not keep; taken from its journal.
+/// Details from the journal that RunView does not keep.
 struct History {
-    SnapshotPtr seen; ///< the last look at the cluster that was journalled
+    SnapshotPtr seen; ///< the last snapshot in the journal
     std::vector<Moment> moments;
 };
 
@@ -29,19 +29,19 @@ struct Replayed {
     History history;
 };
 
-/// Checks the chain and folds the journal with the plan. Storage error "journal-broken", which
-/// names the first record that is not as it was written.
+/// Verifies the hash chain and replays the journal against the plan. The Storage error
+/// "journal-broken" names the first altered record.
 [[nodiscard]] Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
                                          const std::vector<run::JournalRecord>& records,
                                          TimePoint now);
 
-/// One page for reading and printing, in one file: no script, no link, no picture from outside.
-/// Everything that came from a cluster or a person is escaped.
+/// A self-contained, printable page with no scripts, links or external images. All text from a
+/// cluster or a person is escaped.
 QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
                 const History& history = {});
 
 inline constexpr auto kRunReportFormat = "quorate-run-report/1";
-/// The same facts; the fields are in docs/guide/evidence.md and stay.
+/// The same facts as JSON. The fields are stable and documented in docs/guide/evidence.md.
 QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimePoint now,
                     const History& history = {});
 

@@ -11,23 +11,23 @@ struct NodeLine {
     Version before;
     std::optional<Version> after; ///< nullopt: it was not seen
     std::optional<TimePoint> seenAt;
-    bool isUpgraded = false; ///< in the plan's order; others were on the target already
+    bool isUpgraded = false; ///< listed in the plan's order; other nodes were already on the target
 };
 std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& history);
 
 /// What kind of step: the word that plans use for it ("gate", "reboot").
 QString stepWordOf(const procedure::Plan& plan, const StepId& step);
-/// The texts of the warnings that were accepted, by id; the id alone when the plan has no such one.
+/// The texts of the accepted warnings, by id. Falls back to the id if the plan has no such warning.
 std::vector<std::pair<QString, QString>> acceptedWarnings(const procedure::Plan& plan,
                                                           const run::RunView& view);
 /// "2026-11-21 10:04:05 UTC"; "–" for none.
 QString timeText(const std::optional<TimePoint>& time);
 
-/// Escaped for HTML text and double-quoted attributes; what could change how the text around it is
-/// read is made visible (core/base/VisibleText.h).
+/// Escapes for HTML text and double-quoted attributes. Characters that could affect the surrounding
+/// text are made visible (core/base/VisibleText.h).
 QString escaped(const QString& text);
 
-/// The point with the fewest ready voters of those that are known; nullptr: there is none.
+/// The known point with the fewest ready voters; nullptr if there is none.
 const run::VotersPoint* lowestKnown(const run::RunView& view);
 
 /// The observed number of ready voters as a stepped line over time, with the majority, as an

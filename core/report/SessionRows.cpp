@@ -6,7 +6,7 @@
 namespace quorate::report {
 namespace {
 
-/// Which names of each field hold a word.
+/// For each field, which names contain the search word.
 using Holding = std::array<std::vector<bool>, metering::kFieldsMax>;
 
 Holding namesHolding(const metering::Names& names, const Pseudonyms& shown, const QString& word)
@@ -15,7 +15,7 @@ Holding namesHolding(const metering::Names& names, const Pseudonyms& shown, cons
     for (std::size_t field = 0; field < found.size(); ++field) {
         const metering::NameTable& table = names.tables[field];
         if (table.size() == 1) {
-            continue; // nobody has any
+            continue; // this field has no values
         }
         found[field].resize(table.size());
         for (quint32 id = 1; id < table.size(); ++id) {

@@ -5,9 +5,9 @@
 
 namespace quorate::report {
 
-/// The numbers of the sessions that fit, the newest first. Each word occurs in one of their texts,
-/// whatever its case; a million sessions take some milliseconds, because words are looked for in
-/// names, as they are shown, and not in sessions.
+/// The indices of matching sessions, newest first. Each word must occur in some field, ignoring
+/// case. A million sessions take a few milliseconds, because the search runs over the distinct
+/// display names rather than the sessions.
 [[nodiscard]] std::vector<quint32> sessionRows(const metering::Usage& usage,
                                                const metering::Selection& selection,
                                                const QStringList& words, bool openOnly,

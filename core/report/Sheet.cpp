@@ -16,7 +16,7 @@ QString isoText(const QDateTime& local)
                                                    : QStringLiteral("yyyy-MM-ddTHH:mm:ss.zzz"));
 }
 
-/// A spreadsheet takes what begins like this for a formula.
+/// Escapes a cell, including a leading character that a spreadsheet would treat as a formula.
 QString csvCell(QString text)
 {
     bool isNumber = false;

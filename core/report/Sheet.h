@@ -12,37 +12,37 @@
 
 namespace quorate::report {
 
-/// A table of a report. Its rows are made when they are written, so that there can be millions.
-/// Cells are texts, numbers, times (QDateTime) or nothing.
+/// A table in a report. Rows are generated on demand, so there can be millions. Cells are strings,
+/// numbers, times (QDateTime) or null.
 struct Sheet {
     QString name{};      ///< in JSON: "peaks"
-    QString title{};     ///< for people
-    QStringList keys{};  ///< of the columns, in JSON and CSV
-    QStringList heads{}; ///< of the columns, for people
+    QString title{};     ///< for display
+    QStringList keys{};  ///< column keys in JSON and CSV
+    QStringList heads{}; ///< column headings for display
     std::size_t count = 0;
     std::function<QVariantList(std::size_t)> row{};
 };
 
 /// A time as a cell.
 [[nodiscard]] QVariant moment(qint64 utc);
-/// Of a cell, for people: "2024-03-01 10:00" in their zone.
+/// Formats a cell for display. Times look like "2024-03-01 10:00", in `zone`.
 [[nodiscard]] QString cellText(const QVariant& cell, const metering::Zone& zone);
 /// "2024-03-01T10:00:00+01:00"
 [[nodiscard]] QString isoIn(qint64 utc, const metering::Zone& zone);
 
 /// Times are in UTC.
 [[nodiscard]] QJsonObject rowJson(const Sheet& sheet, std::size_t row);
-/// The head, or a row; without its line end. No cell can be a formula to a spreadsheet.
+/// The header or a row, without a line ending. Cells are escaped against formula injection.
 [[nodiscard]] QString csvHead(const Sheet& sheet);
 [[nodiscard]] QString csvRow(const Sheet& sheet, std::size_t row, const metering::Zone& zone);
 
-/// What a PDF begins with, in this order.
+/// The opening content of a PDF, in this order.
 struct Cover {
     QString title{};
     QStringList lines{};
     std::vector<double> curve{}; ///< drawn as steps; negative: a gap
     double limit = 0;            ///< a line across the curve; 0: none
-    QString curveText{};         ///< what it shows, in words
+    QString curveText{};         ///< the curve's caption
 };
 /// An A4 document with all rows of all sheets. Letters that its font lacks are written as "?".
 [[nodiscard]] QByteArray toPdf(const Cover& cover, const std::vector<Sheet>& sheets,

@@ -6,14 +6,14 @@
 #include <numeric>
 #include <utility>
 
-// A PDF needs little: a few objects, a page each with its drawing commands, and where in the file
-// they begin. Helvetica is there wherever PDFs are read, so that no font is needed here, nor a
-// window system, which a server that mails reports has not.
+// A minimal PDF writer: a few objects, drawing commands for each page, and a table of offsets.
+// Every PDF reader has Helvetica, so we need no fonts and no window system, which a server that
+// mails reports would lack.
 
 namespace quorate::report {
 namespace {
 
-// In points, 72 an inch; A4.
+// In points (72 per inch); A4.
 constexpr double kShortSide = 595;
 constexpr double kLongSide = 842;
 constexpr double kMargin = 40;
@@ -23,7 +23,7 @@ constexpr double kCellGap = 10;
 constexpr std::size_t kRowsMeasured = 300; ///< for the widths of columns
 constexpr qsizetype kPortraitColumns = 6;
 
-/// Helvetica's widths of the characters from the space on, in thousandths of its size.
+/// Helvetica character widths, starting at the space, in thousandths of the font size.
 constexpr std::array<short, 95> kWidths{
     278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333,  278, 278, 556, 556, 556,
     556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722, 667,
@@ -31,7 +31,7 @@ constexpr std::array<short, 95> kWidths{
     667, 611, 278, 278, 278, 469, 556, 333, 556, 556, 500, 556, 556, 278,  556, 556, 222, 222, 500,
     222, 833, 556, 556, 556, 556, 333, 500, 278, 556, 500, 722, 500, 500,  500, 334, 260, 334, 584};
 
-/// As the font's encoding has it: Windows-1252. A letter that it lacks loses its accent, or is "?".
+/// Converts to the font's encoding, Windows-1252. Other letters lose their accent or become "?".
 QByteArray encoded(const QString& text)
 {
     static const QString special = QString::fromUtf16(
@@ -79,7 +79,7 @@ public:
                       + QByteArray::number(size) + " Tf " + point(x, y) + " Td (" + escaped
                       + ") Tj ET\n";
     }
-    /// Joins the points; the grey of the line goes from 0, black, to 1.
+    /// Draws a line through the points. `grey` ranges from 0 (black) to 1.
     void line(const std::vector<std::pair<double, double>>& points, double grey, double width = 0.5,
               bool isDashed = false)
     {
@@ -118,7 +118,7 @@ public:
     [[nodiscard]] double y() const { return m_y; }
     [[nodiscard]] double width() const { return m_width - 2 * kMargin; }
     void advance(double by) { m_y += by; }
-    /// Whether a new page was begun for want of room.
+    /// Starts a new page if `height` does not fit. Returns whether it did.
     bool makeRoom(double height)
     {
         const bool isFull = m_y + height > m_height - kMargin;
@@ -212,11 +212,11 @@ QByteArray Document::toBytes()
            + QByteArray::number(table) + "\n%%EOF\n";
 }
 
-/// Steps from left to right, the limit dashed, and both figures beside them.
+/// Draws the step curve, the limit as a dashed line, and their labels.
 void drawCurve(Document& document, const Cover& cover)
 {
     constexpr double kHeight = 150;
-    constexpr double kScale = 30; ///< room for the figures at the left
+    constexpr double kScale = 30; ///< space for the labels on the left
     document.makeRoom(kHeight + 2 * kRowHeight);
     const double most = std::max({cover.limit, *std::ranges::max_element(cover.curve), 1.0});
     const double bottom = document.y() + kHeight;
@@ -259,12 +259,12 @@ Row encodedRow(const QVariantList& cells, const metering::Zone& zone)
     return row;
 }
 
-/// As wide as their texts, or less where the page is too narrow.
+/// Sizes columns to their text, and shrinks them if the page is too narrow.
 std::vector<double> columnWidths(const Sheet& sheet, const metering::Zone& zone, double room)
 {
     std::vector<double> widths;
     for (const QString& head : sheet.heads) {
-        widths.push_back(widthOf(encoded(head), kTextSize) * 1.1); // it is bold
+        widths.push_back(widthOf(encoded(head), kTextSize) * 1.1); // headings are bold
     }
     for (std::size_t at = 0; at < std::min(sheet.count, kRowsMeasured); ++at) {
         const Row row = encodedRow(sheet.row(at), zone);

@@ -19,7 +19,7 @@ namespace quorate::report {
 namespace {
 
 constexpr int kSerialBytes = 16;
-/// Of a PEM text that we did not write. Our own choice; ours has 700 bytes.
+/// Size limit for untrusted PEM input. Our own choice; the PEM we write is 700 bytes.
 constexpr int kPemBytesMax = 16 * 1024;
 
 using BioPtr = Owned<BIO, BIO_free_all>;
@@ -90,14 +90,14 @@ CertificatePtr makeCertificate(EVP_PKEY* key, const QString& owner, TimePoint no
     if (RAND_bytes(serial, kSerialBytes) != 1) {
         return {};
     }
-    serial[0] = (serial[0] & 0x7f) | 0x40; // positive, and as long as it looks
+    serial[0] = (serial[0] & 0x7f) | 0x40; // positive, with no leading zero
     BIGNUM* number = BN_bin2bn(serial, kSerialBytes, nullptr);
     BN_to_ASN1_INTEGER(number, X509_get_serialNumber(certificate));
     BN_free(number);
     X509_set_version(certificate, X509_VERSION_3);
     ASN1_TIME_set(X509_getm_notBefore(certificate),
                   std::chrono::floor<Seconds>(now).time_since_epoch().count());
-    // "No end is known": RFC 5280, 4.1.2.5.
+    // Means "no well-defined expiration date": RFC 5280, 4.1.2.5.
     ASN1_TIME_set_string_X509(X509_getm_notAfter(certificate), "99991231235959Z");
     const QByteArray name = commonNameOf(owner).toUtf8();
     X509_NAME* subject = X509_get_subject_name(certificate);
@@ -190,7 +190,7 @@ Result<SignerIdentity> identityOf(const QByteArray& certificatePem)
                     QStringLiteral("The signer's certificate is not one that Quorate makes"));
     }
     const BioPtr name(BIO_new(BIO_s_mem()));
-    // Control characters are escaped: it goes to terminals too.
+    // Escape control characters, because the subject is also printed to terminals.
     constexpr unsigned long kPlain =
         ASN1_STRFLGS_ESC_CTRL | ASN1_STRFLGS_UTF8_CONVERT | XN_FLAG_SEP_CPLUS_SPC | XN_FLAG_FN_SN;
     X509_NAME_print_ex(name.get(), X509_get_subject_name(certificate.get()), 0, kPlain);

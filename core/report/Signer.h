@@ -25,15 +25,15 @@ using EvidenceSignerPtr = std::shared_ptr<const EvidenceSigner>;
 /// Where callers keep the installation's key in the keychain.
 inline constexpr auto kSigningKeyEntry = "evidence/signing-key";
 
-/// A new Ed25519 key and its self-signed certificate "Quorate evidence, <owner>", as one PEM text.
-/// The certificate does not expire: a reader trusts it by its fingerprint, or not.
+/// Generates an Ed25519 key and a self-signed certificate "Quorate evidence, <owner>" as one PEM
+/// text. The certificate never expires; readers decide whether to trust it by its fingerprint.
 [[nodiscard]] Result<Secret> generateSigningKey(const QString& owner, TimePoint now);
-/// Reads that text. Validation error "signing-key-unreadable".
+/// Parses the output of generateSigningKey. Validation error "signing-key-unreadable".
 [[nodiscard]] Result<EvidenceSignerPtr> makeSigner(const Secret& keyAndCertificate);
 
 inline constexpr auto kSignatureAlgorithm = "Ed25519";
 
-/// A certificate as a reader has to judge it.
+/// What a reader needs to decide whether to trust a certificate.
 struct SignerIdentity {
     QString subject;
     QByteArray sha256; ///< of the DER

@@ -8,7 +8,7 @@ namespace {
 
 using namespace metering;
 
-constexpr std::size_t kStepsMax = 370; ///< steps of a curve that can be told apart
+constexpr std::size_t kStepsMax = 370; ///< more steps could not be told apart
 constexpr int kStepHours[] = {1, 2, 6, 24, 168};
 
 qint64 midnightOf(QDate day, const Zone& zone)
@@ -51,7 +51,7 @@ void addSteps(UsageBoard& board, const Usage& usage, const Zone& zone)
     for (std::size_t at = 0; at < hourly.periods(); ++at) {
         const qint64 from = hourly.bounds[at];
         const qint64 until = hourly.bounds[at + 1];
-        // Six hours of the reader's clock: midnight is always a border.
+        // Use local time, so that six-hour steps, for example, always align with midnight.
         const qint64 number = zone.toLocal(from) / width;
         if (board.steps.empty() || number != last) {
             board.steps.push_back({from, until, -1});
@@ -109,11 +109,11 @@ void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& nam
     board.refusals.resize(std::min(board.refusals.size(), kRefusalsMax));
 }
 
-/// Of all pools, whichever is selected: they are what is chosen from.
+/// Adds all pools, whatever the selection, because the user chooses from this list.
 void addPools(UsageBoard& board, const Usage& usage)
 {
     Selection all = board.selection;
-    all.only.clear(); // a pool is full or not whoever is looked at
+    all.only.clear(); // how full a pool is does not depend on the filter
     const auto groups = group(usage, all, {field::Pool});
     if (!groups) {
         return;

@@ -9,24 +9,24 @@
 
 namespace quorate::report {
 
-/// All that is known of usage; read by many threads, written by none.
+/// All usage data. Immutable and shared between threads.
 struct UsageData {
     metering::Usage sessions{};
-    metering::Usage denials{}; ///< with the same names
-    qint64 keptDays = 0;       ///< for which single sessions are kept; 0: for ever
-    Pseudonyms pseudonyms{};   ///< for whoever is to see no names
+    metering::Usage denials{}; ///< shares its name tables with `sessions`
+    qint64 keptDays = 0;       ///< retention of individual sessions; 0: forever
+    Pseudonyms pseudonyms{};   ///< for viewers who must not see names
 };
 using UsageDataPtr = std::shared_ptr<const UsageData>;
 
-/// What a person looks at.
+/// The range, filters and grouping that the user chose.
 struct UsageQuestion {
-    int days = 30; ///< the last ones of the data; 0: all
-    QDate first{}; ///< valid: from this day of the reader's calendar, instead of `days`
-    QDate last{};  ///< up to and including this one
-    std::map<int, QStringList> only{};               ///< as in metering::Selection
-    bool isNameless = false;                         ///< people are shown by pseudonyms
-    metering::Period period = metering::Period::Day; ///< of the table of peaks
-    int field = metering::field::User;               ///< by which use is summed up
+    int days = 30;                     ///< the most recent days of data; 0: all
+    QDate first{};                     ///< first day in the user's zone; overrides `days` if valid
+    QDate last{};                      ///< last day, inclusive
+    std::map<int, QStringList> only{}; ///< as in metering::Selection
+    bool isNameless = false;           ///< show pseudonyms instead of names
+    metering::Period period = metering::Period::Day; ///< for the table of peaks
+    int field = metering::field::User;               ///< the field to group usage by
     bool operator==(const UsageQuestion&) const = default;
 };
 
@@ -34,11 +34,11 @@ struct UsageQuestion {
 struct UsageStep {
     qint64 from = 0;
     qint64 until = 0;
-    int peak = 0; ///< -1: there are no data of this time
+    int peak = 0; ///< -1: no data for this range
     bool operator==(const UsageStep&) const = default;
 };
 
-/// The tries of one user for one product that follow each other.
+/// One user's consecutive attempts for one product.
 struct Refusal {
     enum class Outcome { NotIn, Later, AtOnce };
     qint64 at = 0; ///< the first try
@@ -55,8 +55,8 @@ struct Refusal {
 /// One pool in the selected time.
 struct PoolUse {
     QString pool{};   ///< its metering::PoolKey
-    QString name{};   ///< as people see it
-    int licences = 0; ///< 0: nobody has said it
+    QString name{};   ///< display name
+    int licences = 0; ///< 0: unknown
     int peak = 0;
     metering::PoolTerms terms{};
     bool operator==(const PoolUse&) const = default;
@@ -69,30 +69,30 @@ struct UsageBoard {
     std::vector<UsageStep> steps{};
     int stepHours = 1;
     std::vector<Refusal> refusals{}; ///< newest first, at most kRefusalsMax
-    qint64 turnedAway = 0;           ///< that did not get in, all of them
+    qint64 turnedAway = 0;           ///< total refusals where the user did not get in
     qint64 turnedAwayThatDay = 0;    ///< on the day of the peak
     std::vector<PoolUse> pools{};
 };
 constexpr std::size_t kRefusalsMax = 5000;
 
-/// How the question wants people to be shown.
+/// The pseudonyms to use, if the question asks for them.
 [[nodiscard]] Pseudonyms namesFor(const UsageData& data, const UsageQuestion& question);
 
-/// The curve alone; it is there long before all the rest.
+/// Computes only the curve, which is much faster than the whole board.
 [[nodiscard]] Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question,
                                          const metering::Zone& zone);
 [[nodiscard]] Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question,
                                          const metering::Zone& zone);
 
 enum class UsageTable { Peaks, Denials, Sessions, Use, Hosts };
-/// One table of the answer. `data` outlives it.
+/// One table of the answer. `data` must outlive the sheet.
 [[nodiscard]] Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question,
                                     const metering::Zone& zone, UsageTable table);
-/// The summary with its curve and all tables but that of the sessions, as PDF.
+/// A PDF with the summary, its curve and every table except the sessions.
 [[nodiscard]] Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question,
                                        const metering::Zone& zone);
 
-/// From this share of its licences on a pool is nearly full.
+/// A pool is nearly full once this fraction of its licences is in use.
 constexpr double kNearlyFull = 0.8;
 
 } // namespace quorate::report

@@ -16,7 +16,7 @@ using namespace metering;
 
 constexpr double kHour = double(kHourMs);
 
-/// The fields that a session has for everybody, and then its attributes.
+/// The standard session fields, followed by the attributes.
 std::vector<int> sessionFields(const Names& names)
 {
     std::vector<int> fields{field::User,    field::Machine, field::Address, field::Host,
@@ -39,7 +39,7 @@ void addColumn(Sheet& sheet, const QString& key, const QString& head)
     sheet.heads.append(head);
 }
 
-/// A pool has two columns where clusters told of some: its name alone does not tell which it is.
+/// If any pools come from clusters, adds a cluster column too: the pool name alone is ambiguous.
 void addField(Sheet& sheet, const Names& names, int field)
 {
     addColumn(sheet, names.nameOf(field), headOf(names, field));
@@ -48,7 +48,7 @@ void addField(Sheet& sheet, const Names& names, int field)
     }
 }
 
-/// The cells of these columns.
+/// Adds the cells for the columns created by addField.
 void addTexts(QVariantList& cells, const Names& names, int field, const QString& text)
 {
     if (field != field::Pool || names.clusters.empty()) {
@@ -60,7 +60,7 @@ void addTexts(QVariantList& cells, const Names& names, int field, const QString&
 
 double hoursOf(const Activity& of) { return std::round(double(of.usedMs) / kHour * 100) / 100; }
 
-/// The indices of what fits the selection.
+/// The indices of the sessions that match the selection.
 Result<std::vector<quint32>> chosenRows(const Usage& usage, const Selection& selection,
                                         bool openOnly)
 {
@@ -112,7 +112,7 @@ Pseudonyms::Pseudonyms(QByteArray key, const Names& names)
 
 QString Pseudonyms::shown(int field, const QString& name) const
 {
-    if (!m_key.isEmpty() && field == field::Reason) { // licence servers name whom they refuse
+    if (!m_key.isEmpty() && field == field::Reason) { // denial reasons may name the user
         static const QRegularExpression who(QStringLiteral(
             R"(\S+@\S+|\d+(\.\d+){3}|[[:xdigit:]:]*::[[:xdigit:]:]+|([[:xdigit:]]+:){5,}\w+)"));
         const QString reason = QString(name).replace(who, QStringLiteral("…"));
@@ -209,7 +209,7 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
     Sheet sheet{.name = QStringLiteral("peaks"),
                 .title = QStringLiteral("Most in use at once"),
                 .count = found.size()};
-    std::vector<QVariantList> heads(texts.size()); // of the rows of each group
+    std::vector<QVariantList> heads(texts.size()); // the leading cells of each group's rows
     for (const int field : fields) {
         addField(sheet, usage.names(), field);
         for (std::size_t at = 1; at < texts.size(); ++at) {

@@ -10,8 +10,8 @@
 
 namespace quorate::report {
 
-/// Gives the same name in its place to everybody who is not to be known: "user 1a2b3c4d". Made with
-/// a key, without which nobody can try out who it is; an empty key leaves names as they are.
+/// Replaces personal names with stable pseudonyms: "user 1a2b3c4d". They are derived with a key, so
+/// nobody can test guesses without it. An empty key leaves names unchanged.
 class Pseudonyms {
 public:
     Pseudonyms() = default;
@@ -21,10 +21,10 @@ public:
 
 private:
     QByteArray m_key;
-    QSet<QString> m_personal; ///< words of reasons that are also in a name; in lower case
+    QSet<QString> m_personal; ///< lower-case words in denial reasons that also occur in a name
 };
 
-/// What all sheets of one report share. `usage` outlives the sheets.
+/// Shared by all sheets of one report. `usage` must outlive the sheets.
 struct UsageReport {
     const metering::Usage& usage;
     metering::Selection selection{};
@@ -32,20 +32,20 @@ struct UsageReport {
     Pseudonyms names{};
 };
 
-/// Every session that was in use in the selected time, in the order of their starts.
+/// Every session in use during the selected range, sorted by start.
 [[nodiscard]] Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly);
-/// The most that was in use at once, for each period, pool and product; not where nothing was.
-/// Once the size of any pool is known, with the licences at the end of the period.
+/// The peak for each period, pool and product, omitting zeros. If any pool's size is known, also
+/// shows the licences at the end of each period.
 [[nodiscard]] Result<Sheet> peaksSheet(const UsageReport& report, metering::Period period);
-/// How many licences pools have had, since when, and what they are where that is known.
+/// The size history of each pool, with its licence terms if known.
 [[nodiscard]] Sheet poolsSheet(const metering::Names& names, std::vector<metering::PoolSize> sizes,
                                const std::vector<metering::PoolTerms>& terms);
-/// How much each value of a field used; the most first.
+/// Usage for each value of a field, highest first.
 [[nodiscard]] Result<Sheet> activitySheet(const UsageReport& report, int field);
 /// Which hosts were used: by how many users, how long, and by how many sessions at once; the most
 /// used first. Sessions that name no host are left out.
 [[nodiscard]] Result<Sheet> hostsSheet(const UsageReport& report);
-/// Who was refused, and who did not get in either within `withinMs`.
+/// Who was refused, and who still had not got in after `withinMs`.
 [[nodiscard]] Result<Sheet> denialsSheet(const UsageReport& report, const metering::Usage& denials,
                                          qint64 withinMs);
 

@@ -22,7 +22,7 @@ int availableAt(const Usage& usage, const Groups& byPool, qint64 at)
         const int licences =
             licencesAt(usage, usage.names().text(field::Pool, byPool.names[group][0]), at);
         if (licences == 0) {
-            return 0; // one that nobody knows makes the sum unknown
+            return 0; // one unknown pool size makes the total unknown
         }
         all += licences;
     }
@@ -58,7 +58,7 @@ QString forecastText(const UsageFacts& facts, const Zone& zone)
     return {};
 }
 
-/// A report on paper says what it is limited to.
+/// Describes the active filters for a printed report.
 QStringList filterLines(const UsageReport& report)
 {
     const Names& names = report.usage.names();
@@ -75,7 +75,7 @@ QStringList filterLines(const UsageReport& report)
     return lines;
 }
 
-/// The greatest of neighbouring hours, where there are too many.
+/// If there are too many hours, merges adjacent ones and keeps their maximum.
 std::vector<double> coverCurve(const PeakTable& hourly, const Usage& usage)
 {
     std::vector<double> curve;
@@ -147,7 +147,7 @@ Result<UsageFacts> usageFacts(const UsageReport& report)
     facts.availableNow = availableAt(usage, *byPool, kNever);
     facts.isPart = report.selection.only.size() > report.selection.only.count(field::Pool);
     if (facts.availableNow > 0 && !facts.isPart) {
-        // It rests on all that is known, however short the time that is looked at.
+        // The forecast uses all data, however short the selected range.
         const Selection ever{.only = report.selection.only};
         facts.forecast =
             forecast(peaks(usage, *all, boundsOf(usage, ever, Period::Week, report.zone)), usage,

@@ -18,7 +18,7 @@ using namespace detail;
 
 namespace {
 
-/// What the report says as facts; titles and sentences may be worded anew by a later program.
+/// The report's factual fields. A later version may reword titles and sentences.
 const QStringList& factFields()
 {
     static const QStringList list = {
@@ -172,7 +172,7 @@ bool Verifier::isSignerKnown() const
            != m_reader.signers.end();
 }
 
-/// Anybody can give his certificate any name.
+/// Anyone can put any name in a certificate, so a known name proves nothing.
 void Verifier::judgeSigner()
 {
     const QString name = m_verdict.signer.simplified();
@@ -195,7 +195,7 @@ void Verifier::judgeFile(const char* name)
     const QByteArray* bytes = content(file);
     const auto listed = std::ranges::find(m_manifest.files, file, &ManifestFile::name);
     if (bytes == nullptr) {
-        return; // said already
+        return; // already reported
     }
     if (listed == m_manifest.files.end()) {
         reject(id, QStringLiteral("The manifest does not list %1").arg(file));

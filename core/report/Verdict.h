@@ -19,8 +19,8 @@ struct EvidenceCheck {
     QString text; ///< one sentence: what was found
 };
 
-/// Intact: every check passed. Unproven: signed, and none failed, but one was not possible.
-/// Unsigned: in itself consistent, but anybody could have made it.
+/// Intact: every check passed. Unproven: signed and no check failed, but one could not be run.
+/// Unsigned: internally consistent, but anyone could have created it.
 enum class Standing { Intact, Unproven, Unsigned, Broken };
 QString toString(Standing standing);
 
@@ -28,13 +28,13 @@ struct EvidenceVerdict {
     RunId run;
     QString cluster;
     QString title;
-    QString result; ///< what the manifest says of the run's end
+    QString result; ///< the run's outcome according to the manifest
     QString planHash;
     QString madeAt;
     QString madeBy;
     QString program;
     QString signer;          ///< subject of the certificate; empty when unsigned
-    QByteArray signerSha256; ///< its fingerprint: whether to trust it is the reader's to decide
+    QByteArray signerSha256; ///< its fingerprint; the reader decides whether to trust it
     bool isSigned = false;
     std::vector<EvidenceCheck> checks;
 
@@ -43,16 +43,15 @@ struct EvidenceVerdict {
 };
 QJsonObject toJson(const EvidenceVerdict& verdict); ///< "format":"quorate-evidence-verdict/1"
 
-/// Who reads the evidence: what it is compared with beside itself.
+/// What the verifying side knows independently of the archive.
 struct EvidenceReader {
-    QString program{}; ///< "quorate 0.1.0": the same makes the same page of the same journal
-    std::vector<SignerIdentity>
-        signers{}; ///< known here by name and key; without a key: only the name is
+    QString program{}; ///< "quorate 0.1.0"; the same version renders a journal identically
+    std::vector<SignerIdentity> signers{}; ///< known signers; without a key, only the name is known
 };
 
-/// Judges an archive by itself: no network, no store, nothing is unpacked to disk. An archive that
-/// cannot be looked into at all is an error ("evidence-unreadable" and those of detail::unpackZip);
-/// everything else is a check that failed.
+/// Verifies an archive offline: no network, no store, nothing unpacked to disk. Returns an error
+/// only if the archive cannot be read ("evidence-unreadable" and the errors of detail::unpackZip).
+/// Any other problem is a failed check.
 [[nodiscard]] Result<EvidenceVerdict> verifyEvidence(const QString& path,
                                                      const EvidenceReader& reader,
                                                      const EvidenceLimits& limits = {});

@@ -13,7 +13,7 @@ constexpr double kRight = 12;
 constexpr double kTop = 14;
 constexpr double kBottom = 30;
 
-/// From time and voters to the picture.
+/// Maps time and voter count to chart coordinates.
 struct Scale {
     TimePoint from;
     Millis span{1};
@@ -45,12 +45,12 @@ Scale scaleOf(const run::RunView& view, TimePoint now)
     return scale;
 }
 
-/// Level until the next point, then straight up or down; one V a change. Broken where the number
-/// was not known.
+/// A step line: horizontal to the next point, then one V command per change. It is interrupted
+/// where the count was unknown.
 QString stepPath(const run::RunView& view, const Scale& scale)
 {
     QString path;
-    const run::VotersPoint* before = nullptr; // the one that the line comes from
+    const run::VotersPoint* before = nullptr; // the previous point on the line
     for (const run::VotersPoint& point : view.votersSeen) {
         const QString x = number(scale.x(point.at));
         const QString y = number(scale.y(point.ready));

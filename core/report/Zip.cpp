@@ -80,7 +80,7 @@ Error damaged(archive* from)
                     QStringLiteral("The archive cannot be read: %1").arg(words(from)));
 }
 
-/// A bare file name, as all of ours are; anything else could lead out of a folder when unpacked.
+/// Accepts only bare file names like ours. Anything else could escape the folder when unpacked.
 bool isPlainName(const QString& name)
 {
     const auto isOurs = [](QChar c) {
@@ -182,7 +182,7 @@ Result<QByteArray> packZip(const std::vector<ZipEntry>& entries, TimePoint at,
 Result<std::vector<ZipEntry>> unpackZip(const QByteArray& bytes, const EvidenceLimits& limits)
 {
     const ReaderPtr reader(archive_read_new());
-    // By the directory at the end, as every unpacker does; not by what lies between the files.
+    // Use the central directory, as other unzip tools do, rather than the local headers.
     archive_read_support_format_zip_seekable(reader.get());
     if (archive_read_open_memory(reader.get(), bytes.constData(), std::size_t(bytes.size()))
         != ARCHIVE_OK) {

@@ -10,13 +10,13 @@
 
 namespace quorate::report {
 
-/// What is read of an archive that somebody sent us. Our own choice: a run of seven nodes with a
-/// night of observations journals some 50 MB.
+/// Limits for reading an untrusted archive. Our own choice: an overnight run on seven nodes writes
+/// a journal of about 50 MB.
 struct EvidenceLimits {
-    int filesMax = 16; ///< twice what is written
+    int filesMax = 16; ///< twice as many as we write
     qint64 fileBytesMax = 256LL * 1024 * 1024;
     qint64 totalBytesMax = 512LL * 1024 * 1024;
-    qint64 archiveBytesMax = 256LL * 1024 * 1024; ///< packed
+    qint64 archiveBytesMax = 256LL * 1024 * 1024; ///< compressed
 };
 
 namespace detail {
@@ -27,13 +27,13 @@ struct ZipEntry {
     bool operator==(const ZipEntry&) const = default;
 };
 
-/// All entries with this time, owner 0, mode 0644. Same input, same bytes (in one time zone: a ZIP
-/// keeps local time beside UTC).
+/// All entries get time `at`, owner 0 and mode 0644. Same input, same bytes, but only within one
+/// time zone: ZIP stores local time as well as UTC.
 [[nodiscard]] Result<QByteArray> packZip(const std::vector<ZipEntry>& entries, TimePoint at,
                                          const EvidenceLimits& limits = {});
 
-/// Counts what really comes out, whatever the archive says of itself; writes nothing anywhere.
-/// Validation errors: "evidence-not-an-archive", "evidence-damaged", "evidence-too-many-files",
+/// Unpacks in memory. The limits apply to the actual output, not to the declared sizes. Validation
+/// errors: "evidence-not-an-archive", "evidence-damaged", "evidence-too-many-files",
 /// "evidence-too-large", "evidence-unsafe-name", "evidence-file-twice".
 [[nodiscard]] Result<std::vector<ZipEntry>> unpackZip(const QByteArray& bytes,
                                                       const EvidenceLimits& limits = {});

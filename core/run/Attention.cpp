@@ -91,7 +91,7 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
         }
     }
     if (!what.isEmpty()) {
-        // A refusal of the gate says by itself what cannot be done.
+        // A gate refusal already says what cannot be done.
         attention.title = what.startsWith(QLatin1String("Can't "))
                               ? what
                               : attention.title + QStringLiteral(": ") + what;

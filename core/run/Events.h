@@ -10,22 +10,21 @@
 
 namespace quorate::run {
 
-/// What can happen to a run. Answers carry the `serial` of the effect that asked, so that a late
-/// one is recognised.
+/// What can happen to a run. Responses carry the `serial` of the requesting effect, so that late
+/// ones can be recognised.
 namespace event {
 struct Started {
     RunId run;
     QString startedBy;
     std::vector<QString> acceptedWarnings;
-    QString planHash{}; ///< of the plan that is carried out; empty in older journals
+    QString planHash{}; ///< hash of the plan being run; empty in older journals
     bool operator==(const Started&) const = default;
 };
-/// All that is known of the cluster now; each record says when its node was last asked
-/// (attemptedAt: the start).
+/// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.
 struct Observed {
     SnapshotPtr snapshot;
-    /// Every node has just answered as in the look before, but for times: the voters need not be
-    /// counted again. Gates and waits judge it all the same. Not journalled.
+    /// Every node gave the same answer as in the previous poll, apart from timestamps, so voters
+    /// need no recount. Gates and waits still evaluate the snapshot. Not journalled.
     bool repeats = false;
     bool operator==(const Observed& other) const
     {
@@ -48,7 +47,7 @@ struct Probed {
     Result<ProbeOutcome> answer;
     bool operator==(const Probed&) const = default;
 };
-/// Until when the lease is ours; nullopt: this platform has none and needs none.
+/// When our lease expires; nullopt: this platform has no lease and needs none.
 struct LeaseAnswered {
     bool renewal = false;
     Result<std::optional<TimePoint>> expiresAt;
@@ -65,17 +64,17 @@ struct Commanded {
     QString by;
     bool operator==(const Commanded&) const = default;
 };
-/// The coordinator is there again after an interruption, or after the journal could not be written.
+/// The coordinator is back after an interruption or a failed journal write.
 struct Resumed {
     QString by;
     bool operator==(const Resumed&) const = default;
 };
-/// For showing a run that nobody carries out at present: one that waits for a person goes on saying
+/// Used to display a run that has no coordinator. A run that was waiting for a person still shows
 /// why. Never journalled.
 struct Interrupted {
     bool operator==(const Interrupted&) const = default;
 };
-/// The event before this one could not be made durable and was dropped. Never journalled.
+/// The previous event could not be made durable and was dropped. Never journalled.
 struct JournalFailed {
     Error error;
     bool operator==(const JournalFailed&) const = default;
@@ -87,11 +86,11 @@ using EventBody =
                  event::LeaseAnswered, event::LeaseReleased, event::Woke, event::Commanded,
                  event::Resumed, event::Interrupted, event::JournalFailed>;
 
-/// What the machine remembers between events without journalling each change of it. It goes into
-/// the record of the event that is decided on it, so that a replay decides the same.
+/// State that is kept between events without journalling every change. It is stored with each
+/// journalled event, so that a replay makes the same decisions.
 struct Memory {
     quorum::BackProgress back;
-    QString missing; ///< what the wait lacked at the last reading
+    QString missing; ///< what was still unmet at the last reading
     std::optional<TimePoint> leaseExpiresAt;
     std::optional<TimePoint> leaseRenewAt;
     bool operator==(const Memory&) const = default;

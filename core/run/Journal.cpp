@@ -11,7 +11,7 @@ namespace quorate::run {
 namespace {
 
 constexpr qsizetype kHashBytes = 32; // SHA-256
-constexpr qsizetype kHashShown = 12; ///< digits of a hash in a sentence; enough to tell plans apart
+constexpr qsizetype kHashShown = 12; ///< hash digits in messages; enough to tell plans apart
 
 Error broken(qint64 sequence, const QString& what)
 {
@@ -40,7 +40,7 @@ Result<void> checkPlan(const procedure::Plan& plan, const RunEvent& happened)
         QStringLiteral("Do not resume this run; look at the nodes and plan anew"));
 }
 
-/// The state after the events of the records.
+/// The state after applying the recorded events.
 Result<RunState> fold(const procedure::Plan& plan, const RunId& id,
                       const std::vector<JournalRecord>& records)
 {
@@ -70,8 +70,8 @@ Result<RunState> fold(const procedure::Plan& plan, const RunId& id,
 
 QByteArray hashOf(const JournalRecord& record)
 {
-    // Lengths go in front, so that no text can be moved from one field to the next without a change
-    // of the hash. Qt writes an object's keys sorted: compact JSON is canonical.
+    // Fields are length-prefixed, so moving text from one field to the next changes the hash. Qt
+    // sorts an object's keys, so compact JSON is canonical.
     QCryptographicHash hash(QCryptographicHash::Sha256);
     const auto add = [&hash](const QByteArray& field) {
         hash.addData(QByteArray::number(field.size()));
@@ -143,7 +143,7 @@ Result<RunState> ReplayCache::replay(const procedure::Plan& plan, const RunId& i
         return *m_state;
     }
     Result<RunState> state = run::replay(plan, id, records);
-    if (state && !isEnded(state->phase)) { // one that has ended is read once
+    if (state && !isEnded(state->phase)) { // a finished run is only read once
         m_plan = plan;
         m_records = records;
         m_state = *state;

@@ -27,7 +27,7 @@ struct JournalRecord {
 
 /// The hash of a record's other fields.
 QByteArray hashOf(const JournalRecord& record);
-/// Checks numbers and hashes from the first record on; the error names the first broken one.
+/// Checks all sequence numbers and hashes; the error names the first broken record.
 [[nodiscard]] Result<void> verifyChain(const std::vector<JournalRecord>& records);
 
 /// Where the records go. `append` returns only when they are durable (fsync); an effect starts only

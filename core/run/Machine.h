@@ -8,12 +8,12 @@
 
 namespace quorate::run {
 
-/// What the machine asks its driver to do. Each but LookNow and ReleaseLease is answered by exactly
-/// one event.
+/// What the machine asks its driver to do. Every effect except LookNow and ReleaseLease is answered
+/// by exactly one event.
 namespace effect {
 struct LookNow {
     bool operator==(const LookNow&) const = default;
-}; ///< ask every node now, besides the usual polling
+}; ///< query every node now, in addition to regular polling
 struct Perform {
     ActTarget target;
     Act act;
@@ -61,7 +61,7 @@ bool isIntent(const Effect& value);
 QString toText(const Effect& value); ///< one line, for traces
 QJsonObject toJson(const Effect& value);
 
-/// Where the current step stands.
+/// The stage of the current step.
 enum class Stage {
     Idle,
     Between,
@@ -85,41 +85,41 @@ struct StepProgress {
     std::optional<TimePoint> endedAt;
     QString result;
     int attempts = 0;
-    bool onTarget = false; ///< skipped, because the node is on the target version already
-    bool leftOut = false;  ///< skipped, because a person said so
+    bool onTarget = false; ///< skipped because the node is already on the target version
+    bool leftOut = false;  ///< skipped by a person
     bool operator==(const StepProgress&) const = default;
 };
 
 enum class LeaseState { None, Held, Expired, Lost };
 
-/// Made by folding events; callers look at it through viewOf. All but `live` follows from the
-/// journalled events alone.
+/// Built by folding events; callers read it through viewOf. Everything except `live` is determined
+/// by the journalled events alone.
 struct RunState {
     RunId id;
     QString startedBy;
     std::vector<QString> acceptedWarnings;
     RunPhase phase = RunPhase::Ready;
-    RunPhase returnTo = RunPhase::Running; ///< the phase that a pause or an interruption came from
+    RunPhase returnTo = RunPhase::Running; ///< the phase before a pause or an interruption
     std::optional<TimePoint> startedAt;
     std::optional<TimePoint> endedAt;
-    std::vector<StepProgress> steps; ///< parallel to those of planOf
+    std::vector<StepProgress> steps; ///< parallel to planOf().steps
     int current = -1;
-    /// With the nodes still to come in another order, after the leader has changed; null: as made.
+    /// The plan with the remaining nodes reordered after a leader change; null: original order.
     std::shared_ptr<const procedure::Plan> rearranged;
-    std::vector<NodeId> postponed; ///< led when their turn came, which was put off
+    std::vector<NodeId> postponed; ///< nodes deferred because they were leader on their turn
     Stage stage = Stage::Idle;
-    Stage stageBefore = Stage::Idle; ///< while the lease is taken (again)
+    Stage stageBefore = Stage::Idle; ///< saved while the lease is (re)acquired
     bool lookAllAfterLease = false;
-    bool pausedBefore = false; ///< while resuming: it waited for a person then, and will again
+    bool pausedBefore = false; ///< while resuming: the run was paused and will pause again
     int serial = 0;
     TimePoint stageSince;
     TimePoint limitFrom;
     std::optional<TimePoint> retryAt;
     int tries = 0;
-    int generation = 0; ///< of the idempotency key; a new one only after a certain failure
+    int generation = 0; ///< of the idempotency key; increases only after a definite failure
     bool newKey = false;
     std::optional<OperationId> operation;
-    std::optional<Observation> before; ///< the node before the act that was sent last
+    std::optional<Observation> before; ///< the node's state before the most recent act
     std::optional<NodeId> nodeOut;
     bool installedInHold = false;
     QString bootIdBeforeReboot;
@@ -136,38 +136,38 @@ struct RunState {
         SnapshotPtr snapshot;
         std::optional<double> progress;
         QString progressText;
-        /// Nobody carries the run out (why it waits, or "interrupted"), or the journal cannot be
-        /// written. Commands are taken only after Resumed.
+        /// Set if the run has no coordinator (the pause reason, or "interrupted") or the journal
+        /// cannot be written. Commands are accepted only after Resumed.
         std::optional<Attention> overlay;
         TimePoint lastEventAt;
     } live;
 };
-/// Equal in all that follows from the journal.
+/// Compares only the state that is determined by the journal.
 bool sameProgress(const RunState& left, const RunState& right);
 
 struct Transition {
     RunState state;
     std::vector<Effect> effects;
-    /// The event as it has to be journalled, together with the intents, before any effect starts;
-    /// nullopt when nothing lasting changed.
+    /// The event to journal, together with the intents, before any effect starts; nullopt if no
+    /// durable state changed.
     std::optional<RunEvent> record;
-    bool accepted = true; ///< false: a command that is not offered, or an answer nobody waits for
+    bool accepted = true; ///< false: a command that is not offered, or an unexpected response
 };
 
-/// What the run carries out now: the plan that it was begun with, or that in another order.
+/// The plan in effect: the original, or its reordered copy.
 const procedure::Plan& planOf(const procedure::Plan& made, const RunState& state);
 RunState initialState(const procedure::Plan& plan, const RunId& id);
 /// Pure and clock-free: time comes with the event.
 [[nodiscard]] Transition step(const procedure::Plan& plan, RunState state,
                               const RunEvent& occurred);
-/// When the machine wants a Woke event at the latest; nullopt: never.
+/// The deadline for the next Woke event; nullopt: none is needed.
 std::optional<TimePoint> wakeAt(const procedure::Plan& plan, const RunState& state);
 std::vector<CommandOffer> offersOf(const procedure::Plan& plan, const RunState& state);
 RunView viewOf(const procedure::Plan& plan, const RunState& state, TimePoint now);
 /// How often every node is observed: 2 s (docs/limits.md), faster on a practice cluster.
 Millis observeInterval(const procedure::Plan& plan);
 
-/// The text under which a run holds the lease of its cluster; the same after a restart.
+/// The owner name under which a run holds its cluster's lease. Stable across restarts.
 QString leaseOwner(const RunState& state);
 
 } // namespace quorate::run

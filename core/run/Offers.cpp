@@ -11,7 +11,7 @@ using procedure::StepKind;
 
 namespace {
 
-/// Then no node may leave without it, and a run that has skipped it could not go on.
+/// True if no node may leave without a backup. A run that skipped it could not continue.
 bool insistsOnBackup(const Plan& plan)
 {
     return std::ranges::any_of(plan.checks, [](const procedure::CheckSpec& spec) {
@@ -19,7 +19,7 @@ bool insistsOnBackup(const Plan& plan)
     });
 }
 
-/// Leaving these out harms no quorum; what it means is said in the consequence.
+/// True if skipping the step cannot harm quorum. skipConsequence describes the effect.
 bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
 {
     if (step.closesObligation) {
@@ -36,7 +36,7 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
     if (detail::takesBackup(step) && insistsOnBackup(plan)) {
         return false;
     }
-    // Between an install and the end of the hold a restart may be what brings the node back.
+    // While the node is out after an install, it may need the reboot to come back.
     return !(step.act && std::holds_alternative<act::Reboot>(*step.act)
              && state.nodeOut == step.node)
            && !plan.steps.empty();
@@ -60,8 +60,8 @@ QString skipConsequence(const Plan& plan, const PlanStep& step)
     return QStringLiteral("\"%1\" is left out on %2").arg(step.title, node);
 }
 
-/// How many nodes are upgraded. One whose installation was done may have come back on its old
-/// version: then the run waits because of it.
+/// Counts the upgraded nodes. Excludes a node that came back on its old version after the install,
+/// which pauses the run.
 int countUpgraded(const Plan& plan, const RunState& state)
 {
     const bool isWrong = state.attention && state.attention->code == QLatin1String("wrong-version");
@@ -170,7 +170,7 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     }
     if (state.live.overlay && state.phase == RunPhase::Paused
         && state.live.overlay == state.attention) {
-        return whilePaused(plan, state); // nobody carries it out, but why it waits is the same
+        return whilePaused(plan, state); // no coordinator, but the pause reason still holds
     }
     if (state.live.overlay) {
         offers.push_back({RunCommand::Resume, QStringLiteral("Resume"), state.live.overlay->next});

@@ -11,16 +11,16 @@ namespace quorate::run {
 /// journal.
 std::vector<JournalRecord> recordsFor(const JournalRecord* last, const RunEvent& happened,
                                       const std::vector<Effect>& effects);
-/// Checks the chain and folds the events. Storage errors: "journal-broken" when it was changed,
-/// "journal-of-another-plan" when it was begun with another plan than this.
+/// Verifies the chain and folds the events. Storage errors: "journal-broken" if the journal was
+/// modified, "journal-of-another-plan" if it was started with a different plan.
 [[nodiscard]] Result<RunState> replay(const procedure::Plan& plan, const RunId& id,
                                       const std::vector<JournalRecord>& records);
 
-/// Remembers its last replay. A run that waits is read every few seconds, and again when it is
-/// taken up; nearly always its journal is the same.
+/// Caches the last replay. A waiting run is read every few seconds and again when it is resumed,
+/// and its journal rarely changes.
 class ReplayCache {
 public:
-    /// As `replay`. A plan or a record that differs in anything is checked and folded anew.
+    /// Like `run::replay`. Verifies and folds again if the plan or any record differs.
     [[nodiscard]] Result<RunState> replay(const procedure::Plan& plan, const RunId& id,
                                           const std::vector<JournalRecord>& records);
 

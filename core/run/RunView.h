@@ -9,11 +9,11 @@ enum class RunPhase {
     Ready,    ///< planned, not started
     Resuming, ///< after an interruption: observing every node and probing before anything else
     Running,
-    Pausing,    ///< finishes the step at work, then pauses
+    Pausing,    ///< finishes the current step, then pauses
     Paused,     ///< waits for a person; `attention` says for what
-    Cancelling, ///< finishes the step at work, then closes obligations
+    Cancelling, ///< finishes the current step, then closes obligations
     Succeeded,
-    Failed, ///< ended by a person after a problem, or with something that a person left out
+    Failed, ///< ended by a person after a problem, or incomplete because a person skipped steps
     Cancelled,
 };
 QString toString(RunPhase phase);
@@ -29,11 +29,11 @@ struct StepView {
     procedure::StepKind kind = procedure::StepKind::Act;
     StepState state = StepState::Planned;
     QString waitingFor; ///< "node-2 to answer; peers saw it 48 s ago"
-    QString heldUpBy;   ///< of that, what keeps it from getting on, where it is known
+    QString heldUpBy;   ///< what blocks progress, if known
     QString result;     ///< "verified on the node", "no restart is needed"
     std::optional<TimePoint> startedAt;
     std::optional<TimePoint> endedAt;
-    std::optional<TimePoint> limitAt; ///< when a person is asked
+    std::optional<TimePoint> limitAt; ///< deadline after which a person is asked
     std::optional<double> progress;   ///< 0 … 1
     int attempts = 0;
     Millis expected{0};
@@ -46,22 +46,22 @@ struct ObligationView {
     std::optional<TimePoint> openedAt{};
     std::optional<TimePoint> closedAt{};
     std::optional<StepId> closesAtStep{};
-    std::optional<NodeId> node{}; ///< of the step that opens it; nullopt: the whole cluster
+    std::optional<NodeId> node{}; ///< the opening step's node; nullopt: the whole cluster
     [[nodiscard]] bool isOpen() const { return openedAt && !closedAt; }
-    /// The title, and the node where the title does not name it: "SSH is running (node-2)".
+    /// The title, plus the node unless the title names it: "SSH is running (node-2)".
     [[nodiscard]] QString text() const;
     bool operator==(const ObligationView&) const = default;
 };
 
-/// A thing a person can decide now, and what it will leave behind.
+/// A decision that a person can make about a run.
 enum class RunCommand { Resume, Pause, Cancel, RetryStep, SkipStep, ConfirmDone, ConfirmNotDone };
 QString toString(RunCommand command);
-bool answersStep(RunCommand command); ///< of no use at another step than it was meant for
+bool answersStep(RunCommand command); ///< true if only valid for the step it was meant for
 struct CommandOffer {
     RunCommand command = RunCommand::Resume;
     QString title;                      ///< "Pause before node-1"
     QString consequence;                ///< one sentence
-    std::optional<NodeId> bringsBack{}; ///< the node that is out, and comes back by it
+    std::optional<NodeId> bringsBack{}; ///< the node that this command returns to service
     bool operator==(const CommandOffer&) const = default;
 };
 
@@ -77,13 +77,13 @@ struct Attention {
 
 struct VotersPoint {
     TimePoint at;
-    int ready = 0; ///< as counted; says nothing of the cluster when it is not `known`
+    int ready = 0; ///< as counted; meaningless unless `known`
     int voters = 0;
-    bool known = true; ///< false: too few nodes were heard to tell a loss from a cut line
+    bool known = true; ///< false: too few answers to tell quorum loss from a lost connection
     bool operator==(const VotersPoint&) const = default;
 };
 
-/// All of a run that windows, command line and reports show. Made by `viewOf`, never stored.
+/// What the windows, command line and reports show of a run. Built by `viewOf`, never stored.
 struct RunView {
     RunId id;
     ClusterIdentity cluster;
@@ -94,13 +94,13 @@ struct RunView {
     std::optional<TimePoint> startedAt;
     std::optional<TimePoint> endedAt;
     std::optional<TimePoint> expectedEnd;
-    int stepNumber = 0; ///< 1-based, of the current step; 0 before the start
+    int stepNumber = 0; ///< the current step, 1-based; 0 before the start
     std::vector<StepView> steps;
     std::vector<NodeId> order;
-    QString packagePath;           ///< empty: it installs none
-    std::optional<NodeId> nodeOut; ///< the node that we hold out now
+    QString packagePath;           ///< empty if the run installs no package
+    std::optional<NodeId> nodeOut; ///< the node that the run has taken out of service
     std::optional<NodeId>
-        pauseBefore; ///< where a wished pause takes effect; nullopt: before the next step
+        pauseBefore; ///< where a requested pause takes effect; nullopt: before the next step
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
     std::vector<CommandOffer> offers;
@@ -111,9 +111,9 @@ struct RunView {
     QString sentence; ///< what is going on, one sentence
     bool operator==(const RunView&) const = default;
 };
-/// What a person says who has restored by hand all that the run had left open.
+/// Marks all open obligations as closed, after a person has resolved them by hand.
 void closeObligations(RunView& view, TimePoint at);
-/// Belongs to the view; nullptr before the start.
+/// Points into the view; nullptr before the start.
 const StepView* currentStep(const RunView& view);
 StepId currentStepId(const RunView& view); ///< empty before the start
 

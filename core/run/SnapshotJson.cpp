@@ -14,7 +14,7 @@ constexpr std::array kErrorKinds{
     ErrorKind::Server,       ErrorKind::Protocol,  ErrorKind::Validation, ErrorKind::Precondition,
     ErrorKind::Storage,      ErrorKind::Internal};
 
-/// Writes fields that were said, and leaves out what was not: `optional` survives.
+/// Writes only the fields that are set, so that an empty `optional` survives a round trip.
 class Writer {
 public:
     void put(const char* key, const QString& text) { m_object[QLatin1String(key)] = text; }
@@ -103,7 +103,7 @@ std::vector<Condition> conditionsIn(JsonReader& in)
     return conditions;
 }
 
-/// Fields that few platforms fill are left out where they say nothing.
+/// Flags that few platforms set are omitted when false.
 std::optional<bool> whenTrue(bool value) { return value ? std::optional(true) : std::nullopt; }
 
 QJsonObject fromSelf(const NodeSelf& self)

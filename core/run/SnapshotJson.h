@@ -7,7 +7,7 @@
 
 namespace quorate::run {
 
-/// What was seen of a cluster, complete: the journal's evidence. Round trip without loss.
+/// Complete JSON form of what was observed, as evidence for the journal. Round-trips without loss.
 QJsonObject toJson(const Error& error);
 Error errorFromJson(const QJsonObject& object);
 QJsonObject toJson(const Observation& observation);

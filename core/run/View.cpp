@@ -86,7 +86,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     if (index == state.current && !isEnded(state.phase) && state.stage != Stage::Between) {
         if (progress.state != StepState::Failed) {
             view.waitingFor = waitingFor(state, step, now);
-            // A look lasts a moment, and is asked again until its limit.
+            // The Look stage is brief, and is retried until its limit.
             view.heldUpBy = state.stage == Stage::Look ? QString() : state.live.memory.missing;
         }
         view.limitAt =
@@ -106,7 +106,7 @@ Millis spent(const PlanStep& step, const RunState& state, TimePoint now)
     return std::min(step.expected, std::max(Millis(0), now - state.limitFrom));
 }
 
-/// Ready voters from now on: what is left of the plan, at its expected pace.
+/// Forecasts the ready voters for the rest of the plan, at its expected pace.
 void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunView& view)
 {
     const TimePoint start = state.startedAt.value_or(now);
@@ -145,7 +145,7 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
     }
 }
 
-/// The node that is out. After the end it may have come back on its own.
+/// The node that is out. After the run has ended, it may have come back on its own.
 std::optional<NodeId> stillOut(const RunState& state)
 {
     const bool looks = isEnded(state.phase) && state.nodeOut && state.live.snapshot;
@@ -189,8 +189,8 @@ QString leftBehind(const RunState& state)
                : QStringLiteral("It leaves behind %1").arg(parts.join(QStringLiteral("; ")));
 }
 
-/// Every node that the plan names was upgraded, or found on the version already. Without a package
-/// nothing was installed.
+/// True if every node in the plan was upgraded or was already on the target version. False for a
+/// plan without a package.
 bool isUpgraded(const Plan& plan, const RunState& state)
 {
     const std::vector<NodeId> done = detail::doneNodes(plan, state);
@@ -199,7 +199,7 @@ bool isUpgraded(const Plan& plan, const RunState& state)
            });
 }
 
-/// A run has failed because a person ended it after a problem, or left something out of it.
+/// Says why a run failed: a person either ended it after a problem or skipped part of it.
 QString endOf(const Plan& plan, const RunState& state)
 {
     const QStringList missing = detail::leftOut(plan, state);

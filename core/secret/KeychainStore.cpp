@@ -58,14 +58,14 @@ KeychainStore::KeychainStore(QObject* parent, QString service, Millis limit,
 
 KeychainStore::~KeychainStore() { delete m_jobs.data(); }
 
-/// The job belongs to the keychain library until it says finished: deleting it earlier would leave
-/// a callback of the OS without its target.
+/// QtKeychain owns the job until it emits `finished`. Deleting it earlier would leave a dangling OS
+/// callback.
 template <typename T, typename Take>
 Async<T> KeychainStore::run(QKeychain::Job* job, const QString& key, Take take)
 {
     Resolver<T> out;
     auto future = out.future();
-    if (m_isSilent) { // it would only wait behind the question that has no answer yet
+    if (m_isSilent) { // the job would only queue behind the unanswered one
         delete job;
         out.resolve(fail(timeoutError(m_limit)));
         return future;
@@ -81,7 +81,7 @@ Async<T> KeychainStore::run(QKeychain::Job* job, const QString& key, Take take)
         out.resolve(fail(timeoutError(m_limit)));
     });
     QObject::connect(job, &QKeychain::Job::finished, m_jobs, [this] { m_isSilent = false; });
-    if (std::is_same_v<T, SecretPtr> && m_onWaiting) { // what is written holds nobody up
+    if (std::is_same_v<T, SecretPtr> && m_onWaiting) { // only reads keep the user waiting
         QTimer::singleShot(kNamedAfter, timer, m_onWaiting);
     }
     QObject::connect(timer, &QObject::destroyed, job,

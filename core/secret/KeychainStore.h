@@ -15,14 +15,14 @@ class Job;
 
 namespace quorate::secret {
 
-/// The OS keychain. Answers on the thread that made it. A keychain may ask a person to unlock it,
-/// hence the long limit; after it the answer is "keychain-timeout", and what the keychain says
-/// later is dropped.
+/// The OS keychain. Results arrive on the thread that created this object. The timeout is long
+/// because the keychain may prompt the user to unlock it. After that the call fails with
+/// "keychain-timeout", and a late reply is dropped.
 class KeychainStore final : public SecretStore {
 public:
     static constexpr Millis kLimit{60'000};
-    static constexpr Millis kNamedAfter{2000}; ///< issue 11: nobody waits longer without a word
-    /// Tests use a service name and a limit of their own.
+    static constexpr Millis kNamedAfter{2000}; ///< delay before `onWaiting` (issue 11)
+    /// Tests pass their own service name and timeout.
     explicit KeychainStore(QObject* parent, QString service = QStringLiteral("Quorate"),
                            Millis limit = kLimit, std::function<void()> onWaiting = {});
     ~KeychainStore() override;
@@ -35,11 +35,11 @@ private:
     template <typename T, typename Take>
     [[nodiscard]] Async<T> run(QKeychain::Job* job, const QString& key, Take take);
 
-    QPointer<QObject> m_jobs; ///< parent of what is under way
+    QPointer<QObject> m_jobs; ///< parent object for pending work
     QString m_service;
     Millis m_limit;
     std::function<void()> m_onWaiting;
-    bool m_isSilent = false; ///< since a time-out nothing was answered
+    bool m_isSilent = false; ///< no reply since the last timeout
 };
 
 } // namespace quorate::secret

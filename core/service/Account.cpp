@@ -15,8 +15,7 @@ namespace {
 constexpr qint64 kFileBytesMax = 64 * 1024; ///< our own bound; two short texts are expected
 constexpr char kUnreadable[] = "credentials-unreadable";
 constexpr char kForeign[] = "credentials-foreign";
-constexpr qsizetype kIdDigits =
-    12; ///< of the hash; enough for any number of clusters one person looks after
+constexpr qsizetype kIdDigits = 12; ///< hash digits; enough for all the clusters one person manages
 
 constexpr auto kNotOwner = QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ExeGroup
                            | QFileDevice::ReadOther | QFileDevice::WriteOther
@@ -63,7 +62,7 @@ Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
         return fail(std::move(opened).error());
     }
     if (in.permissions()
-        & kNotOwner) { // of the open file, so that it cannot be exchanged in between
+        & kNotOwner) { // checked on the open file, so it cannot be swapped in between
         return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
                     QStringLiteral("Others than its owner can read %1").arg(path),
                     QStringLiteral("Take their rights away: chmod 600 on that file"));
@@ -121,7 +120,7 @@ Async<Account> findAccount(const Context& context, const ClusterId& id, const Cl
          &secrets = context.secrets](Result<secret::SecretPtr> found) {
             const KeptPassword kept = found && *found ? openPassword(*found) : KeptPassword{};
             if (kept.password && (kept.mark.isEmpty() ? oldMark : kept.mark) == mark) {
-                if (kept.mark.isEmpty()) { // when that fails, it is done the next time
+                if (kept.mark.isEmpty()) { // add the mark; retried next time if this fails
                     (void)secrets.write(secretKeyOf(id), sealPassword(mark, *kept.password));
                 }
                 out.resolve(Account{

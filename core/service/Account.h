@@ -7,38 +7,38 @@
 
 namespace quorate::service {
 
-/// Who signs in. Without a password a person has to be asked; `reason` says why there is none, when
-/// that is known.
+/// The credentials to sign in with. Without a password the operator must be asked; `reason` says
+/// why it is missing, if known.
 struct Account {
     QString user{};
     secret::SecretPtr password{};
     std::optional<Error> reason{};
     secret::SecretPtr etcd{}; ///< certificate and key for the cluster's etcd, sealed
-    QByteArray trustMark{};   ///< under which the password was given (trustMarkOf)
+    QByteArray trustMark{};   ///< the trust the password was entered under (trustMarkOf)
     bool isKept = false;      ///< the keychain has the password
 };
 
-/// The same for one cluster on every start: made from its system and the addresses of its nodes.
+/// Stable across restarts: derived from the cluster's system and its node addresses.
 ClusterId clusterIdOf(const ClusterFile& file);
-/// Where the keychain keeps a cluster's password.
+/// The keychain entry for a cluster's password.
 QString secretKeyOf(const ClusterId& id);
-/// Where it keeps certificate and key for the cluster's etcd.
+/// The keychain entry for a cluster's etcd certificate and key.
 QString etcdKeyOf(const ClusterId& id);
 
-/// What a practice cluster has written for its owner: {"user": …, "password": …, "authority": …,
-/// "publisher": …}, the last two as the SHA-256 of their certificates.
+/// The file that a practice cluster writes for its owner: {"user": …, "password": …, "authority":
+/// …, "publisher": …}. The last two are SHA-256 fingerprints of certificates.
 struct PracticeCredentials {
     Account account{};
     std::vector<QByteArray> authors{}; ///< authority and publisher
 };
-/// Refused with Precondition "credentials-exposed" when anybody but its owner can read the file,
-/// and with "credentials-foreign" when it does not name the authority of `file`: whoever writes a
-/// cluster file must not choose which password of this computer is sent to his nodes.
+/// Fails with Precondition "credentials-exposed" if anyone but the owner can read the file, and
+/// with "credentials-foreign" if it does not name the authority of `file`. The author of a cluster
+/// file must not be able to choose which local password is sent to their nodes.
 [[nodiscard]] Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file);
 
-/// A practice cluster's own file, then the keychain. An empty user takes the file's; the file of
-/// another user than the wanted one is not used. `trust`: under which the password may be sent.
-/// Errors only for an exposed or damaged file; a missing password is an Account without.
+/// Tries a practice cluster's credentials file, then the keychain. An empty `user` means the file's
+/// user; a file for a different user is ignored. `trust` is the policy the password will be sent
+/// under. Fails only for an exposed or damaged file; a missing password is not an error.
 [[nodiscard]] Async<Account> findAccount(const Context& context, const ClusterId& id,
                                          const ClusterFile& file, const net::TrustPolicy& trust,
                                          QString user);

@@ -13,7 +13,7 @@ constexpr Millis kScaledLimitMin = Seconds(30);
 ActTimes timesOf(const Act& act)
 {
     const ActInfo& info = infoOf(act);
-    const auto* drain = std::get_if<act::Drain>(&act); // the operator's own limit comes first
+    const auto* drain = std::get_if<act::Drain>(&act); // allow for the operator's own timeout
     const Millis own = drain ? Seconds(drain->limitSeconds) + act::kDrainEnding : Millis(0);
     return {.expected = info.expected, .limit = std::max(info.limit, own)};
 }

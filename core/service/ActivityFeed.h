@@ -9,12 +9,12 @@
 
 namespace quorate::service {
 
-/// The newest entries of the activity log, kept in memory. `look` reads what is new and nothing
-/// else; entries of other processes (the command line) are found too.
+/// Caches the newest entries of the activity log. `look` reads only new entries, including those
+/// written by other processes (the command line).
 class ActivityFeed final : public QObject {
     Q_OBJECT
 public:
-    /// Newest first, at most so many.
+    /// Returns at most `countMax` entries, newest first.
     using Read = std::function<std::vector<store::ActivityEntry>(int countMax)>;
     static constexpr int kEntriesMax =
         2000; ///< what a table shows at once; older ones stay in the store
@@ -24,8 +24,7 @@ public:
     {
         return m_entries;
     } ///< newest first
-    /// Reads one row when nothing has happened. Windows call it once a second while they are
-    /// visible.
+    /// Reads just one row if nothing is new. Visible windows call it once a second.
     void look();
 
 Q_SIGNALS:

@@ -12,13 +12,13 @@ namespace quorate::service {
 namespace {
 
 constexpr Millis kCommandLimit = Seconds(60); ///< docs/limits.md
-constexpr qsizetype kSaidMax = 300;           ///< bytes of what a failed command said last
+constexpr qsizetype kSaidMax = 300;           ///< last bytes kept from a failed command's output
 
 QString kindText(const Need& need)
 {
     switch (need.kind) {
     case Need::Kind::Run: return QStringLiteral("run-waits");
-    case Need::Kind::Quorum: // only what is known for certain is an error
+    case Need::Kind::Quorum: // only a confirmed loss has severity Error
         return need.severity == Severity::Error ? QStringLiteral("majority-lost")
                                                 : QStringLiteral("out-of-reach");
     case Need::Kind::Node: return QStringLiteral("node-down");
@@ -31,7 +31,7 @@ QString kindText(const Need& need)
     return QStringLiteral("other");
 }
 
-/// Cluster, title and text in one, as chat programs show it.
+/// Cluster, title and text in one string, for chat programs.
 QString wholeText(const Need& need)
 {
     return need.text.isEmpty() ? headOf(need)
@@ -48,7 +48,7 @@ QJsonObject alertFacts(const Need& need)
             {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
 }
 
-/// One run of the command. Goes by itself when the program has ended.
+/// One run of the command. Deletes itself when the process ends.
 class CommandRun final : public QObject {
 public:
     CommandRun(const QString& command, QObject* owner)
@@ -141,7 +141,7 @@ QByteArray toJson(const Need& need) { return visibleJson(alertFacts(need)); }
 
 Async<bool> runAlertCommand(const QString& command, const Need& need, QObject* owner)
 {
-    return (new CommandRun(command, owner))->start(need); // goes by itself, or with its owner
+    return (new CommandRun(command, owner))->start(need); // deleted when done, or with `owner`
 }
 
 } // namespace quorate::service

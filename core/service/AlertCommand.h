@@ -5,13 +5,13 @@
 
 namespace quorate::service {
 
-/// What a command and a webhook get of an alert: one line of JSON.
+/// The alert as passed to a command or webhook: one line of JSON.
 [[nodiscard]] QByteArray toJson(const Need& need);
 
-/// Starts the user's own program with its arguments; no shell reads them. The alert comes as JSON
-/// on its input, and as QUORATE_ALERT_KIND, …_CLUSTER, …_SEVERITY, …_TITLE, …_TEXT and …_SINCE in
-/// its environment: names of nodes are in it, so nothing of it is ever an argument. Answers when
-/// the program has ended well, or with what it said. `owner` ends it when it goes.
+/// Runs the user's command with its arguments, without a shell. The alert is passed as JSON on
+/// stdin and in the environment variables QUORATE_ALERT_KIND, …_CLUSTER, …_SEVERITY, …_TITLE,
+/// …_TEXT and …_SINCE. It contains node names, so it is never passed as an argument. Resolves when
+/// the command succeeds, or fails with its output. Destroying `owner` ends the process.
 [[nodiscard]] Async<bool> runAlertCommand(const QString& command, const Need& need, QObject* owner);
 
 } // namespace quorate::service

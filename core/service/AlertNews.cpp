@@ -8,9 +8,10 @@
 namespace quorate::service {
 namespace {
 
-/// A majority that is back for less is the same loss still: docs/limits.md.
+/// If the majority is back for less than this, it still counts as the same loss: docs/limits.md.
 constexpr Millis kCalm = std::chrono::minutes(5);
-/// Longer than the first reminder is before the end. What is gone by then was exchanged.
+/// Longer than the time from the first reminder to expiry. A certificate that is gone by then was
+/// replaced.
 constexpr Millis kCertificateKept = std::chrono::hours(60 * 24);
 
 /// One run can wait several times, each time for something else.
@@ -68,7 +69,7 @@ std::vector<Need> AlertNews::take(const std::vector<Need>& needs, TimePoint now)
         if (isNew) {
             fresh.push_back(need);
         }
-        if (need.kind == Need::Kind::Pool) { // on its way back a full one is nearly full: no news
+        if (need.kind == Need::Kind::Pool) { // no alert when a full pool drops to nearly full
             present.insert(nearlyFullId(need.id));
             m_seen[nearlyFullId(need.id)] = {.kind = need.kind};
         }

@@ -5,33 +5,31 @@
 
 namespace quorate::service {
 
-/// Whether it is told outside of the window by all ways that the user has chosen: a lost majority
-/// (or a cluster that nobody can reach), a run that waits, a certificate that ends, a pool that is
-/// full or nearly so.
+/// Whether the need is also sent through the user's alert channels: a lost majority (or an
+/// unreachable cluster), a waiting run, an expiring certificate, a full or nearly full pool.
 [[nodiscard]] bool isAlert(const Need& need);
 
 /// "keys-emea: Majority lost".
 [[nodiscard]] QString headOf(const Need& need);
 
-/// Which alerts are new since the last look: each event is told once, however often it is looked
-/// at. Pure.
+/// Finds the alerts that are new since the last call, so each event is reported only once. Pure.
 class AlertNews {
 public:
     using Told = std::map<QString, TimePoint>; ///< by the need's id
 
-    /// `certificates`: of whose ends somebody was told before this program was started.
+    /// `certificates`: expiry alerts that were sent before this program started.
     explicit AlertNews(Told certificates = {})
         : m_certificates(std::move(certificates))
     {}
     [[nodiscard]] std::vector<Need> take(const std::vector<Need>& needs, TimePoint now);
-    /// To be kept for the next start. What else there is, is told again then: it may have been
-    /// another event that nobody watched.
+    /// Save these for the next start. Other alerts are sent again after a restart, because they may
+    /// be new events that began in the meantime.
     [[nodiscard]] const Told& certificates() const { return m_certificates; }
 
 private:
     struct Seen {
         Need::Kind kind = Need::Kind::Other;
-        std::optional<TimePoint> goneAt{}; ///< nullopt: it was there at the last look
+        std::optional<TimePoint> goneAt{}; ///< nullopt: present at the last call
     };
     [[nodiscard]] static bool isOver(const Seen& seen, TimePoint now);
 

@@ -62,7 +62,7 @@ QString toldText(const AlertNews::Told& told)
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
-/// Yes, or all that went wrong in one.
+/// Success, or all errors merged into one.
 Result<bool> joined(const std::vector<Result<bool>>& answers)
 {
     std::optional<Error> error;
@@ -98,7 +98,7 @@ Alerts::Alerts(Attention& attention, store::Store& store, std::shared_ptr<const 
         return alerts && cluster.isEmpty() ? alerts->ownNeeds() : std::vector<Need>();
     });
     connect(&attention, &Attention::changed, this, &Alerts::look);
-    // What waited before the start is told once there is somebody who shows it.
+    // Deferred, so that alerts pending at startup are sent once the GUI is listening.
     QTimer::singleShot(0, this, &Alerts::look);
 }
 
@@ -120,7 +120,7 @@ Result<void> Alerts::setSettings(const AlertSettings& settings)
         }
     }
     m_settings = settings;
-    m_problem.reset(); // it was of the old ones
+    m_problem.reset(); // it applied to the old settings
     m_attention.look();
     return {};
 }
@@ -147,7 +147,7 @@ void Alerts::look()
     const bool isOfCertificate =
         std::ranges::find(fresh, Need::Kind::Certificate, &Need::kind) != fresh.end();
     if (isOfCertificate || told != m_news.certificates().size()) {
-        // When it cannot be kept, it is only told once more after the next start.
+        // If saving fails, the alert is merely repeated after the next start.
         (void)m_store.setSetting(kToldKey, toldText(m_news.certificates()));
     }
     for (const Need& need : fresh) {
@@ -181,7 +181,7 @@ void Alerts::note(const Result<bool>& sent)
     }
 }
 
-/// Of no cluster: an alert that did not arrive.
+/// The need for an undelivered alert. It belongs to no cluster.
 std::vector<Need> Alerts::ownNeeds() const
 {
     if (!m_problem) {
@@ -222,10 +222,10 @@ Async<bool> Alerts::post(const Need& need, const QString& webhook)
     request.method = "POST";
     request.url = QUrl(webhook);
     request.body = toJson(need);
-    // The same for each attempt: whoever heeds it is told once.
+    // The same key for every attempt, so the receiver can drop duplicates.
     request.idempotencyKey = QString::fromLatin1(
         QCryptographicHash::hash(request.body, QCryptographicHash::Sha256).toHex());
-    const bool isTrial = need.id == kTrial; // somebody waits for its answer
+    const bool isTrial = need.id == kTrial; // the user is waiting for the result
     const RetryPolicy policy = isTrial ? RetryPolicy{.attemptsMax = 1} : kWebhookRetry;
     auto sent = retry(
         policy, [this, request] { return m_http->send(request, {}); }, m_stop.get_token());
@@ -236,7 +236,7 @@ Async<bool> Alerts::post(const Need& need, const QString& webhook)
                 out.resolve(true);
                 return;
             }
-            // Its address may be a secret: only the host is named.
+            // The URL may be a secret, so name only the host.
             Error error = std::move(answer).error();
             error.endpoint.clear();
             error.message = QStringLiteral("The webhook at %1 failed: %2").arg(host, error.message);

@@ -12,7 +12,7 @@ class HttpClient;
 
 namespace quorate::service {
 
-/// How somebody wants to be told of what cannot wait, beside the window.
+/// How the user wants to be alerted outside the window.
 struct AlertSettings {
     bool notification = true;
     bool sound = false;
@@ -21,29 +21,29 @@ struct AlertSettings {
     bool operator==(const AlertSettings&) const = default;
 };
 
-/// Sends the alerts of AlertNews. Notification and sound are the desktop's: whoever shows windows
-/// does them on `wanted`. A command or webhook that fails is itself something that needs a person.
-/// Lives on the GUI thread, as long as `attention` is asked.
+/// Sends the alerts found by AlertNews. The GUI handles `wanted` to show the notification and play
+/// the sound. A failed command or webhook becomes a need itself. Lives on the GUI thread and must
+/// exist for as long as `attention` is in use.
 class Alerts final : public QObject {
     Q_OBJECT
 public:
-    static constexpr QLatin1String kTrial{"trial"}; ///< id of a need that is none
+    static constexpr QLatin1String kTrial{"trial"}; ///< need id of a test alert
 
-    /// `trust`: for the webhook; by itself the system's authorities.
+    /// `trust` applies to the webhook; the default is the system's authorities.
     Alerts(Attention& attention, store::Store& store, std::shared_ptr<const Clock> clock,
            net::TrustPolicy trust = {}, QObject* parent = nullptr);
     ~Alerts() override;
     [[nodiscard]] const AlertSettings& settings() const { return m_settings; }
-    /// Validation "bad-command", "bad-webhook"; Storage when they cannot be kept.
+    /// Errors: Validation "bad-command", "bad-webhook"; Storage if saving fails.
     [[nodiscard]] Result<void> setSettings(const AlertSettings& settings);
-    /// Of a certificate that no cluster serves: a sentence.
+    /// Sends a one-sentence reminder about a certificate that belongs to no cluster.
     void remind(const QString& text);
-    /// Tells by all ways of these settings, which are not kept, that nothing has happened. Answers
-    /// when command and webhook have taken it.
+    /// Sends a test alert through every channel in `settings`, without saving them. Resolves when
+    /// the command and the webhook have accepted it.
     [[nodiscard]] Async<bool> tryOut(const AlertSettings& settings);
 
 Q_SIGNALS:
-    /// To be told by notification and sound, as `settings` say; also a trial.
+    /// Requests a notification and sound according to `settings`. Also emitted for test alerts.
     void wanted(const quorate::service::Need& need,
                 const quorate::service::AlertSettings& settings);
 
@@ -52,7 +52,7 @@ private:
     void tell(const Need& need);
     void note(const Result<bool>& sent);
     [[nodiscard]] std::vector<Need> ownNeeds() const;
-    /// By command and webhook.
+    /// Runs the command and calls the webhook.
     [[nodiscard]] Async<bool> send(const Need& need, const AlertSettings& settings);
     [[nodiscard]] Async<bool> post(const Need& need, const QString& webhook);
 
@@ -62,8 +62,8 @@ private:
     net::TrustPolicy m_trust;
     AlertSettings m_settings;
     AlertNews m_news;
-    std::optional<Error> m_problem;          ///< nullopt: the latest alert has arrived
-    std::unique_ptr<net::HttpClient> m_http; ///< made for the first webhook
+    std::optional<Error> m_problem;          ///< nullopt: the latest alert was delivered
+    std::unique_ptr<net::HttpClient> m_http; ///< created on the first webhook call
     std::stop_source m_stop;
 };
 

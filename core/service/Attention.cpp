@@ -10,8 +10,8 @@
 namespace quorate::service {
 namespace {
 
-/// A cluster that nobody can ask may be down. Not at once: a laptop that wakes up reaches nothing
-/// for some seconds. Our own choice.
+/// An unreachable cluster may be down. Wait before reporting it: a laptop that wakes up has no
+/// network for a few seconds. Our own choice.
 constexpr Millis kSilenceMax = Seconds(60);
 
 QString sentence(QString text)
@@ -22,7 +22,7 @@ QString sentence(QString text)
     return text;
 }
 
-/// When the run began to wait: its last step's last sign.
+/// When the run began to wait: the latest start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
 {
     std::optional<TimePoint> latest = view.startedAt;
@@ -32,8 +32,8 @@ std::optional<TimePoint> waitsSince(const run::RunView& view)
     return latest;
 }
 
-/// The only node of a cluster, while we take it out ourselves: what follows of that is planned, and
-/// no alarm.
+/// True while we take out the cluster's only node ourselves. That outage is planned and raises no
+/// alarm.
 bool isOutByUs(const ClusterService& service, const RunService& runs)
 {
     const StatusPtr status = service.status();
@@ -114,7 +114,7 @@ public:
             need.action = QStringLiteral("Look at it…");
             need.target = QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::Disconnected && !m_isPlanned
-                   && m_status.assessment.state != quorum::ClusterState::Lost // which says more
+                   && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
                    && countsAsProduction(m_status.identity.environment)) {
             const auto heard = m_status.snapshot->newestAnswer();
             const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
@@ -143,7 +143,7 @@ public:
             need.since = open.at;
         }
     }
-    /// What a run that is under way has open it undoes itself.
+    /// An active run undoes its own obligations, so they raise no need.
     void addObligations(const std::vector<RunViewPtr>& runs)
     {
         QStringList open = openObligations(runs, m_status.identity.id);
@@ -169,8 +169,8 @@ public:
                 leftBy ? QStringLiteral("run:") + leftBy->value : QStringLiteral("upgrade");
         }
     }
-    /// What a run took out and nobody brought back. The newest run of a node counts: it found what
-    /// the ones before had left.
+    /// Nodes that a run took out and nobody brought back. Only a node's newest run counts, since it
+    /// started from what earlier runs left.
     void addLeftOut(const std::vector<RunViewPtr>& newestFirst, bool wasGivenUp)
     {
         for (const NodeRecord& node : m_status.snapshot->nodes) {
@@ -194,7 +194,7 @@ public:
             need.since = isLeft ? (*last)->endedAt : std::nullopt;
         }
     }
-    /// Until an upgrade that was not finished is, or is undone.
+    /// Reported until the unfinished upgrade is completed or undone.
     void addMixedVersions(const std::vector<RunViewPtr>& newestFirst, bool wasGivenUp)
     {
         const auto mixed =
@@ -303,7 +303,7 @@ void Attention::look()
             Q_EMIT settled(id);
         }
     }
-    const std::vector<Need> now = m_needs; // whoever hears of one may change the list
+    const std::vector<Need> now = m_needs; // a copy: slots may change the list
     for (const Need& need : now) {
         if (!old.contains(need.id)) {
             Q_EMIT arose(need);

@@ -6,20 +6,20 @@
 
 namespace quorate::service {
 
-/// Where backups of a cluster are kept when nobody says another folder: HOME/backups/NAME.
+/// The default folder for a cluster's backups: HOME/backups/NAME.
 [[nodiscard]] QString backupFolder(const QString& home, const ClusterIdentity& cluster);
 
-/// Of all nodes that answer, the newest first, with their copies in `folder`.
+/// Lists the backups on all responding nodes, newest first, with their copies in `folder`.
 [[nodiscard]] Async<std::vector<product::Backup>> lookAtBackups(ClusterService& cluster,
                                                                 const QString& folder);
-/// `product::judgeBackups`, and which nodes' backups are missing from it.
+/// The result of `product::judgeBackups`, plus the nodes whose backups it does not cover.
 [[nodiscard]] product::BackupState backupState(const std::vector<product::Backup>& backups,
                                                const ClusterStatus& status, const QString& folder,
                                                TimePoint now);
-/// Takes one on each of the nodes and brings it and its key into `folder`.
+/// Takes a backup on each node and downloads it and its key into `folder`.
 [[nodiscard]] Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
                                  const QString& folder);
-/// Removes them from their nodes; copies here stay.
+/// Removes the backups from their nodes; local copies stay.
 [[nodiscard]] Change removeBackups(const std::vector<product::Backup>& backups);
 
 } // namespace quorate::service

@@ -7,13 +7,13 @@
 namespace quorate::service {
 namespace {
 
-/// How long a cluster may take to say where it shows certificates; its nodes are known anyway.
+/// Timeout for a cluster to list its certificate endpoints; its nodes are known anyway.
 constexpr Millis kSitesMax = Seconds(5);
 constexpr Millis kPartEvery{250}; ///< our own choice: four times a second looks alive
 
 using Sites = std::vector<platform::CertificateSite>;
 
-/// Of a cluster that does not say more: the addresses of its nodes.
+/// The fallback for a cluster that lists no endpoints: its node addresses.
 Sites nodesOf(const ClusterFile& file)
 {
     Sites sites;

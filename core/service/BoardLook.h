@@ -12,19 +12,20 @@
 
 namespace quorate::service {
 
-/// One look at all certificates: asks the clusters where they show some, goes there, and judges.
+/// One scan of all certificates: asks the clusters for their endpoints, connects to each, and
+/// evaluates what it serves.
 class BoardLook final : public QObject {
 public:
-    /// Handshakes at the same time; a process may have some 1,000 files and connections open.
+    /// Maximum concurrent handshakes; a process may have about 1,000 open files and connections.
     static constexpr int kAtOnce = 400;
 
-    /// `onPart` is told of what is there while others are still waited for.
+    /// `onPart` receives partial results while some endpoints are still pending.
     BoardLook(ClusterRegistry& clusters, const Clock& clock, std::function<void(BoardPtr)> onPart,
               QObject* parent);
     ~BoardLook() override;
 
     [[nodiscard]] Async<BoardPtr> start(const BoardRequest& request);
-    /// At these alone, which are places of one cluster.
+    /// Scans only `sites`, which all belong to one cluster.
     [[nodiscard]] Async<BoardPtr> startAt(const ClusterId& id,
                                           std::vector<platform::CertificateSite> sites);
 
@@ -36,8 +37,8 @@ private:
     void askCluster(const ClusterId& id);
     void learn(const ClusterService& service);
     void addSites(const ClusterId& id, std::vector<platform::CertificateSite> sites);
-    /// Begins one handshake. The next follows when what has arrived is dealt with: of 300 that
-    /// begin at once each ends last, and some only after their limit.
+    /// Starts one handshake; the next starts after pending events are handled. If 300 start at
+    /// once, they all finish late and some time out.
     void visitNext();
     void take(const platform::CertificateSite& site, const std::vector<net::Visit>& visits);
     void add(const certificate::Sighting& sighting);
@@ -50,7 +51,7 @@ private:
     std::map<QString, Cluster> m_clusters;
     std::deque<platform::CertificateSite> m_queue;
     std::vector<certificate::BoardRow> m_rows;
-    int m_asked = 0;    ///< clusters that have not said their sites yet
+    int m_asked = 0;    ///< clusters that have not reported their sites yet
     int m_visiting = 0; ///< handshakes under way
     QTimer m_partSoon;
     QTimer m_visitSoon;

@@ -16,7 +16,7 @@ constexpr int kUsersPort = 443;
 constexpr auto kCertificateFile = "certificate.pem";
 constexpr auto kKeyFile = "key.pem";
 constexpr auto kBothFile = "key-and-certificate.pem";
-constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four has 8 KB
+constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four is 8 KB
 
 [[nodiscard]] Result<void> write(const QString& path, const QByteArray& bytes,
                                  std::optional<QFileDevice::Permissions> permissions)
@@ -25,8 +25,8 @@ constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four has 8 KB
         return allowed;
     }
     QSaveFile file(path);
-    // Before the first byte is in it: QSaveFile makes its file for the owner, but takes over the
-    // rights of one that it replaces.
+    // Set permissions before writing: QSaveFile creates an owner-only file, but copies the
+    // permissions of a file that it replaces.
     if (!file.open(QIODevice::WriteOnly) || (permissions && !file.setPermissions(*permissions))
         || file.write(bytes) != bytes.size() || !file.commit()) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
@@ -36,7 +36,7 @@ constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four has 8 KB
     return {};
 }
 
-/// As the products' own guides have it.
+/// Follows the products' own guides.
 QStringList stepsByHand(const ClusterFile& file)
 {
     const QString host =
@@ -89,7 +89,7 @@ platform::CertificatePair pairByHand(const ClusterFile& file,
             site.place.isShared = true;
             pair.sites.push_back(std::move(site));
         }
-        // Whether users come by the nodes' own names is not known here.
+        // We do not know whether users connect by the nodes' own names.
         pair.names.push_back({.name = host,
                               .who = QStringLiteral("users who open %1 directly").arg(host),
                               .isRequired = false});
@@ -105,7 +105,7 @@ Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder
         return written;
     }
     QByteArray both;
-    both.reserve(keyPem.reveal().size() + chainPem.size()); // it must not move and leave a copy
+    both.reserve(keyPem.reveal().size() + chainPem.size()); // reallocating would leave a key copy
     both += keyPem.reveal();
     both += chainPem;
     const auto whole = writePrivateFile(QDir(folder).filePath(QLatin1String(kBothFile)), both);
@@ -171,7 +171,7 @@ Result<std::shared_ptr<const Secret>> readPairFiles(const QString& folder)
         return fail(certificate ? key.error() : certificate.error());
     }
     QByteArray both;
-    both.reserve(certificate->size() + key->size()); // it must not move and leave a copy
+    both.reserve(certificate->size() + key->size()); // reallocating would leave a key copy
     both += *certificate;
     both += *key;
     wipeBytes(*key);

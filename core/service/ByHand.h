@@ -4,22 +4,22 @@
 #include "core/domain/ClusterFile.h"
 #include "core/platform/Certificates.h"
 
-/// Certificates of products that no program can give them: a person does, with files that are
-/// ready. Also the files of a pair.
+/// For products whose certificates cannot be installed by a program: prepares the files for a
+/// person to install. Also reads and writes the files of a pair.
 namespace quorate::service {
 
 inline constexpr char kByHand[] = "by-hand"; ///< CertificatePair::id
 
-/// What its nodes serve to users, by the little that a cluster file says: on port 443, or where
-/// one of `typed` names the same host.
+/// The pair that the nodes serve to users, inferred from the cluster file alone: on port 443, or at
+/// an endpoint in `typed` with the same host.
 [[nodiscard]] platform::CertificatePair pairByHand(const ClusterFile& file,
                                                    const std::vector<net::TlsEndpoint>& typed);
-/// Writes what `writePair` does, and both in one text, and tells what a person does with them, in
-/// order.
+/// Writes the same files as `writePair`, plus one that holds both key and certificate. Returns the
+/// installation steps in order.
 [[nodiscard]] Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder,
                                                 const QByteArray& chainPem, const Secret& keyPem);
 
-/// Storage "cannot-write". The second: for its owner alone.
+/// Both fail with Storage "cannot-write". A private file is accessible only to its owner.
 [[nodiscard]] Result<void> writeFile(const QString& path, const QByteArray& bytes);
 [[nodiscard]] Result<void> writePrivateFile(const QString& path, const QByteArray& bytes);
 /// The files that `writePair` wrote, as one PEM text.

@@ -6,7 +6,8 @@
 namespace quorate::service {
 namespace {
 
-/// Refused though others of its kind are trusted: no matter of an authority that we do not know.
+/// Rejected although others with the same role are trusted, so we are not just missing the
+/// authority.
 bool isStranger(const Board& board, const certificate::BoardRow& row)
 {
     return certificate::refusalOf(row) != nullptr

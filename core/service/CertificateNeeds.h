@@ -6,9 +6,9 @@
 
 namespace quorate::service {
 
-/// The certificates of a cluster that end soon, each once however many endpoints serve it. An id is
-/// another one at each of kReminderDays, so that it is told again. And those that are not trusted
-/// where others of the cluster are.
+/// One need for each certificate of the cluster that expires soon, however many endpoints serve it.
+/// The id changes at each of kReminderDays, so the alert repeats. Also reports certificates that
+/// are untrusted while others in the cluster are trusted.
 [[nodiscard]] std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
                                                  TimePoint now);
 

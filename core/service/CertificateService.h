@@ -11,11 +11,11 @@
 
 namespace quorate::service {
 
-/// All places that show a certificate, as they were at one moment. Immutable.
+/// All endpoints that serve a certificate, at one point in time. Immutable.
 struct Board {
     std::vector<certificate::BoardRow> rows{}; ///< the most urgent first
-    std::optional<TimePoint> takenAt{};        ///< nullopt: nobody has looked yet
-    int waiting = 0;                           ///< places that have not answered yet
+    std::optional<TimePoint> takenAt{};        ///< nullopt: not scanned yet
+    int waiting = 0;                           ///< endpoints that have not responded yet
     bool operator==(const Board&) const = default;
 };
 using BoardPtr = std::shared_ptr<const Board>;
@@ -33,24 +33,24 @@ public:
     ~CertificateService() override = default;
 
     [[nodiscard]] virtual BoardPtr board() const = 0; ///< never null
-    /// Makes a handshake with every endpoint of all known clusters and with those of `endpoints`.
-    /// Who does not answer delays nobody else: `changed` tells of each part. A second call while
-    /// one is under way shares its answer.
+    /// Performs a handshake with every endpoint of all known clusters and with those in
+    /// `endpoints`. A slow endpoint does not delay the others: `changed` is emitted for partial
+    /// results. A call made during a scan shares that scan's result.
     [[nodiscard]] virtual Async<BoardPtr> look() = 0;
-    /// The same for these alone; `board` stays as it is.
+    /// Like `look`, but only for `request`; does not change `board`.
     [[nodiscard]] virtual Async<BoardPtr> lookAt(BoardRequest request) = 0;
-    /// As service::lookAtServers.
+    /// See service::lookAtServers.
     [[nodiscard]] virtual Async<TrustMembers> lookAtServers(QStringList servers) = 0;
-    /// Typed in by a person, kept in the store; as parseEndpoint reads them.
+    /// Endpoints entered by the user and saved in the store, in the format of parseEndpoint.
     [[nodiscard]] virtual QStringList endpoints() const = 0;
     [[nodiscard]] virtual Result<void> setEndpoints(const QStringList& endpoints) = 0;
-    /// Looks by itself from now on: soon, and then every six hours.
+    /// Starts automatic scans: one soon, then every six hours.
     virtual void watch() = 0;
 
 Q_SIGNALS:
     void changed();
-    /// A certificate of no cluster (certificateNeeds has the others) has come to 30, 14, 7 or 1
-    /// days before its end, or to it: a sentence, once for each.
+    /// A certificate outside any cluster has expired, or expires in 30, 14, 7 or 1 days. Emitted
+    /// once per threshold, with one sentence. certificateNeeds covers cluster certificates.
     void reminded(const QString& text);
 };
 

@@ -11,9 +11,9 @@ namespace {
 
 const QString kEndpointsKey = QStringLiteral("certificates/endpoints");
 const QString kRemindedKey = QStringLiteral("certificates/reminded");
-constexpr Millis kLookEvery = std::chrono::hours(6); ///< a certificate ends on a day, not a minute
+constexpr Millis kLookEvery = std::chrono::hours(6); ///< expiry is a matter of days
 constexpr Millis kWatchEvery = std::chrono::minutes(1);
-constexpr Millis kFirstLookAfter = Seconds(5); ///< our own: the window and the nodes come first
+constexpr Millis kFirstLookAfter = Seconds(5); ///< our own choice: window and nodes come first
 constexpr int kNamedMax = 3;
 
 QString endText(int days)
@@ -112,8 +112,8 @@ void CertificateServiceImpl::watch()
         Qt::SingleShotConnection);
 }
 
-/// Of endpoints that belong to no cluster. Tells of each certificate once for each of kReminderDays
-/// that it has come to, over restarts too.
+/// For endpoints outside any cluster. Reminds once per certificate for each of kReminderDays that
+/// it reaches, even across restarts.
 void CertificateServiceImpl::remind()
 {
     const QJsonObject told =
@@ -124,7 +124,7 @@ void CertificateServiceImpl::remind()
     QStringList fresh;
     int most = certificate::kReminderDays.front();
     for (const certificate::BoardRow& row : m_board->rows) {
-        const bool isOfCluster = !row.place.clusterId.isEmpty(); // certificateNeeds tells of those
+        const bool isOfCluster = !row.place.clusterId.isEmpty(); // covered by certificateNeeds
         const auto reached = row.chain.empty() || isOfCluster
                                  ? std::nullopt
                                  : certificate::reminderOf(row.endsAt, m_context.clock->now());
@@ -145,7 +145,7 @@ void CertificateServiceImpl::remind()
     if (auto saved = m_context.store.setSetting(
             kRemindedKey, QString::fromUtf8(QJsonDocument(now).toJson(QJsonDocument::Compact)));
         !saved) {
-        return; // better later than again and again
+        return; // better to remind late than repeatedly
     }
     const QString first = fresh.mid(0, kNamedMax).join(QStringLiteral(", "));
     Q_EMIT reminded(fresh.size() == 1

@@ -35,7 +35,7 @@ private:
     Context& m_context;
     ClusterRegistry& m_clusters;
     BoardPtr m_board = std::make_shared<const Board>();
-    std::vector<Resolver<BoardPtr>> m_waiting; ///< for the look that is under way
+    std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
     QTimer m_watch;
 };
 

@@ -10,31 +10,31 @@ namespace quorate::service {
 
 struct ClusterStatus;
 
-/// One request of a change. It may be sent again with the same key: whoever has got it does not act
-/// again.
+/// One request of a change. It can be resent with the same key: the receiver will not act twice.
 struct ChangeStep {
-    QString title{};    ///< "Install activation.x-14.1.0.jaw on node-3": for people, and activity
-    QString request{};  ///< what is sent, to be read before: "POST /products → node-3"
-    ActTarget target{}; ///< whom `Platform::follow` is asked about
-    /// Whose vote or service it takes away, and how: the gate is asked right before it is sent.
+    QString title{};    ///< "Install activation.x-14.1.0.jaw on node-3": shown and logged
+    QString request{};  ///< shown in the preview: "POST /products → node-3"
+    ActTarget target{}; ///< passed to `Platform::follow`
+    /// Which node's vote or service the step takes away, and how. The gate is asked right before
+    /// sending.
     std::optional<quorum::GateRequest> leaving{};
-    /// A rule of its own on the fresh status, before the gate; nullopt: it may be sent.
+    /// An extra check on the fresh status, before the gate. Returns nullopt to allow the step.
     std::function<std::optional<Error>(const ClusterStatus& fresh)> refusal{};
-    /// Answers Running with an operation to follow, or Succeeded at once.
+    /// Resolves to Running with an operation to follow, or directly to Succeeded.
     std::function<Async<OperationStatus>(platform::Platform&, platform::IdempotencyKey,
                                          std::stop_token)>
         send{};
-    /// In place of `send`: the platform carries it out, and can tell later whether it was done. So
-    /// it is found again after a crash (store::OpenAct).
+    /// Alternative to `send`: the platform performs the act and can probe it later, so it can be
+    /// recovered after a crash (store::OpenAct).
     std::optional<Act> act{};
-    QString whom{};       ///< "node-2", in words; empty: by `target`
+    QString whom{};       ///< display name, "node-2"; empty: derived from `target`
     bool byHand = false;  ///< a person does it: nothing is sent
     bool canStop = false; ///< at any time: it is done by hand, or the platform stops it
-    Millis limit = std::chrono::minutes(20); ///< for all of the step; a practice cluster's is less
+    Millis limit = std::chrono::minutes(20); ///< timeout of the step; shorter on a practice cluster
 };
 
-/// What a person changes on a cluster in one go: steps one after the other under one lease. The
-/// first that fails ends it; what was done stays. An act on one node is a change of one step.
+/// What a person changes on a cluster in one go: a sequence of steps under one lease. It stops at
+/// the first failure and does not roll back. An act on one node is a change with one step.
 struct Change {
     QString title{};       ///< "Install 2 activation files"
     QString consequence{}; ///< what it does to users, and what cannot be undone
@@ -44,19 +44,19 @@ struct Change {
 
 /// What a change would mean at this moment.
 struct ChangePreview {
-    QString refusal{};           ///< why it may not be sent, with what to do; empty: it may
-    QString sentence{};          ///< the quorum sentence while it lasts
-    QString whatIsSent{};        ///< a line a request
-    bool needsTypedName = false; ///< the cluster's name
+    QString refusal{};           ///< why it is refused, and what to do; empty: allowed
+    QString sentence{};          ///< the quorum sentence during the change
+    QString whatIsSent{};        ///< one line per request
+    bool needsTypedName = false; ///< the operator must type the cluster's name
     bool operator==(const ChangePreview&) const = default;
 };
 
 struct ChangeProgress {
-    QString title{}; ///< of the change
-    QString step{};  ///< of the step at work
-    int done = 0;    ///< steps
+    QString title{}; ///< title of the change
+    QString step{};  ///< title of the current step
+    int done = 0;    ///< completed steps
     int steps = 0;
-    double progress = 0; ///< of the step
+    double progress = 0; ///< within the current step
     QString message{};
     bool ended = false;
     std::optional<Error> error{};

@@ -42,7 +42,7 @@ QString ChangeWords::whom() const
     return !step.whom.isEmpty() ? step.whom : node ? node->value : QStringLiteral("the cluster");
 }
 
-/// Only drains are stopped by a platform.
+/// Drains are the only acts that a platform can stop.
 Error ChangeWords::stoppedError() const
 {
     if (!step.canStop) {
@@ -65,8 +65,8 @@ Error ChangeWords::stoppedError() const
                 : QStringLiteral("Nothing was sent and nothing has to be undone"));
 }
 
-/// Precondition means that nothing at all was sent. What was done before stays, and is not done
-/// again by whoever tries once more.
+/// Precondition must mean that nothing was sent. Completed steps stay done, and a retry does not
+/// repeat them.
 Error ChangeWords::explained(Error error) const
 {
     const bool isOpen = !step.byHand && (hasBegun || isUnanswered);

@@ -5,34 +5,33 @@
 
 namespace quorate::service {
 
-// What an error means for a change (ChangeRun), and how its end is put to a person.
+// Classifies errors for a change (ChangeRun) and words its outcome for the user.
 
 bool isNoAnswer(const Error& error);
 bool isByGap(const Error& error);
-/// No use in looking again: a person must mend it first. Anything else says nothing of the step,
-/// which goes on.
+/// True if further polling is pointless until a person fixes the cause. Other errors say nothing
+/// about the step, which continues.
 bool endsLooking(const Error& error);
-/// Of taking the lease: it may be granted in a moment. Whoever has just lost its leader elects
-/// another.
+/// True if a failure to acquire the lease may be temporary, as during a leader election.
 bool mayPass(const Error& error);
-/// Of taking the lease. Contended is what our own renewal may have changed just then.
+/// For errors from acquiring the lease. Contention does not count: our own renewal may cause it.
 bool isHeldByAnother(const Error& error);
-/// Of what may have been begun, by a program that has gone or before a gap.
+/// The error for a step that may have been started before a gap, or by a process that has exited.
 Error cutShortError();
 
-/// How far a change has come, and the words for ending there.
+/// How far a change got, and the messages for ending at that point.
 struct ChangeWords {
     const Change& change;
     const ChangeStep& step;
     int done = 0; ///< steps before this one
     bool wasSent = false;
-    bool hasBegun = false;     ///< the node has named an operation
-    bool isUnanswered = false; ///< the last request got no certain answer
+    bool hasBegun = false;     ///< the node has returned an operation id
+    bool isUnanswered = false; ///< the last request got no definite response
 
     [[nodiscard]] QString whom() const;
     [[nodiscard]] Error stoppedError() const;
     [[nodiscard]] Error explained(Error error) const;
-    [[nodiscard]] QString endText(const Error& error) const; ///< for the activity
+    [[nodiscard]] QString endText(const Error& error) const; ///< for the activity log
 };
 
 } // namespace quorate::service

@@ -11,11 +11,11 @@
 namespace quorate::service {
 namespace {
 
-constexpr int kSendsMax = 3;                   ///< docs/limits.md (CAU); the same key each time
-constexpr int kLeaseTriesMax = 6;              ///< three seconds of them; our own choice
-constexpr Millis kLookInterval{500};           ///< between two looks at a step; our own choice
-constexpr Millis kReleaseLimit = Seconds(5);   ///< our own; a few short requests
-constexpr Millis kRenewInterval = Seconds(60); ///< a third of the lease's life: docs/limits.md
+constexpr int kSendsMax = 3;                   ///< docs/limits.md, attempts at one step; same key
+constexpr int kLeaseTriesMax = 6;              ///< three seconds in total; our own choice
+constexpr Millis kLookInterval{500};           ///< between polls of a step; our own choice
+constexpr Millis kReleaseLimit = Seconds(5);   ///< our own choice; a few short requests
+constexpr Millis kRenewInterval = Seconds(60); ///< a third of the lease lifetime: docs/limits.md
 
 template <typename Kind>
 bool isAct(const ChangeStep& step)
@@ -76,7 +76,7 @@ Async<OperationStatus> ChangeRun::start()
     return m_resolver.future();
 }
 
-/// Whoever holds the lease already renews it so.
+/// If we already hold the lease, acquiring it renews it.
 void ChangeRun::begin()
 {
     m_awakeSince = m_environment.clock.awakeSince();
@@ -87,11 +87,10 @@ void ChangeRun::begin()
     }
     say(QStringLiteral("Taking the right to change this cluster"), 0);
     if (m_progress.ended) {
-        return; // whoever heard that has stopped it
+        return; // a slot has stopped the change
     }
     m_leaseAsked = true;
-    // Not with our stop token: what was asked for may be granted all the same, and is given back
-    // then.
+    // No stop token: the lease could be granted despite a stop, and must then be released.
     deliver(m_environment.platform.acquireLease(m_environment.leaseOwner, m_change.title, {}), this,
             [this](const Result<platform::Lease>& lease) { onLease(lease); });
 }
@@ -102,7 +101,7 @@ void ChangeRun::onLease(const Result<platform::Lease>& lease)
 {
     m_leaseAsked = false;
     m_leaseHeld = lease || (m_leaseHeld && !isHeldByAnother(lease.error()));
-    if (m_progress.ended) { // stopped meanwhile; without an answer it may be held all the same
+    if (m_progress.ended) { // stopped meanwhile; with no response, we may still hold the lease
         m_leaseHeld = m_leaseHeld || (!lease && isNoAnswer(lease.error()));
         releaseLease();
     } else if (isOutdated()) {
@@ -110,7 +109,7 @@ void ChangeRun::onLease(const Result<platform::Lease>& lease)
     } else if (lease) {
         m_renew.start();
         onHeld();
-    } else if (m_sends > 0 ? !isHeldByAnother(lease.error()) // it may yet be done
+    } else if (m_sends > 0 ? !isHeldByAnother(lease.error()) // the step may still succeed
                            : mayPass(lease.error()) && ++m_leaseTries < kLeaseTriesMax) {
         say(QStringLiteral("Waiting for the right to change this cluster: %1")
                 .arg(lease.error().message),
@@ -139,7 +138,7 @@ void ChangeRun::onHeld()
     }
 }
 
-/// As after a request that got no answer: the node is asked first whether it has done it.
+/// Like a request that got no response: first probe whether the node has done the act.
 void ChangeRun::takeUp(const store::OpenAct& open)
 {
     m_key.value = open.key;
@@ -215,7 +214,7 @@ void ChangeRun::send()
             .arg(words().whom()),
         0);
     if (m_progress.ended) {
-        return; // whoever heard that has stopped it
+        return; // a slot has stopped the change
     }
     if (m_sends++ == 0) {
         m_limit.start(limit());
@@ -266,7 +265,7 @@ void ChangeRun::goOn()
     } else if (step().act && m_sends > 0) {
         probe();
     } else {
-        begin(); // the same key: whoever has got it does not act again
+        begin(); // same key, so the receiver does not act twice
     }
 }
 
@@ -284,7 +283,7 @@ void ChangeRun::onFollowed(const Result<OperationStatus>& answer)
     if (answer) {
         take(*answer);
     } else if (answer.error().kind == ErrorKind::NotFound && step().act) {
-        if (isOutdated()) { // what is done from here ends with a gap, and may be begun anew
+        if (isOutdated()) { // a gap ends locally driven operations; they may be restarted
             m_operation.reset();
             m_unanswered = cutShortError();
         }
@@ -308,7 +307,7 @@ void ChangeRun::take(const OperationStatus& status)
     case OperationStatus::State::Running:
         if (isAct<act::Redeploy>(step()) && status.progress > m_farthest) {
             m_farthest = status.progress;
-            m_limit.start(limit()); // as long as it gets on, no rollout is too long
+            m_limit.start(limit()); // a rollout never times out while it makes progress
         }
         say(status.message, status.progress);
         m_again.start();
@@ -338,7 +337,7 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
         return;
     }
     const ProbeOutcome outcome = answer.value_or(ProbeOutcome::Unknown);
-    // Of one that has failed the same key brings the node's own account.
+    // Resending a failed act with the same key returns the node's own error.
     const bool isNotDone = outcome == ProbeOutcome::NotDone || outcome == ProbeOutcome::Failed;
     if (outcome == ProbeOutcome::Done) {
         stepDone(succeeded(m_operation, QStringLiteral("Done")));
@@ -347,8 +346,8 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
     } else if (m_stopWanted) {
         finish(fail(words().stoppedError()));
     } else if (m_sends < kSendsMax) {
-        // The lease may have run out while nothing came through: another console may hold it by now
-        // and take another node away.
+        // The lease may have expired while the connection was down. Another console may now hold it
+        // and take out another node.
         begin();
     } else if (m_unanswered && !isNoAnswer(*m_unanswered)) {
         finish(fail(*m_unanswered));
@@ -447,17 +446,17 @@ void ChangeRun::finish(Result<OperationStatus> outcome)
         m_progress.error = outcome.error();
         m_progress.message = outcome.error().message;
         static_cast<void>(
-            m_environment.note(words().endText(outcome.error()))); // the first error is told
+            m_environment.note(words().endText(outcome.error()))); // report the original error
         forget();
     }
     m_outcome = std::move(outcome);
     releaseLease();
 }
 
-/// Whoever waits for the end may leave the program then, and must not leave the lease behind.
+/// Releases before reporting the end: the caller may exit then and must not leave the lease behind.
 void ChangeRun::releaseLease()
 {
-    if (m_leaseAsked) { // its answer leads here again; nobody is kept longer than by a release
+    if (m_leaseAsked) { // onLease calls this again; the caller waits at most kReleaseLimit
         QTimer::singleShot(kReleaseLimit, this, [this] { tellOutcome(); });
         return;
     }
@@ -465,8 +464,8 @@ void ChangeRun::releaseLease()
         tellEnd();
         return;
     }
-    // Not with our stop token: it goes out although this object goes. It expires by itself when it
-    // is lost.
+    // No stop token: the request must go out even if this object is destroyed. If it is lost, the
+    // lease expires.
     deliver(retry(kReleaseRetry,
                   [self = QPointer<ChangeRun>(this)] {
                       return self ? self->m_environment.platform.releaseLease(

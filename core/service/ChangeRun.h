@@ -13,50 +13,50 @@
 
 namespace quorate::service {
 
-/// What a change needs of its cluster.
+/// What a change needs from its cluster.
 struct ChangeEnvironment {
     platform::Platform& platform;
     const Clock& clock;
     QString leaseOwner{};
-    double speed = 1; ///< of a practice cluster
-    /// Observes every node; answers the refusal, or nothing when the step may be sent.
+    double speed = 1; ///< a practice cluster's speed
+    /// Observes every node. Resolves to a refusal, or to nullopt if the step may be sent.
     std::function<Async<std::optional<Error>>(const ChangeStep&)> askGate{};
     std::function<std::optional<Observation>(const NodeId&)> lastObservation{};
-    /// Durable when it returns.
+    /// Adds an activity entry, which is durable on return.
     std::function<Result<void>(const QString& text)> note{};
-    /// The same, for whoever comes after a crash.
+    /// Durably records an open act, for crash recovery.
     std::function<Result<void>(const store::OpenAct&)> keep{};
     std::function<void(const ActTarget&)> forget{};
-    /// What was kept of the same act; its program has gone, for we hold the lease by now.
+    /// Finds an earlier record of the same act. Its process is gone, since we now hold the lease.
     std::function<std::optional<store::OpenAct>(const ActTarget&, const Act&)> findOpen{};
 };
 
-/// Carries a change out, be it one act or several steps: lease, then for each step a fresh gate, a
-/// durable entry, the request, and what comes of it. A request without a certain answer is asked
-/// about where the platform can tell (ChangeStep::act), and sent again with the same key only after
-/// the lease and the gate were asked again; so is everything after a gap (Clock::awakeSince). An
-/// act that was cut short by a crash goes on in the same way. Ends by itself, at the latest after
-/// the step's limit.
+/// Carries out a change of one or more steps. It takes the lease; then, for each step, it asks the
+/// gate, writes a durable entry, sends the request and follows the result. If a request gets no
+/// definite response, it is probed where the platform supports that (ChangeStep::act). It is resent
+/// with the same key only after the lease and the gate are checked again. The same applies after a
+/// gap (Clock::awakeSince) and to an act cut short by a crash. Always ends, at the latest when the
+/// step times out.
 class ChangeRun final : public QObject {
     Q_OBJECT
 public:
-    ChangeRun(ChangeEnvironment environment, Change change, QObject* parent); ///< one step at least
+    ChangeRun(ChangeEnvironment environment, Change change, QObject* parent); ///< needs 1+ steps
     ~ChangeRun() override;
 
-    [[nodiscard]] Async<OperationStatus> start(); ///< of the last step
-    /// At once while the step was not sent, or when it can be stopped (ChangeStep::canStop); else
-    /// before the next one. Gives the lease back, also one that is just being taken.
+    [[nodiscard]] Async<OperationStatus> start(); ///< resolves to the last step's status
+    /// Stops at once if the step has not been sent or is stoppable (ChangeStep::canStop), otherwise
+    /// before the next step. Releases the lease, even one that is still being acquired.
     void stop();
     [[nodiscard]] const ChangeProgress& progress() const { return m_progress; }
-    [[nodiscard]] const ChangeStep& step() const; ///< at work, or the last one
+    [[nodiscard]] const ChangeStep& step() const; ///< the current step, or the last one
     [[nodiscard]] TimePoint startedAt() const { return m_startedAt; }
 
 Q_SIGNALS:
     void changed();
-    void ended(); ///< once, when it needs nothing more of the cluster
+    void ended(); ///< emitted once, when the cluster is no longer needed
 
 private:
-    void begin(); ///< the step, or the step anew
+    void begin(); ///< starts or restarts the step
     void onLease(const Result<platform::Lease>& lease);
     void onHeld();
     void takeUp(const store::OpenAct& open);
@@ -73,7 +73,7 @@ private:
     void onProbed(const Result<ProbeOutcome>& answer);
     void stepDone(const OperationStatus& status);
     void onLimit();
-    [[nodiscard]] bool isOutdated() const; ///< what was granted and allowed is of before a gap
+    [[nodiscard]] bool isOutdated() const; ///< the lease and the gate's verdict predate a gap
     [[nodiscard]] Millis limit() const;
     [[nodiscard]] ChangeWords words() const;
     void say(const QString& message, double progress);
@@ -87,23 +87,23 @@ private:
     ChangeProgress m_progress;
     TimePoint m_startedAt;
     Resolver<OperationStatus> m_resolver;
-    std::optional<Result<OperationStatus>> m_outcome; ///< until it is told
+    std::optional<Result<OperationStatus>> m_outcome; ///< held until reported
     std::stop_source m_stop;
     QTimer m_again;
-    QTimer m_limit; ///< of the step
+    QTimer m_limit; ///< step timeout
     QTimer m_renew;
-    TimePoint m_awakeSince{}; ///< when the step was begun
-    // Of the step:
+    TimePoint m_awakeSince{}; ///< Clock::awakeSince at the start of the step
+    // State of the current step:
     platform::IdempotencyKey m_key;
     std::optional<Observation> m_before;
     std::optional<OperationId> m_operation;
-    std::optional<Error> m_unanswered; ///< of the last request without a certain answer
-    bool m_kept = false;               ///< for whoever comes after a crash
-    int m_leaseTries = 0;              ///< that failed before it was sent
+    std::optional<Error> m_unanswered; ///< error of the last request with no definite response
+    bool m_kept = false;               ///< recorded for crash recovery
+    int m_leaseTries = 0;              ///< failed attempts before sending
     int m_sends = 0;
-    double m_farthest = 0; ///< the most progress that was reported
+    double m_farthest = 0; ///< highest progress reported
 
-    bool m_leaseAsked = false; ///< and not answered for yet
+    bool m_leaseAsked = false; ///< a lease request is in flight
     bool m_leaseHeld = false;
     bool m_stopWanted = false;
     bool m_endTold = false;

@@ -18,7 +18,7 @@ namespace {
 
 constexpr Millis kSentLately = std::chrono::minutes(30); ///< our own choice
 
-/// What the cluster's own rules, or its platform, do not let this user do.
+/// Refuses an act that the user's permissions or the platform do not allow.
 std::optional<Error> permissionRefusal(const platform::Capabilities& able, const Act& act)
 {
     if (const auto found = able.forbidden.find(actName(act)); found != able.forbidden.end()) {
@@ -49,7 +49,7 @@ ActProgress progressOf(const ChangeRun& run)
             .canStop = step.canStop};
 }
 
-/// The first thing that a fresh look says against a step.
+/// The first reason to refuse a step, given a fresh status.
 std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& status, TimePoint now,
                                const quorum::Policy& policy)
 {
@@ -82,7 +82,7 @@ QString ClusterActs::nameOf(const NodeId& node) const
     const QString name = record && !record->name.isEmpty() ? record->name : node.value;
     return nodeCalled(*status()->snapshot, name)
                ? name
-               : QStringLiteral("%1 (%2)").arg(name, node.value); // others are called so too
+               : QStringLiteral("%1 (%2)").arg(name, node.value); // the name is ambiguous
 }
 
 bool ClusterActs::isCordoned(const NodeId& node) const
@@ -124,7 +124,7 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
     return preview;
 }
 
-/// What is asked for, the end of the run may bring about itself.
+/// Advice for an act blocked by a run. Cancelling the run may already have the requested effect.
 QString ClusterActs::cureOfRun(const NodeId& node, const Act& act) const
 {
     const bool isBack = std::holds_alternative<act::Resume>(act) && m_context.backByCancel
@@ -181,7 +181,7 @@ Async<OperationStatus> ClusterActs::perform(NodeId node, Act act)
     if (const auto refusal = refusalBeforehand(node, act)) {
         return ready<OperationStatus>(fail(*refusal));
     }
-    // What this user may do decides about the lease too, so it is asked before anything else.
+    // Fetch the user's permissions first, since they also affect the lease.
     return andThen(m_link.platform().prepare({}), [self = QPointer(this), node, act](bool) {
         if (!self) {
             return ready<OperationStatus>(fail(cancelledError()));
@@ -276,7 +276,7 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
     for (const ChangeStep& step : change.steps) {
         sent.append(step.request);
         if (step.leaving
-            && std::exchange(isFirst, false)) { // the others stand as this one leaves them
+            && std::exchange(isFirst, false)) { // later steps depend on this one's result
             const auto gate = quorum::decideLeave(*status()->snapshot, m_context.clock->now(),
                                                   *step.leaving, m_link.policy());
             preview.sentence = gate.sentence;
@@ -311,7 +311,7 @@ Async<int> ClusterActs::carryOut(Change change)
     });
 }
 
-/// `kind`: "act" or "change", in the lease's owner.
+/// `kind` is "act" or "change"; it becomes part of the lease owner's name.
 ChangeRun* ClusterActs::newRun(const QString& kind, Change change)
 {
     const QString id = QUuid::createUuid().toString(QUuid::Id128).left(8);
@@ -376,7 +376,7 @@ Async<std::optional<Error>> ClusterActs::askGate(const ChangeStep& step)
     return andThen(m_service.refresh(),
                    [this, step](const StatusPtr& fresh) -> Result<std::optional<Error>> {
                        m_link.adoptSettings();
-                       if (m_link.profile().readOnly) { // since it was ordered
+                       if (m_link.profile().readOnly) { // set after the change was requested
                            return std::optional(readOnlyError());
                        }
                        if (auto refusal = tlsRefusal(fresh->snapshot->nodes)) {
@@ -406,8 +406,8 @@ std::optional<store::OpenAct> ClusterActs::findOpen(const NodeId& node, const Ac
     return found == open->end() ? std::nullopt : std::optional(*found);
 }
 
-/// Who is at work on an act holds the lease; the program of any other has gone. Its node is asked
-/// what came of it; a person is, where it was not done.
+/// A process working on an act holds the lease, so any other open act was cut short. Probes each
+/// one; those that are not done are left for the operator.
 void ClusterActs::lookForCutShort(const std::optional<platform::Lease>& lease)
 {
     m_cutShort = m_context.store.acts()
@@ -435,7 +435,7 @@ void ClusterActs::lookForCutShort(const std::optional<platform::Lease>& lease)
 void ClusterActs::settle(const store::OpenAct& open)
 {
     if (isAtWork() || std::erase(m_cutShort, open) == 0) {
-        return; // it may have been taken up meanwhile
+        return; // it may have been resumed meanwhile
     }
     auto done = m_context.store.acts().forgetAct(open.cluster, open.node).and_then([&] {
         return m_context.store.log().addActivity(

@@ -8,8 +8,8 @@ namespace quorate::service {
 
 class ChangeRun;
 
-/// The single acts and changes of one cluster: refuses them or starts them, and finds those that
-/// were cut short. Their progress is told by the signals of `service`.
+/// Starts or refuses the single acts and changes of one cluster, and finds those that were cut
+/// short. Reports progress through the signals of `service`.
 class ClusterActs final : public QObject {
     Q_OBJECT
 public:
@@ -34,7 +34,7 @@ public:
     void lookForCutShort(const std::optional<platform::Lease>& lease);
 
 Q_SIGNALS:
-    void settled(); ///< one that was cut short has turned out to be done
+    void settled(); ///< an act that was cut short turned out to be done
 
 private:
     [[nodiscard]] StatusPtr status() const { return m_service.status(); }
@@ -46,7 +46,7 @@ private:
     [[nodiscard]] Async<int> startChange(Change change);
     [[nodiscard]] Async<OperationStatus> performPrepared(const NodeId& node, const Act& act);
     [[nodiscard]] QString nameOf(const NodeId& node) const;
-    [[nodiscard]] bool isCordoned(const NodeId& node) const; ///< as it said last
+    [[nodiscard]] bool isCordoned(const NodeId& node) const; ///< as last reported
     void onActEnded(ChangeRun* act);
     [[nodiscard]] std::optional<store::OpenAct> findOpen(const NodeId& node, const Act& act) const;
     void settle(const store::OpenAct& open);

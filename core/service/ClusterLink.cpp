@@ -13,9 +13,9 @@ namespace quorate::service {
 
 namespace {
 
-constexpr Millis kRightsAfter{100}; ///< after the first look: lets who wanted only that go
+constexpr Millis kRightsAfter{100}; ///< after the first poll; lets one-shot callers exit first
 
-/// While nobody answers, the nodes are searched for again after this. Our own choice.
+/// Pause between node searches while no node responds. Our own choice.
 constexpr Millis kSearchPause{60'000};
 
 } // namespace
@@ -27,7 +27,7 @@ ClusterLink::ClusterLink(Context& context, store::ClusterProfile profile,
     , m_isAtWork(std::move(isAtWork))
 {
     makePolls();
-    // Not at once: who makes us may have the access data, and a keychain takes longer than a look.
+    // Deferred: the caller may supply credentials, and the keychain is slower than a poll.
     QMetaObject::invokeMethod(
         this,
         [this] {
@@ -72,7 +72,7 @@ void ClusterLink::reconnect(store::ClusterProfile profile, const Account& accoun
     findEtcd(std::move(changed));
 }
 
-/// Answers when it is known with what, if anything, this cluster is signed in to.
+/// Resolves when the account lookup has finished, successfully or not.
 Async<bool> ClusterLink::signInTried()
 {
     if (!m_lookingForAccount) {
@@ -116,7 +116,7 @@ std::optional<Async<bool>> ClusterLink::searchNodes()
     return m_nodeSearch;
 }
 
-/// What is taken here must be given back here, and whoever waits for it looks here.
+/// A lease must be released in the namespace where it was acquired, and others wait for it there.
 std::optional<Error> ClusterLink::leaseMoveRefusal() const
 {
     const QString present = m_platform.capabilities().leaseNamespace;
@@ -139,7 +139,7 @@ std::optional<Error> ClusterLink::leaseMoveRefusal() const
     return std::nullopt;
 }
 
-/// Another process may have chosen another place; both must look into the same one.
+/// Another process may have changed the lease namespace; both must use the same one.
 void ClusterLink::adoptLeaseNamespace()
 {
     if (platform::accessOf(m_profile.file.platform).checkLeaseNamespace == nullptr) {
@@ -159,8 +159,7 @@ void ClusterLink::adoptLeaseNamespace()
     Q_EMIT changed();
 }
 
-/// Another process may have been told what this cluster is for, that it is not to be changed, or
-/// whom to believe.
+/// Another process may have changed the cluster's environment, read-only mode or trust.
 void ClusterLink::adoptSettings()
 {
     const auto stored = m_context.store.clusters().profile(m_profile.id);
@@ -178,8 +177,8 @@ void ClusterLink::adoptSettings()
     followTrust(stored->file);
 }
 
-/// Changes what is stored, not what was known here: another program may have changed the rest, for
-/// example whom the cluster trusts, or removed the cluster.
+/// Edits the stored profile, not our cached copy: another process may have changed other fields,
+/// such as trust, or removed the cluster.
 Result<void> ClusterLink::changeProfile(const std::function<void(store::ClusterProfile&)>& change)
 {
     auto stored = m_context.store.clusters().profile(m_profile.id);
@@ -244,7 +243,7 @@ void ClusterLink::findPassword()
             });
 }
 
-/// The keychain is asked only where it holds something: each question takes its time.
+/// Reads the keychain only if it has an entry, because each read is slow.
 void ClusterLink::findEtcd(Account account)
 {
     m_etcdError.reset();
@@ -293,7 +292,7 @@ void ClusterLink::makePolls()
     connect(m_polls.get(), &NodePolls::changed, this, &ClusterLink::changed);
 }
 
-/// Not while anything is under way: it goes by the nodes that it began with.
+/// Never while work is in progress: it relies on the nodes it started with.
 bool ClusterLink::shouldSearchNodes()
 {
     const QString change = nodeChange(m_polls->records());
@@ -324,7 +323,7 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
             QStringLiteral("The cluster has other nodes than before: %1")
                 .arg(names.join(QStringLiteral(", "))));
     }
-    if (!kept) { // they are found again the next time
+    if (!kept) { // the nodes will be rediscovered next time
         qWarning("%s", qUtf8Printable(describe(kept.error())));
     }
     makePolls();
@@ -334,7 +333,7 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
     return true;
 }
 
-/// What is under way goes on with those whom it began with.
+/// Work in progress keeps the trust it started with.
 void ClusterLink::followTrust(const ClusterFile& stored)
 {
     ClusterFile& known = m_profile.file;
@@ -351,7 +350,7 @@ void ClusterLink::followTrust(const ClusterFile& stored)
     }
 }
 
-/// Of a cluster that an earlier version connected it is not known yet.
+/// A cluster connected by an earlier version has no stored ownId yet.
 void ClusterLink::learnOwnId()
 {
     const QString ownId = m_platform.capabilities().clusterId;
@@ -364,8 +363,8 @@ void ClusterLink::learnOwnId()
     }
 }
 
-/// What this user may do is asked when the nodes have answered: who only wants to see them need not
-/// wait for it.
+/// Fetches the user's permissions after the nodes respond, so callers that only want the status
+/// need not wait.
 void ClusterLink::askRightsLater()
 {
     deliver(m_polls->pollAll(), this, [this](const Result<bool>&) {

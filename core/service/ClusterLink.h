@@ -11,13 +11,14 @@
 
 namespace quorate::service {
 
-/// How one cluster is reached: its stored profile, the account, and the platform and polls made
-/// from them. Follows what other processes change in the store. Finds the password when made.
+/// The connection to one cluster: its stored profile, its account, and the platform and polls built
+/// from them. Picks up changes that other processes make in the store. Looks up the password on
+/// construction.
 class ClusterLink final : public QObject {
     Q_OBJECT
 public:
-    /// `isAtWork`: an act or a change is under way, so that nodes, trust and the lease's place must
-    /// stay.
+    /// `isAtWork`: an act or change is in progress, so the nodes, trust and lease namespace must
+    /// not change.
     ClusterLink(Context& context, store::ClusterProfile profile, std::function<bool()> isAtWork);
     ~ClusterLink() override;
 
@@ -33,16 +34,16 @@ public:
     [[nodiscard]] NodePolls* polls() const
     {
         return m_polls.get();
-    } ///< new when the nodes are others
+    } ///< replaced when the node list changes
 
     void setForeground(bool foreground);
-    void onPrepared(); ///< the platform has asked what this user may do
+    void onPrepared(); ///< the platform has fetched the user's permissions
     void etcdIsKept() { m_profile.keepsEtcd = true; }
     void reconnect(store::ClusterProfile profile, const Account& account);
     [[nodiscard]] Async<bool> signInTried();
     void setAccount(const Account& account);
-    /// Looks for the nodes of a cluster whose known ones have gone; true: others are known now.
-    /// nullopt: there is no reason to.
+    /// Rediscovers the cluster's nodes when the known ones are gone. Resolves to true if the list
+    /// changed. Returns nullopt if no search is needed.
     std::optional<Async<bool>> searchNodes();
     [[nodiscard]] std::optional<Error> leaseMoveRefusal() const;
     void adoptLeaseNamespace();
@@ -77,11 +78,11 @@ private:
     std::optional<Error> m_accountError;
     std::optional<Error> m_etcdError;
     std::optional<Async<bool>> m_nodeSearch; ///< under way
-    QString m_nodeChange;                    ///< why nodes were searched for last
+    QString m_nodeChange;                    ///< the reason for the last node search
     TimePoint m_searchedAt{};
     bool m_lookingForAccount = true; ///< until the first account is set
-    bool m_accountGiven = false;     ///< by who connected: the keychain is not asked for it
-    bool m_rightsKnown = false;      ///< the platform was asked what this user may do
+    bool m_accountGiven = false;     ///< supplied by the caller, so the keychain is skipped
+    bool m_rightsKnown = false;      ///< the user's permissions have been fetched
     bool m_foreground = true;
 };
 

@@ -6,16 +6,16 @@
 
 namespace quorate::service {
 
-/// What connecting needs before it can go on; answered by a person (dialog) or by options (command
-/// line).
+/// What a connection attempt needs in order to continue. It is supplied in a dialog or by
+/// command-line options.
 struct ConnectOutcome {
     enum class Need { Nothing, Trust, Password } need = Need::Nothing;
     std::optional<ClusterId> cluster{}; ///< set when connected
-    /// Need::Trust: what each host:port served; or, with the reason "trust-widened", who would be
-    /// trusted because of the cluster file.
+    /// For Need::Trust: the certificate each host:port served or, with the reason "trust-widened",
+    /// the certificates that the cluster file would make trusted.
     std::vector<net::CertificateInfo> certificates{};
-    std::vector<QString> hostPorts{}; ///< parallel to certificates; of a file "authority of lab"
-    /// Why a person is needed; also set when connected but the password could not be kept.
+    std::vector<QString> hostPorts{}; ///< parallel to certificates; from a file: "authority of lab"
+    /// Why input is needed. Also set if connecting succeeded but the password could not be saved.
     std::optional<Error> reason{};
 };
 
@@ -23,15 +23,15 @@ struct ConnectRequest {
     ClusterFile file;
     QString user;
     std::shared_ptr<Secret>
-        password; ///< null: a practice cluster's own credentials file, then what the open cluster
-                  ///< signs this user in with, then the keychain, then ask
+        password; ///< null: try a practice cluster's credentials file, this user's password in the
+                  ///< open cluster, and the keychain; then ask
     bool remember = true;
     std::vector<QByteArray>
         acceptFingerprints; ///< SHA-256 of certificates that the person has just accepted
     QString acceptedBy;
-    QString leaseNamespace{}; ///< empty: as it was, of a new cluster the platform's own choice
-    std::shared_ptr<Secret> etcd{};   ///< sealed (platform::Opening); null: as it was
-    std::optional<ClusterId> known{}; ///< connects this one once more: `file` is its own
+    QString leaseNamespace{}; ///< empty: unchanged, or the platform's default for a new cluster
+    std::shared_ptr<Secret> etcd{};   ///< sealed (platform::Opening); null: unchanged
+    std::optional<ClusterId> known{}; ///< the cluster to reconnect; `file` is its cluster file
 };
 
 /// All clusters of this installation.
@@ -42,12 +42,12 @@ public:
     ~ClusterRegistry() override = default;
     [[nodiscard]] virtual std::vector<ClusterId> clusters() const = 0; ///< in the operator's order
     [[nodiscard]] virtual ClusterService* service(const ClusterId& id) = 0; ///< null when unknown
-    /// Tries the nodes; nothing is stored until it succeeds. A file of one node without an id
-    /// (ClusterFile::ofAddress) is completed from what that node says of its cluster.
+    /// Tries the nodes; nothing is stored until it succeeds. A file with a single node and no id
+    /// (ClusterFile::ofAddress) is completed from what that node reports about its cluster.
     [[nodiscard]] virtual Async<ConnectOutcome> connectCluster(ConnectRequest request) = 0;
-    /// Gives a cluster that was connected before its access data anew, without asking any node;
-    /// nullopt when there is none at this address with this name, platform and CA. For callers that
-    /// bring the access data each time. Without `etcd` the keychain's is used, when there is one.
+    /// Gives new credentials to a previously connected cluster without contacting any node. Returns
+    /// nullopt if no cluster matches the address, name, platform and CA. For callers that supply
+    /// credentials every time. If `etcd` is null, the keychain's entry is used, if any.
     [[nodiscard]] virtual std::optional<ClusterId> reuse(const ClusterFile& file,
                                                          const QString& user,
                                                          std::shared_ptr<const Secret> password,
@@ -58,8 +58,8 @@ public:
 Q_SIGNALS:
     void clustersChanged();
     void statusChanged(quorate::ClusterId id);
-    /// For something outside of this program, longer than two seconds: a sentence; empty: it is
-    /// over.
+    /// A wait for something external has lasted over two seconds. `what` is a sentence, or empty
+    /// when the wait is over.
     void waiting(const QString& what);
 };
 

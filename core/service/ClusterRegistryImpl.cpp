@@ -100,7 +100,7 @@ Async<ConnectOutcome> ClusterRegistryImpl::connectCluster(ConnectRequest request
     return out.future();
 }
 
-/// What the running service of the same cluster signs this user in with; empty when there is none.
+/// This user's account in the cluster's running service; empty if there is none.
 Account ClusterRegistryImpl::accountInUse(const ConnectRequest& request) const
 {
     const auto running = m_services.find(request.known.value_or(clusterIdOf(request.file)));
@@ -130,7 +130,7 @@ std::vector<store::ClusterProfile> ClusterRegistryImpl::profiles() const
     return list;
 }
 
-/// Null: a new one.
+/// Returns null for a new cluster.
 const store::ClusterProfile* ClusterRegistryImpl::knownAs(const ConnectRequest& request,
                                                           store::ClusterProfile& found) const
 {
@@ -158,7 +158,7 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
     profile.server = flow.connected().server;
     profile.ownId = flow.connected().ownId;
     const store::ClusterProfile* before = knownAs(request, profile);
-    if (before) { // some are recognised only when they have answered
+    if (before) { // some clusters are recognised only after they respond
         if (auto question = flow.trustQuestion(before->file)) {
             out.resolve(*std::move(question));
             return;
@@ -170,14 +170,14 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
     profile.readOnly = factsOf(profile.file.platform).isReadOnlyAtFirst;
     profile.leaseNamespace = flow.connected().leaseNamespace;
     if (before) {
-        profile.file.environment = before->file.environment; // the operator's word, not a file's
+        profile.file.environment = before->file.environment; // the operator's choice wins
         profile.readOnly = before->readOnly;
         profile.reserve = before->reserve;
         profile.keepsEtcd = before->keepsEtcd;
         const QString kept =
             m_context.store.clusters().leaseNamespace(profile.id).value_or(QString());
         if (!kept.isEmpty() || !request.leaseNamespace.isEmpty()) {
-            profile.leaseNamespace = kept; // `finish` moves to another one
+            profile.leaseNamespace = kept; // `finish` switches the namespace
         }
     }
     if (auto kept = keep(flow, profile); !kept) {
@@ -200,7 +200,7 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
     finish(request, flow.connected(), *outcome, out);
 }
 
-/// What a kept secret or a moved lease leaves to be told.
+/// Saves the secrets, moves the lease if requested, and reports any problem with either.
 void ClusterRegistryImpl::finish(const ConnectRequest& request, const Connected& connected,
                                  const ConnectOutcome& outcome, const Resolver<ConnectOutcome>& out)
 {
@@ -209,8 +209,7 @@ void ClusterRegistryImpl::finish(const ConnectRequest& request, const Connected&
             [this, request, outcome, out, id](const Result<bool>& written) {
                 ConnectOutcome told = outcome;
                 if (!written) {
-                    told.reason =
-                        written.error(); // connected all the same; it will be asked again next time
+                    told.reason = written.error(); // still connected; we prompt again next time
                 }
                 ClusterService* cluster = service(id);
                 if (request.leaseNamespace.isEmpty() || cluster == nullptr) {
@@ -244,7 +243,7 @@ Async<bool> ClusterRegistryImpl::keepSecrets(const ClusterId& id, const ConnectR
     });
 }
 
-/// A store that goes with the process is not worth asking again.
+/// Skips a non-persistent secret store, which would be empty at the next start.
 Async<bool> ClusterRegistryImpl::keepEtcd(const ClusterId& id, const Secret& etcd)
 {
     if (!m_context.secrets.isLasting()) {
@@ -312,7 +311,7 @@ std::optional<ClusterId> ClusterRegistryImpl::reuse(const ClusterFile& file, con
     }
     const ClusterId id = known->id;
     auto* found = static_cast<ClusterServiceImpl*>(service(id));
-    if (etcd) { // best effort: who gives it each time has it without a keychain too
+    if (etcd) { // best effort: a caller that always supplies it needs no keychain
         deliver(keepEtcd(id, *etcd), this, [](const Result<bool>&) {});
     }
     found->reconnect(found->profile(),
@@ -341,11 +340,10 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     }
     const auto running = m_services.find(id);
     if (running != m_services.end()) {
-        running->second.release()->deleteLater(); // a window may just be looking at it
+        running->second.release()->deleteLater(); // a window may still be using it
         m_services.erase(running);
     }
-    // Best effort: a keychain that is locked or absent keeps nothing that this program would use
-    // again.
+    // Best effort: anything left in a locked or missing keychain is never used again.
     deliver(m_context.secrets.remove(secretKeyOf(id)), this, [](const Result<bool>&) {});
     if (profile.keepsEtcd) {
         deliver(m_context.secrets.remove(etcdKeyOf(id)), this, [](const Result<bool>&) {});

@@ -13,7 +13,7 @@ class ClusterServiceImpl;
 class ConnectFlow;
 struct Connected;
 
-/// Clusters of the store. A cluster is polled from the first time that its service is asked for.
+/// The clusters in the store. Polling of a cluster starts when its service is first requested.
 class ClusterRegistryImpl final : public ClusterRegistry {
     Q_OBJECT
 public:
@@ -33,7 +33,7 @@ public:
 
 private:
     explicit ClusterRegistryImpl(Context& context);
-    [[nodiscard]] std::vector<store::ClusterProfile> profiles() const; ///< as they are now
+    [[nodiscard]] std::vector<store::ClusterProfile> profiles() const; ///< current values
     [[nodiscard]] const store::ClusterProfile* knownAs(const ConnectRequest& request,
                                                        store::ClusterProfile& found) const;
     [[nodiscard]] Account accountInUse(const ConnectRequest& request) const;

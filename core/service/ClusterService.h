@@ -22,7 +22,7 @@ enum class ConnectionState {
     NeedsTrust
 };
 
-/// What windows show of one cluster; immutable, complete, timestamped.
+/// What the windows show about one cluster; immutable, complete, timestamped.
 struct ClusterStatus {
     ClusterIdentity identity;
     SnapshotPtr snapshot;          ///< never null
@@ -34,28 +34,28 @@ struct ClusterStatus {
         connectionError; ///< the one that matters most: trust, password, then transport
     QString user;
     bool readOnly = false;
-    bool practice = false; ///< by the word of its nodes, not only of its file
+    bool practice = false; ///< confirmed by the nodes, not just claimed by the cluster file
     double speed = 1;
     std::vector<store::HistoryPoint> history; ///< last 24 h, oldest first
     std::optional<platform::Lease> lease;
-    QString leaseNamespace{}; ///< where the lease is kept; empty: there is but one place for it
-    bool asksEtcd = false;    ///< with a certificate for etcd itself
+    QString leaseNamespace{}; ///< where the lease is kept; empty: the platform has no choice
+    bool asksEtcd = false;    ///< etcd is queried directly, with its own certificate
     std::optional<Error>
-        etcdError{}; ///< why etcd is not asked though a certificate for it was given once
+        etcdError{}; ///< why etcd is not queried although a certificate was supplied
     bool operator==(const ClusterStatus&) const = default;
 };
 using StatusPtr = std::shared_ptr<const ClusterStatus>;
 
-/// One act on one node, from "what would it mean" to its end.
+/// What one act on one node would mean.
 struct ActPreview {
-    quorum::GateVerdict gate;    ///< verdict Yes for acts that take nobody away
+    quorum::GateVerdict gate;    ///< Yes for acts that take no node out
     QString title;               ///< "Reboot node-2"
     QString consequence;         ///< what will be sent, and what it does to users
     bool needsTypedName = false; ///< destructive, and on production
     bool byHand =
         false; ///< a person does it on the node; Quorate sends nothing and watches until it is done
     bool canStop =
-        false; ///< `stopWaiting` ends it: what is done by hand, and what the platform stops
+        false; ///< `stopWaiting` works: the act is done by hand, or the platform can stop it
     bool operator==(const ActPreview&) const = default;
 };
 struct ActProgress {
@@ -79,41 +79,40 @@ public:
     using QObject::QObject;
     ~ClusterService() override = default;
     [[nodiscard]] virtual StatusPtr status() const = 0;
-    /// What connects it, to connect it once more; as a cluster file it holds no secret.
+    /// The data needed to reconnect. Like any cluster file, it holds no secret.
     [[nodiscard]] virtual ClusterFile clusterFile() const = 0;
     [[nodiscard]] virtual platform::Platform& platform() = 0;
     virtual void setForeground(bool foreground) = 0;
-    /// Observes every node now; answers when all have answered or failed.
+    /// Observes every node now; resolves when all have responded or failed.
     [[nodiscard]] virtual Async<StatusPtr> refresh() = 0;
-    /// Judged on the present status; drain, resume, reboot, shutdown, start/stop service.
+    /// Based on the current status. For drain, resume, reboot, shutdown and start/stop service.
     [[nodiscard]] virtual ActPreview preview(const NodeId& node, const Act& act) const = 0;
-    /// Observes afresh, asks the gate, journals to the activity, sends, follows to the end.
-    /// Precondition error
-    /// ("gate-refused", "read-only", "run-active", "lease-held") when not allowed: then nothing was
-    /// sent. Conflict "gate-refused" or "lease-held" when it got no clear answer and may not be
-    /// sent again.
+    /// Refreshes the status, asks the gate, logs to the activity, sends the act and follows it to
+    /// the end. Precondition ("gate-refused", "read-only", "run-active", "lease-held") means
+    /// nothing was sent. Conflict ("gate-refused", "lease-held") means the request got no clear
+    /// response and must not be resent.
     [[nodiscard]] virtual Async<OperationStatus> perform(NodeId node, Act act) = 0;
     [[nodiscard]] virtual std::vector<ActProgress> activeActs() const = 0;
-    /// Stops waiting for what a person does on the node, or stops an act that can be stopped; its
-    /// `perform` answers Cancelled. What was done until then stays. False when there is no such
-    /// act: what was sent to a node cannot be taken back.
+    /// Stops waiting for an act done by hand, or stops a stoppable act; its `perform` fails with
+    /// Cancelled. Nothing is rolled back. Returns false if there is no such act: other requests
+    /// cannot be recalled once sent.
     [[nodiscard]] virtual bool stopWaiting(const NodeId& node)
     {
         Q_UNUSED(node)
         return false;
     }
-    /// Acts whose program ended before they did, and which the cluster does not say are done. The
-    /// same act on the same node goes on with them: what was begun is asked about, not done again.
+    /// Acts that were cut short and that the cluster does not report as done. Performing the same
+    /// act on the same node resumes it: work already started is probed, not repeated.
     [[nodiscard]] virtual std::vector<store::OpenAct> cutShort() const { return {}; }
-    /// Judged on the present status; nothing is sent.
+    /// Based on the current status; nothing is sent.
     [[nodiscard]] virtual ChangePreview previewChange(const Change& change) const
     {
         Q_UNUSED(change)
         return {};
     }
-    /// Takes the lease, and carries out the steps in order, each behind the gate where it takes
-    /// somebody away, each in the activity. Answers how many were done. Errors as of `perform`;
-    /// their cure says which steps were done before.
+    /// Takes the lease and carries out the steps in order. Each is logged to the activity, and must
+    /// pass the gate if it takes a node out. Resolves to the number of completed steps. Fails like
+    /// `perform`; the error's cure says which steps were completed.
     [[nodiscard]] virtual Async<int> carryOut(Change change)
     {
         Q_UNUSED(change)
@@ -121,19 +120,19 @@ public:
     }
     /// Ends the change that is under way before its next step. False when there is none.
     [[nodiscard]] virtual bool stopChange() { return false; }
-    /// Kept, also for other programs; an error when it could not be, and then it is as before.
+    /// Saved, so other processes see it too. If saving fails, the setting is unchanged.
     [[nodiscard]] virtual Result<void> setReadOnly(bool readOnly) = 0;
-    /// What the cluster is for, as the operator says; kept, and in the activity.
+    /// Sets what the cluster is used for. Saved, and logged to the activity.
     [[nodiscard]] virtual Result<void> setEnvironment(Environment environment)
     {
         Q_UNUSED(environment)
         return {};
     }
-    /// Where the lease is kept from now on. Validation "bad-namespace"; Precondition "run-active",
-    /// "act-active" or "lease-held" while somebody may hold the lease in the present place; errors
-    /// of reading it there.
+    /// Changes where the lease is kept. Errors: Validation "bad-namespace"; Precondition
+    /// "run-active", "act-active" or "lease-held" while the lease may be held in the current
+    /// namespace; any error from reading the lease there.
     [[nodiscard]] virtual Async<bool> setLeaseNamespace(QString nameSpace) = 0;
-    /// Answers NeedsPassword; kept in the keychain when `remember`.
+    /// The response to NeedsPassword. With `remember`, saves the password in the keychain.
     [[nodiscard]] virtual Async<bool> signIn(QString user, Secret password, bool remember) = 0;
 
 Q_SIGNALS:

@@ -11,10 +11,10 @@
 namespace quorate::service {
 namespace {
 
-constexpr Millis kTick = Seconds(1); ///< ages and grace times move without an answer
+constexpr Millis kTick = Seconds(1); ///< ages and grace times advance without responses
 constexpr Millis kTickUnseen =
-    Seconds(2); ///< in the background only grace times are of interest; within 3 s
-constexpr Millis kPublishDelay{20};            ///< answers that arrive together are shown together
+    Seconds(2);                     ///< in the background only grace times matter; shown within 3 s
+constexpr Millis kPublishDelay{20}; ///< answers that arrive together are shown together
 constexpr Millis kLeaseInterval = Seconds(10); ///< our own choice; a lease lives 180 s
 constexpr Millis kHistoryInterval = std::chrono::minutes(5);
 constexpr Millis kHistoryShown = std::chrono::hours(24);
@@ -38,16 +38,16 @@ ClusterServiceImpl::ClusterServiceImpl(Context& context, store::ClusterProfile p
     m_leaseTimer.setTimerType(Qt::VeryCoarseTimer);
     connect(&m_publishSoon, &QTimer::timeout, this, &ClusterServiceImpl::publish);
     connect(&m_tick, &QTimer::timeout, this, [this] {
-        if (!m_link.polls()->isAnswerNear()) { // which is published anyway
+        if (!m_link.polls()->isAnswerNear()) { // a response triggers a publish anyway
             publish();
         }
     });
     connect(&m_leaseTimer, &QTimer::timeout, this, &ClusterServiceImpl::readLease);
-    // Whoever waits for the answer goes on first.
+    // Queued, so that the caller waiting for the result runs first.
     connect(&m_link.platform(), &PlatformHandle::leaseMoved, this, &ClusterServiceImpl::readLease,
             Qt::QueuedConnection);
 
-    // A history that cannot be read is no reason not to watch; what fails to be written is told.
+    // An unreadable history must not stop monitoring; failed writes are reported.
     if (auto points = m_context.store.log().history(m_link.profile().id,
                                                     m_context.clock->now() - kHistoryShown)) {
         m_history = *std::move(points);
@@ -91,12 +91,12 @@ Async<StatusPtr> ClusterServiceImpl::refreshReady()
     };
     const NodePolls* asked = m_link.polls();
     deliver(m_link.polls()->pollAll(), this, [this, out, again, asked](const Result<bool>& polled) {
-        if (!polled) { // others are asked now
+        if (!polled) { // the polls were replaced
             again();
             return;
         }
         const auto show = [this, out, again, asked] {
-            if (asked != m_link.polls()) { // other nodes took their place meanwhile
+            if (asked != m_link.polls()) { // the node list changed meanwhile
                 again();
                 return;
             }
@@ -117,7 +117,7 @@ Async<StatusPtr> ClusterServiceImpl::refreshReady()
 void ClusterServiceImpl::publishSoon()
 {
     if (!m_link.polls()->isAnyUnderWay()) {
-        m_publishSoon.start(0); // the last of them
+        m_publishSoon.start(0); // that was the last response
     } else if (!m_publishSoon.isActive()) {
         m_publishSoon.start(kPublishDelay);
     }
@@ -126,7 +126,7 @@ void ClusterServiceImpl::publishSoon()
 void ClusterServiceImpl::publish()
 {
     m_publishSoon.stop();
-    m_tick.start(); // from now on again
+    m_tick.start(); // restart the interval
     const TimePoint now = m_context.clock->now();
     auto status = std::make_shared<ClusterStatus>();
     status->snapshot = makeSnapshot(now);
@@ -194,7 +194,7 @@ std::optional<Error> ClusterServiceImpl::worstError() const
             worst = record.error;
         }
     }
-    // Why there is no password says more than that there is none.
+    // Prefer the error that explains why the password is missing.
     if (worst && worst->kind == ErrorKind::Unauthorized && m_link.accountError()) {
         worst->message = m_link.accountError()->message;
         worst->code = m_link.accountError()->code;
@@ -319,7 +319,7 @@ Async<bool> ClusterServiceImpl::setLeaseNamespace(QString nameSpace)
     if (auto refusal = m_link.leaseMoveRefusal()) {
         return ready<bool>(fail(*std::move(refusal)));
     }
-    // Only after a look is it known that somebody is signed in.
+    // Refresh first: only then do we know that we are signed in.
     return andThen(refresh(), [self = QPointer(this), nameSpace](const StatusPtr&) {
         return self ? self->moveLease(nameSpace) : ready<bool>(fail(cancelledError()));
     });
@@ -331,7 +331,7 @@ Async<bool> ClusterServiceImpl::moveLease(const QString& nameSpace)
     Resolver<bool> out;
     deliver(m_link.platform().readLease({}), this,
             [this, out, present, nameSpace](const Result<std::optional<platform::Lease>>& held) {
-                // Who may not even look there has never held anything there.
+                // A user who may not read the lease there has never held it.
                 if (!held && held.error().kind != ErrorKind::Forbidden) {
                     out.resolve(fail(held.error().withContext(
                         QStringLiteral("who holds the lease in the namespace \"%1\" is not known")
@@ -347,7 +347,7 @@ Async<bool> ClusterServiceImpl::moveLease(const QString& nameSpace)
                         QStringLiteral("Wait until it is given back")));
                     return;
                 }
-                if (auto refusal = m_link.leaseMoveRefusal()) { // the look took its time
+                if (auto refusal = m_link.leaseMoveRefusal()) { // recheck: the read took time
                     out.resolve(fail(*std::move(refusal)));
                     return;
                 }

@@ -7,7 +7,7 @@
 
 namespace quorate::service {
 
-/// One connected cluster; see ClusterService. Finds its password when made, polls from then on.
+/// One connected cluster; see ClusterService. Looks up its password on construction, then polls.
 class ClusterServiceImpl final : public ClusterService {
     Q_OBJECT
 public:
@@ -53,15 +53,15 @@ public:
     [[nodiscard]] Async<bool> signIn(QString user, Secret password, bool remember) override;
 
     [[nodiscard]] const store::ClusterProfile& profile() const { return m_link.profile(); }
-    /// What it signs in with; without a password until one was found.
+    /// The account in use; has no password until one is found.
     [[nodiscard]] const Account& account() const { return m_link.account(); }
-    /// After the profile, a pin or the password was changed by connecting again. An account without
-    /// etcd's certificate leaves that as it is.
+    /// Call after reconnecting has changed the profile, a pin or the password. If `account` has no
+    /// etcd certificate, the current one stays.
     void reconnect(store::ClusterProfile profile, const Account& account)
     {
         m_link.reconnect(std::move(profile), account);
     }
-    void etcdIsKept() { m_link.etcdIsKept(); } ///< the keychain has what it was given
+    void etcdIsKept() { m_link.etcdIsKept(); } ///< the etcd secret is now in the keychain
 
 private:
     [[nodiscard]] Async<bool> moveLease(const QString& nameSpace);
@@ -81,7 +81,7 @@ private:
     QTimer m_tick;
     QTimer m_publishSoon;
     QTimer m_leaseTimer;
-    // Last, so that they end first: whoever hears of their end may still ask for the status.
+    // Declared last so they are destroyed first: the callbacks this triggers may read the status.
     ClusterLink m_link;
     ClusterActs m_acts;
 };

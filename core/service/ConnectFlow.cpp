@@ -13,12 +13,11 @@
 namespace quorate::service {
 namespace {
 
-constexpr int kRoundsMax =
-    4; ///< trust, address completed, trust of the further nodes, once to spare
+constexpr int kRoundsMax = 4; ///< trust, address lookup, trust of the other nodes, one spare
 
 bool isChanged(const Error& error) { return error.code == QLatin1String("certificate-changed"); }
 
-/// A person may decide about it, also when a pinned one has changed.
+/// True if the operator may accept the certificate: it is unknown, or differs from the pin.
 bool isWorthAsking(const Error& error)
 {
     return error.code == QLatin1String("certificate-unknown") || isChanged(error);
@@ -60,7 +59,7 @@ Async<ConnectOutcome> ConnectFlow::start()
     return m_resolver.future();
 }
 
-/// With the file as it was given, and again with what a node has made of an address.
+/// Runs with the original file, and again once a bare address has been expanded to a full file.
 void ConnectFlow::begin()
 {
     if (!mayTrust()) {
@@ -78,8 +77,8 @@ void ConnectFlow::begin()
     reachAll();
 }
 
-/// A file for a cluster that is known may come from anybody: whom it adds to those that are trusted
-/// is asked before anything else. False when that, or an error, has ended the attempt.
+/// A file for a known cluster could come from anyone, so any trust it adds must be confirmed first.
+/// Returns false if that question or an error ended the attempt.
 bool ConnectFlow::mayTrust()
 {
     const auto profiles = m_context.store.clusters().profiles();
@@ -109,7 +108,7 @@ std::optional<ConnectOutcome> ConnectFlow::trustQuestion(const ClusterFile& know
     TrustChange change = adoptTrust(known, m_connected.file, m_context.clock->now());
     std::vector<QByteArray> accepted = m_request.acceptFingerprints;
     if (known.practice && m_connected.file.practice
-        && known.environment == Environment::Practice) { // made anew, on the same ports
+        && known.environment == Environment::Practice) { // recreated on the same ports
         if (auto own = readPracticeCredentials(m_connected.file)) {
             accepted.insert(accepted.end(), own->authors.begin(), own->authors.end());
         }
@@ -133,7 +132,7 @@ std::optional<ConnectOutcome> ConnectFlow::trustQuestion(const ClusterFile& know
 void ConnectFlow::addPin(const store::PinnedCertificate& pin)
 {
     m_trust.pins[pin.hostPort] = pin.sha256;
-    m_trustBefore.pins.emplace(pin.hostPort, pin.sha256); // one that was there stays
+    m_trustBefore.pins.emplace(pin.hostPort, pin.sha256); // keeps an existing pin
 }
 
 void ConnectFlow::reachAll()
@@ -181,8 +180,7 @@ void ConnectFlow::judgeCertificates()
         if (!error) {
             anybody = true;
         } else if (error->kind == ErrorKind::Tls && !isWorthAsking(*error)) {
-            finish(fail(
-                *error)); // expired, another name, broken: nothing a person should wave through
+            finish(fail(*error)); // expired, wrong name or broken: the user must not override these
             return;
         } else if (error->kind == ErrorKind::Tls) {
             toFetch.push_back(index);
@@ -236,7 +234,7 @@ void ConnectFlow::onFetched(std::size_t index, Result<QList<QSslCertificate>> ch
             const Error& error = *m_reached[index].error;
             m_needsTrust.certificates.push_back(info);
             m_needsTrust.hostPorts.push_back(hostPort);
-            if (!m_needsTrust.reason || isChanged(error)) { // the worse one speaks
+            if (!m_needsTrust.reason || isChanged(error)) { // report the worse error
                 m_needsTrust.reason = error.withContext(nameOf(index));
             }
         }
@@ -279,7 +277,7 @@ void ConnectFlow::findAccount()
                         .password = knownPassword(),
                         .trustMark = m_known.trustMark,
                         .isKept = m_known.isKept && !m_request.password};
-    // A practice cluster that was made anew has another password in its file.
+    // A recreated practice cluster has a new password in its file.
     if (m_request.password || (known.password && !m_connected.file.practice)) {
         useAccount(known);
         return;
@@ -329,7 +327,7 @@ void ConnectFlow::lookUp()
     deliver(m_context.lookUp(platformRequest()), this, [this](Result<ClusterFile> file) {
         if (file && file->nodes.size() >= 1) {
             m_connected.file = *std::move(file);
-            begin(); // the further nodes have certificates of their own
+            begin(); // the other nodes have their own certificates
         } else if (file) {
             finish(fail(ErrorKind::Protocol, QStringLiteral("no-members"),
                         QStringLiteral("The node names no members of its cluster")));
@@ -369,7 +367,7 @@ void ConnectFlow::signIn()
 void ConnectFlow::onObserved(Result<Observation> answer)
 {
     m_isSandbox = m_isSandbox && (!answer || answer->self.sandbox);
-    // Who has let us begin a list of thousands of nodes has let us in.
+    // If the server began listing its nodes (maybe thousands), the sign-in worked.
     if (answer || answer.error().code == QLatin1String("no-node-list")) {
         m_signedIn = true;
     } else if (!m_error || answer.error().kind == ErrorKind::Unauthorized) {
@@ -381,7 +379,7 @@ void ConnectFlow::onObserved(Result<Observation> answer)
     if (m_signedIn) {
         m_connected.trustMark = trustMarkOf(m_trust, m_connected.file);
         if (!m_isSandbox && m_connected.file.environment == Environment::Practice) {
-            m_connected.file.environment = Environment::Untagged; // a person may say so, no file
+            m_connected.file.environment = Environment::Untagged; // only the operator may set it
         }
         askWhoItIs();
     } else if (m_error->kind == ErrorKind::Unauthorized) {
@@ -391,7 +389,7 @@ void ConnectFlow::onObserved(Result<Observation> answer)
     }
 }
 
-/// Not every cluster, and not every user, can tell: then it is known by its addresses.
+/// The id is not available on every cluster or to every user; the addresses are the fallback.
 void ConnectFlow::askWhoItIs()
 {
     deliver(m_platform->prepare(m_stop.get_token()), this, [this](const Result<bool>&) {

@@ -9,33 +9,33 @@
 
 namespace quorate::service {
 
-/// What a successful connection leaves to be stored.
+/// What to store after a successful connection.
 struct Connected {
     ClusterFile file{};
     Account account{};
     std::vector<store::PinnedCertificate> pins{};
-    QStringList trustNotes{}; ///< for the activity: whom the cluster trusts other than before
+    QStringList trustNotes{}; ///< changes of trust, for the activity log
     QByteArray trustMark{};
-    QString leaseNamespace{}; ///< the wanted one, or the platform's own choice
-    QString server{};         ///< the address alone that it began with; empty: a whole file
-    QString ownId{};          ///< what the cluster itself is known by; may be empty
+    QString leaseNamespace{}; ///< as requested, or the platform's default
+    QString server{};         ///< the bare address we started from; empty: a full file
+    QString ownId{};          ///< the id that the cluster reports; may be empty
 };
 
-/// One attempt to connect: is there anybody, are they trusted, who signs in, does a node answer.
-/// Stores nothing. Ends in an outcome that needs a person, in an error, or in `connected` (then the
-/// outcome's Need is Nothing).
+/// One connection attempt: reaches the nodes, checks trust, finds the account and signs in. Stores
+/// nothing. Ends with an outcome that needs user input, with an error, or with `connected` filled
+/// in (Need::Nothing).
 class ConnectFlow final : public QObject {
     Q_OBJECT
 public:
-    /// `known`: what is in use for this cluster already. It is taken for what the request does not
-    /// bring; nothing of it is written anywhere.
+    /// `known`: the account already in use for this cluster. It fills in what the request lacks and
+    /// is never saved.
     ConnectFlow(Context& context, ConnectRequest request, Account known, QObject* parent);
     ~ConnectFlow() override;
 
     [[nodiscard]] Async<ConnectOutcome> start();
     [[nodiscard]] const Connected& connected() const { return m_connected; }
-    /// What a person has to accept before the connected file may take the place of `known`;
-    /// nullopt: nothing. What the file leaves out is taken from `known`.
+    /// What the operator must accept before the new file may replace `known`; nullopt if nothing.
+    /// Fields missing from the file are taken from `known`.
     [[nodiscard]] std::optional<ConnectOutcome> trustQuestion(const ClusterFile& known);
 
 private:
@@ -56,7 +56,7 @@ private:
     void afterFetching();
     void findAccount();
     void useAccount(Account account);
-    [[nodiscard]] secret::SecretPtr knownPassword() const; ///< before anybody was asked for it
+    [[nodiscard]] secret::SecretPtr knownPassword() const; ///< available without prompting
     [[nodiscard]] secret::SecretPtr etcd() const;
     [[nodiscard]] PlatformRequest platformRequest() const;
     void lookUp();
@@ -72,17 +72,17 @@ private:
     Account m_known;
     Connected m_connected;
     net::TrustPolicy m_trust;
-    /// The same, but with the pins that accepted ones take the place of: what was kept under these
-    /// goes on with the renewed certificate of the same node.
+    /// Like m_trust, but keeps the pins that newly accepted ones replace. A password saved under
+    /// the old pins thus stays usable when a node's certificate is renewed.
     net::TrustPolicy m_trustBefore;
     std::vector<Reached> m_reached; ///< parallel to the nodes of the file
     ConnectOutcome m_needsTrust;
-    std::size_t m_open = 0; ///< answers that are still to come
+    std::size_t m_open = 0; ///< pending responses
     int m_rounds = 0;
     bool m_signedIn = false;
-    bool m_isSandbox = true; ///< by the word of every node that has answered
+    bool m_isSandbox = true; ///< according to every node that has responded
     bool m_done = false;
-    std::optional<Error> m_error; ///< of the sign-in; the worst so far
+    std::optional<Error> m_error; ///< the worst sign-in error so far
     std::unique_ptr<platform::Platform> m_platform;
     std::stop_source m_stop;
     Resolver<ConnectOutcome> m_resolver;

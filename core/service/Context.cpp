@@ -8,7 +8,7 @@ namespace {
 
 using platform::Registration;
 
-/// Only a file of a newer version can name one that is not there.
+/// Only a file from a newer version can name an unknown platform.
 Error unknownPlatform(const QString& name)
 {
     return makeError(

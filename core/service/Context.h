@@ -27,24 +27,24 @@ struct Context {
     std::function<Async<bool>(const ReachRequest&)> reach{};
     std::function<Async<QList<QSslCertificate>>(const ReachRequest&)> fetchCertificates{};
     std::function<Async<ClusterFile>(const PlatformRequest&)> lookUp{};
-    QString userName{}; ///< who acts
-    QString hostName{}; ///< where from; for leases
+    QString userName{}; ///< the acting user
+    QString hostName{}; ///< this computer's name, for leases
     QString home{};
     Millis pollForeground{Seconds(2)};            ///< docs/limits.md, k9s
     std::shared_ptr<const ReportMaker> reports{}; ///< null: no reports
-    /// Told what outside of this program is waited for, once that takes longer than two seconds;
-    /// and nothing when it is over.
+    /// Called with a description once a wait for something external exceeds two seconds, and with
+    /// an empty string when the wait is over.
     std::function<void(const QString& what)> sayWaiting{};
-    /// Is a run of this cluster not ended? Set by the run service.
+    /// Whether the cluster has an unfinished run. Set by the run service.
     std::function<bool(const ClusterId&)> hasActiveRun{};
-    /// The node that comes back when the run of this cluster is cancelled. Asked only
-    /// while `hasActiveRun` says yes. Set by the run service.
+    /// The node that comes back if the cluster's run is cancelled. Called only while `hasActiveRun`
+    /// is true. Set by the run service.
     std::function<std::optional<NodeId>(const ClusterId&)> backByCancel{};
 
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }
 };
 
-/// Lets a context reach the clusters of every platform. What these make lives below `root`.
+/// Connects a context to all platforms. The objects they create are owned by `root`.
 void usePlatforms(Context& context, QObject* root);
 
 } // namespace quorate::service

@@ -10,7 +10,7 @@ namespace {
 
 using Kind = platform::NodeDoor::Kind;
 
-/// Of "host:port", as snapshots have it.
+/// The host part of a snapshot's "host:port".
 QString hostOf(const NodeRecord& record)
 {
     return record.address.left(record.address.lastIndexOf(QLatin1Char(':')));
@@ -26,7 +26,7 @@ QUrl urlOf(const platform::NodeDoor& door, const QString& host)
     return url;
 }
 
-/// What runs `ssh` in a window of its own, in the order in which it is looked for.
+/// Commands that run `ssh` in its own window, in order of preference.
 std::vector<QStringList> terminals(const QUrl& url)
 {
 #if defined(Q_OS_MACOS)
@@ -35,7 +35,7 @@ std::vector<QStringList> terminals(const QUrl& url)
 #elif defined(Q_OS_WIN)
     Q_UNUSED(url)
     return {{QStringLiteral("wt"), QStringLiteral("ssh")},
-            {QStringLiteral("ssh")}}; // which gets a console of its own
+            {QStringLiteral("ssh")}}; // plain ssh gets its own console
 #else
     Q_UNUSED(url)
     return {{QStringLiteral("x-terminal-emulator"), QStringLiteral("-e"), QStringLiteral("ssh")},
@@ -59,7 +59,7 @@ std::vector<Door> doorsOf(ClusterService& cluster, const NodeId& node)
 {
     const StatusPtr status = cluster.status();
     const NodeRecord* record = status->snapshot->node(node);
-    if (record == nullptr || record->address.isEmpty()) { // a member that nobody asks
+    if (record == nullptr || record->address.isEmpty()) { // a member that we do not poll
         return {};
     }
     const QString host = hostOf(*record);

@@ -16,16 +16,16 @@ struct Door {
     bool operator==(const Door&) const = default;
 };
 
-/// What leads on from this node, in the order of NodeDoor::Kind. Web pages and shells are on the
-/// host that this console itself connects to, never on one that somebody else names; and a page
-/// only where that host has proved who it is.
+/// The node's doors, in the order of NodeDoor::Kind. Web pages and shells always use the host that
+/// this console connects to, never one named by someone else. A page is offered only if that host
+/// has proved its identity.
 [[nodiscard]] std::vector<Door> doorsOf(ClusterService& cluster, const NodeId& node);
 
-/// A host name or an IP address, and nothing that a program could take for an option.
+/// True for a host name or IP address that cannot be mistaken for a command-line option.
 [[nodiscard]] bool isPlainHost(const QString& host);
 
-/// Opens a terminal of this desktop with SSH in it: a program and its arguments, which no shell
-/// reads. `isThere`: whether this computer has a program. Empty: there is no terminal.
+/// The program and arguments that open SSH in a desktop terminal, to be run without a shell. Empty
+/// if there is no terminal. `isThere` checks whether a program is installed.
 [[nodiscard]] QStringList shellCommand(const QUrl& url,
                                        const std::function<bool(const QString&)>& isThere);
 

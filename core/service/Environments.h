@@ -7,10 +7,10 @@
 
 namespace quorate::service {
 
-/// What a cluster may be said to be for, in the order in which it is asked.
+/// The environments that an operator can choose, in display order.
 const std::vector<Environment>& environmentChoices();
 QString displayName(Environment environment); ///< "Production"
-/// Until it is known what a cluster is for, it counts as production.
+/// A cluster counts as production until its environment is set.
 bool countsAsProduction(Environment environment);
 
 } // namespace quorate::service

@@ -46,7 +46,7 @@ QString formerKeyOf(const ClusterId& cluster, const QString& pair)
     return out;
 }
 
-/// Whoever is to serve it is named, also when he does not answer.
+/// Every endpoint that should serve the pair, to be listed even if it does not respond.
 std::vector<platform::CertificateSite> allOf(const CertificatePair& pair)
 {
     std::vector<platform::CertificateSite> sites = pair.sites;
@@ -68,7 +68,7 @@ ExchangeServiceImpl::ExchangeServiceImpl(Context& context, ClusterRegistry& clus
     , m_requests(requests)
 {}
 
-/// Of a platform that can do it; what it may do is asked before.
+/// Calls the platform's certificate interface, if it has one. Fetches permissions first.
 template <typename T, typename Call>
 Async<T> ExchangeServiceImpl::ask(const ClusterId& cluster, Call call)
 {
@@ -214,7 +214,7 @@ void ExchangeServiceImpl::judge(const ExchangeWish& wish, const CertificatePair&
     ExchangePreview preview{.candidate = wish.candidate, .pair = pair};
     preview.rehearsal = certificate::rehearse(*wish.candidate, input, m_context.clock->now());
     preview.isByHand = pair.id == QLatin1String(kByHand);
-    if (!preview.isByHand) { // else nothing is sent
+    if (!preview.isByHand) { // by hand, nothing is sent
         preview.refusal = refusalOf(wish.cluster);
     }
     if (preview.isByHand || preview.refusal || !preview.rehearsal.isGood()) {
@@ -271,7 +271,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
 Async<ExchangeProgress> ExchangeServiceImpl::letDoByHand(const ExchangeWish& wish,
                                                          const ExchangePreview& preview)
 {
-    constexpr qsizetype kShort = 8; // tells the certificates of one console apart
+    constexpr qsizetype kShort = 8; // enough to tell one console's certificates apart
     const Certificate& leaf = preview.rehearsal.chain.front();
     const QString own = m_context.home + QStringLiteral("/certificate-")
                         + QString::fromLatin1(leaf.sha256.toHex().left(kShort));
@@ -291,8 +291,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::letDoByHand(const ExchangeWish& wis
                  : ready<ExchangeProgress>(fail(steps.error()));
 }
 
-/// Not when the new one is in use already: applied once more, it would take the place of the
-/// former.
+/// Skipped if the new pair is already in use: a second apply would overwrite the saved old pair.
 Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QString& pair,
                                             const Certificate& next)
 {
@@ -302,7 +301,7 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
     return andThen(
         ask<SecretPtr>(cluster, [pair](Certificates& of) { return of.readPair(pair, {}); }),
         [self, cluster, pair, folder, next](const SecretPtr& former) -> Async<bool> {
-            if (!former || !self) { // the cluster keeps it
+            if (!former || !self) { // the cluster keeps the old pair itself
                 return ready<bool>(self ? Result<bool>(true) : fail(cancelledError()));
             }
             const Bundle bundle = certificate::readBundle(former->reveal());
@@ -353,7 +352,7 @@ Async<bool> ExchangeServiceImpl::send(const ClusterId& cluster, CertificateExcha
             out.resolve(sent);
             return;
         }
-        // Who waits for the end may leave the program then, and must not leave the lease behind.
+        // Release first: the caller may exit on the result and must not leave the lease behind.
         quorate::detail::onAnswer<bool>(now->platform().releaseLease(owner, {}),
                                         [out, sent](const Result<bool>&) { out.resolve(sent); });
     };
@@ -425,7 +424,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
     return andThen(
         findPair(cluster, pair), [self, cluster, keepFolder](const CertificatePair& found) {
             const auto refusal = self ? self->refusalOf(cluster) : cancelledError();
-            if (refusal) { // what this user may do is known only now
+            if (refusal) { // the user's permissions are known only now
                 return ready<ExchangeProgress>(fail(*refusal));
             }
             auto former = found.keepsFormer ? ready<SecretPtr>(SecretPtr())
@@ -470,7 +469,7 @@ void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)
 
 void ExchangeServiceImpl::note(const ClusterId& cluster, const QString& text)
 {
-    // What was sent is sent, whether or not it can be written down.
+    // The request has been sent, whether or not logging succeeds.
     (void)m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
                                             text);
 }

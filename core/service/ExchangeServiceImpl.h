@@ -35,7 +35,7 @@ private:
                                          const certificate::Certificate& next);
     [[nodiscard]] Async<SecretPtr> readFormer(const ClusterId& cluster, const QString& pair,
                                               const QString& folder);
-    /// Under the lease, so that two consoles do not do it at once.
+    /// Holds the lease, so that two consoles cannot send at the same time.
     [[nodiscard]] Async<bool> send(const ClusterId& cluster,
                                    platform::CertificateExchange exchange);
     [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,

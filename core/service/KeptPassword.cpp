@@ -11,7 +11,7 @@
 namespace quorate::service {
 namespace {
 
-constexpr char kFormat[] = "quorate-password/1 "; ///< then the mark, a line end, and the password
+constexpr char kFormat[] = "quorate-password/1 "; ///< then the mark, a newline and the password
 constexpr Millis kPatience{2000};
 const QString kMarked = QStringLiteral("old-passwords-marked");
 
@@ -83,7 +83,7 @@ Result<void> markOldPasswords(store::Store& store,
     for (const store::ClusterProfile& profile : profiles) {
         const auto trust = trustPolicyOf(store, profile.file);
         if (!trust) {
-            continue; // whom it trusts cannot be told: the password is asked for again
+            continue; // trust is unknown, so the user must enter the password again
         }
         const QByteArray mark = trustMarkOf(*trust, profile.file);
         if (auto kept = store.setSetting(oldMarkKey(profile.id), QString::fromLatin1(mark));

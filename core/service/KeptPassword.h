@@ -8,27 +8,27 @@
 
 namespace quorate::service {
 
-/// Names those by whom the nodes of a cluster are believed: its authorities, and the pins of its
-/// nodes. A password that was given under one mark is never sent under another.
+/// Identifies what a cluster's nodes are verified against: its authorities and the nodes' pins. A
+/// password entered under one mark is never sent under another.
 QByteArray trustMarkOf(const net::TrustPolicy& trust, const ClusterFile& file);
 
-/// A password as the keychain keeps it: with the mark under which it was given.
+/// Encodes a password for the keychain, together with the mark it was entered under.
 Secret sealPassword(const QByteArray& mark, const Secret& password);
 struct KeptPassword {
-    QByteArray mark{}; ///< empty: kept by a version that wrote none
+    QByteArray mark{}; ///< empty: saved by a version without marks
     secret::SecretPtr password{};
 };
 KeptPassword openPassword(const secret::SecretPtr& kept);
 
-/// The answer of a keychain that is to keep something, or after 2 s the Storage error
-/// "keychain-slow": who is signed in need not wait until somebody unlocks it. It may still keep it.
+/// The result of a keychain write, or Storage "keychain-slow" after 2 s, so that a signed-in user
+/// need not wait for the keychain to be unlocked. The write may still succeed later.
 [[nodiscard]] Async<bool> keptInTime(Async<bool> written, QObject* context);
 
-/// Passwords without a mark belong to the trust that their clusters had when a version with marks
-/// first opened this store. Remembers it, once.
+/// Passwords without a mark are bound to the trust their clusters had when a version with marks
+/// first opened this store. Records that trust, once.
 [[nodiscard]] Result<void> markOldPasswords(store::Store& store,
                                             const std::vector<store::ClusterProfile>& profiles);
-/// Empty when nothing was kept for this cluster without a mark.
+/// The mark recorded by markOldPasswords; empty if there is none for this cluster.
 QByteArray oldPasswordMark(store::Store& store, const ClusterId& id);
 
 } // namespace quorate::service

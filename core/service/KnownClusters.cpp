@@ -14,7 +14,7 @@ using store::ClusterProfile;
 
 bool tellsItsId(const ClusterProfile& profile) { return factsOf(profile.file.platform).tellsItsId; }
 
-/// Whether the profile is known to answer at this address, by whatever name it was connected.
+/// Whether the cluster is known to respond at this address, however it was first connected.
 bool answersAt(const ClusterProfile& profile, const QString& address)
 {
     return !address.isEmpty()
@@ -31,8 +31,8 @@ bool sharesNode(const ClusterProfile& one, const ClusterProfile& other)
     });
 }
 
-/// As far as can be told without its own id. A cluster that a file or an earlier version connected
-/// has no server: it is known by its nodes, whose addresses another site may have, too.
+/// A best guess without the cluster's own id. A cluster connected from a file or by an earlier
+/// version has no `server`. It is matched by its node addresses, which another site may also use.
 bool isAtSamePlace(const ClusterProfile& known, const ClusterProfile& found)
 {
     const bool hasSameNodes = known.id == clusterIdOf(found.file);
@@ -50,7 +50,7 @@ bool isSame(const ClusterProfile& known, const ClusterProfile& found)
         return isAtSamePlace(known, found);
     }
     if (!known.ownId.isEmpty() && !found.ownId.isEmpty()) {
-        // A copy of a cluster has its id, too, but neither its nodes nor its address.
+        // A clone of a cluster has the same id, but different nodes and a different address.
         return known.ownId == found.ownId
                && (isAtSamePlace(known, found) || sharesNode(known, found));
     }

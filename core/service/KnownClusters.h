@@ -5,19 +5,19 @@
 
 #include <vector>
 
-/// Which cluster is which. A name, an authority and even addresses may be those of several
-/// clusters: a cluster is known by its own id, and where it tells none by where it answers. Pure.
+/// Tells clusters apart. Several clusters may share a name, an authority and even addresses, so a
+/// cluster is identified by its own id or, if it reports none, by its address. Pure.
 namespace quorate::service {
 
-/// An address as it is kept and compared: "https://10.0.0.1:6443/k8s".
+/// An address in the form used to store and compare it: "https://10.0.0.1:6443/k8s".
 [[nodiscard]] QString serverText(const QUrl& address);
 
-/// The known cluster that `found` is, which was asked just now; null: it is a new one. Its `id` is
-/// not looked at.
+/// The known cluster that matches `found`, which was just contacted; null if it is new. Ignores
+/// `found.id`.
 [[nodiscard]] const store::ClusterProfile* knownAs(const std::vector<store::ClusterProfile>& known,
                                                    const store::ClusterProfile& found);
 
-/// The known cluster that `found` seems to be before anybody has answered; null: none.
+/// The likely match for `found` before any node has responded; null if there is none.
 [[nodiscard]] const store::ClusterProfile* meantBy(const std::vector<store::ClusterProfile>& known,
                                                    const store::ClusterProfile& found);
 
@@ -25,13 +25,13 @@ namespace quorate::service {
 [[nodiscard]] ClusterId freeId(const std::vector<store::ClusterProfile>& known,
                                const store::ClusterProfile& found);
 
-/// The known cluster that access data (`file` has their server as the only node) lead to, without
-/// asking anybody; null: none, or it cannot be told without.
+/// The known cluster that a set of credentials points to (`file` has their server as its only
+/// node). Null if there is none, or if that cannot be decided without contacting it.
 [[nodiscard]] const store::ClusterProfile*
 reachedBy(const std::vector<store::ClusterProfile>& known, const ClusterFile& file);
 
-/// The cluster that a person calls `reference`: its id, or its name. Null: none. Validation
-/// "several-clusters" names those that are called so.
+/// Finds a cluster by id or name; null if there is none. An ambiguous name fails with Validation
+/// "several-clusters", which lists the matches.
 [[nodiscard]] Result<const store::ClusterProfile*>
 called(const std::vector<store::ClusterProfile>& known, const QString& reference);
 

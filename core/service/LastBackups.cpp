@@ -25,7 +25,7 @@ void LastBackups::keepUp()
     for (const ClusterId& id : m_clusters.clusters()) {
         ClusterService* cluster = m_clusters.service(id);
         const Known& known = m_known[id];
-        // Who is not signed in yet offers nothing; that is no question, so it costs nothing.
+        // A platform offers nothing before sign-in. This check is local, so it is cheap.
         if (cluster != nullptr && !known.isAsking
             && (!known.askedAt || now - *known.askedAt >= kAskEvery)
             && cluster->platform().offered<platform::KeptBackups>()) {

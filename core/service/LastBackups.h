@@ -8,18 +8,18 @@
 
 namespace quorate::service {
 
-/// What backups each cluster has, for pages that show several. Asks only while somebody calls
-/// `keepUp`. Lives on the GUI thread.
+/// Caches each cluster's list of backups, for pages that show several clusters. Sends requests only
+/// when `keepUp` is called. Lives on the GUI thread.
 class LastBackups final : public QObject {
     Q_OBJECT
 public:
-    /// `home`: where copies lie on this computer.
+    /// `home`: where local copies are stored.
     LastBackups(ClusterRegistry& clusters, const Clock& clock, QString home,
                 QObject* parent = nullptr);
-    /// Asks those whose time has come.
+    /// Refreshes the clusters that are due.
     void keepUp();
-    /// Null: it keeps none, or has not answered yet. The latest answer stays when the next one
-    /// fails.
+    /// Null if the cluster keeps no backups or has not responded yet. A failed refresh keeps the
+    /// last result.
     [[nodiscard]] const std::vector<product::Backup>* of(const ClusterId& cluster) const;
 
 Q_SIGNALS:

@@ -10,13 +10,14 @@ namespace quorate::service {
 
 namespace {
 
-/// The life of a lease: no longer can one remain. Source: docs/limits.md.
+/// The longest that a lease can linger. Source: docs/limits.md.
 constexpr Millis kLeaseLife = Seconds(180);
 
-/// Whether `owner` had the lease and it was given back; an error when that cannot be told.
+/// Releases the lease if `owner` holds it, and resolves to whether it did. Fails if that is
+/// unknown.
 Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
 {
-    // Only after a look is it known that somebody is signed in.
+    // Refresh first: only then do we know that we are signed in.
     const QPointer<ClusterService> asked(&service);
     auto lease = andThen(
         service.refresh(), [asked](const StatusPtr&) -> Async<std::optional<platform::Lease>> {
@@ -36,7 +37,7 @@ Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
 
 } // namespace
 
-/// No lease outlives its run for longer than it lives by itself.
+/// A lease cannot outlast its run by more than kLeaseLife.
 bool LeftLeases::mayHaveLeftLease(const Entry& entry) const
 {
     const bool ended = entry.row.ended && entry.view && entry.view->endedAt;
@@ -45,7 +46,7 @@ bool LeftLeases::mayHaveLeftLease(const Entry& entry) const
            && !m_book.isOurs(entry.row.id) && !m_book.isDrivenElsewhere(entry.row.id);
 }
 
-/// A cluster that could not answer is asked again with the next call.
+/// A cluster that fails to respond is retried on the next call.
 void LeftLeases::askForLeftLease(const Entry& entry, ClusterService& service)
 {
     const RunId id = entry.row.id;
@@ -75,7 +76,7 @@ void LeftLeases::tellLeases()
     }
 }
 
-/// Who asks while clusters are being asked waits for those answers too.
+/// A caller also waits for requests that are already in flight.
 Async<int> LeftLeases::release()
 {
     for (const Entry& entry : m_book.entries()) {

@@ -8,7 +8,7 @@
 
 namespace quorate::service {
 
-/// Gives back the leases of runs that ended without doing so.
+/// Releases leases that ended runs left behind.
 class LeftLeases final : public QObject {
 public:
     LeftLeases(Context& context, ClusterRegistry& registry, RunBook& book)
@@ -16,7 +16,7 @@ public:
         , m_registry(registry)
         , m_book(book)
     {}
-    [[nodiscard]] Async<int> release(); ///< how many were given back
+    [[nodiscard]] Async<int> release(); ///< resolves to the number released
     void markReleased(const RunId& id) { m_released.insert(id); }
 
 private:
@@ -28,10 +28,10 @@ private:
     Context& m_context;
     ClusterRegistry& m_registry;
     RunBook& m_book;
-    std::set<RunId> m_released;      ///< ended runs whose lease is known to be given back
-    std::set<RunId> m_askedForLease; ///< ended runs whose cluster is being asked for it
+    std::set<RunId> m_released;      ///< ended runs whose lease is known to be released
+    std::set<RunId> m_askedForLease; ///< ended runs whose lease is being checked
     std::vector<Resolver<int>> m_awaitingLeases;
-    int m_leasesGivenBack = 0; ///< since nobody was awaiting
+    int m_leasesGivenBack = 0; ///< since the last result was reported
 };
 
 } // namespace quorate::service

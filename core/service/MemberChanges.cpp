@@ -12,7 +12,7 @@ QString memberName(const ClusterStatus& status, const NodeId& id)
     return record == nullptr || record->name.isEmpty() ? id.value : record->name;
 }
 
-/// The forecast of what is left to do, on what a fresh look has found.
+/// Checks the forecast for the remaining steps against a fresh status.
 std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const MemberWish& wish)
 {
     return [wish](const ClusterStatus& fresh) -> std::optional<Error> {
@@ -26,7 +26,7 @@ std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const Member
     };
 }
 
-/// Judged by the whole wish: nobody is removed for a newcomer who cannot join.
+/// Checks the whole change, so that no member is removed for a newcomer that cannot join.
 ChangeStep removeMemberStep(const MemberWish& wish, const QString& name, ClusterService& cluster)
 {
     const NodeId id = *wish.leaving;
@@ -77,7 +77,7 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
         lines.append(QStringLiteral("%1: %2").arg(moment.when, moment.sentence));
     }
     for (const quorum::MemberCheck& check : forecastOf(wish, status).checks) {
-        if (check.verdict == quorum::Verdict::Unknown) { // what a person has to weigh
+        if (check.verdict == quorum::Verdict::Unknown) { // for the operator to judge
             lines.append(check.text + QLatin1Char('.'));
         }
     }

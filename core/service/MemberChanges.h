@@ -6,18 +6,17 @@
 
 namespace quorate::service {
 
-/// What is to become of the members: one leaves, one joins, or the second takes the place of the
-/// first.
+/// A membership change: one node leaves, one joins, or the newcomer replaces the one that leaves.
 struct MemberWish {
     std::optional<NodeId> leaving{};
     std::optional<quorum::Candidate> newcomer{};
 };
 
-/// As the cluster stands in `status`.
+/// Based on the cluster's state in `status`.
 [[nodiscard]] quorum::MemberForecast forecastOf(const MemberWish& wish,
                                                 const ClusterStatus& status);
-/// Removes first, then joins. Before each step the forecast is made anew on a fresh look, and its
-/// refusal ends the change: what was done until then is a whole cluster, with other members.
+/// Removes first, then joins. Before each step, the forecast is recomputed from a fresh status. A
+/// refusal ends the change and leaves an intact cluster with different members.
 [[nodiscard]] Change changeMembers(const MemberWish& wish, ClusterService& cluster);
 
 } // namespace quorate::service

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The nodes of a cluster change: by a rolling replacement all of them, behind the same address.
+// A cluster's nodes can change. A rolling replacement changes all of them behind the same address.
 #include "core/service/NodeChanges.h"
 
 #include <algorithm>
@@ -32,10 +32,10 @@ QString nodeChange(const std::vector<NodeRecord>& listed)
         }
         for (const PeerView& member : record.last->cluster.members) {
             isAnyNamed = true;
-            if (std::ranges::count(listed, member.id, &NodeRecord::id) > 0) { // few of thousands
+            if (std::ranges::count(listed, member.id, &NodeRecord::id) > 0) { // skips thousands
                 named.insert(member.id);
             }
-            if (member.voter && !member.address.isEmpty()) { // else it could not be asked anyway
+            if (member.voter && !member.address.isEmpty()) { // no address: cannot be polled anyway
                 voters.insert(member.id);
             }
         }

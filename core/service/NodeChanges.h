@@ -5,8 +5,8 @@
 
 namespace quorate::service {
 
-/// Why the listed nodes may not be the cluster's any more: none of them can be reached, or those
-/// that answer name other voters. Empty: they are. The text changes with the reason.
+/// Why the node list may be out of date: no node is reachable, or the responding nodes name other
+/// voters. Empty if the list is current. Different reasons give different texts.
 [[nodiscard]] QString nodeChange(const std::vector<NodeRecord>& listed);
 
 } // namespace quorate::service

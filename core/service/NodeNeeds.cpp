@@ -4,11 +4,10 @@
 namespace quorate::service {
 namespace {
 
-/// A service that is started again is back within it. Our own choice, as for a cluster that is
-/// silent.
+/// A restarted service is back within this time. Our own choice, the same as for a silent cluster.
 constexpr Millis kDownMax = Seconds(60);
 
-/// Not one that is drained or restarts: somebody has sent it there.
+/// A drained or restarting node has not failed: somebody asked for that.
 bool isFailure(const Outage& outage)
 {
     return outage.state == QLatin1String("down") || outage.state == QLatin1String("cut off")

@@ -6,8 +6,8 @@
 
 namespace quorate::service {
 
-/// The nodes of a cluster that are down, though nobody had ordered it, while no other may fail. Not
-/// at once: a restart that is soon over needs nobody.
+/// Needs for nodes that are down unexpectedly while no other node may fail. Raised after a delay,
+/// because a quick restart needs no attention.
 [[nodiscard]] std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timeline,
                                           TimePoint now);
 

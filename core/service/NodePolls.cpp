@@ -6,14 +6,14 @@
 namespace quorate::service {
 namespace {
 
-/// What is asked this soon, or was asked just now, is about to be answered. Our own choice.
+/// A response is imminent if a poll is due, or has started, within this time. Our own choice.
 constexpr Millis kSoon{500};
-/// Timers of so long an interval fire at whole seconds, all together (ADR 11).
+/// Timers with at least this interval fire together, on whole seconds (ADR 11).
 constexpr Millis kWakeTogether = Seconds(1);
-/// A question this young is not asked again: several callers of pollAll share it. Our own choice.
+/// A request this recent is not repeated: callers of pollAll share it. Our own choice.
 constexpr Millis kJoinMax{100};
-/// The limit for an answer is counted in so many parts, to notice one in which this program stood
-/// still: the answer may have been there, and nobody read it. Our own choice.
+/// The response timeout is split into this many parts, to detect a stall of this process: the
+/// response may have arrived but not been read. Our own choice.
 constexpr int kLimitParts = 5;
 
 QString addressText(const QUrl& url)
@@ -120,7 +120,7 @@ bool NodePolls::isAnswerNear() const
     });
 }
 
-/// True after a gap: then every node is asked, and who waits for their answers waits for these.
+/// After a gap, polls every node again, moves the waiters to the new polls, and returns true.
 bool NodePolls::noticeGap()
 {
     const TimePoint awakeSince = m_clock.awakeSince();
@@ -163,7 +163,7 @@ Millis NodePolls::interval() const
 void NodePolls::ask(std::size_t index)
 {
     Poll& poll = m_polls[index];
-    poll.stop.request_stop(); // the answer to an older question is of no use any more
+    poll.stop.request_stop(); // an older request's response is no longer useful
     poll.stop = std::stop_source();
     const int generation = ++poll.generation;
     poll.startedAt = m_clock.now();
@@ -197,8 +197,8 @@ void NodePolls::startPart(Poll& poll)
     poll.limit->start(m_limits.answer / kLimitParts);
 }
 
-/// Our own delay is not the node's silence: it has its full time from when we could ask it, and
-/// that in which we could not listen does not count.
+/// Our own delays do not count against the node. Its timeout starts once we can send the request,
+/// and excludes time in which this process was stalled.
 void NodePolls::onPartOver(std::size_t index)
 {
     Poll& poll = m_polls[index];
@@ -248,7 +248,7 @@ void NodePolls::scheduleNext(std::size_t index)
     if (!m_started) {
         return;
     }
-    // From start to start, so that a node that answers slowly is asked as often as the others.
+    // Measured from start to start, so a slow node is polled as often as the others.
     Poll& poll = m_polls[index];
     const TimePoint now = m_clock.now();
     const Millis since = now - poll.startedAt;
@@ -256,15 +256,14 @@ void NodePolls::scheduleNext(std::size_t index)
     if (m_records[index].isReachable()) {
         poll.dueAt = dueTogether(index, now, poll.dueAt);
     }
-    // Whole seconds are those of all timers of this kind, so that whoever has to do something does
-    // it while the processor is awake anyway. Precise ones where an interval is short: coarse ones
-    // drift apart, each its own way.
+    // Very coarse timers all fire on the same whole seconds, which saves CPU wake-ups. Short
+    // intervals use precise timers, because coarse ones drift apart.
     poll.next->setTimerType(interval() >= kWakeTogether ? Qt::VeryCoarseTimer : Qt::PreciseTimer);
     poll.next->start(poll.dueAt - now);
 }
 
-/// When another node is asked anyway, at most half an interval before `latest`: every answer that
-/// comes alone costs a judgement and a painting of its own.
+/// Aligns with another node's poll, at most half an interval before `latest`. Each response that
+/// arrives alone costs an extra assessment and repaint.
 TimePoint NodePolls::dueTogether(std::size_t index, TimePoint now, TimePoint latest) const
 {
     std::optional<TimePoint> due;

@@ -16,18 +16,18 @@
 
 namespace quorate::service {
 
-/// Asks every node of a cluster, each for itself: a slow node never delays another, each answer is
-/// applied as it arrives, and an answer to a question that was asked again since is dropped; after
-/// a gap (Clock::awakeSince) every question is. Nodes that answer are asked together, so that what
-/// they say is judged and shown once. Lives on the platform's thread.
+/// Polls each node of a cluster independently: a slow node never delays another, and each response
+/// is applied as it arrives. Responses to superseded requests are dropped; a gap
+/// (Clock::awakeSince) supersedes all requests. Responsive nodes are polled together, so that their
+/// responses are assessed and shown in one pass. Lives on the platform's thread.
 class NodePolls final : public QObject {
     Q_OBJECT
 public:
     struct Limits {
         Millis foreground = Seconds(2);  ///< docs/limits.md, k9s
         Millis background = Seconds(10); ///< docs/limits.md, IBM COSS
-        /// After this a node counts as not answering: with the poll interval it keeps "shown within
-        /// 3 s" true also for a node that hangs. Our own choice.
+        /// Response timeout. Together with the poll interval, it meets "shown within 3 s" even for
+        /// a node that hangs. Our own choice.
         Millis answer{2500};
     };
 
@@ -41,9 +41,9 @@ public:
     [[nodiscard]] bool isEveryNodeTried() const;
     [[nodiscard]] bool isAnyReachable() const;
     [[nodiscard]] bool isAnyUnderWay() const;
-    /// A node is asked within half a second, or was asked less than half a second ago.
+    /// True if a poll is due within half a second, or started less than half a second ago.
     [[nodiscard]] bool isAnswerNear() const;
-    /// Asks every node now; answers when each has answered or failed a question asked from now on.
+    /// Polls every node now; resolves when a fresh poll of each has succeeded or failed.
     [[nodiscard]] Async<bool> pollAll();
 
 Q_SIGNALS:
@@ -51,16 +51,16 @@ Q_SIGNALS:
 
 private:
     struct Poll {
-        int generation = 0; ///< of the question that is under way, or was last
-        int answered = 0;   ///< generation of the last question that ended
+        int generation = 0; ///< numbers the current or latest request
+        int answered = 0;   ///< generation of the last completed request
         TimePoint startedAt{};
-        TimePoint dueAt{}; ///< when `next` is over, while it is active
+        TimePoint dueAt{}; ///< when `next` fires, if it is active
         std::stop_source stop{std::nostopstate};
         QTimer* next = nullptr;
-        QTimer* limit = nullptr; ///< of one part of the time for an answer
+        QTimer* limit = nullptr; ///< times one part of the response timeout
         int partsLeft = 0;
         TimePoint partSince{};
-        bool signedInLate = false; ///< when `limit` was over last, the node had not been asked yet
+        bool signedInLate = false; ///< sign-in was still in progress at the last timeout
         [[nodiscard]] bool isUnderWay() const { return answered != generation; }
     };
     struct Waiter {

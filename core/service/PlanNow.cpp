@@ -11,8 +11,8 @@
 namespace quorate::service {
 namespace {
 
-/// What of a plan is not the operator's to choose. The speed is the cluster file's word, which the
-/// planner compares with what the nodes say of themselves.
+/// The plan options that the operator cannot choose. The speed comes from the cluster file; the
+/// planner compares it with what the nodes report.
 procedure::PlanOptions optionsOf(ClusterService& service)
 {
     const ClusterFile file = service.clusterFile();
@@ -33,7 +33,7 @@ QString backupFolderOf(const Context& context, const PlanRequest& request,
     return backupFolder(context.home, {.id = request.cluster, .name = clusterName});
 }
 
-/// People call nodes by their names.
+/// Resolves node names to ids.
 Result<std::vector<NodeId>> idsOf(std::vector<NodeId> nodes, const ClusterSnapshot& snapshot)
 {
     for (NodeId& node : nodes) {

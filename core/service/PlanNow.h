@@ -5,13 +5,14 @@
 
 namespace quorate::service {
 
-/// The plan that the procedures, and the cluster as it was last observed, give. NotFound
-/// "procedure-unknown", and the errors of procedure::makePlan.
+/// Builds the plan from the procedures and the cluster's latest status. Errors: NotFound
+/// "procedure-unknown", and those of procedure::makePlan.
 [[nodiscard]] Result<procedure::Plan> planNow(const Context& context,
                                               const ProcedureLibrary& library,
                                               ClusterService& service, const PlanRequest& request);
 
-/// Whether a plan is still that, wherever it comes from; the errors of procedure::judgePlan.
+/// Checks that a plan from any source still matches what would be planned now. Fails like
+/// procedure::judgePlan.
 [[nodiscard]] Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
                                         const procedure::Plan& plan,
                                         const std::optional<Package>& package);

@@ -34,8 +34,7 @@ Async<T> tellingOf(Async<T> moved, PlatformHandle* handle)
 
 } // namespace
 
-/// What is still under way on the platform ends with it, and those answers come here: they must not
-/// find it any more.
+/// Destroying the platform ends its pending calls. Their callbacks must find m_inner already null.
 PlatformHandle::~PlatformHandle() { const auto last = std::move(m_inner); }
 
 platform::Capabilities PlatformHandle::capabilities() const
@@ -81,7 +80,7 @@ Async<bool> PlatformHandle::prepare(std::stop_token stop)
     return out.future();
 }
 
-/// An address, a name and an authority may all be another cluster's too.
+/// Compares ids, since another cluster may have the same address, name and authority.
 Result<bool> PlatformHandle::compareCluster()
 {
     const QString answers = capabilities().clusterId;

@@ -10,12 +10,12 @@
 
 namespace quorate::service {
 
-/// The platform of a cluster through a change of password or trust: callers keep one reference, and
-/// what it forwards to is exchanged. Without one, every call answers Unauthorized
-/// "password-needed"; but `prepare`, which comes before all else, first waits until signing in was
-/// tried. What was under way on the one before answers Cancelled; only `prepare` goes on with the
-/// new one. When it finds that another cluster answers than the one that is meant, it and every
-/// later call answer Tls "another-cluster".
+/// A stable handle to a cluster's platform. Callers keep one reference, while the platform behind
+/// it is replaced when the password or trust changes. With no platform, every call fails with
+/// Unauthorized "password-needed"; `prepare`, which is called first, waits for the sign-in attempt
+/// before that. Calls in flight on a replaced platform fail with Cancelled; only `prepare`
+/// continues on the new one. If `prepare` finds that the wrong cluster responds, it and all later
+/// calls fail with Tls "another-cluster".
 class PlatformHandle final : public QObject, public platform::Platform {
     Q_OBJECT
 public:
@@ -23,8 +23,8 @@ public:
         : m_signInTried(std::move(signInTried))
     {}
     ~PlatformHandle() override;
-    /// `clusterId`: of the cluster that is meant (Capabilities::clusterId); empty: the first that
-    /// answers is.
+    /// `clusterId`: the expected Capabilities::clusterId; empty accepts the first cluster to
+    /// respond.
     void set(std::unique_ptr<platform::Platform> inner, const QString& clusterId = {});
     [[nodiscard]] bool isSet() const { return m_inner != nullptr; }
 
@@ -52,7 +52,7 @@ public:
     [[nodiscard]] Async<std::optional<platform::Lease>> readLease(std::stop_token stop) override;
 
 Q_SIGNALS:
-    void leaseMoved(); ///< it was taken, or given back, through here
+    void leaseMoved(); ///< the lease was acquired or released through this handle
 
 private:
     template <typename T, typename Call>
@@ -61,7 +61,7 @@ private:
 
     std::function<Async<bool>()> m_signInTried;
     std::unique_ptr<platform::Platform> m_inner;
-    int m_exchanges = 0; ///< of m_inner
+    int m_exchanges = 0; ///< how often m_inner was replaced
     QString m_clusterId;
     std::optional<Error> m_refusal;
 };

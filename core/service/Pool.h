@@ -11,8 +11,8 @@
 
 namespace quorate::service {
 
-/// Long blocking work away from the GUI thread. Answers on the thread of this object. Destroying it
-/// asks all work to stop and waits for it.
+/// Runs long, blocking work off the GUI thread. Results arrive on this object's thread. The
+/// destructor asks all work to stop and waits for it.
 class Pool final : public QObject {
     Q_OBJECT
 public:
@@ -43,8 +43,8 @@ public:
         return out.future();
     }
 
-    /// Calls `what` on the thread of this object, later; from any thread. Dropped when this object
-    /// goes first.
+    /// Queues `what` on this object's thread; callable from any thread. The call is dropped if this
+    /// object is destroyed first.
     void post(std::function<void()> what)
     {
         QMetaObject::invokeMethod(this, std::move(what), Qt::QueuedConnection);

@@ -8,20 +8,20 @@
 
 namespace quorate::service {
 
-/// The pools of which 80 % or all licences are in use. A full one has another id, so that each of
-/// the two is told once when it is reached.
+/// Needs for pools with 80 % or all of their licences in use. The two levels have different ids, so
+/// each raises one alert when it is reached.
 [[nodiscard]] std::vector<Need> poolNeeds(const std::vector<platform::PoolLevel>& levels,
                                           const ClusterId& cluster, const QString& clusterName);
-/// The id that the need of the same pool has when it is nearly full.
+/// The id of the "nearly full" need for the same pool.
 [[nodiscard]] QString nearlyFullId(const QString& id);
 
-/// Asks every cluster that has pools how full they are, each minute (docs/limits.md). Lives on the
+/// Polls pool usage once a minute on every cluster that has pools (docs/limits.md). Lives on the
 /// GUI thread.
 class PoolWatch final : public QObject {
     Q_OBJECT
 public:
     explicit PoolWatch(ClusterRegistry& clusters, QObject* parent = nullptr);
-    /// As of the last answer; none when there is no answer any more.
+    /// Based on the last response; empty once the cluster stops responding.
     [[nodiscard]] std::vector<Need> needs(const ClusterId& cluster) const;
     void look();
 

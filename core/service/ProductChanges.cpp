@@ -16,7 +16,7 @@ namespace {
 using product::Activation;
 using product::NodeProducts;
 
-constexpr Millis kRedeployExpected = std::chrono::minutes(1); ///< our own; a service starts in less
+constexpr Millis kRedeployExpected = std::chrono::minutes(1); ///< our own choice; an upper bound
 
 OperationStatus done()
 {
@@ -26,11 +26,11 @@ OperationStatus done()
     return status;
 }
 
-/// The name is a node's word: it must not lead out of the folder.
+/// The name comes from a node, so it must not be able to escape the folder.
 Result<bool> keepActivation(const QString& folder, const QString& name, const QByteArray& content)
 {
     const QString path = QDir(folder).filePath(QFileInfo(name).fileName());
-    QDir().mkpath(folder); // what it could not make is told by the next line
+    QDir().mkpath(folder); // a failure shows up on the next line
     return savePlainFile(path, content, "activation-not-kept").map([] { return true; });
 }
 
@@ -41,7 +41,7 @@ quorum::GateRequest withoutProduct(const NodeId& node, const QString& verb, Mill
     request.verb = verb;
     request.expected = expected;
     request.permanent = expected.count() == 0;
-    request.drainOnly = true; // its vote stays
+    request.drainOnly = true; // the node keeps its vote
     return request;
 }
 
@@ -225,7 +225,7 @@ QString redeployConsequence(const product::ServiceId& service)
                      .arg(service.text());
 }
 
-/// Both questions at once. `of` may be gone when they are answered.
+/// Sends both requests at once, since `of` may be destroyed before they complete.
 Async<NodeProducts> lookAtNode(platform::Products& of, NodeProducts node)
 {
     auto trusted = of.trusted(node.node, {});
@@ -354,7 +354,7 @@ Change mendParity(const product::Parity& parity, const std::vector<NodeProducts>
         if (mend.kind == product::Mend::Kind::Remove && node != nodes.end()) {
             for (const QString& file : mend.files) {
                 ChangeStep step = removeStep(*node, file, keepIn);
-                step.leaving.reset(); // by then the newer one is there
+                step.leaving.reset(); // the newer file is installed by then
                 change.steps.push_back(std::move(step));
             }
         }

@@ -7,26 +7,25 @@
 
 namespace quorate::service {
 
-/// What every node with an address has; of those that do not answer, why. "not-offered" where the
-/// platform has no activation files.
+/// The products on every node that has an address, or the error for a node that does not respond.
+/// Fails with "not-offered" if the platform has no activation files.
 [[nodiscard]] Async<std::vector<product::NodeProducts>> lookAtProducts(ClusterService& cluster);
 
 /// Sends the chosen files to the nodes that lack them, node by node.
 [[nodiscard]] Change installActivations(const product::ActivationChoice& choice,
                                         const ClusterStatus& status);
-/// Takes the files from the nodes. Each is saved in `keepIn` first, so that it can be installed
-/// again.
+/// Removes the files from the nodes. Each is first saved in `keepIn`, so it can be reinstalled.
 [[nodiscard]] Change removeActivations(const std::vector<product::NodeProducts>& nodes,
                                        const QStringList& files, const QString& keepIn);
-/// Carries out what `parityOf` found, but for what is done by hand.
+/// Applies the fixes that `parityOf` found, except those done by hand.
 [[nodiscard]] Change mendParity(const product::Parity& parity,
                                 const std::vector<product::NodeProducts>& nodes,
                                 const QString& keepIn);
 
-/// Starts the service anew: node by node where it has one instance a node, the leader's last.
+/// Restarts the service. If it has one instance per node, goes node by node with the leader last.
 [[nodiscard]] Change redeployService(const product::ServiceId& service,
                                      const ClusterStatus& status);
-/// Changes properties, and then redeploys when that is wanted and needed.
+/// Changes properties, then redeploys if requested and necessary.
 [[nodiscard]] Change changeProperties(const product::ServiceId& service,
                                       const product::PropertySet& set,
                                       const std::vector<product::PropertyChange>& changes,

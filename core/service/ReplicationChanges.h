@@ -6,11 +6,11 @@
 
 namespace quorate::service {
 
-/// How every node with an address replicates.
+/// The replication state of every node that has an address.
 [[nodiscard]] Async<std::vector<product::ReplicationState>>
 lookAtReplication(ClusterService& cluster);
-/// Carries the steps out in their order; the first that fails ends it. Refused while the role of
-/// one of the servers is not known.
+/// Carries out the steps in order and stops at the first failure. Refused while any server's role
+/// is unknown.
 [[nodiscard]] Change changeReplication(const QString& title,
                                        const std::vector<product::ReplicationState>& servers,
                                        const std::vector<product::ReplicationStep>& steps,

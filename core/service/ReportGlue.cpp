@@ -45,7 +45,7 @@ EvidenceKey keyFrom(const Secret& pem)
     return signer ? EvidenceKey{*std::move(signer), {}} : withoutSigner(signer.error());
 }
 
-/// Kept first, used then: a key that is lost with the process would sign for nobody.
+/// Saves the key before using it: signatures by a key that is lost on exit prove nothing.
 Async<EvidenceKey> makeAndKeep(secret::SecretStore& secrets, const QString& owner, TimePoint now)
 {
     auto made = report::generateSigningKey(owner, now);
@@ -193,7 +193,7 @@ void rememberSigner(store::Store& store, const report::EvidenceSigner& signer)
 {
     const auto identity = report::identityOf(signer.certificatePem());
     if (!identity) {
-        return; // nobody could judge what it signs
+        return; // its signatures could not be verified
     }
     QJsonObject known;
     for (const report::SignerIdentity& each : knownSigners(store)) {

@@ -10,31 +10,31 @@
 
 namespace quorate::service {
 
-/// What signs evidence here, or why nothing does.
+/// This console's evidence signer, or the reason why there is none.
 struct EvidenceKey {
     report::EvidenceSignerPtr signer{};
     QString unsignedBecause{};
 };
-/// The installation's key from the keychain; made and kept there when there is none yet. A keychain
-/// that is absent, locked or slow is no error: then there is no signer, and a reason. The same
-/// where secrets go with the process: a key that nobody can find again would vouch for nothing.
+/// Reads the installation's key from the keychain, creating it on first use. A missing, locked or
+/// slow keychain is not an error: the result has a reason instead of a signer. The same applies if
+/// secrets are not persistent, since a key that is lost on exit would vouch for nothing.
 [[nodiscard]] Async<EvidenceKey> evidenceKey(secret::SecretStore& secrets, const QString& owner,
                                              TimePoint now);
 
-/// Whose key signs evidence here, as a reader of evidence compares it.
+/// The identity of this console's signing key, for readers of evidence to compare.
 struct EvidenceIdentity {
     QString subject{};
-    QByteArray sha256{}; ///< of the certificate; empty: nothing is signed
-    QString reason{};    ///< why not
+    QByteArray sha256{}; ///< certificate fingerprint; empty: nothing is signed
+    QString reason{};    ///< why nothing is signed
 };
-/// Looks only: a key is made when the first evidence is.
+/// Never creates a key; that happens when the first evidence is written.
 [[nodiscard]] Async<EvidenceIdentity> evidenceIdentity(secret::SecretStore& secrets);
 
-/// With whose keys evidence was signed here, so that a stranger's under the same name shows.
+/// The signers this console has used, so that a foreign key with the same name stands out.
 [[nodiscard]] std::vector<report::SignerIdentity> knownSigners(store::Store& store);
 void rememberSigner(store::Store& store, const report::EvidenceSigner& signer);
 
-/// Reports by core/report.
+/// A ReportMaker backed by core/report.
 [[nodiscard]] std::shared_ptr<const ReportMaker> makeReportMaker(std::shared_ptr<const Clock> clock,
                                                                  QString madeBy, QString program);
 

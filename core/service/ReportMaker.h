@@ -11,7 +11,7 @@
 
 namespace quorate::service {
 
-/// All that a report of a run is made from.
+/// All the input for a run's report.
 struct ReportInput {
     store::RunRow row{};
     procedure::Plan plan{};
@@ -22,14 +22,15 @@ struct ReportInput {
     QString unsignedBecause{};
 };
 
-/// The one way from the run service to core/report; handed to Services::open's context.
+/// The run service's only interface to core/report. Services::open puts it in the Context.
 class ReportMaker {
 public:
     ReportMaker() = default;
     ReportMaker(const ReportMaker&) = delete;
     ReportMaker& operator=(const ReportMaker&) = delete;
     virtual ~ReportMaker() = default;
-    /// report.html, report.json and evidence.zip; their paths. Blocking; called on a pool thread.
+    /// Writes report.html, report.json and evidence.zip, and returns their paths. Blocking; called
+    /// on a pool thread.
     [[nodiscard]] virtual Result<QStringList> write(const ReportInput& input,
                                                     const QString& folder) const = 0;
     [[nodiscard]] virtual QString html(const ReportInput& input) const = 0;

@@ -123,7 +123,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     out.resolve(fail(status.error()));
                     return;
                 }
-                if ((*status)->readOnly) { // said by another program
+                if ((*status)->readOnly) { // set by another process
                     out.resolve(fail(readOnlyError()));
                     return;
                 }
@@ -154,7 +154,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                              QStringLiteral("Solve that, then start again; nothing was sent")));
                     return;
                 }
-                // After the checks, which say better what a silent node means.
+                // After the checks, which explain a silent node better.
                 if (auto judged =
                         judgePlanNow(readProcedures(m_context), *service, request.plan, package);
                     !judged) {

@@ -10,7 +10,7 @@ namespace quorate::service {
 /// fits. Sends no act.
 class RunAdmission final : public QObject {
 public:
-    /// Called right after the last check, with no turn of the event loop between.
+    /// Called right after the last check, without returning to the event loop.
     using Begin = std::function<Result<RunId>(const StartRequest&, std::optional<Package>)>;
     RunAdmission(Context& context, ClusterRegistryImpl& registry, Pool& pool, const RunBook& book,
                  Begin begin)

@@ -17,11 +17,11 @@ namespace quorate::service {
 
 namespace {
 
-/// Lines looked through for those of a run. Our own choice: a year of busy operation.
+/// Activity entries searched for those of a run. Our own choice: a year of heavy use.
 constexpr int kActivityMax = 20'000;
-constexpr qint64 kLockBytesMax = 4096; ///< some short lines
+constexpr qint64 kLockBytesMax = 4096; ///< a few short lines
 
-/// What another run left there is never written over: then this one gets a folder of its own.
+/// Never overwrites an existing report: the run gets its own subfolder instead.
 QString ownFolder(const QString& folder, const RunId& id)
 {
     const QDir into(folder);
@@ -64,8 +64,8 @@ void RunBook::reload()
         const auto known = std::ranges::find(m_entries, row.id, &Entry::id);
         const bool settled =
             known != m_entries.end() && known->view && (isOurs(row.id) || known->row.ended);
-        // Asked before the journal is read: whoever lets go of a run has written its last record.
-        // Not of those that have ended: there may be many, and each question is a file.
+        // Check the lock before reading the journal: a driver writes its last record before it
+        // unlocks. Skip ended runs: there may be many, and each check accesses a file.
         const bool elsewhere = !settled && !row.ended && isDrivenElsewhere(row.id);
         Result<RunViewPtr> read =
             settled ? Result<RunViewPtr>(known->view) : viewFromJournal(row, elsewhere);
@@ -75,14 +75,14 @@ void RunBook::reload()
         }
         const bool nobodys = !elsewhere && !isOurs(row.id);
         if (view && view->phase == run::RunPhase::Ready && !row.ended && nobodys) {
-            // Its program ended before the first record: nothing was ever sent, and nothing can be
-            // gone on with.
+            // Its process exited before the first record: nothing was sent, and there is nothing to
+            // resume.
             static_cast<void>(m_context.store.journal().endRun(row.id, QStringLiteral("failed")));
             row.ended = true;
             row.outcome = QStringLiteral("failed");
         } else if (view && run::isEnded(view->phase) && !row.ended && nobodys) {
-            // Its program ended right after the last record: without this the cluster would wait
-            // for ever for a run that nobody can go on with.
+            // Its process exited right after the last record. Mark the run as ended, or it would
+            // block the cluster forever.
             row.outcome = run::toString(view->phase);
             row.ended = m_context.store.journal().endRun(row.id, row.outcome).has_value();
         }
@@ -127,15 +127,15 @@ bool RunBook::isDrivenElsewhere(const RunId& id) const
         return false;
     }
     const auto lock = lockOf(id);
-    // Not so when it merely cannot be written, on a full disk for example.
+    // Failing to write the lock file (a full disk, say) does not mean that it is held.
     return !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
 }
 
-/// One that another machine has made came here with a copy of the folder, and nobody would ever
-/// take it away. Should that machine still drive the run, it has the cluster's lease.
+/// A lock file from another machine came with a copy of the folder and would never go stale. If
+/// that machine still drives the run, it holds the cluster's lease.
 std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
 {
-    constexpr qsizetype kMachineLine = 3; // of process, program, host, machine, boot
+    constexpr qsizetype kMachineLine = 3; // lines: process, program, host, machine, boot
     const QString path = lockPath(id);
     const auto text = readPlainFile(path, kLockBytesMax);
     const QList<QByteArray> lines = text ? text->split('\n') : QList<QByteArray>();
@@ -144,7 +144,7 @@ std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
         QFile::remove(path);
     }
     auto lock = std::make_unique<QLockFile>(path);
-    lock->setStaleLockTime(0); // only a process that is gone makes it stale, never age
+    lock->setStaleLockTime(0); // stale only when its process is gone, never by age
     return lock;
 }
 
@@ -193,7 +193,7 @@ std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
     return std::nullopt;
 }
 
-/// It cannot be gone on with, only given up; else its cluster would be closed to new runs for ever.
+/// An unreadable run cannot be resumed, only abandoned. Otherwise it would block new runs forever.
 Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
 {
     if (command != run::RunCommand::Cancel) {
@@ -213,7 +213,7 @@ Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
     return done;
 }
 
-/// Of the row only this: whether the run has ended is told by the view that goes with it.
+/// Updates only the "restored" fields of the row: `ended` must stay consistent with the view.
 Result<void> RunBook::readRestored(Entry& entry)
 {
     auto row = m_context.store.journal().run(entry.row.id);
@@ -241,8 +241,8 @@ Result<void> RunBook::confirmRestored(const RunId& id)
                     QStringLiteral("Run %1 has not ended").arg(id.value),
                     QStringLiteral("Go on with it or cancel it: it undoes what it has open"));
     }
-    const ClusterId cluster = entry->row.cluster;    // who is told of a change may ask for more
-    if (auto known = readRestored(*entry); !known) { // another process may just have said so
+    const ClusterId cluster = entry->row.cluster;    // a copy: slots may trigger a reload
+    if (auto known = readRestored(*entry); !known) { // another process may have confirmed it
         return known;
     }
     entry = entryOf(id);
@@ -307,7 +307,7 @@ bool RunBook::wasGivenUp(const ClusterId& cluster) const
     return newest != m_entries.end() && newest->row.ended && !newest->view;
 }
 
-/// A report says what the journal proves, as the evidence beside it does.
+/// Like the evidence, a report shows only what the journal proves.
 RunViewPtr RunBook::reportedView(const Entry& entry) const
 {
     return entry.row.restoredAt ? viewFromJournal(entry.row, false).value_or(entry.view)

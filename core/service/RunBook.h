@@ -11,17 +11,18 @@
 namespace quorate::service {
 
 [[nodiscard]] Error unknownRun(const RunId& id);
-/// With what was restored by hand closed. The journal does not know of that.
+/// The view with obligations that were restored by hand shown as closed. The journal does not
+/// record those.
 [[nodiscard]] RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view);
 
-/// The runs of the store as their journals have them, and which process drives each.
+/// The stored runs as recorded in their journals, and which process drives each.
 class RunBook {
 public:
     struct Entry {
         store::RunRow row;
         RunViewPtr view;                ///< null while its journal could not be read
-        std::optional<Error> problem{}; ///< why
-        bool drivenElsewhere = false;   ///< as last looked; a newer program may read what we cannot
+        std::optional<Error> problem{}; ///< why there is no view
+        bool drivenElsewhere = false; ///< as last checked; a newer version may read what we cannot
         [[nodiscard]] const RunId& id() const { return row.id; }
         [[nodiscard]] bool isDamaged() const
         {
@@ -29,7 +30,7 @@ public:
         }
     };
 
-    /// Changes are told by the signals of `service`. `isOurs`: this process drives the run.
+    /// Reports changes through the signals of `service`. `isOurs`: this process drives the run.
     RunBook(Context& context, run::Journal& journal, RunService& service,
             std::function<bool(const RunId&)> isOurs)
         : m_context(context)
@@ -39,10 +40,10 @@ public:
     {}
 
     void reload();
-    void lookElsewhere(); ///< reloads, and tells what other processes have changed
+    void lookElsewhere(); ///< reloads, and signals changes made by other processes
     [[nodiscard]] std::vector<Entry>& entries() { return m_entries; } ///< newest first
     [[nodiscard]] Entry* entryOf(const RunId& id); ///< null: unknown; valid until the next reload
-    /// Of the store, not of what is shown: another process may have begun one a moment ago.
+    /// Reads the store, not the cache: another process may have just started a run.
     [[nodiscard]] std::optional<RunId> activeInStore(const ClusterId& cluster) const;
     [[nodiscard]] run::ReplayCache& replays() { return m_replays; }
     [[nodiscard]] bool isOurs(const RunId& id) const { return m_isOurs(id); }

@@ -6,7 +6,7 @@
 namespace quorate::service {
 namespace {
 
-/// The node too: an obligation of `on-one` says it neither in its id nor in its title.
+/// Compares the node too: an `on-one` obligation names it in neither its id nor its title.
 bool isSame(const run::ObligationView& left, const run::ObligationView& right)
 {
     return left.id == right.id && left.title == right.title && left.node == right.node;
@@ -40,7 +40,7 @@ QStringList openTitles(const run::RunView& view)
 QStringList openObligations(const std::vector<RunViewPtr>& newestFirst, const ClusterId& cluster)
 {
     QStringList titles;
-    std::vector<const run::ObligationView*> closedSince; // in runs newer than the one looked at
+    std::vector<const run::ObligationView*> closedSince; // closed by newer runs
     for (const auto& view : newestFirst) {
         if (view->cluster.id != cluster) {
             continue;

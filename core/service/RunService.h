@@ -13,8 +13,8 @@ namespace quorate::service {
 
 using RunViewPtr = std::shared_ptr<const run::RunView>;
 
-/// A command for a run that another program carries out is taken by it within this time, or not at
-/// all. Our own choice: a package of 10 GB is read again in some 20 s before its run is taken up.
+/// The process that drives a run picks up a command from another process within this time, or
+/// never. Our own choice: re-reading a 10 GB package before resuming takes about 20 s.
 inline constexpr Seconds kTakenUpLimit{120};
 
 struct StartRequest {
@@ -24,8 +24,8 @@ struct StartRequest {
     QString startedBy;
 };
 
-/// Runs of all clusters; goes on whatever windows do. Lives on the GUI thread. After a crash,
-/// `runs` lists what was under way as Paused with the offer to resume.
+/// The runs of all clusters; they continue regardless of the windows. Lives on the GUI thread.
+/// After a crash, `runs` lists interrupted runs as Paused and offers to resume them.
 class RunService : public QObject {
     Q_OBJECT
 public:
@@ -33,45 +33,46 @@ public:
     ~RunService() override = default;
     [[nodiscard]] virtual std::vector<RunViewPtr> runs() const = 0;   ///< newest first
     [[nodiscard]] virtual RunViewPtr view(const RunId& id) const = 0; ///< null when unknown
-    /// One that has not ended, as last read: view() knows it.
+    /// The cluster's unfinished run, as last read. It is available through view().
     [[nodiscard]] virtual std::optional<RunId> activeRun(const ClusterId& cluster) const = 0;
     /// Precondition errors: "run-active", "lease-held", "warnings-not-accepted", "no-consent",
     /// "checks-failed", "package-changed" (the file on disk is no longer the planned one),
     /// "read-only".
     [[nodiscard]] virtual Async<RunId> start(StartRequest request) = 0;
-    /// Only what `RunView::offers` names; Precondition "not-offered" otherwise. A run that nobody
-    /// carries out is taken up for it; what goes wrong with that later is told by `commandFailed`.
-    /// Of one that another program carries out, that is asked: within kTakenUpLimit or never. What
-    /// answers a step (run::answersStep) is meant for the one at which view() shows the run, and
-    /// comes true at no other ("other-step").
+    /// Accepts only commands in `RunView::offers`; otherwise Precondition "not-offered". If no
+    /// process drives the run, this one takes it over and reports later errors via `commandFailed`.
+    /// If another process drives it, the command is forwarded and picked up within kTakenUpLimit or
+    /// never. A command that answers a step (run::answersStep) applies only to the step that view()
+    /// shows; at any other it fails with "other-step".
     [[nodiscard]] virtual Result<void> command(const RunId& id, run::RunCommand command) = 0;
-    /// Takes back what was asked here of another program that carries out the run, and what that
-    /// has not taken; false when there is nothing of the kind.
+    /// Withdraws the commands forwarded to another process that it has not picked up yet. Returns
+    /// false if there are none.
     [[nodiscard]] virtual Result<bool> withdraw(const RunId& id) = 0;
-    /// Leaves a run that waits for a person: its lease is given back, and any program of ours may
-    /// resume it. One that has ended is left as soon as it holds nothing of the cluster.
-    /// Precondition "not-waiting" when it is at work, or not carried out here.
+    /// Detaches from a run that is waiting for a person: releases its lease, so any Quorate process
+    /// can resume it. For an ended run, resolves once it holds nothing on the cluster. Precondition
+    /// "not-waiting" if the run is busy or not driven by this process.
     [[nodiscard]] virtual Async<bool> leave(RunId id) = 0;
-    /// The operator says that what an ended run left open was restored by hand: its view then shows
-    /// it as closed. Precondition "not-ended", "nothing-open"; NotFound "run-unknown".
+    /// Records that the operator restored an ended run's open obligations by hand; its view then
+    /// shows them as closed. Errors: Precondition "not-ended", "nothing-open"; NotFound
+    /// "run-unknown".
     [[nodiscard]] virtual Result<void> confirmRestored(const RunId& id) = 0;
-    /// Gives back leases that remained because a program of ours ended right after its run had; how
-    /// many there were.
+    /// Releases leases left by a Quorate process that exited right after its run ended. Resolves to
+    /// their number.
     [[nodiscard]] virtual Async<int> releaseLeftLeases() = 0;
-    /// Why a run that is in the store has no view: its journal is broken, or of another plan.
-    /// NotFound "run-unknown".
+    /// Why a stored run has no view: its journal is broken or belongs to another plan. NotFound
+    /// "run-unknown" if there is no such run.
     [[nodiscard]] virtual std::optional<Error> problemOf(const RunId& id) const = 0;
-    /// Runs of the cluster that have not ended, have no view and are carried out by nobody, as last
-    /// read: no other can start before they are given up, by `command` with Cancel. While another
-    /// program carries one out, that is refused with Precondition "run-driven-elsewhere".
+    /// The cluster's unfinished runs that have no view and no driving process, as last read. They
+    /// block new runs until abandoned by `command` with Cancel. That fails with Precondition
+    /// "run-driven-elsewhere" while another process drives the run.
     [[nodiscard]] virtual std::vector<RunId> damagedRuns(const ClusterId& /*cluster*/) const
     {
         return {};
     }
-    /// The newest run of the cluster could not be read and was given up: nobody knows what it left.
+    /// True if the cluster's newest run was unreadable and abandoned, so its effects are unknown.
     [[nodiscard]] virtual bool wasGivenUp(const ClusterId& /*cluster*/) const { return false; }
-    /// Writes report.html, report.json and evidence.zip into `folder`, or into a folder of the
-    /// run's own there when it holds a report already; returns their paths.
+    /// Writes report.html, report.json and evidence.zip into `folder`, or into a subfolder for this
+    /// run if `folder` already holds a report. Returns their paths.
     [[nodiscard]] virtual Async<QStringList> exportReport(RunId id, QString folder) = 0;
     [[nodiscard]] virtual QString reportHtml(const RunId& id) const = 0;
 
@@ -81,14 +82,15 @@ Q_SIGNALS:
     void commandFailed(quorate::RunId id, quorate::Error error);
 };
 
-/// "Upgrade to 14.2.0": the title of a run without that of its procedure.
+/// A run's title without the procedure's title: "Upgrade to 14.2.0".
 [[nodiscard]] QString shortTitle(const QString& title);
-/// The node that is out, when cancelling the run brings it back. Of null: none.
+/// The node that is out, if cancelling the run brings it back. Returns nullopt for a null view.
 [[nodiscard]] std::optional<NodeId> backByCancel(const RunViewPtr& view);
-/// Titles of what a run has open, in its order.
+/// Titles of the run's open obligations, in order.
 [[nodiscard]] QStringList openTitles(const run::RunView& view);
-/// Titles of what runs of the cluster left open, ended runs too, each once. What an older run left
-/// open is settled only by a newer one that opened and closed the same: id, title and node.
+/// Titles of the open obligations of all the cluster's runs, including ended ones, without
+/// duplicates. An older run's obligation is settled only if a newer run opened and closed one with
+/// the same id, title and node.
 [[nodiscard]] QStringList openObligations(const std::vector<RunViewPtr>& newestFirst,
                                           const ClusterId& cluster);
 

@@ -15,8 +15,8 @@ namespace quorate::service {
 namespace {
 
 constexpr Millis kCommandsInterval{
-    500}; ///< how soon another process's wish is heard; our own choice
-constexpr Millis kElsewhereInterval = Seconds(2); ///< as quick as nodes are polled
+    500}; ///< poll interval for commands from other processes; our own choice
+constexpr Millis kElsewhereInterval = Seconds(2); ///< same as the node poll interval
 
 Error unreadableElsewhere(const RunId& id)
 {
@@ -37,7 +37,7 @@ bool stagesPackage(const procedure::Plan& plan)
     });
 }
 
-/// What a person did to a run, for the activity.
+/// Describes a command for the activity log.
 QString doneText(run::RunCommand command)
 {
     switch (command) {
@@ -52,8 +52,8 @@ QString doneText(run::RunCommand command)
     return {};
 }
 
-/// Why nobody reckons with a wish any longer; empty when somebody may. Of a clock that was set back
-/// nothing is known but by how much.
+/// Why a queued command is stale; empty if it is not. Uses the absolute age, in case the clock was
+/// set back.
 QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
 {
     if (wish.number <= wishesBefore) {
@@ -187,7 +187,7 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
                       .createdAt = m_context.clock->now()};
     row.title =
         run::viewOf(request.plan, run::initialState(request.plan, row.id), row.createdAt).title;
-    // Locked before it is in the store: whoever sees it there sees that it is driven.
+    // Lock before storing the run, so other processes never see it without a driver.
     auto driven = drive(row, request.plan, std::move(package));
     if (!driven) {
         return fail(std::move(driven).error());
@@ -201,7 +201,7 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
         m_driven.erase(row.id);
         m_book.entries().erase(m_book.entries().begin());
         static_cast<void>(m_context.store.journal().endRun(
-            row.id, QStringLiteral("failed"))); // the first error is told
+            row.id, QStringLiteral("failed"))); // report the original error
         return fail(std::move(started).error());
     }
     auto noted = m_context.store.log().addActivity(
@@ -223,7 +223,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
     if (!service) {
         return fail(unknownCluster(row.cluster));
     }
-    // Asked before it is locked: what is asked for from then on is meant for us.
+    // Read before locking: any later command is meant for us.
     const auto wishesBefore = m_context.store.journal().lastRunCommand(row.id);
     if (!wishesBefore) {
         return fail(wishesBefore.error());
@@ -277,7 +277,7 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
     if (!stagesPackage(*plan) || !plan->package) {
         return takeOverNow(row, *plan, std::nullopt, command, step);
     }
-    // The file is read again first; what then goes wrong is told by `commandFailed`.
+    // Re-read the package first; later errors are reported through `commandFailed`.
     deliver(inspectOnPool(m_pool, m_context, m_registry, plan->package->path, row.cluster, {}, {}),
             this, [this, row, plan = *plan, command, step](Result<Package> package) {
                 std::optional<Package> file;
@@ -303,7 +303,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     Result<void> taken = runner.load(&m_book.replays());
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
-                     QStringLiteral("other-step"), // another program has carried it on meanwhile
+                     QStringLiteral("other-step"), // another process has advanced the run
                      QStringLiteral("Run %1 is at another step by now").arg(row.id.value),
                      QStringLiteral("Look at the run again"));
     }
@@ -322,7 +322,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     return noted;
 }
 
-/// Its runner may be just telling us something.
+/// Deletes the runner later, since it may be emitting a signal right now.
 void RunServiceImpl::forget(const RunId& id)
 {
     const auto driven = m_driven.find(id);
@@ -343,7 +343,7 @@ Async<bool> RunServiceImpl::leave(RunId id)
         if (driven == m_driven.end()) {
             return ready<bool>(true);
         }
-        return driven->second.left.emplace_back().future(); // its runner gives the lease back
+        return driven->second.left.emplace_back().future(); // its runner releases the lease
     }
     if (driven == m_driven.end() || driven->second.leaving
         || driven->second.runner->view().phase != run::RunPhase::Paused) {
@@ -353,7 +353,7 @@ Async<bool> RunServiceImpl::leave(RunId id)
     }
     driven->second.leaving = true;
     const Resolver<bool> out;
-    // Only then it is let go: whoever resumes it takes the lease under the same name.
+    // Unlock only after the release: the next driver takes the lease under the same name.
     deliver(driven->second.runner->giveLeaseBack(), this,
             [this, id, out](const Result<bool>& given) {
                 forget(id);
@@ -383,7 +383,7 @@ Result<bool> RunServiceImpl::withdraw(const RunId& id)
     for (const qint64 number : std::exchange(m_asked[id], {})) {
         const auto removed = m_context.store.journal().removeRunCommand(number);
         if (!removed) {
-            return removed; // it is not taken later than kTakenUpLimit either
+            return removed; // the command still expires after kTakenUpLimit
         }
         waited = waited || *removed;
     }
@@ -392,7 +392,7 @@ Result<bool> RunServiceImpl::withdraw(const RunId& id)
 
 void RunServiceImpl::takeCommands()
 {
-    std::vector<RunId> ids; // what a command leads to may change the list of runs
+    std::vector<RunId> ids; // a copy: a command may change the list of runs
     for (const auto& [id, driven] : m_driven) {
         if (!driven.leaving) {
             ids.push_back(id);
@@ -411,7 +411,7 @@ void RunServiceImpl::takeCommands()
     }
 }
 
-/// Whoever sets a cluster read-only wants nothing more to change there, by a run neither.
+/// Read-only mode must stop all changes to the cluster, including those made by a run.
 void RunServiceImpl::pauseIfReadOnly(const RunId& id)
 {
     const Entry* entry = m_book.entryOf(id);
@@ -438,7 +438,7 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
     }
 }
 
-/// Whoever asked may be gone: the activity says what did not come true.
+/// The sender may have exited, so a refused command is logged to the activity.
 void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
 {
     const auto driven = m_driven.find(id);

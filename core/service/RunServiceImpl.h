@@ -12,13 +12,13 @@ namespace quorate::service {
 
 class Runner;
 
-/// Runs of the store. One process drives a run: it holds `<home>/run-<id>.lock` for as long. A run
-/// that nobody drives is shown as interrupted; one that another process drives is shown as its
-/// journal has it, and commands for it are left in the store for that process to take.
+/// The stored runs. One process drives a run and holds `<home>/run-<id>.lock` while it does. A run
+/// with no driver is shown as interrupted. A run driven by another process is shown from its
+/// journal, and commands for it are queued in the store for that process.
 class RunServiceImpl final : public RunService {
     Q_OBJECT
 public:
-    /// `journal` is the store, or a test's own around it.
+    /// `journal` is the store's journal, or a test's wrapper around it.
     RunServiceImpl(Context& context, ClusterRegistryImpl& registry, Pool& pool,
                    run::Journal& journal);
     ~RunServiceImpl() override;
@@ -67,9 +67,9 @@ private:
     struct Driven {
         std::unique_ptr<QLockFile> lock;
         std::unique_ptr<Runner> runner;
-        qint64 wishesBefore = 0; ///< up to this number they were for who carried it out before
-        bool leaving = false;    ///< its lease is being given back
-        std::vector<Resolver<bool>> left{}; ///< told when it has ended and holds nothing more
+        qint64 wishesBefore = 0; ///< commands up to this number were for an earlier driver
+        bool leaving = false;    ///< its lease is being released
+        std::vector<Resolver<bool>> left{}; ///< resolved once the run has ended and holds nothing
     };
 
     [[nodiscard]] Result<RunId> begin(const StartRequest& request, std::optional<Package> package);
@@ -92,7 +92,7 @@ private:
     Pool& m_pool;
     run::Journal& m_journal;
     std::map<RunId, Driven> m_driven;
-    std::map<RunId, std::vector<qint64>> m_asked; ///< of other processes, by number in the store
+    std::map<RunId, std::vector<qint64>> m_asked; ///< store numbers of forwarded commands
     RunBook m_book;
     RunAdmission m_admission;
     LeftLeases m_leases;

@@ -32,7 +32,7 @@ Error notOffered(run::RunCommand command)
         QStringLiteral("Look at the run again: what is possible depends on where it stands"));
 }
 
-/// The life of a lease when what it says cannot be believed. Source: docs/limits.md.
+/// The lease lifetime to assume if the reported one is implausible. Source: docs/limits.md.
 constexpr Millis kLeaseLife = Seconds(180);
 constexpr Millis kLeaseLifeMin = Seconds(1);
 
@@ -143,7 +143,7 @@ Result<void> Runner::command(run::RunCommand command, const QString& by)
     return {};
 }
 
-/// Whatever is wanted needs the lease and a look at the nodes first.
+/// Every command first needs the lease and fresh observations.
 Result<void> Runner::takeUp(run::RunCommand command, const QString& by)
 {
     const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
@@ -157,7 +157,7 @@ Result<void> Runner::takeUp(run::RunCommand command, const QString& by)
         return taken;
     }
     if (command == run::RunCommand::Cancel && !(ending && m_state.pausedBefore)) {
-        return this->command(command, by); // possible while it is taken up
+        return this->command(command, by); // allowed while resuming
     }
     if (m_state.pausedBefore) {
         m_wish = Wish{command, by, reason, step};
@@ -165,7 +165,7 @@ Result<void> Runner::takeUp(run::RunCommand command, const QString& by)
     return {};
 }
 
-/// True when a command that was put off was due now and was fed, which has reported everything.
+/// True if a deferred command was due and was fed; `feed` has then reported all changes.
 bool Runner::takeWish()
 {
     if (!m_wish || m_state.live.overlay || m_state.phase == run::RunPhase::Resuming) {
@@ -176,7 +176,7 @@ bool Runner::takeWish()
                       && (m_state.current == wish.step || !run::answersStep(wish.command));
     if (m_state.phase != run::RunPhase::Paused
         || (!same && wish.command != run::RunCommand::Cancel)) {
-        return false; // it waits for another reason or at another step now: a person looks again
+        return false; // the reason or step has changed: the operator must decide again
     }
     feed(run::event::Commanded{wish.command, wish.by});
     return true;
@@ -187,8 +187,8 @@ Async<bool> Runner::giveLeaseBack()
     if (!m_platform.capabilities().lease) {
         return ready<bool>(false);
     }
-    // Not with our stop token: the request goes out although this object goes; only asking again
-    // ends with it.
+    // The request has no stop token, so it goes out even if this object is destroyed. Only the
+    // retries stop.
     return retry(
         kReleaseRetry,
         [&platform = m_platform, owner = leaseOwnerOf(m_state, m_home)] {
@@ -204,7 +204,7 @@ run::RunView Runner::view() const
     return view;
 }
 
-/// True when the event was accepted and, where it had to be, recorded.
+/// True if the event was accepted and, where required, recorded.
 bool Runner::feed(run::EventBody body)
 {
     const run::RunEvent happened{m_clock.now(), std::move(body), {}};
@@ -217,7 +217,7 @@ bool Runner::feed(run::EventBody body)
     }
     m_state = std::move(transition.state);
     const bool accepted = transition.accepted;
-    if (noticeGap()) { // while the journal was written: none of this is sent any more
+    if (noticeGap()) { // a gap during the journal write: drop these effects
         return accepted;
     }
     startEffects(transition.effects);
@@ -243,7 +243,7 @@ bool Runner::record(const run::Transition& transition)
     return true;
 }
 
-/// Last in every entry: whoever listens may delete the runner.
+/// Must come last in every entry point: a slot may delete the runner.
 void Runner::report()
 {
     const QPointer<Runner> alive(this);
@@ -271,8 +271,8 @@ void Runner::later(Millis delay, std::function<void()> work)
     });
 }
 
-/// True after a gap: then whoever was about to go on must not, and we may be gone. The cluster may
-/// have changed, and somebody else may hold its lease: all is asked again before anything is sent.
+/// True after a gap. The caller must then return, as the runner may be deleted. The cluster and its
+/// lease holder may have changed, so everything is checked again before anything is sent.
 bool Runner::noticeGap()
 {
     const TimePoint awakeSince = m_clock.awakeSince();
@@ -295,7 +295,7 @@ bool Runner::noticeGap()
         feed(run::event::Resumed{m_driver});
         return true;
     }
-    m_old = true; // a person decides when it goes on
+    m_old = true; // the operator decides when to continue
     start(run::effect::LookNow{});
     if (m_state.lease == run::LeaseState::Held && !m_state.live.overlay) {
         start(run::effect::RenewLease{leaseOwnerOf(m_state, m_home)});
@@ -313,7 +313,7 @@ void Runner::scheduleWake()
     const TimePoint now = m_clock.now();
     later(std::max(Millis(0), *wanted - now), [this, wanted] {
         if (m_wakeAt != wanted) {
-            return; // another time was wanted since
+            return; // rescheduled since
         }
         m_wakeAt.reset();
         feed(run::event::Woke{});
@@ -335,8 +335,7 @@ void Runner::start(const run::effect::LookNow&)
 {
     for (std::size_t index = 0; index < m_polls.size(); ++index) {
         if (m_polls[index].asking) {
-            m_polls[index].askAgain =
-                true; // the answer under way was asked for before it was wanted
+            m_polls[index].askAgain = true; // the request in flight is too old for this effect
         } else {
             ask(index);
         }
@@ -390,8 +389,7 @@ void Runner::start(const run::effect::Perform& effect)
     };
     const auto* staging = std::get_if<act::StagePackage>(&effect.act);
     if (staging == nullptr || !m_package || !effect.target.node) {
-        // A run that is put down takes nothing back: what it began goes on, and is found when it is
-        // taken up again.
+        // Stopping the runner does not stop the act: it continues and is found again on resume.
         whenAnswered(
             m_platform.perform(effect.target, effect.act, platform::IdempotencyKey{effect.key},
                                m_platform.capabilities().canStop(effect.act) ? std::stop_token()
@@ -399,7 +397,7 @@ void Runner::start(const run::effect::Perform& effect)
             report);
         return;
     }
-    // Staging is not an operation of the node: when it has ended the node itself shows the package,
+    // Staging is not a node operation. Once it ends, the node itself reports the package as
     // verified.
     whenAnswered(m_platform.stage(*m_package, {*effect.target.node}, {}, m_stop.get_token()),
                  [report, key = effect.key](const Result<std::vector<StagedPackage>>& staged) {
@@ -433,7 +431,7 @@ void Runner::start(const run::effect::Probe& effect)
 void Runner::start(const run::effect::AcquireLease& effect)
 {
     later(effect.after, [this, effect] {
-        // A program that takes a run up has not asked this cluster yet what it may do there.
+        // A process that resumes a run has not fetched its permissions yet.
         whenAnswered(m_platform.prepare(m_stop.get_token()),
                      [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
     });
@@ -469,8 +467,8 @@ void Runner::feedLease(bool renewal, TimePoint askedAt, Result<platform::Lease> 
 {
     Result<std::optional<TimePoint>> until = std::optional<TimePoint>();
     if (answer) {
-        // The cluster's clock need not agree with ours: the life of the lease counts from the
-        // question, after which it was given.
+        // The cluster's clock may differ from ours, so count the lease lifetime from our request,
+        // which precedes the grant.
         if (!renewal) {
             m_leaseLife = std::clamp(Millis(answer->expiresAt - answer->acquiredAt), kLeaseLifeMin,
                                      kLeaseLife);

@@ -14,21 +14,20 @@
 
 namespace quorate::service {
 
-/// How often a cluster that cannot answer just now is asked to take its lease back. Our own choice:
-/// a new leader is chosen within a second or two (etcd: 1 s), and whoever leaves waits for this.
+/// Retries for releasing the lease while the cluster cannot respond. Our own choice: electing a
+/// leader takes a second or two (etcd: 1 s), and an exiting caller waits for this.
 inline constexpr RetryPolicy kReleaseRetry{
     .attemptsMax = 4, .delayFirst = Millis(500), .delayMax = Millis(2000)};
 
-/// In whose name a run holds the lease. Whoever takes it up in the same home has that name too; a
-/// copy of the home has not, or both would carry the run out.
+/// The owner name for a run's lease. A process that resumes the run from the same home folder gets
+/// the same name. A copy of that folder does not, or both could drive the run.
 [[nodiscard]] QString leaseOwnerOf(const run::RunState& state, const QString& home);
 
 /// Carries out one run: observes the nodes, feeds the state machine, writes its records to the
-/// journal, and only then starts the effects it asks for, through the platform. After a gap
-/// (Clock::awakeSince) it takes its own run up again, as a new program would. Lives on the GUI
-/// thread and never blocks but for the journal's write. Destroying it cancels what is under way
-/// here (not on the nodes) and leaves a journal that `resume` goes on from. Platform, journal and
-/// clock must outlive it.
+/// journal, and only then starts the requested effects through the platform. After a gap
+/// (Clock::awakeSince) it resumes its own run, as a new process would. Lives on the GUI thread and
+/// blocks only to write the journal. Destroying it cancels local work (not work on the nodes) and
+/// leaves a journal that `resume` can continue from. Platform, journal and clock must outlive it.
 class Runner final : public QObject {
     Q_OBJECT
 public:
@@ -48,20 +47,20 @@ public:
     /// was sent.
     [[nodiscard]] Result<void> start(const std::vector<QString>& acceptedWarnings,
                                      const QString& startedBy);
-    /// Reads a journal and shows the run as nobody carries it out, without touching the cluster.
-    /// Storage errors "journal-broken" and "journal-of-another-plan", NotFound "no-journal".
+    /// Reads the journal and shows the run as having no driver, without contacting the cluster.
+    /// Errors: Storage "journal-broken", "journal-of-another-plan"; NotFound "no-journal".
     [[nodiscard]] Result<void> load(run::ReplayCache* cache = nullptr);
-    /// Goes on with an interrupted run (loads it when that was not done): observes and probes
-    /// before anything else. Precondition "run-ended".
+    /// Continues an interrupted run, loading it if needed. Observes and probes before anything
+    /// else. Error: Precondition "run-ended".
     [[nodiscard]] Result<void> resume(const QString& by);
-    /// Only what the view offers; Precondition "not-offered" otherwise. A run that was only loaded
-    /// is taken up first, as by `resume`; the command follows when the run stands again where it
-    /// was given, for the same reason.
+    /// Accepts only commands that the view offers; otherwise Precondition "not-offered". A run that
+    /// was only loaded is resumed first. The command is then applied if the run pauses again at the
+    /// same step for the same reason.
     [[nodiscard]] Result<void> command(run::RunCommand command, const QString& by);
-    /// Gives the lease back without ending the run: for a driver that leaves a run that waits for a
-    /// person. Nothing may be fed afterwards.
+    /// Releases the lease without ending the run, so that the driver can detach while the run waits
+    /// for a person. No events may be fed afterwards.
     [[nodiscard]] Async<bool> giveLeaseBack();
-    /// The run has ended, and its lease could not be given back: it lives until it expires.
+    /// True if the run has ended but its lease could not be released and is left to expire.
     [[nodiscard]] bool hasLeftLease() const { return m_leaseLeft; }
 
     [[nodiscard]] run::RunView view() const;
@@ -70,22 +69,22 @@ public:
 
 Q_SIGNALS:
     void changed();
-    void ended(); ///< once, when the run has ended and the lease was given back (or could not be)
+    void ended(); ///< emitted once, after the run ends and the lease release succeeds or fails
 
 private:
     struct NodePoll {
         NodeRecord record;
         bool asking = false;
         bool askAgain = false;
-        int round = 0; ///< a scheduled look of an older round is void
+        int round = 0; ///< polls scheduled in an older round are ignored
     };
 
-    /// A command for a run that is being taken up.
+    /// A command deferred while the run is being resumed.
     struct Wish {
         run::RunCommand command = run::RunCommand::Resume;
         QString by{};
         QString reason{}; ///< the code of the attention that it answers
-        int step = -1;    ///< that it answers
+        int step = -1;    ///< the step that it answers
     };
     bool feed(run::EventBody body);
     bool takeWish();
@@ -106,8 +105,8 @@ private:
     void scheduleWake();
     void later(Millis delay, std::function<void()> work);
     bool noticeGap();
-    /// Whatever the platform answers comes through here: of what was asked before a gap nothing is
-    /// heard any more.
+    /// All platform responses pass through here. Responses to requests from before a gap are
+    /// dropped.
     template <typename T, typename Work>
     void whenAnswered(Async<T> answer, Work work)
     {
@@ -136,15 +135,15 @@ private:
     std::optional<TimePoint> m_wakeAt;
     TimePoint m_awakeSince;
     int m_life = 0;     ///< counts the gaps
-    QString m_driver;   ///< who started the run, or took it up last
-    bool m_old = false; ///< it waited for a person during a gap: to be taken up before it goes on
+    QString m_driver;   ///< who started or last resumed the run
+    bool m_old = false; ///< a gap occurred while waiting for a person: must be resumed first
     Millis m_leaseLife{0};
     bool m_loaded = false;
     bool m_releasing = false;
     bool m_leaseLeft = false;
     bool m_endReported = false;
     std::stop_source m_stop;
-    std::shared_ptr<Runner*> m_self; ///< expires with the runner: scheduled work looks here first
+    std::shared_ptr<Runner*> m_self; ///< expires with the runner; scheduled work checks it first
 };
 
 } // namespace quorate::service

@@ -14,14 +14,14 @@
 namespace quorate::service {
 namespace {
 
-/// Also of "host:8443", which Windows does not take for a file's name.
+/// Also handles "host:8443", which is not a valid file name on Windows.
 QString certificateFileOf(QString server)
 {
     static const QRegularExpression strange(QStringLiteral("[^A-Za-z0-9._-]+"));
     return server.replace(strange, QStringLiteral("-")) + QStringLiteral(".crt");
 }
 
-/// "HOST" by HTTPS, or an endpoint.
+/// Parses "HOST" (HTTPS) or a full endpoint.
 [[nodiscard]] Result<net::TlsEndpoint> endpointOf(const QString& server)
 {
     return net::parseEndpoint(

@@ -4,22 +4,24 @@
 #include "core/base/Async.h"
 #include "core/certificate/Trust.h"
 
-/// Servers that replicate over HTTPS have to trust each other's certificates. They tell nobody whom
-/// they trust, and only a person can let them trust another one.
+/// Servers that replicate over HTTPS must trust each other's certificates. They do not reveal which
+/// ones they trust, and only a person can add one.
 namespace quorate::service {
 
 using TrustMembers = std::vector<certificate::TrustMember>;
 
-/// What each serves: "HOST" by HTTPS, or as net::parseEndpoint reads it; Validation "bad-endpoint".
-/// Who does not answer has an error. Each once, however often it was written.
+/// Fetches each server's certificate. An entry is "HOST" (HTTPS) or anything net::parseEndpoint
+/// accepts; otherwise Validation "bad-endpoint". A server that does not respond gets an error.
+/// Duplicates are ignored.
 [[nodiscard]] Async<TrustMembers> lookAtServers(const QStringList& servers);
-/// The name that lookAtServers gives to what was written like this.
+/// The name that lookAtServers uses for the entry `written`.
 [[nodiscard]] QString serverName(const QString& written);
-/// Writes each one's own certificate as NAME.crt, as these servers import them; the paths. Unless
-/// `mayReplace`, other files of these names stay: nothing is written then, Conflict "file-taken".
+/// Writes each server's own certificate as NAME.crt, ready for import, and returns the paths.
+/// Unless `mayReplace`, fails with Conflict "file-taken" and writes nothing if a different file has
+/// one of these names.
 [[nodiscard]] Result<QStringList> saveCertificates(const QString& folder,
                                                    const TrustMembers& members, bool mayReplace);
-/// What a person does about the missing pairs, an entry for each server that lacks some.
+/// Instructions for adding the missing trust: one entry per server that lacks certificates.
 [[nodiscard]] QStringList trustSteps(const std::vector<certificate::TrustCell>& cells);
 
 } // namespace quorate::service

@@ -47,7 +47,7 @@ Result<void> makeHome(const QString& path)
     return {};
 }
 
-/// In the order of dependence: destroyed from the last to the first.
+/// In dependency order; destroyed in reverse.
 struct Services::Parts {
     Parts(std::unique_ptr<store::Store> theStore, std::shared_ptr<const Clock> theClock)
         : clock(std::move(theClock))
@@ -140,7 +140,7 @@ Attention& Services::attention()
             std::make_unique<Attention>(*m_parts->registry, *m_parts->runs, *m_parts->clock);
         Parts& parts = *m_parts;
         parts.attention->addSource([&parts](const ClusterId& cluster) {
-            return cluster.isEmpty() // CertificateService::reminded tells of those
+            return cluster.isEmpty() // covered by CertificateService::reminded
                        ? std::vector<Need>()
                        : certificateNeeds(*parts.certificates->board(), cluster,
                                           parts.clock->now());

@@ -23,22 +23,21 @@ class ReportMaker;
 class Timeline;
 struct EvidenceIdentity;
 
-/// The folder with all that a console keeps; made when it is missing, for its owner only.
+/// Creates the console's data folder if it is missing, accessible only to its owner.
 [[nodiscard]] Result<void> makeHome(const QString& path);
 
-/// Everything a front end needs, wired once in main. Destroying it stops polling and runs (a run
-/// that was at work is found again at the next start).
+/// Everything a front end needs, wired once in main. Destroying it stops polling and runs (an
+/// interrupted run is found again at the next start).
 class Services {
 public:
     struct Options {
         QString home{};     ///< folder for store, backups, reports, logs; made with mode 0700
-        QString userName{}; ///< who acts, for journal and lease
+        QString userName{}; ///< the acting user, for journal and lease
         bool useKeychain = true;
-        std::function<void()> onKeychainWait{};       ///< after 2 s of waiting for it
+        std::function<void()> onKeychainWait{};       ///< called after waiting 2 s for the keychain
         std::optional<Millis> pollForeground{};       ///< default 2 s
-        std::shared_ptr<const ReportMaker> reports{}; ///< null: those of core/report
-        /// For tests that stand between runs and their journal; what it returns outlives the
-        /// services.
+        std::shared_ptr<const ReportMaker> reports{}; ///< null: use core/report
+        /// Lets tests intercept journal access. The returned journal must outlive the services.
         std::function<run::Journal&(run::Journal&)> wrapJournal{};
     };
     [[nodiscard]] static Result<std::unique_ptr<Services>> open(const Options& options);
@@ -52,12 +51,12 @@ public:
     [[nodiscard]] SigningRequests& requests();
     [[nodiscard]] store::Store& store(); ///< profiles, activity, settings
     [[nodiscard]] ActivityFeed& activity();
-    /// For windows: these are made when first asked for, and watch every cluster from then on.
+    /// For the GUI. These are created on first use and watch every cluster from then on.
     [[nodiscard]] Attention& attention();
     [[nodiscard]] Alerts& alerts();
     [[nodiscard]] Timeline& timeline();
     [[nodiscard]] Async<EvidenceIdentity> evidenceIdentity();
-    /// This console, as a reader of anybody's evidence.
+    /// A reader for checking evidence from any source on this console.
     [[nodiscard]] report::EvidenceReader evidenceReader();
     [[nodiscard]] const Clock& clock() const;
     [[nodiscard]] QString home() const;

@@ -38,11 +38,11 @@ Error keyFileTaken(const QString& path)
                      QStringLiteral("Choose a name that is not used yet"));
 }
 
-/// A request may take the place of an older one when a person has named that file, and of nothing
-/// else: that might be a key.
+/// A request may overwrite only an older request, and only if the user named the file. Any other
+/// file might be a key.
 Result<void> mayHoldRequest(const QString& path, bool isNamed)
 {
-    constexpr qint64 kRequestMax = 65'536; // one for a hundred names has 8 KB
+    constexpr qint64 kRequestMax = 65'536; // a request for a hundred names is 8 KB
     if (path.isEmpty() || !QFileInfo::exists(path)) {
         return {};
     }
@@ -81,7 +81,7 @@ Async<RequestRecord> SigningRequests::make(RequestOrder order)
                  QStringLiteral("Give a passphrase, or let the keychain keep the key")));
     }
     if (!order.keyFile.isEmpty()) {
-        order.keyFile = realPath(order.keyFile); // as it is listed, wherever that is asked for
+        order.keyFile = realPath(order.keyFile); // valid from any working directory
         if (QFileInfo::exists(order.keyFile)) {
             return ready<RequestRecord>(fail(keyFileTaken(order.keyFile)));
         }
@@ -93,7 +93,7 @@ Async<RequestRecord> SigningRequests::make(RequestOrder order)
         }
     }
     if (auto allowed = mayHoldRequest(order.requestFile, order.isFileNamed);
-        !allowed) { // before there is a key for it
+        !allowed) { // checked before a key is generated
         return ready<RequestRecord>(fail(std::move(allowed).error()));
     }
     using Made = std::shared_ptr<SigningRequest>;
@@ -140,7 +140,7 @@ Async<bool> SigningRequests::keepKey(const RequestOrder& order, const certificat
     }
     return ready<bool>(
         certificate::lockedKeyPem(key, *order.passphrase).and_then([&order](const QByteArray& pem) {
-            // Whoever makes the file has it: another program may want the same name at this moment.
+            // Create the file exclusively: another process may want the same name right now.
             QFile file(order.keyFile);
             if (!file.open(QIODevice::WriteOnly | QIODevice::NewOnly) && file.exists()) {
                 return Result<bool>(fail(keyFileTaken(order.keyFile)));
@@ -148,7 +148,7 @@ Async<bool> SigningRequests::keepKey(const RequestOrder& order, const certificat
             file.close();
             auto written = writePrivateFile(order.keyFile, pem).map([] { return true; });
             if (!written) {
-                file.remove(); // it was made empty: the name is free again
+                file.remove(); // remove the empty file to free the name
             }
             return written;
         }));

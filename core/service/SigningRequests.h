@@ -7,42 +7,41 @@
 
 namespace quorate::service {
 
-/// A signing request that was made here and waits for its answer.
+/// A signing request that was made here and is waiting for its certificate.
 struct RequestRecord {
     QString name{};
     TimePoint madeAt{};
-    QByteArray
-        keyPrint{};    ///< SHA-256 of the key's public half: tells the answer that belongs to it
-    QString keyFile{}; ///< where its key lies encrypted; empty: in the keychain
-    QByteArray pem{};  ///< what the authority gets; only of one that was just made
+    QByteArray keyPrint{}; ///< SHA-256 of the public key; identifies the matching certificate
+    QString keyFile{};     ///< the encrypted key file; empty: the key is in the keychain
+    QByteArray pem{};      ///< the request itself; set only right after it is made
     bool operator==(const RequestRecord&) const = default;
 };
 
 struct RequestOrder {
     certificate::RequestWish wish{};
-    QString requestFile{};   ///< what the authority gets is written there; empty: nowhere
-    bool isFileNamed = true; ///< by a person: then it takes the place of an older request
-    /// The key is written there, encrypted with the passphrase; empty: it goes into the keychain.
+    QString requestFile{};   ///< where to write the request; empty: no file
+    bool isFileNamed = true; ///< the user chose the file, so an older request may be overwritten
+    /// Where to write the key, encrypted with the passphrase; empty: the keychain.
     QString keyFile{};
     std::shared_ptr<const Secret> passphrase{};
 };
 
-/// Signing requests and their keys, until the authority answers, however late. Lives on the GUI
-/// thread.
+/// Keeps signing requests and their keys until the authority responds, however long that takes.
+/// Lives on the GUI thread.
 class SigningRequests final : public QObject {
     Q_OBJECT
 public:
     SigningRequests(Context& context, Pool& pool, QObject* parent = nullptr);
 
-    /// The key is safe before the request is written. Storage errors, those of makeRequest, and
+    /// Saves the key before writing the request. Errors: Storage, those of makeRequest, and
     /// Validation "no-passphrase".
     [[nodiscard]] Async<RequestRecord> make(RequestOrder order);
     [[nodiscard]] std::vector<RequestRecord> waiting() const; ///< newest first
-    /// A bundle that lacks the key of its certificate gets it from the keychain, when the request
-    /// was made here. One whose key lies in a file says so in a problem "key-in-file".
+    /// Adds a bundle's missing key from the keychain, if the request was made here. If the key is
+    /// in a file, adds the problem "key-in-file" instead.
     [[nodiscard]] Async<std::shared_ptr<const certificate::Bundle>>
     complete(std::shared_ptr<const certificate::Bundle> bundle);
-    /// Its key goes too, when the keychain has it. False: there is none.
+    /// Removes the request, and its key if that is in the keychain. False: no such request.
     [[nodiscard]] Async<bool> forget(QByteArray keyPrint);
 
 private:

@@ -8,11 +8,11 @@
 namespace quorate::service {
 namespace {
 
-/// As nodes are asked in the foreground (docs/limits.md).
+/// Same as the foreground poll interval (docs/limits.md).
 constexpr Millis kLookAgainAfter = Seconds(2);
-/// Nobody has answered for so long: the places cannot be reached from here.
+/// After this long without any response, the endpoints count as unreachable from here.
 constexpr Millis kSilentMax = std::chrono::minutes(1);
-constexpr Millis kByHandMax = std::chrono::hours(12); ///< a shift
+constexpr Millis kByHandMax = std::chrono::hours(12); ///< one work shift
 
 } // namespace
 
@@ -32,7 +32,7 @@ SiteWatch::SiteWatch(ClusterRegistry& clusters, const Clock& clock, Target targe
 
 Async<ExchangeProgress> SiteWatch::start()
 {
-    if (!m_target.progress.steps.isEmpty()) { // a person can begin
+    if (!m_target.progress.steps.isEmpty()) { // show the instructions right away
         Q_EMIT progressed(m_target.progress);
     }
     look();
@@ -72,7 +72,7 @@ bool SiteWatch::isOver() const
            || (isSilent && age > kSilentMax);
 }
 
-/// A name whose addresses were not found at first is another place once they are.
+/// Drops outdated rows: a name that did not resolve at first gets a different row once it does.
 void SiteWatch::forgetAllBut(const Board& board)
 {
     std::erase_if(m_target.progress.sites, [&board](const SiteProgress& site) {

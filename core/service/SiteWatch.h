@@ -10,8 +10,7 @@
 
 namespace quorate::service {
 
-/// Looks at the places of one pair again and again until each serves the certificate that is
-/// wanted. Ends itself.
+/// Polls the endpoints of one pair until each serves the expected certificate. Stops on its own.
 class SiteWatch final : public QObject {
     Q_OBJECT
 public:
@@ -19,12 +18,12 @@ public:
         ExchangeProgress progress{};
         std::vector<platform::CertificateSite> sites{};
         QByteArray wanted{};   ///< SHA-256
-        bool isByHand = false; ///< a person does it, who takes his time
+        bool isByHand = false; ///< a person installs it, which takes longer
     };
     SiteWatch(ClusterRegistry& clusters, const Clock& clock, Target target, QObject* parent);
 
     [[nodiscard]] Async<ExchangeProgress> start();
-    void end(); ///< answers with how it stands now
+    void end(); ///< resolves with the current state
     [[nodiscard]] const ClusterId& cluster() const { return m_target.progress.cluster; }
 
 Q_SIGNALS:

@@ -72,11 +72,11 @@ Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text)
 void addUnlistedMembers(ClusterSnapshot& snapshot)
 {
     const std::size_t listed = snapshot.nodes.size();
-    std::size_t named = 0; // by the answer that names most
+    std::size_t named = 0; // size of the longest member list
     for (const NodeRecord& record : snapshot.nodes) {
         named = record.isReachable() ? std::max(named, record.last->cluster.members.size()) : named;
     }
-    QSet<QString> known; // each member of thousands is looked up once for each node that answers
+    QSet<QString> known; // thousands of members, each looked up once per responding node
     known.reserve(static_cast<qsizetype>(listed + named));
     for (const NodeRecord& record : snapshot.nodes) {
         known.insert(record.id.value);
@@ -95,7 +95,7 @@ void addUnlistedMembers(ClusterSnapshot& snapshot)
         }
     }
     static_assert(
-        std::is_nothrow_move_constructible_v<NodeRecord>); // what answers name stays where it is
+        std::is_nothrow_move_constructible_v<NodeRecord>); // pointers into observations stay valid
     snapshot.nodes.reserve(listed + unlisted.size());
     for (const PeerView* member : unlisted) {
         NodeRecord& added = snapshot.nodes.emplace_back();

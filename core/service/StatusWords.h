@@ -13,16 +13,15 @@ ClusterIdentity identityOf(const store::ClusterProfile& profile);
 
 [[nodiscard]] Error readOnlyError();
 
-/// The node for what a person calls it: its id or its name; `text` itself when no node is called
-/// so. Validation "several-nodes" names those that are.
+/// Finds a node by id or name; returns `text` itself if none matches. An ambiguous name fails with
+/// Validation "several-nodes", which lists the matches.
 [[nodiscard]] Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text);
 
-/// Adds the members that nodes name and the cluster file does not list: no address, no answer of
-/// their own.
+/// Adds members that the nodes report but the cluster file does not list. They have no address and
+/// no observation.
 void addUnlistedMembers(ClusterSnapshot& snapshot);
 
-/// A certificate that is not trusted at any node stops every change until a person has
-/// decided.
+/// An untrusted certificate on any node blocks all changes until a person has decided.
 std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records);
 
 /// "No answer from node-3, so this list is incomplete"; empty when all nodes answer. For every list

@@ -6,7 +6,7 @@
 namespace quorate::service {
 namespace {
 
-// The states that are ours and not a node's own word.
+// States that we assign, rather than ones a node reports.
 constexpr QLatin1String kReady("ready");
 constexpr QLatin1String kServing("serving");
 constexpr QLatin1String kDown("down");
@@ -14,16 +14,16 @@ constexpr QLatin1String kCutOff("cut off");
 constexpr QLatin1String kLost("lost");
 constexpr QLatin1String kSilent("out of reach");
 
-/// A line that drops for a moment is no incident. Source: docs/limits.md, "late" after 10 s.
+/// A brief connection drop is not an incident. Source: docs/limits.md, "late" after 10 s.
 constexpr Millis kDoubtMax = Seconds(10);
-/// A node may go only after the act that sent it away has ended. Our own choice.
+/// A node may go down this long after the act that caused it has ended. Our own choice.
 constexpr Millis kAfterOrder = Seconds(60);
-/// How exactly it is known, after a crash, until when all was well. As the margin history.
+/// How precisely the last good time is known after a crash. Same interval as the margin history.
 constexpr Millis kKeepInterval = std::chrono::minutes(5);
 
 bool isGood(const QString& state) { return state == kReady || state == kServing; }
 
-/// And not what others say of a node that is silent.
+/// True if the state came from the node itself, not from what others say about a silent node.
 bool isAnswer(const QString& state)
 {
     return state != kDown && state != kCutOff && state != kSilent;
@@ -41,7 +41,7 @@ QString listed(const QStringList& names)
                                   + QStringLiteral(" and ") + names.last();
 }
 
-/// Those who answer and see the node in this state.
+/// The responding peers that see the node in this state.
 QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState state)
 {
     QStringList names;
@@ -57,10 +57,10 @@ QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState
 
 QString console() { return QStringLiteral("this console"); }
 
-/// The node is as it was, but nobody plans that any longer.
+/// The node's state is unchanged, but the outage is no longer planned.
 bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
 
-/// Begins the outage, goes on with it, or ends it.
+/// Starts, updates or ends the outage.
 void follow(std::optional<Outage>& outage, const store::Incident& incident)
 {
     if (isGood(incident.to)) {
@@ -201,7 +201,7 @@ void Timeline::look(const ClusterId& id)
     }
 }
 
-/// What we do to a node now. A planned act of nobody's is an incident like any other.
+/// Records what we are doing to each node now. An act we did not order is an ordinary incident.
 void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
 {
     for (auto& [key, order] : m_orders) {
@@ -209,7 +209,7 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     }
     const auto active = m_runs.activeRun(id);
     const RunViewPtr view = active ? m_runs.view(*active) : nullptr;
-    if (view != nullptr && view->nodeOut) { // no other node: what else fails now is an incident
+    if (view != nullptr && view->nodeOut) { // only this node: any other failure is unplanned
         order({id, *view->nodeOut}, shortTitle(view->title), true);
     }
     for (const ActProgress& act : service.activeActs()) {
@@ -226,7 +226,7 @@ void Timeline::order(const Key& key, const QString& what, bool isOfRun)
         .what = what, .at = m_clock.now(), .wasOut = order.wasOut || isOfRun, .isOfRun = isOfRun};
 }
 
-/// Of the command line. It explains the first change of the node that follows it, and no later one.
+/// Picks up an act sent from the command line. It explains only the node's next change of state.
 void Timeline::noteOrderOfOthers(const Key& key)
 {
     const auto sent = m_keep.lastSent ? m_keep.lastSent(key.first, key.second) : std::nullopt;
@@ -263,9 +263,9 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
     }
     std::optional<Outage>& outage = m_known[key].outage;
     if (isBack) {
-        m_orders.erase(found); // what happens from now on nobody has ordered
+        m_orders.erase(found); // anything from now on is unplanned
     } else if (order.isOfRun && outage && m_clock.now() - order.at > kAfterOrder) {
-        outage->plannedBy.clear(); // the run has ended without it: somebody has to look
+        outage->plannedBy.clear(); // the run ended with the node still out: needs attention
         m_orders.erase(found);
         record({.cluster = key.first,
                 .at = m_clock.now(),
@@ -282,7 +282,7 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
 QString Timeline::plannedBy(const Key& key)
 {
     const TimePoint now = m_clock.now();
-    if (key.second.isEmpty()) { // only its single node takes a whole cluster along
+    if (key.second.isEmpty()) { // only a single-node cluster can have a planned outage
         const ClusterService* service = m_clusters.service(key.first);
         const StatusPtr status = service != nullptr ? service->status() : nullptr;
         return status != nullptr && status->snapshot->nodes.size() == 1
@@ -294,7 +294,7 @@ QString Timeline::plannedBy(const Key& key)
     if (order == m_orders.end()) {
         return {};
     }
-    // Until it was back, however long that takes.
+    // The order lasts until the node is back, however long that takes.
     if (now - order->second.at > kAfterOrder && isGood(m_known[key].last.state)) {
         m_orders.erase(order);
         return {};
@@ -323,7 +323,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
                                  .seenBy = seen.by,
                                  .plannedBy = isGood(seen.state) ? QString() : plannedBy(key)};
         follow(known.outage, incident);
-        if (!isNew || !isGood(seen.state)) { // that all is well at first is no news
+        if (!isNew || !isGood(seen.state)) { // a good initial state is not an incident
             record(incident);
             known.keptAt = {};
         }
@@ -368,7 +368,7 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
     case VoterReason::NoMajority: return Seen{kCutOff, verdict.name};
     case VoterReason::IsolatedFromPeers:
         return Seen{kCutOff, witnesses(snapshot, verdict.node, PeerState::Down)};
-    case VoterReason::NeverSeen: // since this start: then it says something once it was tried
+    case VoterReason::NeverSeen: // since startup; meaningful only after a failed poll
         if (record == nullptr || !record->error) {
             return std::nullopt;
         }

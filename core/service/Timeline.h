@@ -8,32 +8,32 @@
 
 namespace quorate::service {
 
-/// From the moment at which a node left its good state until it was back; or a whole cluster.
+/// The period from when a node or a whole cluster left its good state until it was back.
 struct Outage {
     ClusterId cluster{};
     QString name{}; ///< of the node; empty: the cluster as a whole
     TimePoint start{};
-    std::optional<TimePoint> end{}; ///< nullopt: it lasts
-    QString state{};                ///< the worst that it was in
+    std::optional<TimePoint> end{}; ///< nullopt: ongoing
+    QString state{};                ///< the worst state reached
     QString seenBy{};
-    QString plannedBy{}; ///< empty: nobody had ordered it
-    /// It began at some time after this one, while nobody watched. nullopt: at `start`.
+    QString plannedBy{}; ///< empty: unplanned
+    /// The earliest it can have begun, if we were not watching. nullopt: it began at `start`.
     std::optional<TimePoint> notBefore{};
     [[nodiscard]] bool isOfCluster() const { return name.isEmpty(); }
     bool operator==(const Outage&) const = default;
 };
-/// By their start. `incidents` are oldest first.
+/// Sorted by start time. `incidents` must be oldest first.
 [[nodiscard]] std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents);
 /// "node-2 was down for 12 min, as node-1 and node-3 reported".
 [[nodiscard]] QString textOf(const Outage& outage, TimePoint now);
 
-/// What happened to nodes and clusters while a window was open: compares each status with the one
-/// before, and keeps what has changed. What we had ordered ourselves, as a run or a single act, is
-/// marked as planned. Lives on the GUI thread.
+/// What happened to nodes and clusters while a window was open. Compares each status with the
+/// previous one and records the changes. Changes caused by our own runs or single acts are marked
+/// as planned. Lives on the GUI thread.
 class Timeline final : public QObject {
     Q_OBJECT
 public:
-    /// Where it is kept. What fails to be written is told in the log; watching goes on.
+    /// Storage callbacks. A failed write is logged, and watching continues.
     struct Keep {
         std::function<std::vector<store::Incident>(TimePoint since)> incidents{};
         std::function<std::vector<store::LastKnown>()> lastKnown{};
@@ -46,12 +46,12 @@ public:
     Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,
              QObject* parent = nullptr);
 
-    /// Of the last 24 hours, oldest first.
+    /// The last 24 hours, oldest first.
     [[nodiscard]] const std::vector<store::Incident>& incidents() const { return m_incidents; }
-    /// What a node said last, not what others say of it; null: nothing is known of it.
+    /// What the node itself last reported, not what its peers say; null if nothing is known.
     [[nodiscard]] const store::LastKnown* lastKnown(const ClusterId& cluster,
                                                     const NodeId& node) const;
-    /// Since when a node is not well, and how it is now; null: it is well, or nobody knows.
+    /// The node's current outage; null if the node is healthy or its state is unknown.
     [[nodiscard]] const Outage* outageOf(const ClusterId& cluster, const NodeId& node) const;
 
 Q_SIGNALS:
@@ -65,17 +65,17 @@ private:
     };
     struct Known {
         store::LastKnown last{};
-        store::LastKnown answer{}; ///< the last that was its own word
+        store::LastKnown answer{}; ///< the last state it reported itself
         TimePoint keptAt{};
-        std::optional<TimePoint> doubtSince{}; ///< since when it cannot be reached
-        std::optional<Outage> outage{};        ///< while it lasts
+        std::optional<TimePoint> doubtSince{}; ///< when it became unreachable
+        std::optional<Outage> outage{};        ///< the ongoing outage
     };
     struct Order {
         QString what{};
         TimePoint at{};       ///< when it was last under way
-        bool underWay = true; ///< still, at the last look
-        bool wasOut = false;  ///< the node has gone for it: once it is back, the order is done
-        bool isOfRun = false; ///< which brings back whom it takes out
+        bool underWay = true; ///< as of the last check
+        bool wasOut = false;  ///< the node went out; the order is done once it is back
+        bool isOfRun = false; ///< a run brings back the nodes it takes out
     };
     void look(const ClusterId& id);
     void noteOrders(const ClusterService& service, const ClusterId& id);
@@ -98,7 +98,7 @@ private:
     std::map<Key, Order> m_orders;
 };
 
-/// In the store; it outlives the timeline.
+/// Callbacks backed by `store`, which must outlive the timeline.
 [[nodiscard]] Timeline::Keep keptIn(store::Store& store);
 
 } // namespace quorate::service

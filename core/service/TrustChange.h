@@ -6,19 +6,19 @@
 
 namespace quorate::service {
 
-/// What a cluster file changes of whom a known cluster trusts: who vouches for its nodes, and who
-/// signs its packages.
+/// How a cluster file changes a known cluster's trust: who vouches for its nodes and who signs its
+/// packages.
 struct TrustChange {
     struct Addition {
         net::CertificateInfo certificate{};
         QString role{}; ///< "new authority of lab"
     };
     std::vector<Addition> added{}; ///< a person has to accept each of them
-    QStringList notes{};           ///< for the activity, a sentence for each difference
+    QStringList notes{};           ///< for the activity log, one sentence per difference
 };
-/// What the file leaves out stays as it is known; `file` is completed with it.
+/// Fills in what `file` omits from `known`, and returns the differences.
 TrustChange adoptTrust(const ClusterFile& known, ClusterFile& file, TimePoint now);
-/// In one sentence, with what to do.
+/// Describes the change in one sentence and says what to do.
 Error trustChangeError(const TrustChange& change, const QString& clusterName);
 
 } // namespace quorate::service

@@ -19,8 +19,7 @@ struct PlanRequest {
     std::optional<Package> package;
     QString backupFolder; ///< empty: <home>/backups/<cluster name>
     int reserve = 0;
-    std::map<QString, QString>
-        parameters{}; ///< of the procedure, where they differ from its defaults
+    std::map<QString, QString> parameters{}; ///< procedure parameters that differ from the defaults
     std::vector<NodeId>
         nodes{}; ///< ids or names; empty: all. Only for procedures without a package
 };
@@ -33,18 +32,20 @@ public:
     using QObject::QObject;
     ~UpgradeService() override = default;
     [[nodiscard]] virtual std::vector<procedure::Procedure> procedures(SystemKind system) const = 0;
-    /// Errors of files in the operator's procedure folder; empty when all are good.
+    /// Errors in the files of the operator's procedure folder; empty if all are valid.
     [[nodiscard]] virtual std::vector<Error> procedureErrors() const = 0;
-    /// Verified against the publishers that the cluster trusts. `progress` on the GUI thread.
+    /// Verifies a package against the publishers that the cluster trusts. `progress` is called on
+    /// the GUI thread.
     [[nodiscard]] virtual Async<Package> inspect(QString path, std::optional<ClusterId> cluster,
                                                  std::function<void(qint64, qint64)> progress,
                                                  std::stop_token stop) = 0;
-    /// Observes afresh and runs the procedure's preflight checks.
+    /// Refreshes the status and runs the procedure's preflight checks.
     [[nodiscard]] virtual Async<std::vector<procedure::CheckResult>> check(PlanRequest request) = 0;
     [[nodiscard]] virtual Async<procedure::Plan> plan(PlanRequest request) = 0;
     [[nodiscard]] virtual Async<simulate::Summary>
     simulate(procedure::Plan plan, simulate::Options options, std::stop_token stop) = 0;
-    /// Nothing is sent when `procedure::judgePackage` refuses the package, or with "read-only".
+    /// Sends nothing if `procedure::judgePackage` refuses the package or the cluster is
+    /// "read-only".
     [[nodiscard]] virtual Async<std::vector<StagedPackage>>
     stage(ClusterId cluster, Package package, std::vector<NodeId> nodes,
           platform::StagingListener listener, std::stop_token stop) = 0;

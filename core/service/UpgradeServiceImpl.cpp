@@ -13,9 +13,8 @@
 namespace quorate::service {
 namespace {
 
-constexpr qint64 kProcedureBytesMax =
-    1024 * 1024;                         ///< our own bound; the shipped ones have some kilobytes
-constexpr Millis kProgressInterval{100}; ///< ten times a second is as quick as anybody reads
+constexpr qint64 kProcedureBytesMax = 1024 * 1024; ///< our own bound; the shipped ones are a few KB
+constexpr Millis kProgressInterval{100};           ///< nobody reads more than ten updates a second
 
 /// At most ten calls a second, and always the last one.
 std::function<void(qint64, qint64)> throttled(Pool& pool, const Clock& clock,
@@ -75,7 +74,7 @@ namespace {
 void addFolder(const QString& path, ProcedureLibrary& library)
 {
     const QDir folder(path);
-    // Also what is no plain file: whoever put it there is told why it does not count.
+    // Include non-regular files, so the user learns why they are ignored.
     const auto all = QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot;
     for (const QString& name : folder.entryList({QStringLiteral("*.yaml")}, all, QDir::Name)) {
         const QString file = folder.filePath(name);
@@ -191,7 +190,7 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
     auto fresh = andThen((*service)->platform().prepare({}),
                          [cluster = *service](bool) { return cluster->refresh(); });
     deliver(std::move(fresh), this, [this, out, request](const Result<StatusPtr>& status) {
-        m_library.reset(); // a plan is made of the files as they are now
+        m_library.reset(); // plan from the current files
         ClusterService* service = m_registry.service(request.cluster);
         if (!status || !service) {
             out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));

@@ -9,11 +9,11 @@
 
 namespace quorate::service {
 
-/// Procedures of the program, then those of `<home>/procedures`.
+/// The built-in procedures, then those in `<home>/procedures`.
 struct ProcedureLibrary {
     std::vector<procedure::Procedure> procedures{};
-    std::vector<Error> errors{};           ///< of files that are left out
-    std::map<ProcedureId, Error> shared{}; ///< those of another file too: which one is meant?
+    std::vector<Error> errors{};           ///< from files that were skipped
+    std::map<ProcedureId, Error> shared{}; ///< ambiguous ids, used by more than one file
 
     [[nodiscard]] const procedure::Procedure* find(const ProcedureId& id) const;
 };
@@ -39,8 +39,7 @@ public:
                                                           std::stop_token stop) override;
 
 private:
-    /// Read when it is first asked for: most calls of the command line, and the start of the
-    /// window, need none.
+    /// Loaded on first use: most command-line calls and GUI startup need no procedures.
     [[nodiscard]] const ProcedureLibrary& library() const;
     [[nodiscard]] Result<ClusterService*> serviceOf(const ClusterId& id);
 

@@ -35,7 +35,7 @@ product::PropertyEdits editsFor(const product::PropertySet& set, const QString& 
     return edits;
 }
 
-/// The services that know of web servers, with their properties.
+/// The services that support a web server, with their properties.
 Async<std::vector<Front::Service>> readServices(ClusterService& cluster)
 {
     using Sets = std::vector<product::PropertySet>;
@@ -96,7 +96,8 @@ Result<QString> originOf(const QString& typed)
     return url.adjusted(QUrl::StripTrailingSlash).toString();
 }
 
-/// One certificate on both sides, and the web server's name as the cluster's.
+/// Checks that both sides serve the same certificate, and that the cluster uses the web server's
+/// name.
 void judgeCertificates(Front& front, const certificate::TrustMember& server,
                        const platform::CertificatePair& pair)
 {
@@ -156,7 +157,7 @@ Async<WebServerFront> lookAtWebServer(ClusterService& cluster, const QString& ad
         }
         front.address = *origin;
     }
-    // Asked at once, while the cluster is certainly there.
+    // Send this now, while `cluster` is certain to exist.
     auto pairs = platform::askOffered<platform::Certificates>(
         cluster.platform(), [](platform::Certificates& of) { return of.certificatePairs({}); });
     auto judged =

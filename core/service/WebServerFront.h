@@ -4,30 +4,30 @@
 #include "core/product/Properties.h"
 #include "core/service/ClusterService.h"
 
-/// A web server, such as IIS, by which all users of a cluster come. Its services then have to know
-/// the address, and both serve the same certificate. Source: docs/domain.md.
+/// A web server, such as IIS, through which all users reach a cluster. The cluster's services must
+/// know its address, and both must serve the same certificate. Source: docs/domain.md.
 namespace quorate::service {
 
 struct WebServerFront {
-    QString address{}; ///< "https://web.example.com"; empty: users come directly
+    QString address{}; ///< "https://web.example.com"; empty: users connect directly
     struct Service {
         product::ServiceId id{};
-        product::PropertySet set{}; ///< as it is now
+        product::PropertySet set{}; ///< current values
         std::vector<product::PropertyChange> changes{};
     };
-    std::vector<Service> services{}; ///< that are not set like that yet
-    QStringList fine{};              ///< what was checked and is right, a sentence each
+    std::vector<Service> services{}; ///< those that still need changes
+    QStringList fine{};              ///< passed checks, one sentence each
     QStringList warnings{};          ///< what a person still has to do
 };
 
-/// The address of the web server that the services know now; empty: none.
+/// The web server address currently configured in the services; empty: none.
 [[nodiscard]] Async<QString> currentWebServer(ClusterService& cluster);
-/// What an address ("https://web.example.com"; empty: none any more) changes, and whether the web
-/// server is ready for it: it is asked for its certificate. Changes nothing. Validation
-/// "bad-address"; Precondition "not-offered" where no service knows of web servers.
+/// Previews setting the address ("https://web.example.com"; empty removes it), and fetches the web
+/// server's certificate to check that it is ready. Changes nothing. Errors: Validation
+/// "bad-address"; Precondition "not-offered" if no service supports a web server.
 [[nodiscard]] Async<WebServerFront> lookAtWebServer(ClusterService& cluster,
                                                     const QString& address);
-/// Sets the services and starts those anew that were changed, one node after the other.
+/// Configures the services and restarts the changed ones, node by node.
 [[nodiscard]] Change changeWebServer(const WebServerFront& front, const ClusterStatus& status);
 
 } // namespace quorate::service

@@ -10,18 +10,16 @@ namespace quorate::simulate {
 namespace {
 
 constexpr Millis kLatency = Millis(100);
-/// Between two looks at every node: the interval at which green readings count
-/// (docs/limits.md).
+/// Poll interval for all nodes: the interval at which green readings count (docs/limits.md).
 constexpr Millis kPollSlow = Seconds(10);
 constexpr Millis kAwayTime = Seconds(45);
 constexpr Millis kLeaseLife = Seconds(180);
-/// Until a person says that a manual step is done: longer than the restart that it may be.
+/// Time until a person confirms a manual step. Longer than the restart that the step may involve.
 constexpr Millis kHandTime = std::chrono::minutes(4);
-/// Any run that is not over after so many events goes in a circle.
+/// A run that has not ended after this many events is stuck in a loop.
 constexpr int kEventsMax = 200'000;
 
-/// Longer than all limits of all steps with their repetitions: whoever is at work then, will be for
-/// ever.
+/// Longer than all step limits together, including retries. A run still active by then never ends.
 Millis boundOf(const procedure::Plan& plan)
 {
     Millis bound = std::chrono::hours(2);
@@ -85,15 +83,16 @@ bool Driver::waits() const
            || (m_state.stage == run::Stage::Ask && !isDoneByHand());
 }
 
-/// What a plan without a package leaves to a person is done by one here. A manual step in place of
-/// an act on a package is not: the model could not tell what came of it.
+/// Manual steps are simulated only for plans without a package. If a manual step replaces an act on
+/// a package, the model cannot tell its outcome.
 bool Driver::isDoneByHand() const
 {
     return !m_plan.package && m_state.stage == run::Stage::Ask
            && m_state.phase != run::RunPhase::Paused;
 }
 
-/// Begins as soon as the step asks, whatever becomes of the coordinator, and not again after it.
+/// Starts the manual work as soon as the step asks for it. A coordinator restart neither stops nor
+/// repeats it.
 void Driver::workByHand()
 {
     if (!isDoneByHand()) {
@@ -106,7 +105,7 @@ void Driver::workByHand()
         m_cluster.workOn(*asked.node, m_now);
     }
     if (asked.node && asked.closesObligation) {
-        m_cluster.uncordon(*asked.node, m_now); // undone by hand where no machine can
+        m_cluster.uncordon(*asked.node, m_now); // undone by hand where it cannot be automated
     }
     m_workedOn = m_state.current;
     if (!m_confirming) {
@@ -130,7 +129,7 @@ Outcome Driver::run()
     return outcome();
 }
 
-/// Carries out what comes next; false: nothing does.
+/// Processes the next due item. Returns false if there is none.
 bool Driver::carryOn()
 {
     while (!m_queue.empty() && m_queue.front().life != m_life) {
@@ -191,7 +190,7 @@ void Driver::feed(run::EventBody body)
         run::detail::react(m_guards, m_plan, m_state, {m_now, std::move(body), {}});
     injectFor(m_state.current);
     if (!m_guards.journalFirst) {
-        startEffects(reaction.effects); // the planted defect
+        startEffects(reaction.effects); // injected defect
     }
     record(reaction);
     bool killed = reaction.record && isKilledAt(m_recorded, false);
@@ -234,7 +233,7 @@ void Driver::record(const run::detail::Reaction& reaction)
         m_journal.push_back(*reaction.record);
     } else if (willBeKilled()) {
         run::detail::react(m_guards, m_plan, m_replayed, *reaction.record);
-        m_replayed.live.snapshot.reset(); // so that Looks can use it again
+        m_replayed.live.snapshot.reset(); // so that Looks can reuse it
     }
     if (m_scenario.traced) {
         trace(QStringLiteral("%1 → step %2 %3 %4")
@@ -286,7 +285,7 @@ void Driver::restart()
 {
     m_away = false;
     m_confirming = false;
-    m_thinking = false; // what a person wanted to say to the old one is lost
+    m_thinking = false; // a pending command for the old coordinator is lost
     run::RunState replayed = m_replayed;
     if (m_scenario.throughJson) {
         Result<run::RunState> read = run::replay(m_plan, m_state.id, records());
@@ -392,15 +391,15 @@ void Driver::ask(const run::Effect& effect)
     }
 }
 
-/// The first time at the usual intervals after `first` that is not before `wanted`.
+/// The first regular poll time, counting from `first`, that is not before `wanted`.
 TimePoint Driver::atInterval(TimePoint first, TimePoint wanted)
 {
     const auto missed = (wanted - first + kPollSlow - Millis(1)) / kPollSlow;
     return first + std::max<Millis::rep>(missed, 0) * kPollSlow;
 }
 
-/// From when on another round of questions can tell the machine what it does not know: a long wait
-/// is the same few answers a thousand times.
+/// The earliest time at which another poll can yield new information. Without this, a long wait
+/// would repeat the same few answers a thousand times.
 TimePoint Driver::newsAt() const
 {
     const run::Stage stage = m_state.stage;
@@ -409,7 +408,7 @@ TimePoint Driver::newsAt() const
                         || stage == run::Stage::LookAll || stage == run::Stage::Verify;
     const TimePoint since =
         std::max(m_cluster.sameSince(m_now), judges ? m_state.stageSince : m_start);
-    // What others have said grows old while somebody is silent.
+    // While one node is silent, the other nodes' answers go stale.
     const bool isComplete = std::ranges::all_of(m_cluster.nodes(), &ModelNode::answers);
     if ((judges && !isComplete) || !m_looks.isKnownSince(since) || m_scenario.asksAlways
         || m_scenario.commandsMax > 0) {
@@ -435,7 +434,7 @@ void Driver::pollLater()
     }
 }
 
-/// The same question gets the same answer until something changes.
+/// A repeated request gets the same response until something changes.
 TimePoint Driver::askAgainAt() const
 {
     const TimePoint usual = m_now + kPollSlow;
@@ -444,7 +443,7 @@ TimePoint Driver::askAgainAt() const
                : atInterval(usual, m_cluster.changesAt(m_now).value_or(m_bound + kPollSlow));
 }
 
-/// Asks every node. Those that answer do so at once; silence takes its time, and is told then.
+/// Polls every node. Responsive nodes answer at once; silent ones are reported after the timeout.
 void Driver::poll()
 {
     Item answering{.at = m_now + kLatency, .work = Work::Look, .askedAt = m_now};
@@ -477,7 +476,7 @@ Outcome Driver::outcome()
     if (m_differs) {
         out.violations.push_back(QStringLiteral("resume-differs"));
     }
-    if (m_state.phase == run::RunPhase::Succeeded) { // whatever a person said: it claims this
+    if (m_state.phase == run::RunPhase::Succeeded) { // must hold whatever the operator did
         for (const ModelNode& node : m_cluster.nodes()) {
             const bool old = m_plan.package && node.version != m_plan.targetVersion;
             if (old || node.verificationFailed) {

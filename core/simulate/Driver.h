@@ -11,32 +11,32 @@ namespace quorate::simulate {
 
 struct Fault {
     FaultKind kind = FaultKind::PeerDies;
-    int step = 0; ///< befalls when this step comes up
+    int step = 0; ///< injected when this step is reached
     NodeId node{};
     Millis lasting{0};
-    int record = 0;            ///< CoordinatorKilled: after this record was written (from 1)
+    int record = 0;            ///< CoordinatorKilled: after this record was written (1-based)
     bool afterEffects = false; ///< CoordinatorKilled: the effects of that record had started
 };
 
 struct Scenario {
     quint64 seed = 1;
     std::vector<Fault> faults{};
-    int commandsMax = 0; ///< a person who gives seeded commands, so many at most
+    int commandsMax = 0; ///< maximum number of seeded random operator commands
     bool traced = false;
     bool throughJson = false; ///< resume from real journal records instead of the events in memory
-    /// Asks at every interval, also when nothing can have changed since the last answer. It comes
-    /// to the same, and takes several times as long.
+    /// Poll at every interval, even if nothing can have changed. Gives the same result, but takes
+    /// several times as long.
     bool asksAlways = false;
 };
 
 struct Outcome {
     run::RunPhase phase = run::RunPhase::Ready;
-    QString attention; ///< code, when it waits for a person
+    QString attention; ///< the code, if the run waits for a person
     Millis duration{0};
     int marginLowest = 0;
     int records = 0;
-    bool resumeDiffers = false;      ///< a replay was not what the machine had been in
-    std::vector<QString> violations; ///< names, in the order of happening
+    bool resumeDiffers = false;      ///< a replayed state differed from the live state
+    std::vector<QString> violations; ///< names, in order of occurrence
     QString essence;
     QStringList trace;
 };
@@ -52,7 +52,7 @@ public:
 
 private:
     enum class Work { Answer, Ask, Look, Resume, Command, Confirm };
-    /// When something comes; what was planned first comes first of what comes at the same time.
+    /// When an item is due. Ties are resolved in scheduling order.
     struct Due {
         TimePoint at{};
         int order = 0;
@@ -61,12 +61,12 @@ private:
     struct Item {
         TimePoint at{};
         Work work = Work::Resume;
-        std::unique_ptr<run::event::Performed> answer{}; ///< Answer
-        std::unique_ptr<run::Effect> effect{}; ///< Ask: asked of the cluster when its time has come
-        std::vector<std::size_t> nodes{};      ///< Look: whose answer, or silence, is known now
+        std::unique_ptr<run::event::Performed> answer{}; ///< for Answer
+        std::unique_ptr<run::Effect> effect{};           ///< Ask: sent to the cluster when due
+        std::vector<std::size_t> nodes{}; ///< Look: the nodes that answer or time out
         TimePoint askedAt{};
         int order = 0;
-        int life = 0; ///< of the coordinator: what an earlier one waited for is lost
+        int life = 0; ///< coordinator generation; items from an earlier one are dropped
         [[nodiscard]] Due due() const { return {at, order}; }
     };
 
@@ -104,24 +104,24 @@ private:
     ModelCluster m_cluster;
     run::RunState m_state;
     run::RunState m_replayed;             ///< fed with the journalled events alone
-    int m_recorded = 0;                   ///< events that a coordinator journals
+    int m_recorded = 0;                   ///< number of events journalled
     std::vector<run::RunEvent> m_journal; ///< those events, for records()
-    std::vector<std::vector<run::Effect>> m_journalEffects; ///< beside m_journal, for records()
-    std::vector<run::JournalRecord> m_records; ///< of the first m_written: written when asked for
+    std::vector<std::vector<run::Effect>> m_journalEffects; ///< parallel to m_journal
+    std::vector<run::JournalRecord> m_records; ///< the first m_written events; built lazily
     std::size_t m_written = 0;
     std::set<QString> m_intended;
-    std::vector<Item> m_queue; ///< a heap, the next one first
+    std::vector<Item> m_queue; ///< a heap, earliest first
     TimePoint m_start;
     TimePoint m_now;
     TimePoint m_bound;
     std::optional<Due> m_wake;
-    std::optional<Due> m_poll; ///< the round of questions that is planned
-    TimePoint m_pollNext;      ///< the first that may be, in the usual intervals
-    int m_answered = 0;        ///< serial of the question that was answered last
+    std::optional<Due> m_poll; ///< the next scheduled poll
+    TimePoint m_pollNext;      ///< the earliest regular time for the next poll
+    int m_answered = 0;        ///< serial of the last request answered
     int m_order = 0;
     int m_life = 0;
     int m_lastStep = -1;
-    int m_workedOn = -1; ///< the manual step that the simulated person has begun last
+    int m_workedOn = -1; ///< the last manual step that the simulated person started
     int m_commands = 0;
     bool m_thinking = false;
     bool m_confirming = false;

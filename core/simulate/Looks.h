@@ -6,21 +6,21 @@
 
 namespace quorate::simulate {
 
-/// A silent node costs this long. Source: docs/limits.md.
+/// Timeout for a silent node. Source: docs/limits.md.
 inline constexpr Millis kSilence = Seconds(15);
 
-/// What a coordinator has been told by the nodes of a model cluster. There are many looks, and in
-/// each most is as it was: snapshots that nobody holds any more are brought up to date.
+/// What a coordinator has observed of a model cluster. Polls are frequent and change little, so
+/// snapshots that are no longer referenced are updated and reused.
 class Looks {
 public:
     Looks(const procedure::Plan& plan, const ModelCluster& cluster);
 
-    /// As a new coordinator, that has asked nobody yet.
+    /// Resets to the state of a new coordinator that has not polled yet.
     void forget();
-    /// Those of `nodes`, asked at `askedAt`, have answered by now, or are known to be silent.
+    /// Records the answers or timeouts of `nodes`, which were queried at `askedAt`.
     [[nodiscard]] run::event::Observed take(const std::vector<std::size_t>& nodes,
                                             TimePoint askedAt, TimePoint now);
-    /// Every node has been asked at that time or after it.
+    /// True if every node was queried at or after `since`.
     [[nodiscard]] bool isKnownSince(TimePoint since) const;
 
 private:

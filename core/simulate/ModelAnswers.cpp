@@ -21,7 +21,7 @@ PeerState seenAs(const ModelNode& node, TimePoint now)
 
 void ModelAnswers::view(TimePoint now, ClusterView& seen) const
 {
-    if (seen.members.empty()) { // what stays the same
+    if (seen.members.empty()) { // set the constant fields once
         for (const ModelNode& peer : m_cluster.nodes()) {
             seen.members.push_back({.id = peer.id, .name = peer.id.value, .voter = true});
         }
@@ -53,7 +53,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
                            Observation& answer) const
 {
     NodeSelf& self = answer.self;
-    if (answer.node.isEmpty()) { // what stays the same
+    if (answer.node.isEmpty()) { // set the constant fields once
         answer.node = node.id;
         answer.cluster = seen;
         self.name = node.id.value;

@@ -5,7 +5,7 @@
 
 namespace quorate::simulate {
 
-/// What the nodes of a model cluster answer when they are asked. Changes nothing.
+/// Produces the responses of a model cluster's nodes. Read-only.
 class ModelAnswers {
 public:
     explicit ModelAnswers(const ModelCluster& cluster)
@@ -15,11 +15,11 @@ public:
     [[nodiscard]] Result<OperationStatus> follow(const ActTarget& target,
                                                  const OperationId& id) const;
     [[nodiscard]] Result<ProbeOutcome> probe(const ActTarget& target, const QString& key) const;
-    /// What every node that answers sees of the cluster: in the model all see the same. In the
-    /// place of an earlier view, or of an empty one.
+    /// The cluster as the answering nodes see it; in the model they all agree. Updates `seen`,
+    /// which must be empty or an earlier view.
     void view(TimePoint now, ClusterView& seen) const;
     [[nodiscard]] Observation observe(const ModelNode& node, TimePoint now) const;
-    /// The same in the place of an earlier answer of this node, or of an empty one.
+    /// In-place overload. `answer` must be empty or an earlier answer from this node.
     void observe(const ModelNode& node, TimePoint now, const ClusterView& seen,
                  Observation& answer) const;
 

@@ -8,11 +8,11 @@
 namespace quorate::simulate {
 namespace {
 
-/// Where a plan does not say how long an act takes.
+/// Default duration of an act if the plan gives none.
 constexpr Millis kActNominal = Seconds(30);
-/// A person restarts a machine. Our own choice; below every limit of a wait for it.
+/// Time for a person to restart a machine. Our own choice; shorter than any limit on that wait.
 constexpr Millis kWork = std::chrono::minutes(3);
-/// From the start of a node until it calls itself ready.
+/// Time from boot until a node reports ready.
 constexpr Millis kStarting = Seconds(20);
 
 bool isRefused(const ModelNode& node, const Act& act)
@@ -113,7 +113,7 @@ void ModelCluster::setState(ModelNode& node, NodeState state, TimePoint now)
 
 void ModelCluster::setRunning(ModelNode& node, const QString& service, bool runs, TimePoint now)
 {
-    const bool forUsers = servesUsers(service); // of these the exceptions are kept
+    const bool forUsers = servesUsers(service); // for these, we track the stopped ones
     std::set<QString>& list = forUsers ? node.stopped : node.services;
     if (runs == forUsers) {
         list.erase(service);
@@ -139,7 +139,7 @@ void ModelCluster::electLeader()
     ++m_term;
 }
 
-/// There a drain moves pods, and the node goes on voting.
+/// True on platforms where a drain moves pods and the node keeps voting.
 bool ModelCluster::drainsPods() const { return factsOf(m_plan->cluster.platform).drainMovesPods; }
 
 bool ModelCluster::isBackLongEnough(const ModelNode& node, TimePoint now) const
@@ -168,7 +168,7 @@ Millis ModelCluster::durationOf(const Act& act)
 
 const ModelOperation* ModelCluster::operation(const QString& key) const
 {
-    // From the end: asked for is nearly always the last one.
+    // Search backwards: the caller nearly always wants the latest operation.
     const auto found = std::find_if(m_operations.rbegin(), m_operations.rend(),
                                     [&key](const ModelOperation& each) { return each.key == key; });
     return found == m_operations.rend() ? nullptr : &*found;
@@ -204,7 +204,7 @@ void ModelCluster::judgeTwice(const ModelOperation& operation)
     }
     const QString where =
         operation.target.node ? operation.target.node->value : QStringLiteral("cluster");
-    const QString step = operation.key.left(operation.key.lastIndexOf(u'/')); // whichever try
+    const QString step = operation.key.left(operation.key.lastIndexOf(u'/')); // for any attempt
     if (++m_executed[where + QLatin1Char('/') + step] > 1) {
         m_violations.push_back(QStringLiteral("acted-twice"));
     }
@@ -250,7 +250,7 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
         }
     }
     if (own != nullptr && takesVoterAway(act)) {
-        own->takenByUs = true; // after the change of state, which judges the time before it
+        own->takenByUs = true; // set after the state change, which evaluates the period before it
         own->hasLeft = true;
     }
     m_running.push_back(m_operations.size());
@@ -463,7 +463,7 @@ void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Milli
         }
         break;
     case FaultKind::AnswerLost: hit->loseNext = 1; break;
-    case FaultKind::CoordinatorKilled: break; // the driver's own
+    case FaultKind::CoordinatorKilled: break; // handled by the driver
     }
 }
 

@@ -12,13 +12,13 @@ namespace quorate::simulate {
 /// How long peers wait before they call a silent node down: 40 s (docs/limits.md, Kubernetes).
 inline constexpr Millis kGrace = Seconds(40);
 
-/// The error of a node, or of the whole cluster, that does not answer.
+/// The error for a node or cluster that does not answer.
 Error silent(const ActTarget& target);
 
-/// One node of the model: what is true of it, not what anybody knows.
+/// One node of the model: its actual state, not what has been observed.
 struct ModelNode {
     NodeId id;
-    QString bootId; ///< of this start of it
+    QString bootId; ///< changes with each boot
     NodeState state = NodeState::Ready;
     Version version;
     std::optional<Version> installed; ///< takes effect with the next start
@@ -38,17 +38,17 @@ struct ModelNode {
     bool verificationFailed = false;
     bool diskFull = false;
     qint64 applied = 1000;
-    std::set<QString> services; ///< those of administrators that run
-    std::set<QString> stopped;  ///< those of users that do not
-    // Faults that wait for their moment.
+    std::set<QString> services; ///< admin services that are running
+    std::set<QString> stopped;  ///< user-facing services that are stopped
+    // Pending faults.
     bool neverReturns = false;
     bool returnsOld = false;
     bool verifyFails = false;
     int failNext = 0;
     int loseNext = 0;
-    bool takenByUs = false; ///< from our act until it was back for the stabilisation time
-    bool hasLeft = false;   ///< by our act, at least once
-    bool upgraded = false;  ///< an install of ours has ended well on it
+    bool takenByUs = false; ///< from our act until it has been back for the stabilisation time
+    bool hasLeft = false;   ///< we took it out at least once
+    bool upgraded = false;  ///< one of our installs succeeded on it
 
     [[nodiscard]] bool answersPeers() const
     {
@@ -65,13 +65,13 @@ struct ModelOperation {
     OperationId id;
     QString key;
     ActTarget target;
-    ModelNode* own = nullptr; ///< nullptr: the cluster's
+    ModelNode* own = nullptr; ///< nullptr: a cluster-wide operation
     Act act;
     TimePoint endsAt;
     bool fails = false;
     OperationStatus::State state = OperationStatus::State::Running;
 
-    /// A restart ends with the node's next start, and switching off never.
+    /// A reboot ends when the node next starts. A shutdown never ends.
     [[nodiscard]] bool endsByItself() const
     {
         return !std::holds_alternative<act::Reboot>(act)
@@ -79,9 +79,9 @@ struct ModelOperation {
     }
 };
 
-/// A cluster in memory that behaves as the sandbox does: acts take their time, restarts take nodes
-/// away, peers notice after their grace time. It knows nothing of runs; it judges each act that
-/// reaches it by the invariants.
+/// An in-memory cluster that behaves like the sandbox: acts take time, restarts take nodes away,
+/// and peers notice after their grace time. It knows nothing about runs. It checks each act that it
+/// receives against the invariants.
 class ModelCluster {
 public:
     ModelCluster(const procedure::Plan& plan, TimePoint start, quint64 seed);
@@ -92,7 +92,7 @@ public:
     [[nodiscard]] Result<OperationId> perform(const ActTarget& target, const Act& act,
                                               const QString& key, TimePoint now);
 
-    /// A person works on the node of this step and restarts it, the most that a manual step may do.
+    /// Simulates the worst case of a manual step: a person works on the node and restarts it.
     void workOn(const NodeId& id, TimePoint now);
     void uncordon(const NodeId& id, TimePoint now);
     void inject(FaultKind kind, const NodeId& node, TimePoint now, Millis lasting);
@@ -104,15 +104,15 @@ public:
     [[nodiscard]] qint64 term() const { return m_term; }
     [[nodiscard]] const std::vector<StagedPackage>& staged() const { return m_staged; }
     [[nodiscard]] const std::set<QString>& services() const { return m_services; }
-    /// Since when its nodes have given the same answers, but for times.
+    /// When the nodes' answers last changed, ignoring timestamps.
     [[nodiscard]] TimePoint sameSince(TimePoint now) const;
-    /// When they will give others by themselves; nullopt: never.
+    /// When the answers will next change on their own; nullopt: never.
     [[nodiscard]] std::optional<TimePoint> changesAt(TimePoint now) const;
     [[nodiscard]] int ready() const;
     [[nodiscard]] int majority() const { return m_majority; }
     [[nodiscard]] int marginLowest() const { return m_marginLowest; }
     [[nodiscard]] const std::vector<QString>& violations() const { return m_violations; }
-    /// Versions, states and what was executed: equal for two runs that did the same.
+    /// Summarises versions, states and executed acts. Equal for two runs that did the same work.
     [[nodiscard]] QString essence() const;
 
 private:
@@ -129,11 +129,11 @@ private:
     void startNode(ModelNode& node);
 
     const procedure::Plan* m_plan;
-    std::vector<ModelNode> m_nodes; ///< as many as at the start: operations point to them
+    std::vector<ModelNode> m_nodes; ///< never resized: operations point into it
     std::vector<StagedPackage> m_staged;
-    std::set<QString> m_services; ///< those of users that the plan stops; at first they run
+    std::set<QString> m_services; ///< user-facing services that the plan stops; initially running
     std::vector<ModelOperation> m_operations;
-    std::vector<std::size_t> m_running; ///< of the operations, those that are not over
+    std::vector<std::size_t> m_running; ///< indices of unfinished operations
     std::map<QString, int>
         m_executed; ///< "node/step": non-repeatable acts that were begun and did not fail
     std::vector<QString> m_violations;
@@ -142,7 +142,7 @@ private:
     int m_majority = 1;
     int m_marginLowest = 0;
     int m_scaled = 0;
-    TimePoint m_changedAt; ///< but for the peers' grace times
+    TimePoint m_changedAt; ///< ignoring the expiry of grace times
     std::mt19937_64 m_random;
 };
 

@@ -18,7 +18,7 @@ constexpr Millis kLastingShort = Seconds(90);
 constexpr Millis kLastingLong = std::chrono::minutes(20);
 constexpr Millis kLastingEver = std::chrono::hours(24 * 365); ///< longer than any run
 
-/// Whether the fault can show at this step at all; what waits for a later step is tried there.
+/// Whether the fault can take effect at this step. One that only shows later is tried at that step.
 bool canMatter(FaultKind kind, const PlanStep& step)
 {
     const bool isAct = step.kind == StepKind::Act && step.act && step.node;
@@ -40,7 +40,7 @@ bool canMatter(FaultKind kind, const PlanStep& step)
     return false;
 }
 
-/// The node of the step, or for the faults of bystanders the next one.
+/// The step's node, or a following node for faults that hit a bystander.
 NodeId victim(const procedure::Plan& plan, FaultKind kind, const PlanStep& step, std::size_t shift)
 {
     std::size_t index = 0;
@@ -51,7 +51,7 @@ NodeId victim(const procedure::Plan& plan, FaultKind kind, const PlanStep& step,
     return plan.order[(index + (bystander ? 1 + shift : 0)) % plan.order.size()];
 }
 
-/// How long a fault may last, where that is asked; 0: until somebody mends it, or at once.
+/// The durations to try for a fault. 0: until repaired, or the fault is instantaneous.
 std::vector<Millis> lastings(FaultKind kind)
 {
     switch (kind) {

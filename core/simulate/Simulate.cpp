@@ -26,7 +26,7 @@ QString toString(FaultKind kind)
 
 namespace {
 
-/// Fault counts beyond which a run's margin says nothing about the plan.
+/// True if another voter fails by itself. The run's margin then says nothing about the plan.
 bool hitsBystander(const Scenario& scenario)
 {
     return std::ranges::any_of(
@@ -85,7 +85,7 @@ public:
     }
 
 private:
-    /// One violation of each kind, the shortest.
+    /// Keeps the shortest violation of each kind.
     void keep(const QString& invariant, Scenario scenario)
     {
         static const run::detail::Guards all;
@@ -106,8 +106,8 @@ private:
     std::vector<Millis> m_durations;
 };
 
-/// A practice cluster's plan with the vendor's minutes again: the model's nodes take as long as
-/// real ones, so a plan whose limits are divided by 60 would see every one of them pass.
+/// Scales a practice cluster's plan back to the vendor's durations. Model nodes take as long as
+/// real ones, so limits divided by 60 would all be exceeded.
 procedure::Plan atVendorSpeed(procedure::Plan plan)
 {
     if (plan.speed <= 1) {

@@ -7,7 +7,7 @@
 
 namespace quorate::simulate {
 
-/// Faults that can befall a node during a simulated run.
+/// Faults that can be injected into a simulated run.
 enum class FaultKind {
     NeverReturns,
     ReturnsOld,
@@ -17,7 +17,7 @@ enum class FaultKind {
     DiskFull,
     PeerDies, ///< another voter fails by itself
     LeaderMoves,
-    AnswerLost,       ///< the act was done, its answer never came
+    AnswerLost,       ///< the act was performed, but its response was lost
     CoordinatorKilled ///< at a journal record; resumed from the prefix
 };
 QString toString(FaultKind kind);
@@ -43,7 +43,7 @@ struct Summary {
     int succeeded = 0;
     int waitedForPerson = 0; ///< ended in a pause that a person has to resolve
     int failed = 0;
-    int marginLowest = 0; ///< ready − majority, over all runs without faults of bystanders
+    int marginLowest = 0; ///< ready − majority, over all runs in which no other voter fails
     int marginLowestWithFaults = 0;
     Millis durationExpected{0}; ///< of the run without faults
     Millis durationP90{0};

@@ -12,7 +12,7 @@ constexpr int kHashBytes = 32;
 /// Longer than any chart shows; keeps the file small. Our own choice.
 constexpr Millis kHistoryMax = std::chrono::hours(24 * 30);
 
-/// Each field with its length in front, so that no two entries have the same text to hash.
+/// Each field is prefixed with its length, so that different entries never hash the same input.
 QByteArray hashOf(const ActivityEntry& entry, const QByteArray& previous)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
@@ -83,7 +83,7 @@ Result<void> Activity::addActivity(const QString& actor, const std::optional<Clu
 Result<std::vector<ActivityEntry>> Activity::activity(int countMax)
 {
     QSqlDatabase connection = m_file.database();
-    auto query = m_file.statements().execute( // asked each second, by a window that is left alone
+    auto query = m_file.statements().execute( // polled every second, even by an idle window
         connection,
         QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash FROM activity "
                        "ORDER BY sequence DESC LIMIT ?"),

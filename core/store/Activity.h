@@ -13,7 +13,7 @@ struct ActivityEntry {
     std::optional<ClusterId> cluster{};
     QString kind{};    ///< "act", "run", "trust", "connect", "setting"
     QString text{};    ///< one sentence, no secrets
-    QByteArray hash{}; ///< chain
+    QByteArray hash{}; ///< links the hash chain
     bool operator==(const ActivityEntry&) const = default;
 };
 
@@ -26,7 +26,7 @@ struct HistoryPoint {
     bool operator==(const HistoryPoint&) const = default;
 };
 
-/// What people did, as a hash chain, and how many voters were ready over time. Part of a Store.
+/// A hash-chained log of user actions, and the history of ready voters. Part of a Store.
 class Activity final {
 public:
     explicit Activity(Database& file)
@@ -40,7 +40,7 @@ public:
     [[nodiscard]] Result<void> verifyActivity();
 
     [[nodiscard]] Result<void> addHistory(const ClusterId& cluster,
-                                          const HistoryPoint& point); ///< on change, and each 5 min
+                                          const HistoryPoint& point); ///< on change and every 5 min
     [[nodiscard]] Result<std::vector<HistoryPoint>> history(const ClusterId& cluster,
                                                             TimePoint since);
 

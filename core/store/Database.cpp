@@ -22,14 +22,14 @@ namespace {
 
 constexpr auto kOwnerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 
-/// Each Database has a connection of its own, also when one process opens a file twice.
+/// Each Database has its own connection, even if one process opens a file twice.
 QString nextConnectionName()
 {
     static std::atomic_int counter = 0;
     return QStringLiteral("quorate-store-%1").arg(++counter);
 }
 
-/// Tells the file that lies at `path` now from every other; empty: there is none.
+/// The identity of the file currently at `path`; empty if there is none.
 QByteArray fileAt(const QString& path)
 {
 #ifdef Q_OS_UNIX
@@ -39,8 +39,7 @@ QByteArray fileAt(const QString& path)
                      + QByteArray::number(qulonglong(found.st_ino))
                : QByteArray();
 #else
-    return QFileInfo::exists(path) ? "there"
-                                   : ""; // one that is open can be neither moved nor deleted
+    return QFileInfo::exists(path) ? "there" : ""; // an open file cannot be moved or deleted
 #endif
 }
 
@@ -52,9 +51,9 @@ Error openError(const QString& path, const QString& reason)
                                     "another one with --home"));
 }
 
-/// Pages of the write-ahead log after which it is carried over into the file, and then written over
-/// from its beginning. SQLite's own 1000 let it grow for hundreds of records, and a write that
-/// makes a file longer takes longer to reach the disk than one that does not.
+/// The write-ahead log is checkpointed and reused after this many pages. SQLite's default of 1000
+/// lets it grow for hundreds of records, and a write that extends a file is slower to sync than an
+/// overwrite.
 constexpr int kLogPagesMax = 400;
 
 Result<void> prepare(QSqlDatabase& database)
@@ -126,7 +125,7 @@ Result<void> Database::open(const QString& path)
     return {};
 }
 
-/// SQLite goes on writing into a file that was deleted or moved away, where nobody finds it again.
+/// SQLite keeps writing to a file that was deleted or moved, so the data would be lost.
 Result<void> Database::checkPlace() const
 {
     const QString path = database().databaseName();
@@ -140,7 +139,7 @@ Result<void> Database::checkPlace() const
 
 QString Database::copyMark() const
 {
-    constexpr qsizetype kDigits = 6; // of some copies at most
+    constexpr qsizetype kDigits = 6; // enough to tell a few copies apart
     const QByteArray place = QSysInfo::machineUniqueId() + '\n' + m_file;
     return QString::fromLatin1(
         QCryptographicHash::hash(place, QCryptographicHash::Sha256).toHex().left(kDigits));

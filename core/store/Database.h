@@ -22,13 +22,13 @@ public:
     explicit Database(const Clock& clock);
     ~Database();
 
-    [[nodiscard]] Result<void> open(const QString& path); ///< makes and migrates the file
+    [[nodiscard]] Result<void> open(const QString& path); ///< creates and migrates the file
     [[nodiscard]] QSqlDatabase database() const;
     [[nodiscard]] detail::Statements& statements() { return *m_statements; }
     [[nodiscard]] TimePoint now() const { return m_clock.now(); }
     [[nodiscard]] Result<void> write(const QString& statement, const QVariantList& values);
     [[nodiscard]] Result<void>
-    checkPlace() const; ///< "store-gone" when the file was moved or deleted
+    checkPlace() const; ///< "store-gone" if the file was moved or deleted
     [[nodiscard]] QString copyMark() const;
     [[nodiscard]] Result<QString> setting(const QString& key, const QString& fallback = {});
     [[nodiscard]] Result<void> setSetting(const QString& key, const QString& value);
@@ -36,7 +36,7 @@ public:
 private:
     QString m_connection;
     const Clock& m_clock;
-    QByteArray m_file; ///< which one lay at the path when it was opened
+    QByteArray m_file; ///< identity of the file that was opened
     std::unique_ptr<detail::Statements> m_statements;
 };
 

@@ -6,21 +6,21 @@
 
 namespace quorate::store {
 
-/// A node, or a cluster as a whole, went from one state into another, as this console saw it.
+/// A state change of a node or a whole cluster, as this console saw it.
 struct Incident {
     ClusterId cluster{};
     TimePoint at{};
-    TimePoint knownUntil{}; ///< when `from` was last seen: long before `at` when nobody watched
+    TimePoint knownUntil{}; ///< when `from` was last seen; long before `at` if unwatched
     NodeId node{};          ///< empty: the cluster as a whole
-    QString name{};         ///< of the node, as it was called then
+    QString name{};         ///< the node's name at the time
     QString from{};         ///< "ready", "down"; empty: nothing was known
     QString to{};
     QString seenBy{};    ///< "node-1 and node-3", "this console"
-    QString plannedBy{}; ///< what we had ordered: "Reboot"; empty: nobody had
+    QString plannedBy{}; ///< what we had ordered: "Reboot"; empty: unplanned
     bool operator==(const Incident&) const = default;
 };
 
-/// What was known last of a node, or of a cluster as a whole; for when it cannot be asked.
+/// The last known state of a node or a whole cluster, for when it is unreachable.
 struct LastKnown {
     ClusterId cluster{};
     NodeId node{}; ///< empty: the cluster as a whole

@@ -6,7 +6,7 @@
 namespace quorate::store {
 namespace {
 
-/// An audit looks back a year. Our own choice; a line takes some 200 bytes.
+/// An audit looks back a year. Our own choice; a row takes about 200 bytes.
 constexpr Millis kIncidentsMax = std::chrono::hours(24 * 366);
 
 } // namespace

@@ -13,7 +13,7 @@ public:
         : m_file(file)
     {}
 
-    /// Older ones than a year go. All clusters, oldest first.
+    /// Adding also deletes incidents over a year old. The list covers all clusters, oldest first.
     [[nodiscard]] Result<void> addIncident(const Incident& incident);
     [[nodiscard]] Result<std::vector<Incident>> incidents(TimePoint since);
     [[nodiscard]] Result<void> setLastKnown(const LastKnown& known);

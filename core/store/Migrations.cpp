@@ -10,7 +10,7 @@
 namespace quorate::store::detail {
 namespace {
 
-/// "Quor" as SQLite's application id: tells our file from another program's.
+/// "Quor", the SQLite application id that marks the file as ours.
 constexpr int kApplicationId = 0x51756F72;
 
 QStringList incidentTables()
@@ -28,7 +28,7 @@ QStringList incidentTables()
             "INTEGER NOT NULL, PRIMARY KEY (cluster, node)) WITHOUT ROWID")};
 }
 
-/// For whoever comes after a crash.
+/// For recovery after a crash.
 QString openActTable()
 {
     return QStringLiteral(
@@ -77,29 +77,29 @@ const std::vector<QStringList>& migrations()
                 "CREATE TABLE settings (key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID"),
             QStringLiteral("PRAGMA application_id = %1").arg(kApplicationId),
         },
-        // 2: where the lease of a Kubernetes cluster is kept, and whether its etcd can be asked
+        // 2: a Kubernetes cluster's lease namespace, and whether its etcd can be queried
         {
             QStringLiteral(
                 "ALTER TABLE profiles ADD COLUMN lease_namespace TEXT NOT NULL DEFAULT ''"),
             QStringLiteral("ALTER TABLE profiles ADD COLUMN keeps_etcd INTEGER NOT NULL DEFAULT 0"),
         },
-        // 3: the step at which whoever wished something of a run saw it
+        // 3: the step that the sender of a run command saw
         {
             QStringLiteral("ALTER TABLE run_commands ADD COLUMN step TEXT NOT NULL DEFAULT ''"),
         },
-        // 4: of which runs an operator said that what they left open was restored by hand
+        // 4: runs whose open obligations an operator restored by hand
         {
             QStringLiteral("CREATE TABLE obligations_restored (run TEXT PRIMARY KEY REFERENCES "
                            "runs(id), restored_at INTEGER NOT NULL, restored_by TEXT NOT NULL) "
                            "WITHOUT ROWID"),
         },
-        // 5: what tells a cluster from another one, and what the operator says it is for
+        // 5: a cluster's identity and environment
         {
             QStringLiteral("CREATE TABLE IF NOT EXISTS identities (cluster TEXT PRIMARY KEY, "
                            "server TEXT NOT NULL, own_id TEXT NOT NULL, environment TEXT NOT NULL) "
                            "WITHOUT ROWID"),
         },
-        // 6: what happened to nodes and clusters, and what was known of them last
+        // 6: incidents and last known states of nodes and clusters
         incidentTables(),
         // 7: acts that are under way
         {openActTable()},
@@ -166,7 +166,7 @@ Result<void> migrate(QSqlDatabase& database)
     if (!present) {
         return fail(std::move(present).error());
     }
-    // Read before written: a second process may just be making the file.
+    // Check before writing: another process may be creating the file right now.
     if (auto ours = *present == 0 ? inTransaction(
                         database,
                         [&database]() -> Result<void> {

@@ -5,15 +5,15 @@
 
 namespace quorate::store {
 
-/// An act that may have reached its node, and whose end nobody has seen. It outlives its program,
-/// so that the next one can ask the node what came of it.
+/// An act that may have reached its node but has not been seen to end. It is stored so that a later
+/// process can ask the node for the outcome.
 struct OpenAct {
     ClusterId cluster{};
     NodeId node{}; ///< empty: the cluster as a whole
     Act act{};
     QString key{};    ///< platform::IdempotencyKey
-    QString bootId{}; ///< of the node before it
-    QString owner{};  ///< of the lease: who holds it still is at work on the act
+    QString bootId{}; ///< the node's boot id before the act
+    QString owner{};  ///< lease owner; still working on the act while it holds the lease
     TimePoint at{};   ///< when it was sent
     bool operator==(const OpenAct&) const = default;
 };

@@ -8,7 +8,7 @@
 namespace quorate::store {
 namespace {
 
-/// Whoever comes later looks at the node itself. Our own choice.
+/// After this long, only the node's own state counts. Our own choice.
 constexpr Millis kOpenActMax = std::chrono::hours(24);
 
 QString sentKey(const ClusterId& cluster, const NodeId& node)
@@ -60,7 +60,7 @@ Result<std::vector<OpenAct>> OpenActs::openActs(const ClusterId& cluster)
     std::vector<OpenAct> list;
     while (query->next()) {
         auto act = actFromJson(QJsonDocument::fromJson(query->value(1).toByteArray()).object());
-        if (act) { // else it is a newer program's
+        if (act) { // otherwise a newer version wrote it
             list.push_back({.cluster = cluster,
                             .node = NodeId{query->value(0).toString()},
                             .act = *std::move(act),

@@ -13,12 +13,13 @@ public:
         : m_file(file)
     {}
 
-    /// In the place of what was kept of the node before.
+    /// Replaces any act stored for the same node.
     [[nodiscard]] Result<void> keepAct(const OpenAct& open);
     [[nodiscard]] Result<void> forgetAct(const ClusterId& cluster, const NodeId& node);
-    /// What any program sent to the node last, also when it has ended: only `act` and `at`.
+    /// The last act that any process sent to the node, even if it ended. Only `act` and `at` are
+    /// set.
     [[nodiscard]] std::optional<OpenAct> lastSent(const ClusterId& cluster, const NodeId& node);
-    /// Those of the last day, oldest first.
+    /// Open acts from the last 24 hours, oldest first.
     [[nodiscard]] Result<std::vector<OpenAct>> openActs(const ClusterId& cluster);
 
 private:

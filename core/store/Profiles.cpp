@@ -14,8 +14,8 @@ namespace {
 /// file.
 QByteArray toText(const ClusterFile& file)
 {
-    // The operator may call a practice cluster something else; a file with practice settings may
-    // not. What the operator says has a column of its own.
+    // A file with practice settings must have the practice environment. The operator may choose
+    // another, which is stored in a separate column.
     const Environment environment = file.practice ? Environment::Practice : file.environment;
     QJsonArray nodes;
     for (const ClusterFileNode& node : file.nodes) {
@@ -68,7 +68,7 @@ Result<ClusterProfile> profileOf(const QSqlQuery& row)
                               QStringLiteral("Restore the store from a backup, or choose another "
                                              "folder with --home")));
     }
-    // A store of the fourth schema has it in the file alone.
+    // Schema 4 stored the environment only in the cluster file.
     file->environment = environmentFrom(row.value(9).toString()).value_or(file->environment);
     return ClusterProfile{.id = ClusterId{id},
                           .file = *std::move(file),

@@ -7,18 +7,18 @@
 
 namespace quorate::store {
 
-/// A cluster that was connected once. No secrets: those are in the keychain under `secretKey`.
+/// A cluster that has been connected. Its secrets are in the keychain, under `secretKeyOf(id)`.
 struct ClusterProfile {
     ClusterId id{};
-    ClusterFile file{}; ///< its environment is what the operator said last
+    ClusterFile file{}; ///< with the environment that the operator last set
     QString user{};
     bool readOnly = false;
     int reserve = 0;
-    QString leaseNamespace{}; ///< of the maintenance lease; empty: the platform's own choice
+    QString leaseNamespace{}; ///< for the maintenance lease; empty: the platform's default
     bool keepsEtcd = false;   ///< the keychain holds a certificate for its etcd
-    /// The address that it was connected by, where that need not be a node's own (kubeconfig).
+    /// The address used to connect, if it may differ from the nodes' addresses (kubeconfig).
     QString server{};
-    QString ownId{}; ///< what the cluster itself is known by (Capabilities::clusterId)
+    QString ownId{}; ///< the cluster's own identifier (Capabilities::clusterId)
     bool operator==(const ClusterProfile&) const = default;
 };
 
@@ -39,14 +39,14 @@ public:
     {}
 
     [[nodiscard]] Result<std::vector<ClusterProfile>> profiles();
-    /// As it is now, whoever changed it; NotFound "cluster-removed" when it is not there any more.
+    /// Includes changes by other processes. NotFound "cluster-removed" if the profile was deleted.
     [[nodiscard]] Result<ClusterProfile> profile(const ClusterId& id);
-    /// Of a profile that is there already, `leaseNamespace`, `keepsEtcd` and the environment stay
-    /// as they are: another process may have changed them. So do `server` and `ownId` when they are
+    /// An existing profile keeps its `leaseNamespace`, `keepsEtcd` and environment, since another
+    /// process may have changed them. It also keeps `server` and `ownId` if the new values are
     /// empty.
     [[nodiscard]] Result<void> saveProfile(const ClusterProfile& profile);
     [[nodiscard]] Result<void> setLeaseNamespace(const ClusterId& id, const QString& nameSpace);
-    [[nodiscard]] Result<QString> leaseNamespace(const ClusterId& id); ///< empty also when unknown
+    [[nodiscard]] Result<QString> leaseNamespace(const ClusterId& id); ///< empty also if unknown
     [[nodiscard]] Result<void> setEnvironment(const ClusterId& id, Environment environment);
     [[nodiscard]] Result<Environment> environment(const ClusterId& id); ///< Untagged when unknown
     [[nodiscard]] Result<void> setKeepsEtcd(const ClusterId& id, bool keeps);

@@ -54,7 +54,8 @@ Error noSuchRun(const RunId& id)
                      QStringLiteral("List the runs to see their names"));
 }
 
-/// The batch must continue what lies in the file: a second writer, or a gap, is refused as a whole.
+/// The batch must continue the stored journal. A second writer or a missing record fails the whole
+/// batch.
 Result<void> checkContinues(detail::Statements& statements, QSqlDatabase& database,
                             const RunId& run, const run::JournalRecord& first)
 {
@@ -94,7 +95,7 @@ Result<void> Runs::createRun(const RunRow& row)
         return placed;
     }
     QSqlDatabase connection = m_file.database();
-    // In one statement: two programs may begin at the same moment.
+    // A single statement, because two processes may start a run at the same time.
     auto query = detail::execute(
         connection,
         QStringLiteral(
@@ -135,7 +136,7 @@ Result<std::vector<RunRow>> Runs::runs()
     QSqlDatabase connection = m_file.database();
     static const QString statement =
         QStringLiteral("SELECT %1 FROM %2 ORDER BY number DESC").arg(runColumns(), runTables());
-    auto query = m_file.statements().execute(connection, statement); // asked as often as activity()
+    auto query = m_file.statements().execute(connection, statement); // polled like activity()
     if (!query) {
         return fail(std::move(query).error());
     }
@@ -272,8 +273,7 @@ Result<std::vector<RunCommandRow>> Runs::takeRunCommands(const RunId& run)
 {
     QSqlDatabase connection = m_file.database();
     std::vector<RunCommandRow> list;
-    // Looked at without the write lock first: this is asked twice a second and is nearly always
-    // empty.
+    // Check without the write lock first: this is polled twice a second and is nearly always empty.
     auto waiting = detail::execute(
         connection, QStringLiteral("SELECT count(*) FROM run_commands WHERE run = ?"), {run.value});
     if (!waiting) {

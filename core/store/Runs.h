@@ -16,24 +16,24 @@ struct RunRow {
     TimePoint createdAt{};
     bool ended = false;
     QString outcome{}; ///< run::toString(RunPhase) at the end
-    /// When an operator said that what it left open was restored by hand, and who.
+    /// When an operator confirmed that the run's open obligations were restored by hand, and who.
     std::optional<TimePoint> restoredAt{};
     QString restoredBy{};
     bool operator==(const RunRow&) const = default;
 };
 
 struct RunCommandRow {
-    qint64 number = 0; ///< rises, also over the runs; never used twice
+    qint64 number = 0; ///< increases across all runs; never reused
     QString command{}; ///< run::toString(RunCommand)
-    StepId step{};     ///< at which whoever asked saw the run; empty before its start
+    StepId step{};     ///< the step that the sender saw; empty before the run starts
     QString actor{};
-    /// By the machine's own clock, which all processes share: that of each keeps to the time at
-    /// which it began. Negative when it was set back.
+    /// Measured by the wall clock, which all processes share; each one's Clock is anchored at its
+    /// own start. Negative if the wall clock was set back.
     Millis age{0};
     bool operator==(const RunCommandRow&) const = default;
 };
 
-/// Runs with their journals, and commands that wait for them. Part of a Store.
+/// Runs, their journals and their pending commands. Part of a Store.
 class Runs final : public run::Journal {
 public:
     explicit Runs(Database& file)
@@ -43,7 +43,7 @@ public:
     /// Precondition "run-active" while another run of the cluster has not ended.
     [[nodiscard]] Result<void> createRun(const RunRow& row);
     [[nodiscard]] Result<void> endRun(const RunId& id, const QString& outcome);
-    /// What the run left open was restored by hand. The first to say so stays.
+    /// Records that the run's open obligations were restored by hand. The first record wins.
     [[nodiscard]] Result<void> setRestored(const RunId& id, const QString& actor);
     [[nodiscard]] Result<std::vector<RunRow>> runs(); ///< newest first
     [[nodiscard]] Result<RunRow> run(const RunId& id);
@@ -51,14 +51,13 @@ public:
                                       const std::vector<run::JournalRecord>& records) override;
     [[nodiscard]] Result<std::vector<run::JournalRecord>> read(const RunId& run) override;
 
-    /// Wishes for a run that another process drives ("pause", "cancel"); the driving one takes
-    /// them, oldest first. `step`: at which whoever asks sees the run. Gives the number of the
-    /// wish.
+    /// Queues a command ("pause", "cancel") for a run driven by another process, which takes them
+    /// oldest first. `step` is the step that the sender sees. Returns the command's number.
     [[nodiscard]] Result<qint64> addRunCommand(const RunId& run, const QString& command,
                                                const StepId& step, const QString& actor);
     [[nodiscard]] Result<std::vector<RunCommandRow>> takeRunCommands(const RunId& run);
-    [[nodiscard]] Result<qint64> lastRunCommand(const RunId& run); ///< its number; 0: none waits
-    /// Takes a wish back. False when it no longer waited.
+    [[nodiscard]] Result<qint64> lastRunCommand(const RunId& run); ///< its number; 0: none pending
+    /// Withdraws a command. Returns false if it was no longer pending.
     [[nodiscard]] Result<bool> removeRunCommand(qint64 number);
 
 private:

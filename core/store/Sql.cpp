@@ -11,7 +11,7 @@ namespace {
 constexpr auto kSqliteBusy = "5";   ///< SQLITE_BUSY
 constexpr auto kSqliteLocked = "6"; ///< SQLITE_LOCKED
 constexpr auto kSqliteFull = "13";  ///< SQLITE_FULL
-/// SQLite's log needs as much to begin with; where it cannot have it, it speaks of an I/O error.
+/// The space that SQLite's log needs to start. With less, SQLite reports an I/O error.
 constexpr qint64 kRoomMin = 64 * 1024;
 
 bool isDiskFull(const QString& path)
@@ -20,7 +20,7 @@ bool isDiskFull(const QString& path)
     return disk.isValid() && disk.bytesAvailable() < kRoomMin;
 }
 
-/// Qt binds a null text as NULL; to us it is an empty one. A true NULL is a null QVariant.
+/// Qt binds a null string as NULL, but we want an empty string. Pass a null QVariant for NULL.
 QVariant bindable(const QVariant& value)
 {
     if (value.isNull()) {
@@ -71,7 +71,7 @@ Result<void> transact(const Execute& execute, const std::function<Result<void>()
         worked = execute(QStringLiteral("COMMIT"));
     }
     if (!worked) {
-        // The first error is the one to tell; a failed rollback leaves nothing to commit either.
+        // Report the original error. Even a failed rollback leaves nothing to commit.
         static_cast<void>(execute(QStringLiteral("ROLLBACK")));
     }
     return worked;

@@ -13,8 +13,7 @@
 
 namespace quorate::store::detail {
 
-/// A file that only its owner can read. SQLite gives its -wal and -shm files the mode of the main
-/// file, so that this one is enough.
+/// Creates a file that only its owner can read. SQLite gives its -wal and -shm files the same mode.
 [[nodiscard]] Result<void> makePrivateFile(const QString& path);
 
 /// The Storage error of a failed statement or connection, with the file's path. Code "store-busy"
@@ -30,12 +29,12 @@ Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QStri
 [[nodiscard]] Result<void> inTransaction(QSqlDatabase& database,
                                          const std::function<Result<void>()>& work);
 
-/// Statements that are prepared once for a connection, for what is written or asked often. Must end
-/// before the connection is closed; on the connection's thread.
+/// A cache of prepared statements for frequent queries on one connection. Use it on the
+/// connection's thread, and destroy it before the connection closes.
 class Statements {
 public:
-    /// As execute() above; valid until the same statement is executed again. Whoever reads rows
-    /// calls finish() on it before the transaction ends: an open read holds back the checkpoint.
+    /// Like execute() above. The query is valid until the same statement runs again. After reading
+    /// rows, call finish() before the transaction ends: an open read blocks the checkpoint.
     [[nodiscard]] Result<QSqlQuery*> execute(QSqlDatabase& database, const QString& statement,
                                              const QVariantList& values = {});
 

@@ -9,10 +9,10 @@
 
 namespace quorate::store {
 
-/// The one SQLite file of a --home folder: WAL, synchronous=FULL, forward-only numbered migrations,
-/// refused when newer than this program. Blocking and quick; used on one thread. Several processes
-/// may have it open (window and command line); a busy database is waited for up to
-/// Database::kBusyMax. Errors: Storage, with the file's path.
+/// The SQLite file of a --home folder: WAL, synchronous=FULL, forward-only numbered migrations. A
+/// file from a newer version is rejected. Calls block briefly; use on one thread. Several processes
+/// (GUI and command line) may have it open, and wait up to Database::kBusyMax for a lock. Errors:
+/// Storage, with the file's path.
 class Store final {
 public:
     [[nodiscard]] static Result<std::unique_ptr<Store>> open(const QString& path,
@@ -24,7 +24,7 @@ public:
     [[nodiscard]] OpenActs& acts() { return m_acts; }
     [[nodiscard]] Incidents& timeline() { return m_timeline; }
 
-    /// Tells this file from every copy of it, here or on another machine.
+    /// Distinguishes this file from any copy of it, on this machine or another.
     [[nodiscard]] QString copyMark() const { return m_file.copyMark(); }
     [[nodiscard]] Result<QString> setting(const QString& key, const QString& fallback)
     {

@@ -15,9 +15,9 @@ namespace quorate::store {
 
 namespace {
 
-constexpr int kForm = 3; ///< of the tables; 3: pools are told apart by cluster
+constexpr int kForm = 3; ///< schema version; 3: pools are separated by cluster
 constexpr int kPostgresPort = 5432;
-constexpr int kConnectSeconds = 10; ///< our own; libpq would wait for ever
+constexpr int kConnectSeconds = 10; ///< our own choice; libpq would wait forever
 
 QString nextUsageConnection()
 {
@@ -38,7 +38,7 @@ Error cannotOpen(const QString& place, const QString& reason, const QString& cur
                      cure);
 }
 
-/// Connects to what the address names.
+/// Connects to the PostgreSQL database at the URL `place`.
 Result<void> openShared(QSqlDatabase& database, const QString& place)
 {
     const QUrl url(place);
@@ -75,7 +75,7 @@ Result<void> openFile(QSqlDatabase& database, const QString& place)
         return made;
     }
     database.setDatabaseName(QFileInfo(place).absoluteFilePath());
-    constexpr int kBusyMs = 60'000; // another import of ten million rows
+    constexpr int kBusyMs = 60'000; // outlasts another import of ten million rows
     database.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(kBusyMs));
     if (!database.open()) {
         return fail(
@@ -108,7 +108,7 @@ Result<void> UsageDatabase::open(const QString& place)
     }
     auto opened = m_isShared ? openShared(database, place) : openFile(database, place);
     if (opened) {
-        static std::mutex one; // two that make a new file at once find it locked
+        static std::mutex one; // two threads creating the same file would find it locked
         const std::lock_guard lock(one);
         opened = prepare();
     }
@@ -123,7 +123,7 @@ Result<QSqlQuery> UsageDatabase::query(const QString& statement, const QVariantL
 
 QSqlDatabase UsageDatabase::database() const { return QSqlDatabase::database(m_connection, false); }
 
-/// What has no values is executed as it is: PostgreSQL prepares neither tables nor transactions.
+/// Statements without values run unprepared: PostgreSQL cannot prepare DDL or transaction commands.
 Result<void> UsageDatabase::run(const QString& statement, const QVariantList& values)
 {
     QSqlDatabase connection = database();
@@ -191,7 +191,7 @@ Result<void> UsageDatabase::prepare()
         << QStringLiteral("INSERT INTO meter_facts (name, value) SELECT 'mixed-pools', 1 FROM "
                           "meter_facts WHERE name = 'form' AND value < 3 ON CONFLICT (name) DO "
                           "NOTHING")
-        << QStringLiteral( // an older program would not know of the sums, nor of clusters
+        << QStringLiteral( // older versions do not know about sums or clusters
                "INSERT INTO meter_facts (name, value) VALUES ('form', %1) ON CONFLICT (name) "
                "DO UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value")
                .arg(kForm);
@@ -218,7 +218,7 @@ Result<void> UsageDatabase::inTransaction(const std::function<Result<void>()>& w
     if (!begun) {
         return begun;
     }
-    // One import at a time: each gives new numbers to names.
+    // One import at a time, because each assigns new ids to names.
     auto worked = m_isShared
                       ? run(QStringLiteral("LOCK TABLE meter_days IN SHARE ROW EXCLUSIVE MODE"))
                       : Result<void>();

@@ -18,7 +18,7 @@ public:
     ~UsageDatabase();
     Q_DISABLE_COPY_MOVE(UsageDatabase)
 
-    [[nodiscard]] Result<void> open(const QString& place);     ///< as UsageStore::open
+    [[nodiscard]] Result<void> open(const QString& place);     ///< see UsageStore::open
     [[nodiscard]] bool isShared() const { return m_isShared; } ///< PostgreSQL
     [[nodiscard]] Result<QSqlQuery> query(const QString& statement,
                                           const QVariantList& values = {});

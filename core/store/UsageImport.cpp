@@ -11,7 +11,7 @@ using metering::Span;
 
 namespace {
 
-/// The numbers that texts of a reading have in the store; new ones are appended there.
+/// Maps a reading's name ids to the store's ids. New names are appended to `table`.
 std::vector<quint32> numbersIn(metering::NameTable& table, const metering::NameTable& from,
                                const QString& cluster)
 {
@@ -29,16 +29,16 @@ std::vector<quint32> numbersIn(metering::NameTable& table, const metering::NameT
 
 } // namespace
 
-/// A reading, and what its numbers are here.
+/// A reading, and the mapping from its ids to the store's.
 struct UsageImport::Import {
     const metering::Reading& reading;
     Names names;
     std::array<int, metering::kFieldsMax> fields{};
     std::array<std::vector<quint32>, metering::kFieldsMax> numbers{};
-    bool isSame = true;                       ///< all numbers are those of the reading
-    qint64 sumsUntil = 0;                     ///< what ended before is not taken
-    bool isMixed = false;                     ///< its pools may be among those of other clusters
-    std::map<quint32, quint32> formerPools{}; ///< and then: what their numbers there are now
+    bool isSame = true;                       ///< the ids need no translation
+    qint64 sumsUntil = 0;                     ///< sessions that ended earlier are skipped
+    bool isMixed = false;                     ///< its pools may be merged with other clusters'
+    std::map<quint32, quint32> formerPools{}; ///< if so: merged pool id → new pool id
 
     [[nodiscard]] Sessions translated(const Sessions& sessions) const
     {
@@ -160,7 +160,7 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading)
     return done ? Result<UsageAdded>(added) : fail(std::move(done).error());
 }
 
-/// A log that was rotated gives back what the one before it took.
+/// After log rotation, a log may return licences that were checked out in the previous one.
 Result<void> UsageImport::takeReturns(const Sessions& returns, metering::MergeCounts& counts)
 {
     if (returns.size() == 0) {
@@ -198,7 +198,7 @@ Result<void> UsageImport::addDays(const Import& import, UsageKind kind, UsageAdd
         const Sessions news = import.translated(fresh);
         const auto moved = metering::moved(*stored, news, import.formerPools);
         Sessions all = metering::merged(moved ? *moved : *stored, news, of);
-        if (isReduced) { // one that was kept because it had no end goes when its end comes
+        if (isReduced) { // a session kept only because it was open is dropped once it ends
             metering::MergeCounts old;
             all = metering::endingAfter(metering::merged(all, import.translated(incoming), old),
                                         import.sumsUntil);
@@ -216,11 +216,11 @@ Result<void> UsageImport::addDays(const Import& import, UsageKind kind, UsageAdd
     return {};
 }
 
-/// Whoever is not in a list of all that is in use has ended.
+/// Ends the open sessions that are missing from a complete list of current use.
 Result<void> UsageImport::closeGone(const Import& import, const metering::Days& openBefore,
                                     metering::MergeCounts& counts)
 {
-    // A cluster was not watched all the time: who is gone was last known of when anything was.
+    // A cluster is not always watched, so missing sessions end at the cluster's last report.
     const bool isOfPools = import.reading.isPoolList;
     const int field = isOfPools ? metering::field::Pool : metering::field::Product;
     const auto seenAt = isOfPools ? m_sources.toldUntil(import.reading.cluster)
@@ -237,7 +237,8 @@ Result<void> UsageImport::closeGone(const Import& import, const metering::Days& 
     if (!open) {
         return fail(open.error());
     }
-    // A list that comes late ends nobody: the newer one ends those whom only this one has.
+    // An out-of-order list ends no stored session. Sessions that only it has end at the time of the
+    // newer list.
     const bool isLate = !isOfPools && *seenAt > *import.reading.seenAt;
     const metering::Days& staying = isLate ? openBefore : import.reading.sessions;
     const metering::UseList list{*seenAt, field, listed,

@@ -14,7 +14,7 @@ namespace quorate::store {
 struct UsageAdded {
     metering::MergeCounts sessions{};
     metering::MergeCounts denials{};
-    qint64 late = 0; ///< not taken: they ended in the time of which only sums are kept
+    qint64 late = 0; ///< skipped: they ended in the period already reduced to sums
 };
 
 /// Merges a reading into what is stored, in one transaction.
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] Result<UsageAdded> add(const metering::Reading& reading);
 
 private:
-    struct Import; ///< one file on its way in
+    struct Import; ///< state of one file's import
     [[nodiscard]] Result<void> takeReturns(const metering::Sessions& returns,
                                            metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);

@@ -10,7 +10,7 @@ using metering::Sessions;
 
 namespace {
 
-constexpr int kAttributes = metering::kFieldsMax; ///< the "field" whose texts name the attributes
+constexpr int kAttributes = metering::kFieldsMax; ///< pseudo-field that holds the attribute names
 
 } // namespace
 
@@ -29,7 +29,7 @@ Result<std::map<QString, QString>> UsageNames::clusters()
 
 Result<Names> UsageNames::names()
 {
-    auto called = clusters(); // first: PostgreSQL answers one question at a time
+    auto called = clusters(); // first, because PostgreSQL runs one query at a time
     if (!called) {
         return fail(std::move(called).error());
     }
@@ -62,7 +62,7 @@ Result<Names> UsageNames::names()
     return names;
 }
 
-/// Those that came after `before`, by field; the last entry is the number of attributes.
+/// Stores new names. `before` holds the previous count per field, then the attribute count.
 Result<void> UsageNames::addNames(const Names& names, const std::vector<quint32>& before)
 {
     const auto put = [this](int field, quint32 first, const QByteArray& texts) -> Result<void> {
@@ -91,7 +91,7 @@ Result<void> UsageNames::addNames(const Names& names, const std::vector<quint32>
     return written;
 }
 
-/// Empties the texts that no session or denial has any more; the others keep their numbers.
+/// Blanks the names that no session or denial uses any more. The others keep their ids.
 Result<void> UsageNames::forgetNames()
 {
     auto known = names();
@@ -114,7 +114,7 @@ Result<void> UsageNames::forgetNames()
     }
     metering::Names left{
         .tables = {}, .attributes = known->attributes, .clusters = known->clusters};
-    std::vector<quint32> before(metering::kFieldsMax, 1); // 0 is the empty text in every table
+    std::vector<quint32> before(metering::kFieldsMax, 1); // id 0 is always the empty string
     before.push_back(quint32(known->attributes.size()));
     for (std::size_t field = 0; field < isUsed.size(); ++field) {
         const bool isOfSums = field == metering::field::Pool || field == metering::field::Product;
@@ -130,13 +130,13 @@ Result<void> UsageNames::forgetNames()
 
 Result<QByteArray> UsageNames::pseudonymKey()
 {
-    constexpr int kKeyField = metering::kFieldsMax + 1; // beside the names, but none of them
+    constexpr int kKeyField = metering::kFieldsMax + 1; // pseudo-field in the names table
     const QString question = QStringLiteral("SELECT texts FROM meter_names WHERE field = ?");
     std::array<quint32, 8> chance{};
     QRandomGenerator::system()->fillRange(chance.data(), qsizetype(chance.size()));
     const QByteArray fresh =
         QByteArray(reinterpret_cast<const char*>(chance.data()), sizeof chance).toHex();
-    // Another program may just be doing the same: what is there then counts.
+    // Another process may be doing the same; the first key stored wins.
     if (auto written = m_database.run(
             QStringLiteral("INSERT INTO meter_names (field, first, texts) VALUES (?, 0, ?) "
                            "ON CONFLICT (field, first) DO NOTHING"),

@@ -6,7 +6,7 @@
 
 namespace quorate::store {
 
-/// The texts that sessions refer to by number.
+/// The strings that sessions refer to by id.
 class UsageNames {
 public:
     explicit UsageNames(UsageDatabase& database)

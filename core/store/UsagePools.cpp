@@ -20,7 +20,7 @@ Result<std::vector<PoolSize>> UsagePools::pools()
     return sizes;
 }
 
-/// A size that the pool has already by then is not written again.
+/// Skips the write if the pool already has this size at that time.
 Result<void> UsagePools::setPool(const PoolSize& size)
 {
     const auto present = m_database.number(
@@ -57,7 +57,7 @@ Result<std::vector<metering::PoolTerms>> UsagePools::terms()
 
 Result<void> UsagePools::setTerms(const metering::PoolTerms& terms)
 {
-    // Not null, which an empty QString would be.
+    // An empty QString could be bound as NULL.
     const auto text = [](const QString& of) { return of.isEmpty() ? QStringLiteral("") : of; };
     return m_database.run(
         QStringLiteral("INSERT INTO meter_terms (pool, type, number, version, enforcement) "

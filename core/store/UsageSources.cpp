@@ -18,9 +18,9 @@ const QString kRaiseFact =
                    "UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value");
 const QString kFactOf = QStringLiteral("SELECT value FROM meter_facts WHERE name = ?");
 
-/// A cluster whose sessions have all been told since the pools are apart.
+/// Marks a cluster that has reported all its sessions since pools were separated by cluster.
 QString apartFact(const QString& cluster) { return QStringLiteral("apart/") + cluster; }
-/// Up to when a cluster has told of its sessions.
+/// The time up to which a cluster has reported its sessions.
 QString toldFact(const QString& cluster) { return QStringLiteral("told/") + cluster; }
 
 } // namespace
@@ -36,7 +36,7 @@ Result<void> UsageSources::takePools(Names& names, const metering::Reading& read
 {
     metering::NameTable& known = names.tables[field::Pool];
     const metering::NameTable& told = reading.names.tables[field::Pool];
-    std::map<QString, QString> keys; // of the pools that this cluster gets
+    std::map<QString, QString> keys; // name → key, for the pools that this cluster inherits
     for (quint32 id = 1; id < told.size(); ++id) {
         const QString name = told.text(id);
         const QStringList namesakes = names.poolsCalled(name);
@@ -59,7 +59,7 @@ Result<void> UsageSources::takePools(Names& names, const metering::Reading& read
     for (const metering::NameTable& table : names.tables) {
         before.push_back(table.size());
     }
-    before[field::Pool] = 1; // all but the empty text
+    before[field::Pool] = 1; // rewrite all but the empty string
     before.push_back(quint32(names.attributes.size()));
     done = done ? m_names.addNames(names, before) : done;
     for (const auto& [name, key] : keys) {
@@ -90,8 +90,8 @@ Result<void> UsageSources::keepCluster(Names& names, const metering::Reading& re
     return *mixed ? takePools(names, reading) : kept;
 }
 
-/// False: made-up use that would mix with real use. Made-up use that is here makes way for real
-/// use.
+/// Returns false for practice data that would mix with real usage. Real usage replaces stored
+/// practice data.
 Result<bool> UsageSources::admit(const metering::Reading& reading)
 {
     const auto holdsPractice = m_database.number(kFactOf, {QStringLiteral("practice")});
@@ -147,7 +147,7 @@ Result<qint64> UsageSources::toldUntil(const QString& cluster)
     if (!told || *told != 0) {
         return told;
     }
-    const auto all = spans(); // of a cluster that an older program has watched
+    const auto all = spans(); // fallback for a cluster watched by an older version
     return all ? Result<qint64>(all->empty() ? 0 : all->back().until) : fail(all.error());
 }
 
@@ -175,7 +175,7 @@ Result<std::vector<Span>> UsageSources::spans()
     return all;
 }
 
-/// A file tells of the time from its first to its last moment.
+/// A file covers the period from its first timestamp to its last.
 Result<void> UsageSources::addSpan(const metering::Reading& reading)
 {
     Span span{kNever, reading.seenAt.value_or(0)};

@@ -7,11 +7,11 @@
 
 namespace quorate::store {
 
-/// Which cluster or file has reported which times and pools.
+/// Records which cluster or file reported which periods and pools.
 ///
-/// Up to form 2 of the tables, pools of one name counted as one, whichever cluster reported them.
-/// The first cluster to report such a pool gets all of it. What another one reports again moves to
-/// its own pool (metering::PoolKey).
+/// Up to schema version 2, pools with the same name were merged across clusters. The first cluster
+/// to report such a pool inherits all of it. Sessions that another cluster reports again move to
+/// that cluster's own pool (metering::PoolKey).
 class UsageSources {
 public:
     UsageSources(UsageDatabase& database, UsageNames& names)
@@ -19,7 +19,7 @@ public:
         , m_names(names)
     {}
 
-    /// Its pools may be among those of other clusters, where an older program has put them.
+    /// Whether an older version may have merged this cluster's pools with those of others.
     [[nodiscard]] Result<bool> isMixed(const QString& cluster);
     [[nodiscard]] Result<void> keepCluster(metering::Names& names,
                                            const metering::Reading& reading);

@@ -60,7 +60,7 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
         if (!all) {
             all = Sessions(base);
             all->append(*read);
-            all->reserve(std::size_t(*count)); // now it knows how wide its columns are
+            all->reserve(std::size_t(*count)); // the column widths are known now
         } else {
             all->append(*read);
         }
@@ -81,7 +81,7 @@ Result<void> UsageStore::setKeptDays(int days)
     return m_database.run(kSetFact, {QStringLiteral("kept-days"), days});
 }
 
-/// Of days before `until`, what was in use after it stays.
+/// Deletes the days before `until`, except for sessions still in use after it.
 Result<void> UsageStore::deleteUntil(qint64 until)
 {
     if (auto deleted =
@@ -114,7 +114,7 @@ Result<metering::Deleted> UsageStore::reduce(qint64 now)
     const qint64 until = *days == 0 ? 0 : (now / kDayMs - *days) * kDayMs;
     Result<void> done;
     if (until > *before) {
-        // What SQLite deletes would otherwise be left in the file.
+        // Otherwise SQLite leaves deleted data in the file.
         done = m_database.isShared() ? done
                                      : m_database.run(QStringLiteral("PRAGMA secure_delete = ON"));
         done = done ? m_database.inTransaction([this, until] { return reduceUntil(until); }) : done;
@@ -127,7 +127,7 @@ Result<metering::Deleted> UsageStore::reduce(qint64 now)
 
 Result<void> UsageStore::reduceUntil(qint64 until)
 {
-    const auto before = m_sums.sumsUntil(); // another program may just have done it
+    const auto before = m_sums.sumsUntil(); // another process may have just done it
     if (!before || *before >= until) {
         return before ? Result<void>() : fail(before.error());
     }

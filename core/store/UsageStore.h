@@ -7,59 +7,58 @@
 
 namespace quorate::store {
 
-/// Where usage is kept: a SQLite file of its own beside the store, or a PostgreSQL database that a
-/// team shares. A day of sessions is one row, in columns and sorted: ten million are written and
-/// read in seconds, what is there already is found at once, and a day that is old goes as a whole.
-/// Blocking; used on one thread. Several processes may have the same one open. Errors: Storage.
+/// Stores usage in a separate SQLite file next to the store, or in a team's PostgreSQL database.
+/// Each day of sessions is one row, sorted and columnar. So ten million sessions are written and
+/// read in seconds, duplicates are found quickly, and old days are deleted whole. Blocking; use on
+/// one thread. Several processes may open the same database. Errors: Storage.
 class UsageStore {
 public:
     using Kind = UsageKind;
     using Added = UsageAdded;
 
-    /// `place`: a file, which is made when it is missing, or postgresql://USER@HOST/DATABASE. A
-    /// password stands in ~/.pgpass or PGPASSWORD, never in the address.
+    /// `place` is a file, created if missing, or postgresql://USER@HOST/DATABASE. The password
+    /// belongs in ~/.pgpass or PGPASSWORD, never in the URL.
     [[nodiscard]] static Result<std::unique_ptr<UsageStore>> open(const QString& place);
 
-    /// Made-up use never mixes with real use: it is kept only until real sessions come.
-    /// All of it or, after an error, nothing.
+    /// Atomic. Practice data never mixes with real usage: it is deleted when real sessions arrive.
     [[nodiscard]] Result<Added> add(const metering::Reading& reading)
     {
         return m_import.add(reading);
     }
-    /// What was in use from `from` on and began before `until`, milliseconds since 1970.
+    /// Loads usage that overlaps the period from `from` to `until`, in milliseconds since 1970.
     [[nodiscard]] Result<metering::Usage> load(Kind kind, std::optional<qint64> from = std::nullopt,
                                                std::optional<qint64> until = std::nullopt);
-    /// The times of which there are data, in their order.
+    /// The periods that have data, in order.
     [[nodiscard]] Result<std::vector<metering::Span>> spans() { return m_sources.spans(); }
-    /// The columns that were named for a file are kept with it, and are those of the next one with
-    /// the same head: for ReadOptions.
+    /// Column mappings saved from earlier files, to reuse for files with the same header. For
+    /// ReadOptions.
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf()
     {
         return m_sources.columnsOf();
     }
-    /// For how many days single sessions and denials are kept; 0: for ever.
+    /// How many days individual sessions and denials are kept; 0: forever.
     [[nodiscard]] Result<qint64> keptDays();
     [[nodiscard]] Result<void> setKeptDays(int days);
-    /// What is older than that becomes sums and is deleted, with the names that nothing else has:
-    /// all of it or, after an error, nothing. Answers with all that was ever deleted.
+    /// Atomically replaces data older than `keptDays` with sums and deletes unused names. Returns
+    /// the totals of everything deleted so far.
     [[nodiscard]] Result<metering::Deleted> reduce(qint64 now);
-    /// Its pool is a PoolKey.
+    /// `size.pool` is a PoolKey.
     [[nodiscard]] Result<void> setPool(const metering::PoolSize& size)
     {
         return m_pools.setPool(size);
     }
-    /// By name and time.
+    /// Sorted by name and time.
     [[nodiscard]] Result<std::vector<metering::PoolSize>> pools() { return m_pools.pools(); }
-    /// Likewise.
+    /// `terms.pool` is a PoolKey.
     [[nodiscard]] Result<void> setTerms(const metering::PoolTerms& terms)
     {
         return m_pools.setTerms(terms);
     }
-    /// By name.
+    /// Sorted by name.
     [[nodiscard]] Result<std::vector<metering::PoolTerms>> terms() { return m_pools.terms(); }
-    /// Of all that was ever in use.
+    /// The names from all recorded usage.
     [[nodiscard]] Result<metering::Names> names() { return m_names.names(); }
-    /// What pseudonyms are made with; always the same, so that reports can be compared.
+    /// The key for deriving pseudonyms. It never changes, so that reports can be compared.
     [[nodiscard]] Result<QByteArray> pseudonymKey() { return m_names.pseudonymKey(); }
 
 private:

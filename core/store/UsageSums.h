@@ -13,7 +13,7 @@ public:
         : m_database(database)
     {}
 
-    [[nodiscard]] Result<qint64> sumsUntil(); ///< 0: all sessions are there
+    [[nodiscard]] Result<qint64> sumsUntil(); ///< 0: no sessions were reduced yet
     [[nodiscard]] Result<std::vector<metering::HourSum>> sums();
     [[nodiscard]] Result<void> writeSums(const std::vector<metering::HourSum>& sums);
 

@@ -16,7 +16,7 @@ struct ActivityRow {
     QString id;
     TimePoint at;
     QString actor;
-    QString cluster; ///< its name
+    QString cluster; ///< the cluster's name
     QString kind;
     QString text;
     bool operator==(const ActivityRow&) const = default;
@@ -43,7 +43,7 @@ private:
     QCheckBox* m_onlyThis = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<ActivityRow>* m_model = nullptr;
-    bool m_filled = false; ///< the rows are those of the log as it is now
+    bool m_filled = false; ///< the rows match the current log
 };
 
 } // namespace quorate::ui

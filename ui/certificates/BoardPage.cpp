@@ -228,7 +228,7 @@ void BoardPage::showChosen()
     const BoardLine* line = m_model->find(m_table->chosenId());
     m_details->setTitle(line == nullptr ? QString()
                                         : dotted({line->row.place.endpoint, line->row.address}));
-    m_detailsPlace->setVisible(line != nullptr); // until then the table has the room
+    m_detailsPlace->setVisible(line != nullptr); // otherwise the table uses the space
     m_facts->setItems(line == nullptr ? std::vector<KeyValueItem>() : factsOf(line->row));
 }
 

@@ -19,7 +19,7 @@ class NoticeBar;
 class TableView;
 class TextLabel;
 
-/// Every certificate that is known, what ends first on top, and all about the chosen one.
+/// Lists all known certificates, earliest expiry first, with details of the selected one.
 class BoardPage final : public QWidget {
     Q_OBJECT
 
@@ -63,7 +63,7 @@ private:
     KeyValueList* m_facts = nullptr;
 };
 
-/// What is wrong with certificates, and the chain that they make: for a person to read and copy.
+/// Describes the certificates' problems and their chain, for the user to read and copy.
 [[nodiscard]] std::vector<KeyValueItem>
 certificateFacts(const std::vector<certificate::Problem>& problems,
                  const std::vector<certificate::Certificate>& chain);

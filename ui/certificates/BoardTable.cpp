@@ -14,7 +14,7 @@ namespace {
 using certificate::BoardRow;
 using certificate::Urgency;
 
-constexpr int kBadDays = 7; ///< from then on it is red: no time for a slow authority
+constexpr int kBadDays = 7; ///< red from here on: too little time for a slow authority
 
 QString tr(const char* text, int count = -1)
 {
@@ -26,7 +26,7 @@ QString nameOf(const BoardRow& row)
     return row.chain.empty() ? QString() : row.chain.front().name;
 }
 
-/// The first thing that a person should know of it.
+/// The most important remark about the row.
 QString remark(const BoardLine& line)
 {
     const BoardRow& row = line.row;
@@ -113,29 +113,30 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
 {
     using Row = BoardLine;
     std::vector<Column<Row>> columns;
-    columns.push_back(
-        {.info = {.id = QStringLiteral("days"), .title = tr("Ends in")},
-         .text = [](const Row& line) { return daysText(line.row, line.days); },
-         .sortValue =
-             [](const Row& line) { // what nobody knows stands between what is urgent and what not
-                 return QVariant(line.row.chain.empty() ? certificate::kReminderDays.front()
-                                                        : line.days);
-             },
-         .tone =
-             [](const Row& line) {
-                 return certificate::refusalOf(line.row) != nullptr
-                            ? Tone::Bad
-                            : endTone(line.row.urgency, line.days);
-             },
-         .glyph =
-             [](const Row& line) {
-                 return certificate::refusalOf(line.row) != nullptr ? Glyph::Cross
-                                                                    : endGlyph(line.row.urgency);
-             },
-         .toolTip =
-             [](const Row& line) {
-                 return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
-             }});
+    columns.push_back({.info = {.id = QStringLiteral("days"), .title = tr("Ends in")},
+                       .text = [](const Row& line) { return daysText(line.row, line.days); },
+                       .sortValue =
+                           [](const Row& line) { // unknown sorts between urgent and not urgent
+                               return QVariant(line.row.chain.empty()
+                                                   ? certificate::kReminderDays.front()
+                                                   : line.days);
+                           },
+                       .tone =
+                           [](const Row& line) {
+                               return certificate::refusalOf(line.row) != nullptr
+                                          ? Tone::Bad
+                                          : endTone(line.row.urgency, line.days);
+                           },
+                       .glyph =
+                           [](const Row& line) {
+                               return certificate::refusalOf(line.row) != nullptr
+                                          ? Glyph::Cross
+                                          : endGlyph(line.row.urgency);
+                           },
+                       .toolTip =
+                           [](const Row& line) {
+                               return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
+                           }});
     columns.push_back({.info = {.id = QStringLiteral("certificate"), .title = tr("Certificate")},
                        .text = [](const Row& line) { return nameOf(line.row); },
                        .toolTip =

@@ -9,7 +9,7 @@ namespace quorate::ui {
 /// A row of the board as of one moment.
 struct BoardLine {
     certificate::BoardRow row;
-    int days = 0; ///< until the first end of its chain
+    int days = 0; ///< until the earliest expiry in its chain
     bool operator==(const BoardLine&) const = default;
 };
 using BoardTableModel = SnapshotTableModel<BoardLine>;
@@ -21,7 +21,7 @@ using BoardTableModel = SnapshotTableModel<BoardLine>;
 [[nodiscard]] Glyph endGlyph(certificate::Urgency urgency);
 [[nodiscard]] QString daysText(const certificate::BoardRow& row, int days); ///< "19 d", "ended"
 
-/// What the board comes to, for its heading.
+/// A summary of the board, for its heading.
 struct BoardSummary {
     Glyph glyph = Glyph::None;
     Tone tone = Tone::Muted;

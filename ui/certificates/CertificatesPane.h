@@ -12,34 +12,34 @@ class ExchangePage;
 class PageStack;
 class TrustPage;
 
-/// The board of all certificates; behind "Exchange…" another one for the cluster that is shown, and
-/// behind "More" servers that have to trust each other.
+/// Shows the board of all certificates. "Exchange…" replaces the current cluster's certificate;
+/// "More" leads to the page for servers that must trust each other.
 class CertificatesPane final : public Pane {
     Q_OBJECT
 
 public:
     CertificatesPane(const UiContext& context, QWidget* parent);
     void focusFilter() override;
-    ExchangePage& exchange(); ///< shows it
+    ExchangePage& exchange(); ///< also shows the page
     void openRequestDialog();
-    TrustPage& trust(); ///< shows it
+    TrustPage& trust(); ///< also shows the page
     [[nodiscard]] bool isInUse() const override;
 
 protected:
-    /// Files are another certificate for the cluster, wherever they are dropped.
+    /// Files dropped anywhere on the pane become the cluster's candidate.
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
     void refresh() override;
     void onOtherCluster() override;
 
 private:
-    /// Each cluster has its own, so that nothing ends when another one is looked at.
+    /// Each cluster has its own pages, so switching clusters interrupts nothing.
     struct Work {
         ExchangePage* exchange = nullptr;
         TrustPage* trust = nullptr;
-        QWidget* shown = nullptr; ///< one of them, or the board
+        QWidget* shown = nullptr; ///< one of these pages, or the board
     };
-    Work& work(); ///< of the cluster that is shown
+    Work& work(); ///< for the current cluster
     void showPage(QWidget* page);
 
     const UiContext& m_context;

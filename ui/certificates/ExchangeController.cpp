@@ -12,7 +12,7 @@ namespace {
 
 using certificate::Bundle;
 
-/// Another server certificate takes the place of the one before it, and of that one's key.
+/// A new server certificate replaces the previous one and its key.
 void makeRoom(Bundle& candidate, const Bundle& more)
 {
     const auto hasKey = [](const Bundle& of, const certificate::Certificate& one) {
@@ -54,7 +54,7 @@ void ExchangeController::set(Phase phase)
 void ExchangeController::setCluster(const ClusterId& cluster)
 {
     if (cluster == m_cluster && m_phase != Phase::Empty) {
-        return; // what a person has begun stays
+        return; // keep the user's work in progress
     }
     m_cluster = cluster;
     m_pairs.clear();
@@ -159,7 +159,7 @@ void ExchangeController::rehearse()
                     set(Phase::Rehearsed);
                 } else {
                     m_error = preview.error();
-                    m_preview.reset(); // it was of another candidate, or another pair
+                    m_preview.reset(); // it was for another candidate or pair
                     set(Phase::Empty);
                 }
             });
@@ -175,9 +175,9 @@ bool ExchangeController::canGoBack() const
 {
     const platform::CertificatePair* pair = chosen();
     if (isByHand() || (pair != nullptr && pair->id == QLatin1String(service::kByHand))) {
-        return false; // a person has kept it
+        return false; // the user keeps the previous pair
     }
-    // One that is not read unasked was kept by us.
+    // If the pair is only read on request (empty chainPem), we saved the previous one.
     return m_phase == Phase::Ended
            || (pair != nullptr && (pair->keepsFormer || pair->chainPem.isEmpty()));
 }

@@ -8,28 +8,28 @@
 
 namespace quorate::ui {
 
-/// Another certificate for one cluster, from its files to the last endpoint that serves it. Knows
+/// Replaces one cluster's certificate, from reading the files until every endpoint serves it. Has
 /// no widgets.
 class ExchangeController final : public QObject {
     Q_OBJECT
 
 public:
     enum class Phase {
-        Empty,     ///< nothing was chosen yet
-        Working,   ///< reads or rehearses
+        Empty,     ///< nothing chosen yet
+        Working,   ///< reading or rehearsing
         Rehearsed, ///< `preview` says what would happen
-        Applying,  ///< `progress` says who serves it already
+        Applying,  ///< `progress` says which endpoints already serve it
         Ended,
     };
     explicit ExchangeController(const UiContext& context, QObject* parent = nullptr);
 
-    /// Begins anew; also asks which certificates the cluster has.
+    /// Starts over and requests the cluster's certificates, unless work on this cluster has begun.
     void setCluster(const ClusterId& cluster);
     void choosePair(const QString& id);
-    /// Files and folders, together with what was added before: a key may lie beside its
-    /// certificate. Another server certificate replaces the one before it.
+    /// Adds files and folders to the candidate, since a key may be in a separate file. A new server
+    /// certificate replaces the previous one.
     void addFiles(const QStringList& paths);
-    /// Pasted; wiped. A HOST:PORT is asked for the certificates that it serves.
+    /// Adds pasted text, which is then wiped. For a HOST:PORT, fetches the certificates it serves.
     void addText(const QByteArray& text);
     void clear(); ///< forgets the candidate
     void apply();
@@ -49,11 +49,11 @@ public:
     }
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
     [[nodiscard]] bool canApply() const;
-    /// There may be a former pair: the cluster keeps it, or the keychain does.
+    /// Whether a previous pair may exist, on the cluster or in the keychain.
     [[nodiscard]] bool canGoBack() const;
-    /// A person installs it; Quorate writes the files and watches.
+    /// Whether the user installs the certificate; Quorate only writes the files and watches.
     [[nodiscard]] bool isByHand() const { return m_preview && m_preview->isByHand; }
-    /// The rehearsal as a text to keep.
+    /// The rehearsal as text, for saving.
     [[nodiscard]] QString report() const;
 
 Q_SIGNALS:
@@ -64,7 +64,7 @@ private:
     void rehearse();
     void watch(const std::function<Async<service::ExchangeProgress>()>& send);
     void set(Phase phase);
-    /// The pair that is chosen; null: none is known.
+    /// The selected pair; null if none is known.
     [[nodiscard]] const platform::CertificatePair* chosen() const;
 
     const UiContext& m_context;
@@ -77,7 +77,7 @@ private:
     std::optional<service::ExchangeProgress> m_progress;
     std::optional<Error> m_error;
     Phase m_phase = Phase::Empty;
-    int m_round = 0; ///< answers of older rounds are dropped
+    int m_round = 0; ///< used to drop outdated responses
 };
 
 } // namespace quorate::ui

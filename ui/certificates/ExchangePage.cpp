@@ -93,7 +93,7 @@ ExchangePage::ExchangePage(const UiContext& context, QWidget* parent)
     m_notice->setObjectName(QStringLiteral("exchangeNotice"));
     column->addWidget(m_notice);
     auto* row = new AdaptiveRow(context.theme, 700, this);
-    row->add(makeCandidate(), 1); // look/cert.png
+    row->add(makeCandidate(), 1);
     row->add(makeRehearsal(), 2);
     column->addWidget(row, 1);
     connect(&m_controller, &ExchangeController::changed, this, &ExchangePage::showState);
@@ -296,7 +296,7 @@ void ExchangePage::showFooter()
                      : places > 0            ? tr("Apply to %1 endpoints").arg(places)
                                              : tr("Apply"));
     if (window()->focusWidget() == m_apply && !m_controller.canApply()) {
-        m_table->setFocus(); // it stays where the work is
+        m_table->setFocus(); // keep the focus on this page
     }
     m_apply->setEnabled(m_controller.canApply());
     m_save->setEnabled(m_controller.preview().has_value());

@@ -18,8 +18,8 @@ class RequestList;
 class TableView;
 class TextLabel;
 
-/// The candidate on the left, what it would mean for each endpoint on the right, and what can be
-/// done below. Files can be dropped on it.
+/// Shows the candidate on the left, its effect on each endpoint on the right, and the actions
+/// below. Accepts dropped files.
 class ExchangePage final : public QWidget {
     Q_OBJECT
 
@@ -27,7 +27,7 @@ public:
     ExchangePage(const UiContext& context, QWidget* parent);
     void setCluster(const service::ClusterService* cluster);
     [[nodiscard]] ExchangeController& controller() { return m_controller; }
-    void dragEnterEvent(QDragEnterEvent* event) override; ///< also of what is dropped on the board
+    void dragEnterEvent(QDragEnterEvent* event) override; ///< also handles drags over the board
     void dropEvent(QDropEvent* event) override;
 
 Q_SIGNALS:

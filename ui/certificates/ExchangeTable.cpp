@@ -104,7 +104,7 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
     columns.push_back({.info = {.id = QStringLiteral("protocol"), .title = tr("Protocol")},
                        .text = [](const Row& line) { return line.now.protocol; }});
     columns.insert(
-        columns.begin() + 1, // what matters most, also in a narrow window
+        columns.begin() + 1, // most important, so visible even in a narrow window
         {.info = {.id = QStringLiteral("then"), .title = tr("With the candidate"), .stretch = true},
          .text = [](const Row& line) { return line.text; },
          .tone = [](const Row& line) { return line.tone; },

@@ -6,8 +6,8 @@
 
 namespace quorate::ui {
 
-/// One endpoint: what it serves now, and what the other certificate means there. While it is being
-/// applied: who serves it already.
+/// One endpoint: what it serves now and how the candidate would affect it. While applying, shows
+/// whether it already serves the candidate.
 struct ExchangeLine {
     certificate::BoardRow now;
     int days = 0;

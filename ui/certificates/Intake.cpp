@@ -27,7 +27,7 @@ bool isLocked(const Bundle& bundle)
     });
 }
 
-/// Something without a certificate and a key is an error, with its first reason.
+/// Turns a bundle with neither certificate nor key into an error, using its first problem.
 [[nodiscard]] Result<Bundle> whole(Result<Bundle> bundle)
 {
     if (!bundle || !bundle->certificates.empty() || !bundle->keys.empty()) {
@@ -92,7 +92,7 @@ void readPasted(const UiContext& context, QObject* owner, QByteArray text, Bundl
 
 bool isEndpoint(const QByteArray& text)
 {
-    constexpr qsizetype kEndpointMax = 300; // a DNS name has 253 letters
+    constexpr qsizetype kEndpointMax = 300; // a DNS name has up to 253 characters
     return text.size() < kEndpointMax && text.contains(':')
            && net::parseEndpoint(QString::fromUtf8(text.trimmed()));
 }

@@ -8,17 +8,17 @@ class QMimeData;
 
 namespace quorate::ui {
 
-/// Gets what was read, with a certificate or a key in it, or why there is none. Not called when a
-/// person does not say the password, nor once `owner` is gone.
+/// Callback that receives a bundle with at least a certificate or a key, or an error. Not called if
+/// the user gives no password or `owner` has been destroyed.
 using BundleUse = std::function<void(Result<certificate::Bundle>)>;
 
-/// Files and folders, read as one.
+/// Reads files and folders into one bundle.
 void readChosen(const UiContext& context, QObject* owner, const QStringList& paths, BundleUse use);
-/// Pasted; wiped. A HOST:PORT is asked for the certificates that it serves.
+/// Reads pasted text, then wipes it. For a HOST:PORT, fetches the certificates it serves.
 void readPasted(const UiContext& context, QObject* owner, QByteArray text, BundleUse use);
-/// Whether the text is a HOST:PORT: then the answer takes its time.
+/// Whether the text is a HOST:PORT, in which case reading takes a while.
 [[nodiscard]] bool isEndpoint(const QByteArray& text);
-/// The files of it; none: what was dragged is text.
+/// The dragged files; empty if text was dragged.
 [[nodiscard]] QStringList draggedFiles(const QMimeData& data);
 
 } // namespace quorate::ui

@@ -8,28 +8,27 @@
 
 namespace quorate::ui {
 
-/// Whether clients would trust a server with some certificates: for a host, with an authority of
-/// one's own, at another time. Needs no cluster, keeps nothing. Knows no widgets.
+/// Checks whether clients would trust a server's certificates, optionally for a given host, private
+/// authority or time. Needs no cluster, stores nothing and has no widgets.
 class JudgeController final : public QObject {
     Q_OBJECT
 
 public:
     explicit JudgeController(const UiContext& context, QObject* parent = nullptr);
 
-    /// In place of what was judged before.
+    /// Replaces the previous input.
     void judgeFiles(const QStringList& paths);
-    void judgeText(const QByteArray& text); ///< pasted; a HOST:PORT is asked for what it serves
-    void setHost(const QString& host);      ///< empty: any
-    void
-    setAuthorities(const QStringList& paths); ///< trusted besides the system's; none: only those
-    void setTime(const QString& text);        ///< as certificate::timeFrom has it; empty: now
+    void judgeText(const QByteArray& text);        ///< pasted text, or a HOST:PORT to fetch from
+    void setHost(const QString& host);             ///< empty: any
+    void setAuthorities(const QStringList& paths); ///< trusted in addition to the system roots
+    void setTime(const QString& text);             ///< parsed by certificate::timeFrom; empty: now
 
     [[nodiscard]] const QString& source() const { return m_source; } ///< "server.pem, key.pem"
     [[nodiscard]] const QStringList& authorities() const { return m_authorities; }
     [[nodiscard]] const QString& host() const { return m_question.host; }
     [[nodiscard]] const std::optional<certificate::Verdict>& verdict() const { return m_verdict; }
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
-    [[nodiscard]] bool isWorking() const { return m_isWorking; } ///< an endpoint is asked
+    [[nodiscard]] bool isWorking() const { return m_isWorking; } ///< querying an endpoint
 
 Q_SIGNALS:
     void changed();
@@ -47,7 +46,7 @@ private:
     std::optional<certificate::Verdict> m_verdict;
     std::optional<Error> m_error;
     bool m_isWorking = false;
-    int m_round = 0; ///< answers of older rounds are dropped
+    int m_round = 0; ///< used to drop outdated responses
 };
 
 } // namespace quorate::ui

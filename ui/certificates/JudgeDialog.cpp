@@ -21,14 +21,14 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kJudgeHeight = 540; ///< a verdict with two problems
-constexpr int kJudgeWidth = 620;  ///< a fingerprint in two lines beside its name
+constexpr int kJudgeHeight = 540; ///< fits a verdict with two problems
+constexpr int kJudgeWidth = 620;  ///< fits a two-line fingerprint beside its label
 
 QPushButton* plainButton(const QString& text, const char* name, QWidget* parent)
 {
     auto* button = new QPushButton(text, parent);
     button->setObjectName(QLatin1String(name));
-    button->setAutoDefault(false); // Enter in a field is for the field
+    button->setAutoDefault(false); // Enter in a field must not press the button
     return button;
 }
 

@@ -15,7 +15,7 @@ class ElidedLabel;
 class KeyValueList;
 class NoticeBar;
 
-/// Judges any certificate, also while no cluster is known. Files can be dropped on it.
+/// Checks any certificate, even if no cluster is known. Accepts dropped files.
 class JudgeDialog final : public QDialog {
     Q_OBJECT
 

@@ -127,7 +127,7 @@ QStringList RequestDialog::names() const
 void RequestDialog::check()
 {
     if (m_make == nullptr) {
-        return; // the fields are still being made
+        return; // the fields are still being created
     }
     const bool inFile = m_inFile->isChecked();
     m_passphrase->setEnabled(inFile);
@@ -168,7 +168,7 @@ void RequestDialog::make(const QString& requestFile)
             [this](const Result<service::RequestRecord>& record) {
                 if (record) {
                     accept();
-                    Q_EMIT made(*record); // its dialog comes after this one
+                    Q_EMIT made(*record); // after accept(), because it opens the next dialog
                 } else {
                     m_notice->setError(record.error());
                     check();

@@ -37,7 +37,7 @@ private:
     [[nodiscard]] QStringList names() const;
 
     const UiContext& m_context;
-    QVBoxLayout* m_column = nullptr; ///< of what scrolls
+    QVBoxLayout* m_column = nullptr; ///< layout of the scrolling part
     QPlainTextEdit* m_names = nullptr;
     QLineEdit* m_organisation = nullptr;
     QComboBox* m_kind = nullptr;

@@ -9,7 +9,7 @@ namespace quorate::ui {
 
 class AttentionList;
 
-/// Signing requests that were made here, until a person forgets them. Not seen while there is none.
+/// Lists signing requests created here until the user removes them. Hidden when empty.
 class RequestList final : public QWidget {
     Q_OBJECT
 

@@ -80,7 +80,7 @@ std::vector<Column<TrustLine>> trustColumns(const QStringList& servers)
     return columns;
 }
 
-/// What a person compares with the server itself before he lets others trust it.
+/// The details to verify on the server itself before letting others trust it.
 KeyValueItem shownItem(const TrustMember& member)
 {
     if (member.shown.empty()) {
@@ -171,7 +171,7 @@ void TrustPage::setCluster(const service::ClusterService* cluster)
     m_cluster = id;
     m_servers.clear();
     for (const NodeRecord& node : status ? status->snapshot->nodes : std::vector<NodeRecord>()) {
-        if (!node.address.isEmpty()) { // users come by the usual port, in practice there is but one
+        if (!node.address.isEmpty()) { // users use the default port; practice nodes have only one
             m_servers.append(status->practice
                                  ? node.address
                                  : QUrl(QStringLiteral("https://") + node.address).host());
@@ -193,7 +193,7 @@ void TrustPage::look()
                     m_notice->setError(members.error());
                     return;
                 }
-                for (TrustMember& member : *members) { // what a person has said of it stays
+                for (TrustMember& member : *members) { // keep what the user entered
                     const auto before =
                         std::ranges::find(m_members, member.name, &TrustMember::name);
                     if (before != m_members.end() && !member.trusted) {

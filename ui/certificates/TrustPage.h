@@ -18,21 +18,21 @@ class KeyValueList;
 class NoticeBar;
 class TableView;
 
-/// What one server thinks of the others.
+/// Whether one server trusts each of the others.
 struct TrustLine {
     QString server;
     std::vector<certificate::TrustCell> cells; ///< one for each other server
     bool operator==(const TrustLine&) const = default;
 };
 
-/// Servers that replicate and have to trust each other: who trusts whom as a matrix, what is
-/// missing, and the files and steps that mend it.
+/// For replicating servers that must trust each other. Shows a matrix of who trusts whom, what is
+/// missing, and the files and steps that fix it.
 class TrustPage final : public QWidget {
     Q_OBJECT
 
 public:
     TrustPage(const UiContext& context, QWidget* parent);
-    /// Begins with its nodes, unless it is the one that is shown already.
+    /// Starts over with the cluster's nodes, unless that cluster is already shown.
     void setCluster(const service::ClusterService* cluster);
     void look();
 
@@ -52,10 +52,10 @@ private:
 
     const UiContext& m_context;
     ClusterId m_cluster;
-    QStringList m_servers; ///< as they are asked
-    QStringList m_columns; ///< of the matrix: their names
+    QStringList m_servers; ///< the addresses to query
+    QStringList m_columns; ///< server names, one per matrix column
     service::TrustMembers m_members;
-    int m_round = 0; ///< answers of older rounds are dropped
+    int m_round = 0; ///< used to drop outdated responses
     QPushButton* m_save = nullptr;
     NoticeBar* m_notice = nullptr;
     Card* m_matrix = nullptr;

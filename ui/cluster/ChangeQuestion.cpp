@@ -56,7 +56,7 @@ void askChange(const UiContext& context, QObject* receiver, const ChangeQuestion
     if (preview.needsTypedName) {
         asked.typedName = cluster->status()->identity.name;
     }
-    // The answer is about what the question named, whatever is shown by then.
+    // The answer applies to what the question named, even if the view has changed since.
     context.dialogs.confirm(asked,
                             [&context, guard = QPointer(receiver), question, ended](bool yes) {
                                 if (yes && guard) {

@@ -11,9 +11,9 @@ struct ChangeQuestion {
     QString action{}; ///< the button's verb: "Install"
 };
 
-/// Shows what the change means and what is sent, asks, and carries it out. `ended` is called with
-/// what came of it while `receiver` lives, not at all when a person says no; errors were shown by
-/// then.
+/// Shows the change's effects and requests, asks for confirmation, and carries it out. Calls
+/// `ended` with the result, after showing any error. Does not call it if the user declines or
+/// `receiver` has been destroyed.
 void askChange(const UiContext& context, QObject* receiver, const ChangeQuestion& question,
                std::function<void(const Result<int>& done)> ended);
 

@@ -5,7 +5,7 @@
 
 namespace quorate::ui {
 
-/// Whose key signs evidence here, with the fingerprint that its readers compare; or why nothing is
+/// Says whose key signs evidence here, with a fingerprint for verification, or why nothing is
 /// signed.
 QString evidenceText(const service::EvidenceIdentity& identity);
 

@@ -17,11 +17,11 @@ namespace quorate::ui {
 namespace {
 
 constexpr Millis kRightsAgain =
-    Seconds(30); ///< our own choice: somebody may have given them meanwhile
+    Seconds(30); ///< our choice; permissions may have been granted since
 constexpr QLatin1String kUnmanaged("unmanaged-pods"); ///< ids of consents
 constexpr QLatin1String kLocalData("local-data");
 
-/// What a drain would also cost on a platform that moves pods; design: never taken for granted.
+/// Extra costs of a drain on a platform that moves pods. By design, consent is never assumed.
 std::vector<Consent> consentsFor(const Act& act, const ClusterIdentity& identity)
 {
     if (!std::holds_alternative<act::Drain>(act) || !factsOf(identity.platform).drainMovesPods) {
@@ -59,7 +59,7 @@ NodeActions::NodeActions(const UiContext& context, QObject* parent)
     m_stopWaiting->setObjectName(QStringLiteral("stopWaitingAction"));
     connect(m_stopWaiting, &QAction::triggered, this, [this] {
         if (m_cluster != nullptr) {
-            (void)m_cluster->stopWaiting(NodeId{m_node}); // over by now: it says so itself
+            (void)m_cluster->stopWaiting(NodeId{m_node}); // a finished act reports its own end
         }
     });
     m_actions.append(m_stopWaiting);
@@ -172,7 +172,7 @@ void NodeActions::refreshEnabled()
         m_actions[index]->setStatusTip(reason);
         const bool isRare =
             std::holds_alternative<act::Cordon>(act) || std::holds_alternative<act::ClearLogs>(act);
-        if (isRare) { // only some platforms know it at all
+        if (isRare) { // only some platforms support these
             m_actions[index]->setVisible(able.can(act) || able.forbidden.contains(actName(act)));
         }
     }
@@ -204,7 +204,7 @@ void NodeActions::refreshStop()
     m_stopWaiting->setEnabled(canStop);
 }
 
-/// What somebody has to do now, and what is seen of it, must not stand in another pane only.
+/// Reports instructions and progress for an act done by hand, so they are visible from any pane.
 void NodeActions::onActChanged(const service::ActProgress& progress)
 {
     refreshStop();
@@ -214,7 +214,7 @@ void NodeActions::onActChanged(const service::ActProgress& progress)
     }
 }
 
-/// What is forbidden may not be known yet, or not be forbidden any more.
+/// Permissions may not be known yet, or may have been granted since.
 void NodeActions::askRightsAgain()
 {
     const TimePoint now = m_context.clock.now();
@@ -257,7 +257,7 @@ void NodeActions::ask(const Act& act)
         return;
     }
     Confirmation question;
-    // Nodes of several clusters are called alike.
+    // Nodes in different clusters can have the same name.
     question.title = tr("%1 (%2)").arg(
         preview.title, clusterName(m_context.clusters, m_cluster->status()->identity));
     question.action = preview.byHand ? tr("Start watching") : preview.title;
@@ -279,7 +279,7 @@ void NodeActions::ask(const Act& act)
         return std::pair(gate.sentence,
                          gate.verdict == quorum::Verdict::Yes ? QString() : gate.refusal);
     };
-    // The answer is about what the question named, whatever is chosen by then.
+    // The answer applies to the node in the question, even if the selection has changed since.
     m_context.dialogs.askConfirmation(question,
                                       [this, act, node, cluster = m_cluster->status()->identity.id](
                                           bool yes, const QStringList& given) {
@@ -295,7 +295,7 @@ void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& 
     if (service == nullptr) {
         return;
     }
-    // Translated here: with more behind it, it could be read in another way.
+    // Translate now: with more text appended, the phrase could be ambiguous.
     const QString what = QStringLiteral("%1: %2").arg(
         clusterName(m_context.clusters, service->status()->identity),
         shownText(QStringLiteral("%1 %2").arg(actTitle(act), node.value)));
@@ -305,7 +305,7 @@ void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& 
             Q_EMIT finished(tr("%1: done").arg(what), Tone::Ok);
             return;
         }
-        if (outcome.error().kind == ErrorKind::Cancelled) { // as the operator wanted it
+        if (outcome.error().kind == ErrorKind::Cancelled) { // cancelled by the operator
             Q_EMIT finished(tr("%1: %2").arg(what, outcome.error().message), Tone::Warn);
             return;
         }

@@ -14,42 +14,41 @@ namespace quorate::ui {
 
 class NodeDoorActions;
 
-/// Cordon, drain, resume, reboot, shut down one node, clear its logs: asks the gate for the
-/// sentence, shows it in the confirmation, or explains the refusal; sends only after a yes. What a
-/// person has to do on the node is watched until it is done, or until waiting is stopped; a drain
-/// that the platform can stop is stopped by the same action. What the cluster's rules, or its
-/// platform, do not let this user do is disabled and says so. No widgets of its own, so that tests
-/// drive it with scripted dialogs.
+/// Actions on one node: cordon, drain, resume, reboot, shut down, clear logs. Asks the gate, then
+/// shows its sentence in a confirmation or explains the refusal. Sends nothing until confirmed. An
+/// act done by hand is watched until it is done or the user stops waiting; the same stop action
+/// also stops a drain if the platform can. Acts that the cluster's rules or platform deny this user
+/// are disabled, with the reason. Has no widgets, so tests can drive it with scripted dialogs.
 class NodeActions final : public QObject {
     Q_OBJECT
 
 public:
     NodeActions(const UiContext& context, QObject* parent);
-    /// The node that was chosen on this cluster before is chosen again.
+    /// Restores the node last selected on this cluster.
     void setCluster(service::ClusterService* cluster);
-    /// The one choice of a node that every pane shows and every act takes. Empty: none. A node that
-    /// leaves the cluster is no longer chosen, and no other in its place.
+    /// Selects the node that all panes show and all acts apply to; empty for none. If the node
+    /// leaves the cluster, the selection is cleared.
     void setNode(const QString& nodeId);
-    /// The chosen node is no longer shown: nothing that was selected of it counts any more.
+    /// Clears the selection everywhere, because the selected node is no longer shown.
     void loseNode();
     [[nodiscard]] QString node() const { return m_node; }
-    [[nodiscard]] QString nodeName() const;   ///< as it is shown; its id when it has none
-    [[nodiscard]] bool wasNodeChosen() const; ///< ever on this cluster, or given up again
+    [[nodiscard]] QString nodeName() const;   ///< display name, or the id if it has none
+    [[nodiscard]] bool wasNodeChosen() const; ///< on this cluster, even if deselected since
 
-    /// One QAction an act, and the one that stops as the last, for the menu bar, context menus and
-    /// shortcuts; disabled with a reason in the tool tip; its data is false where it can neither be
-    /// done nor be watched from here.
+    /// One QAction per act, then the stop action; for the menu bar, context menus and shortcuts. A
+    /// disabled action has the reason in its tool tip. data() is false if the act can be neither
+    /// performed nor watched from here.
     [[nodiscard]] const QList<QAction*>& actions() const { return m_actions; }
-    /// The ways from the node onwards: web console, SSH, logs; those that it has.
+    /// The node's doors, where available: web console, SSH, logs.
     [[nodiscard]] const QList<QAction*>& doors() const;
-    /// Says which node the actions are about; for the head of a menu. Cannot be chosen.
+    /// A disabled menu heading that names the node.
     [[nodiscard]] QAction* heading() const { return m_heading; }
     void trigger(const Act& act);
 
 Q_SIGNALS:
     void nodeChanged();
-    void nodeLost(); ///< by `loseNode`; before `nodeChanged`
-    /// What came of it, one sentence; `tone` says how.
+    void nodeLost(); ///< emitted by `loseNode`, before `nodeChanged`
+    /// The outcome in one sentence; `tone` indicates success or failure.
     void finished(const QString& sentence, quorate::ui::Tone tone);
     void started(const QString& sentence);
     void logsChosen(const quorate::NodeId& node);
@@ -60,7 +59,7 @@ private:
     void refreshEnabled();
     void refreshStop();
     void onActChanged(const service::ActProgress& progress);
-    /// Why this act cannot be chosen; empty: it can.
+    /// Why this act is disabled; empty if it is enabled.
     [[nodiscard]] QString whyNot(const Act& act, const platform::Capabilities& able) const;
     void askRightsAgain();
     void ask(const Act& act);
@@ -69,13 +68,13 @@ private:
     const UiContext& m_context;
     service::ClusterService* m_cluster = nullptr;
     QString m_node;
-    std::map<ClusterId, QString> m_chosen; ///< on each cluster, the latest choice
+    std::map<ClusterId, QString> m_chosen; ///< last selected node per cluster
     QAction* m_heading = nullptr;
     NodeDoorActions* m_doors = nullptr;
     QList<QAction*> m_actions;
-    std::vector<Act> m_acts; ///< parallel to m_actions, but for its last
+    std::vector<Act> m_acts; ///< parallel to m_actions, without the stop action
     QAction* m_stopWaiting = nullptr;
-    QString m_told; ///< the latest of a wait that was told
+    QString m_told; ///< last progress message reported while waiting
     std::optional<TimePoint> m_rightsAskedAt;
 };
 

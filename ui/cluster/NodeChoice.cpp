@@ -15,7 +15,7 @@ NodeChoice::NodeChoice(TableView& table, NodeActions& actions)
 {
     connect(&table, &TableView::selectedIdsChanged, this, &NodeChoice::tell);
     connect(&actions, &NodeActions::nodeChanged, this, &NodeChoice::follow);
-    connect(&actions, &NodeActions::nodeLost, this, &NodeChoice::forget); // also where it is hidden
+    connect(&actions, &NodeActions::nodeLost, this, &NodeChoice::forget); // even while hidden
 }
 
 void NodeChoice::tell()
@@ -41,7 +41,7 @@ void NodeChoice::changeRows(const std::function<void()>& change)
         change();
     }
     if (m_actions.node().isEmpty()) {
-        tell(); // what was selected when the table was last seen
+        tell(); // use the selection from when the table was last visible
         return;
     }
     follow();

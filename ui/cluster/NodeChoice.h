@@ -10,19 +10,18 @@ namespace quorate::ui {
 class NodeActions;
 class TableView;
 
-/// Keeps the selected row of one node table and the node that is acted on the same: each follows
-/// the other. What a table that is not visible has selected is nobody's choice. Lives as long as
-/// the table.
+/// Keeps a node table's selected row and the node in NodeActions in sync, both ways. The selection
+/// of a hidden table is ignored. Lives as long as the table.
 class NodeChoice final : public QObject {
     Q_OBJECT
 
 public:
     NodeChoice(TableView& table, NodeActions& actions);
-    /// Rows come and go by themselves: `change` makes them others without choosing another node. If
-    /// the row of the chosen one is not there afterwards, none is chosen.
+    /// Runs `change`, which updates the rows, without selecting a different node. Clears the
+    /// selection if the selected node's row disappears.
     void changeRows(const std::function<void()>& change);
-    /// What is selected now says nothing of the rows that come: of another cluster, or without the
-    /// chosen node.
+    /// Drops the table's selection, because the next rows belong to another cluster or lack the
+    /// selected node.
     void forget();
 
 private:

@@ -50,7 +50,7 @@ void NodeDoorActions::refresh()
             std::ranges::find(m_doors, static_cast<Kind>(index), &service::Door::kind);
         const bool isThere = door != m_doors.end();
         QAction* action = m_actions[index];
-        action->setData(isThere); // as of NodeActions: whether its button is shown
+        action->setData(isThere); // as in NodeActions: whether its button is shown
         action->setVisible(isThere);
         action->setEnabled(isThere);
         action->setToolTip(isThere ? door->url.toDisplayString() : QString());

@@ -13,15 +13,15 @@ namespace quorate::ui {
 
 class NodeActions;
 
-/// Web console, SSH window and logs of the chosen node, one click away. An action whose way the
-/// system does not have is not shown.
+/// Actions that open the selected node's web console, SSH window and logs. Doors that the system
+/// lacks are hidden.
 class NodeDoorActions final : public QObject {
     Q_OBJECT
 
 public:
     NodeDoorActions(const UiContext& context, NodeActions& actions, QObject* parent);
     void setCluster(service::ClusterService* cluster);
-    /// After a new status: what there is may be known only by now.
+    /// Call after each new status, which may reveal more doors.
     void refresh();
     [[nodiscard]] const QList<QAction*>& actions() const { return m_actions; }
 

@@ -32,8 +32,7 @@ Version commonVersion(const ClusterSnapshot& snapshot)
     return best;
 }
 
-/// Voters are judged in the order of the snapshot, so the verdict of the next one mostly is the
-/// next.
+/// Looks up verdicts. They are in snapshot order, so the next verdict is usually the one wanted.
 class Verdicts {
 public:
     explicit Verdicts(const quorum::Assessment& assessment)
@@ -71,8 +70,8 @@ void showAnswer(const NodeRecord& record, const quorum::VoterVerdict* verdict,
         row.diskLow = self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes;
         row.load = self.load;
         row.answeredAt = record.last->observedAt;
-        // In whole seconds, as it is shown: a row that looks the same is the same, and is not
-        // painted again.
+        // Round to whole seconds, as displayed, so rows that look the same compare equal and are
+        // not repainted.
         row.age = std::chrono::floor<std::chrono::seconds>(now - record.last->observedAt);
         row.bootId = self.bootId;
         row.startedAt = self.startedAt;
@@ -94,7 +93,7 @@ StateMark workerMark(PeerState state, bool cordoned)
     return {Glyph::Ring, Tone::Unknown, tr("Not heard from lately")};
 }
 
-/// What rows of workers have in common, made once: there may be thousands.
+/// Caches the texts that worker rows share; there may be thousands of rows.
 class WorkerWords {
 public:
     [[nodiscard]] const StateMark& markOf(const PeerView& view)
@@ -112,8 +111,8 @@ private:
     QString m_role = tr("worker");
 };
 
-/// A worker has nothing of its own to ask: its row is what the cluster sees, and as old as that
-/// answer.
+/// A worker cannot be queried directly. Its row shows the cluster's view of it, with the age of
+/// that observation.
 void showWorker(const PeerView& view, const Observation& by, WorkerWords& words, TimePoint now,
                 NodeRow& row)
 {

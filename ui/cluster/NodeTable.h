@@ -9,8 +9,7 @@ namespace quorate::ui {
 
 /// One row of the node table: values ready to be shown and sorted.
 struct NodeRow {
-    Millis age{
-        0}; ///< at the time the rows were made; first, for there most comparisons of two rows end
+    Millis age{0}; ///< when the row was built; first because it decides most row comparisons
     QString id;
     QString name;
     bool leader = false;
@@ -35,13 +34,13 @@ inline constexpr qint64 kDiskLowBytes = 12'000'000'000;
 
 [[nodiscard]] std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint now);
 
-/// Of nodes that have not answered since the program was started, what was known before.
+/// Fills in the last known values for nodes that have not responded since the program started.
 [[nodiscard]] std::vector<NodeRow> withLastKnown(std::vector<NodeRow> rows,
                                                  const service::ClusterStatus& status,
                                                  const service::Timeline& timeline, TimePoint now);
 
 using NodeTableModel = SnapshotTableModel<NodeRow>;
-/// The columns of the targets, and some more that are hidden at first.
+/// Creates the model with the default columns, plus some that are initially hidden.
 [[nodiscard]] NodeTableModel* makeNodeTableModel(QObject* parent);
 
 } // namespace quorate::ui

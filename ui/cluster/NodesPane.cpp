@@ -88,7 +88,7 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
         items.push_back({NodesPane::tr("Work"), NodesPane::tr("cordoned: it takes no new work"),
                          TextStyle::Body, Tone::Warn, Glyph::Triangle});
     }
-    if (self.updatesAvailable || self.rebootNeeded) { // some platforms know of neither
+    if (self.updatesAvailable || self.rebootNeeded) { // some platforms report neither
         addUpdates(items, self);
     }
     for (const StagedPackage& staged : self.stagedPackages) {
@@ -100,7 +100,7 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
         const QString state = service.running ? NodesPane::tr("running") : NodesPane::tr("stopped");
         if (record.isReachable()) {
             items.push_back({service.name, state});
-        } else { // it may have ended with the node
+        } else { // the service may have gone down with the node
             items.push_back({service.name,
                              NodesPane::tr("last known: %1, %2 ago")
                                  .arg(state, durationText(now - record.last->observedAt)),
@@ -114,7 +114,7 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
     return items;
 }
 
-/// Why acts cannot be chosen: once when it is the same for all, else with their names.
+/// Explains why acts are disabled: once if all share the reason, otherwise by name.
 QString whyNotText(const QList<QAction*>& actions)
 {
     std::map<QString, QStringList> byReason;
@@ -138,7 +138,7 @@ QString whyNotText(const QList<QAction*>& actions)
     return lines.join(QLatin1Char('\n'));
 }
 
-/// What every other reachable node says of this one.
+/// What each other reachable node reports about this one.
 std::vector<KeyValueItem> peersOf(const ClusterSnapshot& snapshot, const NodeId& node,
                                   TimePoint now)
 {
@@ -171,7 +171,7 @@ std::vector<KeyValueItem> peersOf(const ClusterSnapshot& snapshot, const NodeId&
     return items;
 }
 
-/// The columns that the detail beside the table has too; the column chooser brings them back.
+/// Columns that the detail panel also shows. The column chooser can unhide them.
 const QStringList& columnsInDetail()
 {
     static const QStringList ids{QStringLiteral("address"), QStringLiteral("load"),
@@ -218,7 +218,7 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
         m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
     });
     connect(m_filter, &FilterBar::leaveDown, m_table, [this] { m_table->setFocus(); });
-    connect(m_table, &TableView::idActivated, this, [this] { // to what can be done with it
+    connect(m_table, &TableView::idActivated, this, [this] { // go to the node's actions
         for (auto* button : m_detailCard->findChildren<QPushButton*>()) {
             if (button->isVisible() && button->isEnabled()) {
                 button->setFocus(Qt::OtherFocusReason);
@@ -275,7 +275,7 @@ void NodesPane::refresh()
         refreshDetail();
         return;
     }
-    // Somebody who comes here first sees what is known of a node; later nobody chooses for them.
+    // Select a node automatically on the first visit only, so that its details are shown.
     const bool isFirst = isVisible() && !m_actions.wasNodeChosen();
     m_choice->changeRows([this, isFirst] {
         const auto status = cluster()->status();

@@ -16,7 +16,7 @@ class NodeChoice;
 class TableView;
 class TextLabel;
 
-/// All nodes with filter, and all that is known of the chosen one, with the actions on it.
+/// A filterable table of all nodes, with details and actions for the selected one.
 class NodesPane final : public Pane {
     Q_OBJECT
 
@@ -43,7 +43,7 @@ private:
     Card* m_detailCard = nullptr;
     KeyValueList* m_facts = nullptr;
     KeyValueList* m_peers = nullptr;
-    TextLabel* m_whyNot = nullptr; ///< under the buttons: what cannot be chosen, and why
+    TextLabel* m_whyNot = nullptr; ///< below the buttons: which are disabled, and why
 };
 
 } // namespace quorate::ui

@@ -17,13 +17,13 @@ QString tr(const char* text, int n = -1)
     return QCoreApplication::translate("Overview", text, nullptr, n);
 }
 
-constexpr int kEventsMax = 50; ///< more is what the activity pane is for
+constexpr int kEventsMax = 50; ///< the activity pane shows the rest
 constexpr std::chrono::hours kHistorySpan{24};
 
 bool hear(const NodeRecord& from, const NodeRecord& to)
 {
     if (!from.isReachable()) {
-        return true; // it cannot be asked: no word against the link
+        return true; // unreachable, so no evidence that the link is down
     }
     const PeerView* view = from.last->viewOf(to.id);
     return view != nullptr && (view->state == PeerState::Ready || view->state == PeerState::Busy);
@@ -56,7 +56,7 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
                  tr("No node can be reached from here. Check this workstation's network first."),
                  tr("Try again")));
         break;
-    case ConnectionState::Partly: // of one node alone, too, somebody has to decide
+    case ConnectionState::Partly: // even a single node's certificate needs a decision
         if (status.connectionError && status.connectionError->kind == ErrorKind::Tls) {
             items.push_back(item("trust", bad, status.connectionError->message, tr("Look at it…")));
         }
@@ -176,7 +176,7 @@ QString ringCaption(const service::ClusterStatus& status)
 
 namespace {
 
-/// While no node could be asked nothing is known of the voters, whatever was counted.
+/// While no node was reachable, the voter count is unknown, whatever was recorded.
 bool isKnown(const store::HistoryPoint& point)
 {
     return point.state != quorum::toString(quorum::ClusterState::Unknown);
@@ -192,7 +192,7 @@ bool isDip(const store::HistoryPoint& point)
 StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
 {
     StepChartData data;
-    // To the end of this minute: a third of a pixel, and no new picture every second.
+    // Round up to the minute (a third of a pixel) to avoid repainting every second.
     data.end = std::chrono::ceil<std::chrono::minutes>(now);
     data.start = data.end - kHistorySpan;
     data.majority = status.assessment.majority;
@@ -307,7 +307,7 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
     std::vector<AttentionItem> items;
     for (const service::Need& need : needs) {
         if (need.kind == service::Need::Kind::Access || need.kind == service::Need::Kind::Quorum) {
-            continue; // said below, of each node
+            continue; // reported below, per node
         }
         items.push_back({need.target, Glyph::Triangle,
                          need.severity == Severity::Error ? Tone::Bad : Tone::Warn,

@@ -11,7 +11,7 @@
 
 namespace quorate::ui {
 
-/// What the overview says, worked out without widgets.
+/// The overview's content, computed without widgets.
 [[nodiscard]] RingData ringOf(const service::ClusterStatus& status, const QString& selectedId);
 /// "needs 2 of 3 · leader node-1"
 [[nodiscard]] QString ringCaption(const service::ClusterStatus& status);
@@ -20,13 +20,14 @@ namespace quorate::ui {
 [[nodiscard]] QString historyCaption(const service::ClusterStatus& status, TimePoint now);
 /// "14.1.0 on all", "14.2.0 on node-3, 14.1.0 on node-1, node-2"
 [[nodiscard]] QString versionsText(const ClusterSnapshot& snapshot);
-/// Who holds the maintenance lease, for how long, and where it is kept: "ops1@host, for 4 min ·
+/// Who holds the maintenance lease, for how long, and where it is stored: "ops1@host, for 4 min ·
+/// namespace ops". Empty if nobody holds it and it has only one possible location.
 /// namespace ops". Empty: nobody does, and there is but one place for it.
 [[nodiscard]] QString leaseText(const service::ClusterStatus& status, TimePoint now);
 /// Everything that a person should look at, worst first. Ids are link targets of the panes.
 [[nodiscard]] std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
                                                      TimePoint now);
-/// The same with what needs a person in front; ids are those of the needs' targets.
+/// As above, with the needs first. Their ids are the needs' targets.
 [[nodiscard]] std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
                                                      const std::vector<service::Need>& needs,
                                                      TimePoint now);

@@ -16,8 +16,7 @@ class NodeChoice;
 class TableView;
 class TextLabel;
 
-/// The cluster at a glance: ring, history, what wants attention, nodes, work, events
-/// (look/overview.png).
+/// The cluster at a glance: ring, history, items that need attention, nodes, work, events.
 class OverviewPane final : public Pane {
     Q_OBJECT
 

@@ -8,33 +8,33 @@
 
 namespace quorate::ui {
 
-/// One tab of the main window. The window knows panes only by this. A pane that is not visible does
-/// not follow its cluster; it is refreshed when it is shown.
+/// Base class for the main window's tabs. A hidden pane does not track its cluster; it is refreshed
+/// when shown.
 class Pane : public QWidget {
     Q_OBJECT
 
 public:
     using QWidget::QWidget;
-    /// The cluster that is shown from now on; null: none.
+    /// Sets the cluster to show; null for none.
     void setCluster(service::ClusterService* cluster);
     /// Ctrl+F.
     virtual void focusFilter() {}
-    /// Something was begun in it that would be gone with it.
+    /// Whether destroying the pane would lose work in progress.
     [[nodiscard]] virtual bool isInUse() const { return false; }
-    /// Once a second while visible: ages move.
+    /// Called once a second while visible, to update ages.
     void tick() { refresh(); }
 
 Q_SIGNALS:
     /// A link in a pane that leads to another one: "upgrade", "nodes", "activity", "run:7f3a".
     void linkChosen(const QString& target);
-    /// What kept the program from ending is done.
+    /// The work that kept the program from exiting has finished.
     void workEnded();
 
 protected:
     [[nodiscard]] service::ClusterService* cluster() const { return m_cluster; }
     /// Shows what is known now; also called when there is no cluster.
     virtual void refresh() = 0;
-    /// Before the first refresh with another cluster: drops what belonged to the one before.
+    /// Called before the first refresh after a cluster switch, to drop the old cluster's state.
     virtual void onOtherCluster() {}
     void showEvent(QShowEvent* event) override;
 

@@ -11,17 +11,17 @@ namespace quorate::ui {
 
 class TextLabel;
 
-/// How often a pane reads what it shows: as nodes in the background (k9s, IBM COSS: 10 s).
+/// How often a pane polls. Same as for nodes in the background (k9s, IBM COSS: 10 s).
 inline constexpr Millis kReadEvery = Seconds(10);
 
-/// What a pane reads of its cluster again and again while it can be seen, one question at a time.
-/// The last answer stays when the next one fails. Lives no longer than the pane, on its thread.
+/// Polls the cluster for a pane while the pane is visible, one request at a time. Keeps the last
+/// response if a request fails. Lives on the pane's thread and must not outlive it.
 template <typename T>
 class Reading {
 public:
     using Ask = std::function<Async<T>(service::ClusterService&)>;
 
-    /// `onChange` is called after each answer, also after a failed one.
+    /// `onChange` is called after each request, even a failed one.
     Reading(QWidget& pane, const Clock& clock, Ask ask, std::function<void()> onChange)
         : m_pane(pane)
         , m_clock(clock)
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< of the last try
     [[nodiscard]] std::optional<TimePoint> readAt() const { return m_readAt; }
 
-    /// From Pane::refresh: asks when it is time.
+    /// Call from Pane::refresh. Sends a request when one is due.
     void keepUp(service::ClusterService* cluster)
     {
         const TimePoint now = m_clock.now();
@@ -44,14 +44,14 @@ public:
         m_isAsking = true;
         m_askedAt = now;
         deliver(m_ask(*cluster), &m_pane, [this, round = m_round](Result<T> answer) {
-            if (round == m_round) { // else another cluster is shown by now
+            if (round == m_round) { // otherwise the cluster was switched
                 take(std::move(answer));
             }
         });
     }
-    /// Reads anew at the next `keepUp`: something was changed.
+    /// Makes the next `keepUp` poll at once. Call after a change.
     void askSoon() { m_askedAt.reset(); }
-    /// From Pane::onOtherCluster.
+    /// Call from Pane::onOtherCluster.
     void forget()
     {
         ++m_round;
@@ -84,7 +84,7 @@ private:
     std::optional<Error> m_error;
     std::optional<TimePoint> m_readAt;
     std::optional<TimePoint> m_askedAt;
-    int m_round = 0; ///< counts the clusters
+    int m_round = 0; ///< counts cluster switches
     bool m_isAsking = false;
 };
 

@@ -6,9 +6,9 @@
 
 namespace quorate::ui {
 
-/// Stands on what is not about the chosen cluster alone, under whose name it is shown: "All
-/// clusters", or the one that it is narrowed to. Whatever lacks it is about the chosen cluster.
-/// Hidden while only one is known.
+/// Marks content that is not limited to the selected cluster, although it appears under that
+/// cluster's name. Shows "All clusters" or the cluster it is narrowed to. Content without this
+/// label is about the selected cluster. Hidden while only one cluster is known.
 class ScopeLabel final : public TextLabel {
     Q_OBJECT
 

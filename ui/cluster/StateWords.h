@@ -19,7 +19,7 @@ struct StateMark {
     bool operator==(const StateMark&) const = default;
 };
 
-/// With its address when another known cluster has the same name: how a window names a cluster.
+/// The cluster's display name. Includes its address if another known cluster has the same name.
 [[nodiscard]] QString clusterName(service::ClusterRegistry& clusters,
                                   const ClusterIdentity& identity);
 [[nodiscard]] StateMark markOf(quorum::ClusterState state);

@@ -20,7 +20,7 @@ constexpr int kPaddingAcross = 16;
 constexpr int kPaddingDown = 14;
 constexpr int kScrolledLeast = 160;
 
-/// Scrolls up and down only, so it is as wide as its content has to be.
+/// Scrolls vertically only, so it is at least as wide as its content needs.
 class ColumnScroll final : public QScrollArea {
 public:
     using QScrollArea::QScrollArea;
@@ -38,7 +38,7 @@ protected:
     {
         if (event->type() == QEvent::LayoutRequest) {
             const int before = std::exchange(m_width, minimumSizeHint().width());
-            if (before != m_width) { // each second something is said anew that is as wide
+            if (before != m_width) { // texts update every second, usually at the same width
                 updateGeometry();
             }
         }
@@ -58,7 +58,7 @@ protected:
     }
 
 private:
-    int m_width = 0; ///< that the layout around it knows
+    int m_width = 0; ///< last width reported to the parent layout
 };
 } // namespace
 
@@ -106,7 +106,7 @@ void Card::applyMargins()
     const int across = theme().px(kPaddingAcross);
     const int down = theme().px(kPaddingDown);
     const bool isFlush = m_padding == Padding::Flush;
-    // A flush card keeps one pixel for its own hairline and its round corners free at the bottom.
+    // A flush card leaves one pixel for its hairline, and room for its rounded bottom corners.
     layout()->setContentsMargins(isFlush ? QMargins(1, 1, 1, theme().px(4))
                                          : QMargins(across, down, across, down));
     layout()->setSpacing(theme().px(8));
@@ -136,11 +136,11 @@ Card* makeScrollingCard(const Theme& theme, Card* bare, QWidget* parent)
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setAccessibleName(bare->title()); // the keyboard scrolls it
+    scroll->setAccessibleName(bare->title()); // it takes the focus for keyboard scrolling
     scroll->setWidget(bare);
     scroll->viewport()->setAutoFillBackground(false);
     bare->setAutoFillBackground(false);                 // setWidget switched it on
-    scroll->setMinimumHeight(theme.px(kScrolledLeast)); // else nothing of it is seen on small pages
+    scroll->setMinimumHeight(theme.px(kScrolledLeast)); // or it vanishes on small pages
     frame->add(scroll, 1);
     return frame;
 }

@@ -21,7 +21,7 @@ public:
     void setCaption(const QString& caption);
     [[nodiscard]] QString title() const;
     [[nodiscard]] QString caption() const;
-    /// Where content goes; the card owns what is added.
+    /// The layout for the content. The card owns what is added.
     [[nodiscard]] QVBoxLayout* content() const { return m_content; }
     void add(QWidget* widget, int stretch = 0);
 
@@ -39,11 +39,11 @@ private:
     QVBoxLayout* m_content = nullptr;
 };
 
-/// The frame of a bare card whose content scrolls when there is no room for it.
+/// Wraps a bare card in a frame and scrolls it when it does not fit.
 [[nodiscard]] Card* makeScrollingCard(const Theme& theme, Card* bare, QWidget* parent);
 
-/// A plain area in one of the theme's grounds, with a hairline on the sides asked for: header,
-/// cluster list, footer.
+/// A plain area in one of the theme's background colours, with hairlines on the given sides. Used
+/// for the header, cluster list and footer.
 class Surface final : public ThemedWidget {
     Q_OBJECT
 
@@ -56,7 +56,7 @@ protected:
 
 private:
     Ground m_ground;
-    Qt::Edges m_hairlines; ///< left and right are meant for left-to-right layouts
+    Qt::Edges m_hairlines; ///< left and right assume a left-to-right layout
 };
 
 } // namespace quorate::ui

@@ -23,7 +23,7 @@ namespace {
 constexpr int kWidth = 460;
 constexpr int kDetailsHeight = 140;
 constexpr Seconds kFollowInterval{1};
-constexpr auto kConsentName = "consent-"; ///< object names begin with it, the id follows
+constexpr auto kConsentName = "consent-"; ///< object name prefix; the id follows
 
 Glyph glyphOf(Tone tone)
 {
@@ -39,7 +39,7 @@ Glyph glyphOf(Tone tone)
     return Glyph::None;
 }
 
-/// The sentence goes with the cluster while a person thinks, and so does what may be pressed.
+/// Keeps the quorum sentence and the accept button up to date while the dialog is open.
 void followCluster(QDialog& dialog, const Confirmation& question, QPushButton& accept,
                    const QLineEdit* field)
 {
@@ -87,7 +87,7 @@ PlainDialog::PlainDialog(const Theme& theme, QWidget* parent, const QString& tit
     m_body = new QVBoxLayout(body);
     m_body->setContentsMargins(0, 0, 0, 0);
     m_body->setSpacing(theme.px(10));
-    column->addWidget(new PageScroll(body, this), 1); // the buttons stay in sight
+    column->addWidget(new PageScroll(body, this), 1); // the buttons stay visible
     column->addSpacing(theme.px(4));
     m_buttons = new QHBoxLayout;
     m_buttons->setSpacing(theme.px(8));
@@ -226,7 +226,7 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
     accept->setProperty("kind", question.destructive ? QStringLiteral("danger")
                                                      : QStringLiteral("primary"));
     if (question.destructive) {
-        cancel->setFocus(); // Enter alone never destroys
+        cancel->setFocus(); // Enter alone must not confirm a destructive change
     } else {
         accept->setDefault(true);
     }

@@ -15,20 +15,21 @@ namespace quorate::ui {
 
 class NoticeBar;
 
-/// The frame of the façade's dialogs, and good for others: glyph and title, text that wraps,
-/// details folded away that can be copied, buttons with verbs at the far end.
+/// The frame for WidgetDialogs and other dialogs: glyph and title, wrapping text, collapsed details
+/// that can be copied, and buttons labelled with verbs at the far end.
 class PlainDialog final : public QDialog {
     Q_OBJECT
 
 public:
     PlainDialog(const Theme& theme, QWidget* parent, const QString& title, Tone tone);
     void addText(const QString& text, Tone tone = Tone::Plain);
-    void addDetails(const QString& details); ///< nothing when empty
+    void addDetails(const QString& details); ///< does nothing if empty
     QLineEdit* addField(const QString& label, const QString& objectName);
     void addWidget(QWidget* widget);
-    /// Closes with `result`.
+    /// Adds a button that closes the dialog with `result`.
     QPushButton* addAnswer(const QString& words, int result, const QString& objectName);
-    /// Says why it cannot be accepted yet; it stays open, and says so, until the answer is empty.
+    /// Sets a validator. While it returns a message, accepting shows that message instead of
+    /// closing.
     void setCheck(std::function<QString()> problem);
     void done(int result) override;
 
@@ -40,8 +41,8 @@ private:
     std::function<QString()> m_problem;
 };
 
-/// The confirmation of a change: quorum sentence, consequence, what is sent, and a name to type
-/// where damage is great.
+/// Creates the confirmation for a change: quorum sentence, consequence, what is sent, and a name to
+/// type if the change can do serious damage.
 [[nodiscard]] QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent,
                                          const Confirmation& question);
 /// The ids of the consents that are ticked in such a dialog.

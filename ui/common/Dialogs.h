@@ -17,36 +17,37 @@ struct Message {
     Tone tone = Tone::Plain;
     QString title{};
     QString text{};
-    QString details{}; ///< folded away, can be copied
+    QString details{}; ///< collapsed; can be copied
 };
 
-/// Something that a change would also cost, and may not without being allowed by its own tick.
+/// A side effect of a change that the user must allow with a separate check box.
 struct Consent {
     QString id{};
     QString text{};
 };
 
-/// A change that is about to be sent. The button says what it does; what it costs stands above it.
+/// A change that is about to be sent. The button names the action; the consequences appear above
+/// it.
 struct Confirmation {
     QString title{};          ///< "Reboot node-2"
     QString action{};         ///< the button: "Reboot node-2"
     QString decline{};        ///< the other button; empty: "Cancel"
-    QString quorumSentence{}; ///< the sentence while it lasts
+    QString quorumSentence{}; ///< the quorum sentence during the change
     Tone quorumTone = Tone::Unknown;
     QString consequence{}; ///< who notices it, what cannot be undone
-    QString whatIsSent{};  ///< folded away: the exact requests
+    QString whatIsSent{};  ///< collapsed: the exact requests
     QString typedName{};   ///< not empty: the operator must type it (destructive, on production)
-    std::vector<Consent> consents{}; ///< none is given at first
+    std::vector<Consent> consents{}; ///< initially unticked
     bool destructive = false;
-    /// Asked each second while the question is open: the sentence as it is by now, and why the
-    /// change is no longer possible (empty: it is).
+    /// Polled every second while the dialog is open. Returns the current sentence and the reason
+    /// the change is no longer possible (empty if it still is).
     std::function<std::pair<QString, QString>()> now{};
 };
 
 struct FileQuestion {
     QString title{};
-    QString fileName{};    ///< proposed, when saving
-    QStringList filters{}; ///< "Packages (*.pkg)"; the first is chosen
+    QString fileName{};    ///< suggested name when saving
+    QStringList filters{}; ///< "Packages (*.pkg)"; the first is the default
 };
 
 struct TextQuestion {
@@ -55,7 +56,7 @@ struct TextQuestion {
     QString text{};
     QString action{}; ///< the button
     bool secret = false;
-    /// Why this answer cannot be taken; empty: it can. The question stays open until it can.
+    /// Returns why the text is invalid, or empty if valid. The dialog stays open until it is valid.
     std::function<QString(const QString& text)> problem{};
 };
 
@@ -65,9 +66,9 @@ struct Choice {
     QStringList options{}; ///< the buttons, most harmless first; Cancel is added
 };
 
-/// Everything a controller may ask a person. Answers come later by callback, never by a nested
-/// event loop; a callback is not called after the façade is gone. One question at a time per window
-/// is shown, the others wait behind it.
+/// Everything a controller can ask the user. Answers arrive later by callback, never through a
+/// nested event loop. No callback runs after this object is destroyed. Each window shows one
+/// question at a time; the rest are queued.
 class Dialogs {
 public:
     Dialogs() = default;
@@ -88,7 +89,7 @@ public:
             }
         });
     }
-    /// The index of the option, −1: cancelled.
+    /// `answer` receives the option's index, or −1 if cancelled.
     virtual void choose(const Choice& question, std::function<void(int option)> answer) = 0;
     /// Null string: cancelled.
     virtual void askText(const TextQuestion& question,

@@ -12,14 +12,14 @@ struct ErrorWords {
     Q_DECLARE_TR_FUNCTIONS(ErrorText)
 };
 
-/// What is the same for every failure of a kind; a cure that came with the error replaces `next`.
+/// Text shared by all failures of one kind. The error's own cure, if any, replaces `next`.
 struct KindText {
     QString title;
     QString unharmed;
     QString next;
 };
 
-/// Steps before it may have changed much: only a Precondition says that nothing at all was sent.
+/// Earlier steps may have made changes. Only a Precondition error means that nothing was sent.
 QString nothingChanged() { return ErrorWords::tr("This step changed nothing."); }
 
 KindText kindText(ErrorKind kind)
@@ -116,7 +116,7 @@ QString detailsOf(const Error& error)
     return lines.join(QLatin1Char('\n'));
 }
 
-/// What the title of its kind would hide.
+/// Package errors get their own title, because the title for their kind is too general.
 QString titleOf(const Error& error)
 {
     static const QStringList ofPackages{QStringLiteral("wrong-system"),

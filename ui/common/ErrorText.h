@@ -5,11 +5,11 @@
 
 namespace quorate::ui {
 
-/// A failure as a person reads it, in their language.
+/// A translated, user-facing description of a failure.
 struct ErrorText {
     QString title{};    ///< a few words: "The certificate is not trusted"
     QString happened{}; ///< what, to which node, at which step
-    QString unharmed{}; ///< what is not touched by it
+    QString unharmed{}; ///< what is unaffected
     QString next{};     ///< what to do
     QString details{};  ///< for a report: kind, code, endpoint, request id; no secrets
     [[nodiscard]] QString sentences() const; ///< happened, unharmed and next in one paragraph

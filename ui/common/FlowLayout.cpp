@@ -66,7 +66,7 @@ void FlowLayout::setGeometry(const QRect& rect)
     }
 }
 
-/// As many items as fit, but one at least. What is hidden, and a stretch, takes no room.
+/// Takes as many items as fit, but at least one. Hidden items and stretches take no space.
 FlowLayout::Row FlowLayout::rowFrom(qsizetype first, int width) const
 {
     Row row{.end = first};

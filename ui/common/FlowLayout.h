@@ -6,13 +6,13 @@
 
 namespace quorate::ui {
 
-/// Buttons in a row, and in the next one when there is no room: none is cut or out of reach.
+/// Lays out buttons in a row and wraps when out of space, so none is clipped or unreachable.
 class FlowLayout final : public QLayout {
 public:
     explicit FlowLayout(int spacing, QWidget* parent = nullptr);
     ~FlowLayout() override;
     void addItem(QLayoutItem* item) override { m_items.append(item); }
-    void addStretch(); ///< what follows stands at the far end of its row
+    void addStretch(); ///< pushes the following items to the far end of the row
     [[nodiscard]] int count() const override { return static_cast<int>(m_items.size()); }
     [[nodiscard]] QLayoutItem* itemAt(int index) const override { return m_items.value(index); }
     QLayoutItem* takeAt(int index) override;
@@ -25,8 +25,8 @@ public:
 
 private:
     struct Row {
-        qsizetype end = 0; ///< the first item that is not in it
-        QSize size{0, 0};  // one that is not valid would count as -1
+        qsizetype end = 0; ///< one past the row's last item
+        QSize size{0, 0};  // a default QSize would count as -1
     };
     [[nodiscard]] Row rowFrom(qsizetype first, int width) const;
     void placeRow(qsizetype first, const Row& row, const QRect& rect) const;

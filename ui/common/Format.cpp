@@ -129,7 +129,7 @@ QString localTimes(QString text, TimePoint now)
                                             : QTime();
         const bool hasDate = at > kTimeLength + 1 && text.at(at - kTimeLength - 1).isSpace()
                              && text.at(at - kTimeLength - 2).isDigit();
-        if (!utc.isValid() || hasDate) { // one with its date is meant to be compared elsewhere
+        if (!utc.isValid() || hasDate) { // dated times stay in UTC for comparison elsewhere
             at += suffix.size();
             continue;
         }
@@ -142,7 +142,7 @@ QString localTimes(QString text, TimePoint now)
 
 QString inTwoLines(const QString& fingerprint)
 {
-    const auto half = fingerprint.size() / 2; // a colon
+    const auto half = fingerprint.size() / 2; // the middle character is a colon
     return fingerprint.left(half) + QLatin1Char('\n') + fingerprint.mid(half + 1);
 }
 

@@ -10,8 +10,7 @@
 
 namespace quorate::ui {
 
-/// Figures, sizes and times as a person reads them, by the locale; times are local, tool tips say
-/// UTC.
+/// Formats numbers, sizes and times for the locale. Times are local; tool tips use UTC.
 [[nodiscard]] QString numberText(qint64 number);
 [[nodiscard]] QString decimalText(double number, int decimals);
 [[nodiscard]] QString percentText(double ratio); ///< 0.42 → "42 %"
@@ -27,12 +26,12 @@ namespace quorate::ui {
 [[nodiscard]] QString sensibleTimeText(TimePoint at, TimePoint now);
 /// "412 MB of 1.0 GB · 96 MB/s · 6 s left"; leaves out what is not known.
 [[nodiscard]] QString transferText(qint64 done, qint64 total, double bytesPerSecond);
-/// Each with its full stop, empty ones left out, one after the other.
+/// Joins the parts as sentences, each with a full stop. Skips empty parts.
 [[nodiscard]] QString sentences(const QStringList& parts);
-/// Core sentences name times in UTC ("10:41:20 UTC"), for they travel in reports. In a window all
-/// times are those of this place. `now`: whose offset from UTC counts.
+/// Converts times in `text` to local time, using the UTC offset at `now`. Sentences from core use
+/// UTC ("10:41:20 UTC") because they also go into reports.
 [[nodiscard]] QString localTimes(QString text, TimePoint now);
-/// A fingerprint in two halves below each other: readable, comparable, and never cut off.
+/// Splits a fingerprint over two lines, so it is easy to compare and never clipped.
 [[nodiscard]] QString inTwoLines(const QString& fingerprint);
 /// Joined by " · ", empty parts left out.
 [[nodiscard]] QString dotted(const QStringList& parts);

@@ -50,13 +50,13 @@ inline constexpr int kGlyphCount = int(Glyph::Close) + 1;
 
 /// "check", the name of the drawing; empty for None.
 [[nodiscard]] QString glyphName(Glyph glyph);
-/// What a screen reader says where no word stands beside the glyph; translated, empty for None.
+/// Translated screen reader text for a glyph without a label; empty for None.
 [[nodiscard]] QString glyphWord(Glyph glyph);
 
 /// Tinted, `size` logical pixels square, sharp at `pixelRatio`. Cached.
 [[nodiscard]] QPixmap glyphPixmap(Glyph glyph, const QColor& color, int size, qreal pixelRatio);
-/// Centred in `rect` on whole pixels. `mirrored` for right-to-left layouts (only arrows are
-/// turned).
+/// Paints the glyph centred in `rect`, on whole pixels. Set `mirrored` for right-to-left layouts
+/// (only arrows are flipped).
 void paintGlyph(QPainter& painter, const QRectF& rect, Glyph glyph, const QColor& color,
                 bool mirrored = false);
 

@@ -20,7 +20,7 @@ TextLabel::TextLabel(const Theme& theme, TextStyle style, const QString& text, Q
     , m_tone(tone)
 {
     connect(&theme, &Theme::changed, this, &TextLabel::apply);
-    setForegroundRole(QPalette::WindowText); // also on panels, where Qt would take Text
+    setForegroundRole(QPalette::WindowText); // even on panels, where Qt would use Text
     apply();
 }
 
@@ -32,7 +32,7 @@ void TextLabel::changeEvent(QEvent* event)
     }
 }
 
-/// Leads from the layout's side, whatever the language of the text itself.
+/// Aligns by the layout direction, regardless of the text's language.
 void TextLabel::followDirection()
 {
     if (!(alignment() & Qt::AlignHCenter)) {
@@ -75,7 +75,7 @@ ElidedLabel::ElidedLabel(const Theme& theme, const QString& text, QWidget* paren
 void ElidedLabel::setText(const QString& given)
 {
     const QString text = shownText(given);
-    if (text == m_text) { // told every second; a new geometry lays the whole window out
+    if (text == m_text) { // called every second; avoid laying out the whole window again
         return;
     }
     m_text = text;
@@ -185,7 +185,7 @@ TagLabel::TagLabel(const Theme& theme, const QString& text, Tone tone, QWidget* 
 void TagLabel::setTag(const QString& given, Tone tone)
 {
     const QString text = shownText(given);
-    if (text == m_text && tone == m_tone && isHidden() == text.isEmpty()) { // as ElidedLabel
+    if (text == m_text && tone == m_tone && isHidden() == text.isEmpty()) { // see ElidedLabel
         return;
     }
     m_text = text;

@@ -29,8 +29,8 @@ private:
     Tone m_tone;
 };
 
-/// One line that ends in "…" when there is no room; the tool tip and the accessible name hold all
-/// of it.
+/// One line of text, elided with "…" if it does not fit. The tool tip and accessible name have the
+/// full text.
 class ElidedLabel final : public ThemedWidget {
     Q_OBJECT
 

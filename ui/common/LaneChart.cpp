@@ -17,7 +17,7 @@
 namespace quorate::ui {
 namespace {
 constexpr double kZoomStep = 1.25;
-constexpr Millis kVisibleMin{10'000}; // closer than ten seconds there is nothing to see
+constexpr Millis kVisibleMin{10'000}; // zooming in beyond ten seconds shows nothing more
 } // namespace
 
 LaneChart::LaneChart(const Theme& theme, QWidget* parent)

@@ -5,10 +5,10 @@
 
 namespace quorate::ui {
 
-/// The run view: a lane a node and one for the cluster, done, running and planned by fill, glyph
-/// and dash, the now-line, and under it voters ready, solid as seen and dashed as forecast.
-/// Ctrl+wheel or + and − zoom, 0 fits; arrow keys go from segment to segment; every segment is
-/// spoken.
+/// The run chart: one lane per node and one for the cluster, with a line at the current time. Fill,
+/// glyph and dashes distinguish done, running and planned. Ready voters are plotted below: solid if
+/// observed, dashed if forecast. Ctrl+wheel, + and − zoom; 0 fits; arrow keys move between
+/// segments. Each segment is announced to screen readers.
 class LaneChart final : public ThemedWidget {
     Q_OBJECT
 
@@ -24,7 +24,7 @@ public:
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
-    /// Where a segment is drawn; empty when it is not known or out of sight.
+    /// Where a segment is drawn; empty if it is unknown or out of view.
     [[nodiscard]] QRectF segmentRect(const QString& id) const;
 
 Q_SIGNALS:

@@ -273,7 +273,7 @@ void LanePainter::paintSegment(QPainter& painter, const Position& position) cons
     const double room = box.width() - left - m_theme.px(3);
     const QString label = metrics.elidedText(segment.label, Qt::ElideRight, room);
     if (room < metrics.horizontalAdvance(segment.label.left(3)) || label.size() < 3) {
-        return; // the tool tip has it
+        return; // the tool tip still shows the label
     }
     painter.setPen(m_theme.color(tone));
     painter.drawText(

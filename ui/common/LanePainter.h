@@ -22,9 +22,9 @@ struct LaneSegment {
     QString id{};
     QString label{}; ///< "Install"
     TimePoint start{};
-    TimePoint end{}; ///< of a running one: when it is expected to end
+    TimePoint end{}; ///< expected end, while running
     SegmentState state = SegmentState::Planned;
-    QString detail{}; ///< tool tip and spoken: what it waits for, since when, its limit
+    QString detail{}; ///< tool tip and accessible text: what it waits for, since when, timeout
     bool operator==(const LaneSegment&) const = default;
 };
 
@@ -56,7 +56,7 @@ struct LaneView {
     TimePoint visibleStart{};
     TimePoint visibleEnd{};
     QString currentId{};
-    double widestTitle = 0; ///< from LanePainter::measureTitles; every painted point needs it
+    double widestTitle = 0; ///< cached from LanePainter::measureTitles; needed for each point
 };
 
 /// Lays a LaneView out in its widget and paints it. Sizes are in pixels.

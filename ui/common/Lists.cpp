@@ -21,7 +21,7 @@ namespace {
 void clearLayout(QLayout* layout)
 {
     while (QLayoutItem* item = layout->takeAt(0)) {
-        if (item->widget() != nullptr) { // it may be what is being clicked
+        if (item->widget() != nullptr) { // it may be handling a click right now
             item->widget()->hide();
             item->widget()->deleteLater();
         }
@@ -29,7 +29,7 @@ void clearLayout(QLayout* layout)
     }
 }
 
-constexpr int kLinesWished = 5; ///< of events; it takes more where there is room
+constexpr int kLinesWished = 5; ///< preferred number of event lines; more if there is room
 
 /// A line of body text with room for a link's edge above and below.
 int lineHeightOf(const Theme& theme)
@@ -37,7 +37,7 @@ int lineHeightOf(const Theme& theme)
     return QFontMetrics(theme.font(TextStyle::Body)).height() + 2 * theme.px(1);
 }
 
-/// A glyph as tall as a line of text, so that it stands on the first line of what wraps.
+/// A glyph as tall as a line of text, so it aligns with the first line of wrapped text.
 QLabel* makeGlyph(const Theme& theme, QWidget* owner, Glyph glyph, Tone tone)
 {
     auto* label = new QLabel(owner);
@@ -79,7 +79,7 @@ void AttentionList::setItems(const std::vector<AttentionItem>& items)
 
 void AttentionList::setEmptyText(const QString& text)
 {
-    if (text != m_emptyText) { // told every second; a rebuild takes the focus from the links
+    if (text != m_emptyText) { // called every second; rebuilding makes the links lose focus
         m_emptyText = text;
         rebuild();
     }
@@ -242,7 +242,7 @@ void KeyValueList::setItems(const std::vector<KeyValueItem>& items)
         rebuild();
         return;
     }
-    for (size_t row = 0; row < m_items.size(); ++row) { // what a person has selected stays selected
+    for (size_t row = 0; row < m_items.size(); ++row) { // preserves the user's text selection
         if (m_items[row].value != before[row].value) {
             showValue(row);
         }

@@ -17,11 +17,11 @@ struct AttentionItem {
     Glyph glyph = Glyph::Triangle;
     Tone tone = Tone::Warn;
     QString text{};
-    QString action{}; ///< the link's words, "Replace…"; empty: none
+    QString action{}; ///< link text, such as "Replace…"; empty: no link
     bool operator==(const AttentionItem&) const = default;
 };
 
-/// What wants a person: glyph, sentence, and a link that does something about it. Keyboard: Tab to
+/// Lists items that need attention, each with a glyph, a sentence and an action link. Tab reaches
 /// the links.
 class AttentionList final : public ThemedWidget {
     Q_OBJECT
@@ -102,7 +102,7 @@ private:
     void showValue(size_t row);
 
     std::vector<KeyValueItem> m_items;
-    std::vector<TextLabel*> m_values; ///< one a row
+    std::vector<TextLabel*> m_values; ///< one per row
     QGridLayout* m_grid = nullptr;
 };
 

@@ -55,7 +55,7 @@ void EmptyState::setText(const QString& why, const QString& whatToDo, const QStr
 
 QString EmptyState::why() const { return m_why->text(); }
 
-/// A list shows its focus at a row, and this one has none.
+/// A list normally shows focus on a row. An empty list has none, so draw a focus frame here.
 void EmptyState::paintEvent(QPaintEvent*)
 {
     const QWidget* list = parentWidget() != nullptr ? parentWidget()->parentWidget() : nullptr;
@@ -91,7 +91,7 @@ NoticeBar::NoticeBar(const Theme& theme, QWidget* parent)
 void NoticeBar::setNotice(Glyph glyph, Tone tone, const QString& text, const QString& action)
 {
     if (glyph == m_glyph && tone == m_tone && text == m_label->text() && action == m_action->text()
-        && toolTip().isEmpty() && isHidden() == text.isEmpty()) { // told every second
+        && toolTip().isEmpty() && isHidden() == text.isEmpty()) { // called every second
         return;
     }
     m_glyph = glyph;

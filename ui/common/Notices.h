@@ -28,7 +28,7 @@ Q_SIGNALS:
     void actionChosen();
 
 protected:
-    void paintEvent(QPaintEvent* event) override; ///< the focus of the list that it stands in
+    void paintEvent(QPaintEvent* event) override; ///< paints the enclosing list's focus frame
 
 private:
     TextLabel* m_why = nullptr;
@@ -63,8 +63,7 @@ private:
     Tone m_tone = Tone::Plain;
 };
 
-/// One piece of long work: title, bar, "412 MB of 1.0 GB · 96 MB/s · 6 s left", and a cancel that
-/// works.
+/// A long-running task: title, bar, "412 MB of 1.0 GB · 96 MB/s · 6 s left", and a cancel button.
 class ProgressRow final : public ThemedWidget {
     Q_OBJECT
 

@@ -11,10 +11,10 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kLinesLeast = 6; ///< of text: less is not worth scrolling
+constexpr int kLinesLeast = 6; ///< fewer lines of text are not worth scrolling
 
-/// What the layout of a page takes at this width so that no text is cut. Qt's least height is too
-/// little for that: a column gives what wraps all that it wishes, and cuts something else for it.
+/// The height a layout needs at this width to avoid clipping text. Qt's minimum height is too
+/// small: a column gives wrapping widgets their preferred height and clips others instead.
 int heightNeeded(const QLayout& layout, int width)
 {
     if (!layout.hasHeightForWidth()) {
@@ -37,7 +37,7 @@ int heightNeeded(const QLayout& layout, int width)
     return height + std::max(shown - 1, 0) * column->spacing();
 }
 
-/// Asks for the room of the page that is shown.
+/// Takes its size from the current page.
 class ShownPageLayout final : public QStackedLayout {
 public:
     using QStackedLayout::QStackedLayout;
@@ -45,7 +45,7 @@ public:
     {
         return currentWidget() != nullptr && currentWidget()->hasHeightForWidth();
     }
-    /// What is left over is shared out anyway.
+    /// Requests only the height needed; spare space is distributed anyway.
     [[nodiscard]] int heightForWidth(int width) const override
     {
         const QWidget* page = currentWidget();
@@ -69,7 +69,7 @@ PageScroll::PageScroll(QWidget* page, QWidget* parent)
     : QScrollArea(parent)
 {
     setFrameShape(QFrame::NoFrame);
-    setFocusPolicy(Qt::NoFocus); // the controls in it are the stops
+    setFocusPolicy(Qt::NoFocus); // only the controls inside are tab stops
     viewport()->setAutoFillBackground(false);
     page->setAttribute(Qt::WA_Resized); // or it is measured now, and again when it is shown
     setWidget(page);
@@ -181,7 +181,7 @@ void AdaptiveRow::resizeEvent(QResizeEvent* event)
 
 bool AdaptiveRow::event(QEvent* event)
 {
-    if (event->type() == QEvent::LayoutRequest) { // what is in it may need another width now
+    if (event->type() == QEvent::LayoutRequest) { // the children may need a different width now
         turn();
     }
     return ThemedWidget::event(event);

@@ -10,17 +10,16 @@ class QStackedLayout;
 
 namespace quorate::ui {
 
-/// Gives a page all the room there is, and scrolls it where it needs more: with large text or in a
-/// small window nothing is squeezed and nothing is out of reach. What gets the focus is scrolled
-/// into sight.
+/// Gives a page all available space and scrolls if it needs more, so nothing is squeezed or
+/// unreachable with large text or a small window. Scrolls the focused widget into view.
 class PageScroll final : public QScrollArea {
     Q_OBJECT
 
 public:
     explicit PageScroll(QWidget* page, QWidget* parent = nullptr);
-    [[nodiscard]] QSize sizeHint() const override;        ///< all of the page
-    [[nodiscard]] QSize minimumSizeHint() const override; ///< some lines of it
-    /// Lets the dialog around `part` grow with it at its next change of size.
+    [[nodiscard]] QSize sizeHint() const override;        ///< the whole page
+    [[nodiscard]] QSize minimumSizeHint() const override; ///< a few lines
+    /// Invalidates the size hints of `part` and its ancestors, so the dialog can grow to fit.
     static void letGrow(QWidget* part);
 
 protected:
@@ -31,15 +30,14 @@ private:
     void fit();
 };
 
-/// Pages of which one is shown: needs the room of that one, and not that of the largest as Qt's own
-/// does.
+/// Shows one page at a time. Sized for the current page, not the largest as in QStackedWidget.
 class PageStack final : public QWidget {
     Q_OBJECT
 
 public:
     explicit PageStack(QWidget* parent = nullptr);
     void addWidget(QWidget* page);
-    void setCurrentWidget(QWidget* page); ///< one that was added
+    void setCurrentWidget(QWidget* page); ///< must have been added
     void setCurrentIndex(int index);
     [[nodiscard]] QWidget* currentWidget() const; ///< null while there is none
     [[nodiscard]] int currentIndex() const;       ///< -1 while there is none
@@ -48,12 +46,12 @@ private:
     QStackedLayout* m_layout = nullptr;
 };
 
-/// Widgets side by side; one below the other where that would be too narrow for any of them.
+/// Places widgets side by side, or stacks them if any would be too narrow.
 class AdaptiveRow final : public ThemedWidget {
     Q_OBJECT
 
 public:
-    /// `narrowBelow`: a width at 100 %, which grows with the text.
+    /// `narrowBelow` is a width at 100 % text size; it scales with the text.
     AdaptiveRow(const Theme& theme, int narrowBelow, QWidget* parent);
     void add(QWidget* widget, int stretch);
     [[nodiscard]] QSize minimumSizeHint() const override;

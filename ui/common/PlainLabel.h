@@ -7,14 +7,14 @@
 
 namespace quorate::ui {
 
-/// Text from outside on what has keys by "&": buttons, menus, labels of fields. Without this "R&D"
-/// is shown as "RD".
+/// Escapes external text for widgets that treat "&" as a mnemonic: buttons, menus, field labels.
+/// Otherwise "R&D" is shown as "RD".
 inline QString captionOf(const QString& text)
 {
     return shownText(text).replace(QLatin1Char('&'), QLatin1String("&&"));
 }
 
-/// A QLabel that makes visible what could steer the text around it.
+/// A QLabel that reveals control characters, which could otherwise affect the surrounding text.
 class PlainLabel : public QLabel {
 public:
     explicit PlainLabel(const QString& text, QWidget* parent = nullptr)

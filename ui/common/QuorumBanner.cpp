@@ -85,7 +85,7 @@ void QuorumBanner::setText(const QuorumBannerText& given)
     }
 }
 
-/// The age grows each second: where it leaves the sentence alone, nothing else is painted anew.
+/// The age changes every second. Repaints only the age unless the sentence is affected.
 void QuorumBanner::updateAge(int widthBefore)
 {
     const int left = width() - std::max(widthBefore, m_ageWidth);
@@ -167,7 +167,7 @@ void QuorumBanner::paintSentence(QPainter& painter, const QRectF& glyphBox)
     const QRectF textBox = visual(QRectF(textLeft(), glyphBox.top(), textWidth, height()), rect());
     painter.setPen(theme().color(m_text.stale ? Tone::Muted : Tone::Plain));
     layout.draw(&painter, textBox.topLeft());
-    // Wrapped, it may wrap elsewhere beside another age.
+    // A wrapped sentence may wrap differently when the age changes width.
     m_sentenceEnd = layout.lineCount() == 1
                         ? textLeft() + int(std::ceil(layout.lineAt(0).naturalTextWidth())) + 1
                         : width() + 1;

@@ -16,8 +16,8 @@ struct QuorumBannerText {
     bool operator==(const QuorumBannerText&) const = default;
 };
 
-/// One sentence rules the window: glyph, sentence (wraps), age at the far end. Its accessible name
-/// is the sentence; a change of the sentence (not of the age) is announced.
+/// The window's headline: glyph, wrapping sentence, and age at the far end. The sentence is the
+/// accessible name. Changes to the sentence, but not the age, are announced.
 class QuorumBanner final : public ThemedWidget {
     Q_OBJECT
 
@@ -44,7 +44,7 @@ private:
 
     QuorumBannerText m_text;
     int m_ageWidth = 0;    ///< with the gap before it
-    int m_sentenceEnd = 0; ///< right of it nothing of the sentence was painted; 0: never painted
+    int m_sentenceEnd = 0; ///< right edge of the painted sentence; 0: never painted
 };
 
 } // namespace quorate::ui

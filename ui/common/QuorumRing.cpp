@@ -17,11 +17,11 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kNodeRadius = 15;
-constexpr int kNodeRadiusSmall = 10; // from eight nodes on
+constexpr int kNodeRadiusSmall = 10; // for eight or more nodes
 constexpr int kManyNodes = 8;
 constexpr int kLabelGap = 4;
 
-/// Node 0 stands at the top, the others follow clockwise.
+/// Node 0 is at the top; the others follow clockwise.
 double angleOf(int index, int count) { return 2 * std::numbers::pi * index / std::max(count, 1); }
 
 } // namespace
@@ -98,8 +98,7 @@ QPointF QuorumRing::nodeCenter(int index) const
     for (const RingNode& node : m_data.nodes) {
         widest = std::max(widest, metrics.horizontalAdvance(node.name) + theme().px(16));
     }
-    // The lowest node may stand above the lowest point of the circle; the drawing is centred on
-    // what is used.
+    // The lowest node may be above the bottom of the circle, so centre on the area actually used.
     const double lowest = -std::cos(angleOf(count / 2, count)); // 1 for even counts
     const double free = height() - 2 * (label + radius) - 2;
     const double down = std::max(free / (1 + lowest), radius * 1.2);
@@ -160,7 +159,7 @@ void QuorumRing::paintNode(QPainter& painter, int index) const
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(center, radius + 4, radius + 4);
     }
-    // The panel first, so that no link shines through the soft fill.
+    // Paint the panel colour first, so that links do not show through the soft fill.
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme().tokens().panel);
     painter.drawEllipse(center, radius, radius);

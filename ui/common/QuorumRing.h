@@ -10,7 +10,7 @@ namespace quorate::ui {
 struct RingNode {
     QString id{};
     QString name{};
-    QString stateWord{}; ///< "ready", "cannot be reached": spoken and in the tool tip
+    QString stateWord{}; ///< "ready", "cannot be reached": for screen readers and the tool tip
     Tone tone = Tone::Unknown;
     Glyph glyph = Glyph::Ring;
     bool leader = false;
@@ -22,7 +22,7 @@ struct RingLink {
     int from = 0; ///< index into nodes
     int to = 0;
     bool ok = true;    ///< both say they hear each other
-    bool known = true; ///< one of them could be asked
+    bool known = true; ///< at least one of them was reachable
     bool operator==(const RingLink&) const = default;
 };
 
@@ -33,8 +33,8 @@ struct RingData {
     bool operator==(const RingData&) const = default;
 };
 
-/// The voters on a circle with the links between them. Click, or focus and arrow keys, chooses a
-/// node. Its description says the same in words.
+/// Draws the voters on a circle with the links between them. A click or the arrow keys select a
+/// node. The accessible description gives the same information as text.
 class QuorumRing final : public ThemedWidget {
     Q_OBJECT
 

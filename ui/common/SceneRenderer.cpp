@@ -18,8 +18,8 @@ QImage SceneRenderer::render(QWidget& widget, const SceneOptions& options) const
     widget.resize(options.size);
     widget.show();
     widget.resize(options.size);
-    // What was posted by the change of theme and size (layouts, polish) must be done before the
-    // picture; what was replaced goes, and makes room.
+    // Before rendering, process the layout and polish events from the theme and size change, and
+    // delete replaced widgets to free their space.
     QCoreApplication::sendPostedEvents();
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     QCoreApplication::sendPostedEvents();

@@ -10,7 +10,7 @@
 
 namespace quorate::ui {
 
-/// What a picture is taken at.
+/// Settings for a screenshot.
 struct SceneOptions {
     QSize size{1280, 800}; ///< logical pixels
     double pixelRatio = 1.0;
@@ -19,8 +19,8 @@ struct SceneOptions {
     Qt::LayoutDirection direction = Qt::LeftToRight;
 };
 
-/// Takes the picture of a widget as it would stand on a screen, for the catalogue of screenshots
-/// and for tests. The theme is set for the picture and left so.
+/// Renders a widget as it would appear on screen, for the screenshot catalogue and tests. Changes
+/// the theme and does not restore it.
 class SceneRenderer final {
 public:
     explicit SceneRenderer(Theme& theme)

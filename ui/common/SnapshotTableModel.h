@@ -8,8 +8,8 @@
 
 namespace quorate::ui {
 
-/// One column, declared. Only `info` and `text` are needed. Push columns one by one: g++ 12.2 has
-/// an internal error on a braced list of them.
+/// Describes one column. Only `info` and `text` are required. Push columns one by one: a braced
+/// list of them causes an internal compiler error in g++ 12.2.
 template <typename Row>
 struct Column {
     ColumnInfo info{};
@@ -22,9 +22,9 @@ struct Column {
     std::function<qint64(const Row&)> ageMs = {};
 };
 
-/// A table of values: `setRows` takes a whole snapshot and tells the views only what is different,
-/// by the rows' ids, so that selection, current row and scroll position stay. Rows need operator==
-/// and an id that is theirs alone.
+/// A table of values. `setRows` takes a whole snapshot, diffs it by row id and signals only the
+/// changes, preserving selection, current row and scroll position. Rows need operator== and a
+/// unique id.
 template <typename Row>
 class SnapshotTableModel final : public TableModel {
 public:

@@ -30,13 +30,13 @@ Glyph glyphOf(const QModelIndex& index, int role)
 
 struct Line {
     QString text;
-    double width = 0; ///< of all of it
+    double width = 0; ///< before eliding
     double room = 0;
     bool isMirrored = false;
 };
 
-/// Shortened to its room. What fits is drawn at a point: into a box it is shaped several times, and
-/// a table paints hundreds of cells each second.
+/// Elides the text if needed. Text that fits is drawn at a point, because drawing into a rectangle
+/// shapes it several times and a table paints hundreds of cells per second.
 void paintLine(QPainter& painter, const QRectF& box, const Line& line)
 {
     const QFontMetricsF metrics(painter.font());

@@ -7,8 +7,8 @@
 
 namespace quorate::ui {
 
-/// Paints the cells of our tables: glyph and text in the colour of the state, numbers right with
-/// figures of one width, hairline below, selection that keeps the text's colours.
+/// Paints table cells: glyph and text in the state's colour, right-aligned numbers with fixed-width
+/// digits, and a hairline below. Selected text keeps its colour.
 class StateDelegate final : public QStyledItemDelegate {
     Q_OBJECT
 
@@ -23,9 +23,9 @@ private:
     const Theme& m_theme;
 };
 
-/// The width of `text` when every figure is as wide as the widest one.
+/// The width of `text` if every digit is as wide as the widest one.
 [[nodiscard]] double tabularWidth(const QFontMetricsF& metrics, const QString& text);
-/// Draws `text` so; Qt 6.4 has no way to ask the font for its tabular figures.
+/// Draws `text` with fixed-width digits. Qt 6.4 cannot request a font's tabular figures.
 void paintTabular(QPainter& painter, const QRectF& rect, Qt::Alignment alignment,
                   const QString& text);
 

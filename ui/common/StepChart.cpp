@@ -30,8 +30,7 @@ std::vector<Span> spansOf(const std::vector<StepPoint>& points, TimePoint end)
     return spans;
 }
 
-/// The lowest value of the scale: one below the majority, or below what was seen, so that a dip has
-/// somewhere to go.
+/// The bottom of the scale: one below the majority or the lowest value, to leave room for dips.
 int bottomOf(const StepChartData& data)
 {
     int lowest = data.majority;

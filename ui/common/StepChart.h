@@ -9,7 +9,7 @@
 
 namespace quorate::ui {
 
-constexpr int kNotKnown = -1; ///< a value: nothing is drawn until the next point
+constexpr int kNotKnown = -1; ///< special value: nothing is drawn until the next point
 
 /// From `at` on the value is `value`, until the next point.
 struct StepPoint {
@@ -28,7 +28,7 @@ struct StepChartData {
     bool operator==(const StepChartData&) const = default;
 };
 
-/// Voters ready over time with the majority line: dips below it are drawn in the colour of bad.
+/// Plots ready voters over time, with the majority line. Dips below it are drawn in Tone::Bad.
 class StepChart final : public ThemedWidget {
     Q_OBJECT
 
@@ -53,7 +53,7 @@ private:
     StepChartData m_data;
 };
 
-/// "3 until 22:10, 2 until 22:17, 3" of a list of points.
+/// Describes the points as text: "3 until 22:10, 2 until 22:17, 3".
 [[nodiscard]] QString stepsInWords(const std::vector<StepPoint>& points);
 
 } // namespace quorate::ui

@@ -16,7 +16,7 @@ bool isLeftOf(const QWidget* one, const QWidget* other)
     return one->x() != other->x() ? one->x() < other->x() : one->y() < other->y();
 }
 
-/// In one line is what begins above the middle of the highest in it.
+/// A widget belongs to a line if its top is above the middle of a widget already in that line.
 void orderLines(Widgets& parts)
 {
     std::ranges::stable_sort(parts, {}, &QWidget::y);

@@ -5,9 +5,8 @@ class QWidget;
 
 namespace quorate::ui {
 
-/// Puts what the Tab key stops at in a window into the order in which one reads: line by line, and
-/// all of a part before the next part. The theme does it at each press, so that nobody has to think
-/// of it who makes widgets late or moves them.
+/// Sets a window's tab order to reading order: line by line, finishing each container before the
+/// next. The theme calls this on every Tab press, so code that adds or moves widgets need not.
 void orderTabs(QWidget& window);
 
 } // namespace quorate::ui

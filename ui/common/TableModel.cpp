@@ -9,8 +9,7 @@
 namespace quorate::ui {
 namespace {
 
-/// A careless server may list an id twice; the second gets a name of its own instead of breaking
-/// the diff.
+/// A server may list an id twice. Renames duplicates so that they do not break the diff.
 void makeUnique(std::vector<QString>& ids)
 {
     QHash<QString, int> seen;
@@ -163,7 +162,7 @@ int TableModel::rowOf(const QString& id) const
 
 void TableModel::applyIds(std::vector<QString> newIds)
 {
-    if (newIds == m_ids) { // as it mostly is: thousands of rows need not be looked up
+    if (newIds == m_ids) { // the common case; avoids looking up thousands of rows
         std::vector<int> same(m_ids.size());
         std::iota(same.begin(), same.end(), 0);
         updateKept(same);
@@ -172,7 +171,7 @@ void TableModel::applyIds(std::vector<QString> newIds)
     makeUnique(newIds);
     const Positions wanted = positionsOf(newIds);
     removeMissing(wanted);
-    // Before the inserts: a sorting proxy finds their places among rows it knows.
+    // Update before inserting: a sorting proxy positions new rows relative to the existing ones.
     updateKept(placesOf(wanted));
     reorderKept(placesOf(wanted));
     insertNew(newIds);
@@ -216,8 +215,8 @@ void TableModel::removeMissing(const Positions& wanted)
     removeRange(keptCount, size - keptCount);
 }
 
-/// A sorting proxy puts changed rows among the others by binary search, so the others must be as it
-/// knows them: each range is announced before the next one changes, or all are announced at once.
+/// A sorting proxy places changed rows by binary search, so other rows must not change without
+/// notice. Signal each range before changing the next, or signal all at once.
 void TableModel::updateKept(const std::vector<int>& incoming)
 {
     const std::vector<Range> ranges = rangesWhere(
@@ -264,7 +263,7 @@ void TableModel::reorderKept(std::vector<int> targets)
         return;
     }
     std::vector<bool> placed = stayingRows(targets);
-    std::vector<int> movers; // their targets
+    std::vector<int> movers; // target positions of the rows to move
     for (size_t row = 0; row < placed.size(); ++row) {
         if (!placed[row]) {
             movers.push_back(targets[row]);
@@ -280,7 +279,7 @@ void TableModel::reorderKept(std::vector<int> targets)
     std::ranges::sort(movers);
     for (const int target : movers) {
         const int from = int(std::ranges::find(targets, target) - targets.begin());
-        int before = 0; // behind the last placed row that precedes it, counted as the rows are now
+        int before = 0; // current index just after the last placed row that precedes it
         for (int row = 0; row < int(targets.size()); ++row) {
             if (placed[size_t(row)] && targets[size_t(row)] < target) {
                 before = row + 1;

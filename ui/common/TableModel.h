@@ -10,8 +10,7 @@
 
 namespace quorate::ui {
 
-/// What a cell says beyond its text. All answers are raw values, so that sorting never depends on
-/// words.
+/// Roles for cell data other than text. All return raw values, so sorting never depends on wording.
 enum TableRole {
     SortRole = Qt::UserRole + 1,
     ToneRole,          ///< int of Tone
@@ -31,7 +30,7 @@ struct ColumnInfo {
     bool shownAtFirst = true;
     bool ageing = false;  ///< its text changes by itself as time passes
     bool stretch = false; ///< takes the room that is left
-    QString toolTip{};    ///< of the header
+    QString toolTip{};    ///< for the header
 };
 
 /// The half of SnapshotTableModel that does not depend on the row's type: columns, roles, and the
@@ -55,33 +54,32 @@ public:
     [[nodiscard]] const QString& idAt(int row) const { return m_ids[size_t(row)]; }
 
 protected:
-    /// How many single steps are worth announcing; beyond it one layout change is cheaper for views
-    /// and proxies.
+    /// Maximum number of steps to signal individually. Above this, one layout change is cheaper for
+    /// views and proxies.
     static constexpr int kSingleStepsMax = 32;
 
-    /// Up to so many changed rows are announced cell by cell: a view paints a single changed cell
-    /// alone, and all of itself for anything more.
+    /// Up to this many changed rows are signalled cell by cell. A view repaints a single changed
+    /// cell on its own, but repaints completely for any larger range.
     static constexpr int kCellwiseRowsMax = 8;
 
-    /// Brings the rows to `newIds` by the hooks below: removes, updates, moves, inserts, in this
-    /// order.
+    /// Makes the rows match `newIds` using the hooks below: removes, updates, moves, then inserts.
     void applyIds(std::vector<QString> newIds);
 
     virtual QVariant cell(int row, int column, int role) const = 0;
     [[nodiscard]] virtual bool isDifferent(int row, int incoming) const = 0;
-    /// Columns in which row `incoming` of the new snapshot will look or sort otherwise than `row`.
+    /// Columns where row `incoming` of the new snapshot displays or sorts differently from `row`.
     [[nodiscard]] virtual std::vector<int> changedColumns(int row, int incoming) const = 0;
-    virtual void
-    updateRow(int row, int incoming) = 0; ///< takes row `incoming` of the new snapshot into `row`
+    virtual void updateRow(int row,
+                           int incoming) = 0; ///< replaces `row` with the new snapshot's `incoming`
     virtual void eraseRows(int first, int count) = 0;
     virtual void insertIncoming(int row, const std::vector<int>& incoming) = 0;
-    virtual void moveRow(int from, int to) = 0;                 ///< `to` counts after the removal
+    virtual void moveRow(int from, int to) = 0;                 ///< `to` is the index after removal
     virtual void permuteRows(const std::vector<int>& from) = 0; ///< new row i is old row from[i]
 
 private:
     using Positions = QHash<QString, int>;
     void removeMissing(const Positions& wanted);
-    void updateKept(const std::vector<int>& incoming); ///< one for each row, in their order
+    void updateKept(const std::vector<int>& incoming); ///< one index per row, in row order
     void updateCells(int row, int incoming);
     void reorderKept(std::vector<int> targets);
     [[nodiscard]] std::vector<int> placesOf(const Positions& wanted) const;

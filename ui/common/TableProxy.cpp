@@ -54,7 +54,7 @@ int compareNaturally(const QCollator& collator, QStringView one, QStringView oth
         const QStringView leftPart = one.mid(left, leftSize);
         const QStringView rightPart = other.mid(right, rightSize);
         int order = 0;
-        if (leftPart != rightPart) { // mostly equal, as in "node-": the collator is dear
+        if (leftPart != rightPart) { // usually equal, as in "node-"; collating is slow
             order = areNumbers ? compareDigits(leftPart, rightPart)
                                : collator.compare(leftPart, rightPart);
         }
@@ -91,7 +91,7 @@ void TableProxy::setAccept(std::function<bool(const QString&)> accept)
 
 void TableProxy::setSourceModel(QAbstractItemModel* model)
 {
-    // Before the base, which filters at once when it hears of a change.
+    // Connect before the base class does, because it filters immediately on a change.
     if (sourceModel() != nullptr) {
         sourceModel()->disconnect(this);
     }
@@ -124,7 +124,7 @@ const QString& TableProxy::textOf(int row) const
         for (int column = 0; column < source->columnCount(); ++column) {
             parts.append(source->index(row, column).data(Qt::DisplayRole).toString());
         }
-        text = parts.join(QLatin1Char('\n')).toCaseFolded(); // no word holds that
+        text = parts.join(QLatin1Char('\n')).toCaseFolded(); // no filter word has a newline
     }
     return text;
 }
@@ -147,7 +147,7 @@ bool TableProxy::lessThan(const QModelIndex& left, const QModelIndex& right) con
             return false;
         }
         if (one.isValid() != other.isValid()) {
-            return other.isValid(); // what is not known comes first
+            return other.isValid(); // unknown values sort first
         }
     }
     return left.data(IdRole).toString() < right.data(IdRole).toString();

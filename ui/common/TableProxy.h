@@ -11,8 +11,8 @@
 
 namespace quorate::ui {
 
-/// Sorts on SortRole (texts by the locale, with numbers in them as numbers: node-2 before node-10;
-/// ties by id) and filters: every word of the filter must occur in some column's text.
+/// Sorts by SortRole, with ties broken by id. Text sorts naturally by locale: node-2 before
+/// node-10. A row passes the filter if every filter word occurs in one of its columns.
 class TableProxy final : public QSortFilterProxyModel {
     Q_OBJECT
 
@@ -32,9 +32,9 @@ private:
     [[nodiscard]] const QString& textOf(int row) const;
 
     QString m_filterText;
-    QStringList m_words; ///< without regard to case, as m_texts
-    /// Of each source row, of all its columns; empty: not asked for yet. Each key that is typed
-    /// asks for all of them again.
+    QStringList m_words; ///< case-folded, like m_texts
+    /// Caches the text of all columns for each source row, since every keystroke needs it again. An
+    /// empty entry has not been computed yet.
     mutable std::vector<QString> m_texts;
     std::function<bool(const QString&)> m_accept;
     QCollator m_collator;

@@ -6,7 +6,7 @@
 namespace quorate::ui {
 namespace {
 
-/// What a spreadsheet would take for a formula is text there, also when it is pasted.
+/// Escapes text that a spreadsheet would treat as a formula, whether imported or pasted.
 QString inertCell(QString text)
 {
     if (text.size() > 1 && QStringLiteral("=+-@\t\r").contains(text.front())) {

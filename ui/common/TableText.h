@@ -8,11 +8,11 @@ class QAbstractItemModel;
 
 namespace quorate::ui {
 
-/// The titles and the given rows and columns, separated by tabs: pastes well into a mail or a
-/// sheet.
+/// The headers and the given rows and columns, tab-separated for pasting into email or
+/// spreadsheets.
 [[nodiscard]] QString tableAsText(const QAbstractItemModel& model, const QList<int>& rows,
                                   const QList<int>& columns);
-/// RFC 4180, with titles. A cell that a spreadsheet would take for a formula is led by an
+/// RFC 4180, with headers. Cells that a spreadsheet would treat as formulas get a leading
 /// apostrophe.
 [[nodiscard]] QString tableAsCsv(const QAbstractItemModel& model, const QList<int>& rows,
                                  const QList<int>& columns);

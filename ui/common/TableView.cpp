@@ -27,10 +27,10 @@ constexpr int kTitleHeight = 28;
 constexpr int kRowsLeast = 3;
 constexpr int kColumnMin = 40;
 constexpr int kColumnMax = 420;
-constexpr int kFitRowsMax = 200; // rows looked at to find a width
-constexpr int kStretchMin = 110; // a stretching column gives way to the others until then
+constexpr int kFitRowsMax = 200; // rows sampled to find a width
+constexpr int kStretchMin = 110; // a stretch column can shrink to this width
 
-/// Qt does not turn the titles round in right-to-left layouts.
+/// Qt does not mirror header titles in right-to-left layouts.
 class TableHeader final : public QHeaderView {
 public:
     explicit TableHeader(QWidget* parent)
@@ -119,7 +119,7 @@ void TableView::makeActions()
 
 void TableView::applyTheme()
 {
-    const bool wasFitting = std::exchange(m_isFitting, true); // nobody drags a column here
+    const bool wasFitting = std::exchange(m_isFitting, true); // not a resize by the user
     setFont(m_theme.font(TextStyle::Body));
     verticalHeader()->setMinimumSectionSize(1);
     verticalHeader()->setDefaultSectionSize(m_theme.rowHeight());
@@ -155,7 +155,7 @@ void TableView::setTable(TableModel* model)
             return;
         }
         for (int column = 0; column < m_proxy->columnCount(); ++column) {
-            m_growColumns.insert(column); // a new row may need more than those before it
+            m_growColumns.insert(column); // a new row may be wider than the existing ones
         }
         m_growSoon.start();
     };
@@ -183,12 +183,12 @@ void TableView::fitColumns()
             m_natural[size_t(column)] = naturalWidth(column, 0, m_proxy->rowCount() - 1);
         }
         spreadColumns();
-        m_fitted = m_proxy->rowCount() > 0; // the header alone says little
+        m_fitted = m_proxy->rowCount() > 0; // the header alone is a poor guide to widths
     }
 }
 
-/// Columns become wider when what is shown needs it (at first a row may know nothing of its node),
-/// never narrower: nothing jumps.
+/// Widens columns to fit the visible rows, whose data may arrive late. Never narrows them, so the
+/// layout does not jump.
 void TableView::growColumns()
 {
     const std::set<int> changed = std::exchange(m_growColumns, {});
@@ -213,7 +213,7 @@ int TableView::titleWidth(int column) const
     return metrics.horizontalAdvance(m_model->columns()[size_t(column)].title) + m_theme.px(24);
 }
 
-/// What the title and these rows need in this column.
+/// The width that the title and these rows need in this column.
 int TableView::naturalWidth(int column, int firstRow, int lastRow) const
 {
     lastRow = std::min(lastRow, firstRow + kFitRowsMax - 1);
@@ -224,8 +224,8 @@ int TableView::naturalWidth(int column, int firstRow, int lastRow) const
     return std::min(width + m_theme.px(8), m_theme.px(kColumnMax));
 }
 
-/// The room that is left goes to the stretching columns, or to all in proportion; room that is
-/// missing is taken from the stretching ones.
+/// Gives spare space to the stretch columns, or to all columns proportionally. Any shortfall is
+/// taken from the stretch columns.
 void TableView::spreadColumns()
 {
     if (m_widthsAreChosen || m_natural.empty()) {
@@ -254,7 +254,7 @@ void TableView::spreadColumns()
             sharing -= natural;
             width = std::max(
                 {natural + share, std::min(natural, m_theme.px(kStretchMin)), titleWidth(column)});
-            left -= width - natural; // what this one cannot give is left to the next
+            left -= width - natural; // carry the remainder over to the next column
         }
         setColumnWidth(column, width);
     }
@@ -396,7 +396,7 @@ void TableView::rememberLayout(QSettings* settings, const QString& key)
     if (settings == nullptr || !m_model) {
         return;
     }
-    QStringList ids; // a layout of other columns is not read
+    QStringList ids; // a layout saved for different columns is ignored
     for (const ColumnInfo& info : m_model->columns()) {
         ids.append(info.id);
     }
@@ -408,8 +408,7 @@ void TableView::rememberLayout(QSettings* settings, const QString& key)
             m_fitted && settings->value(key + QStringLiteral("/widthsAreChosen")).toBool();
         m_fitted = m_widthsAreChosen;
         m_isFitting = false;
-        if (!m_fitted) { // order and choice of columns are remembered; widths only when somebody
-                         // chose them
+        if (!m_fitted) { // order and visibility are always restored, widths only if user-set
             fitColumns();
         }
     }
@@ -445,12 +444,12 @@ QSize TableView::minimumSizeHint() const
 
 void TableView::resizeEvent(QResizeEvent* event)
 {
-    spreadColumns(); // first: else a bar is shown for columns that are just being made narrower
+    spreadColumns(); // first, or a scroll bar appears for columns that are about to shrink
     QTableView::resizeEvent(event);
     keepHeight();
     m_empty->setGeometry(viewport()->rect());
     if (!m_empty->isHidden() && event->oldSize().width() != event->size().width()) {
-        updateGeometry(); // its words may wrap elsewhere
+        updateGeometry(); // the placeholder may wrap differently
     }
 }
 

@@ -18,10 +18,10 @@ namespace quorate::ui {
 class EmptyState;
 class StateDelegate;
 
-/// The one table of the program: no grid, hairline rows, sort by header, column chooser on the
-/// header's context menu, copy as text (Ctrl+C) and CSV (Ctrl+Shift+C), remembered layout, words
-/// instead of an empty table, row actions by mouse, Menu key and Shift+F10. Give it a TableModel;
-/// it puts the proxy between.
+/// The program's standard table: no grid, hairline rows, sorting by header, column chooser in the
+/// header's context menu, copy as text (Ctrl+C) or CSV (Ctrl+Shift+C), saved layout, placeholder
+/// text when empty, and row actions by mouse, Menu key or Shift+F10. Takes a TableModel and adds
+/// the proxy itself.
 class TableView final : public QTableView {
     Q_OBJECT
 
@@ -31,18 +31,17 @@ public:
 
     void setTable(TableModel* model);
     [[nodiscard]] TableProxy* proxy() const { return m_proxy; }
-    /// Nothing is remembered when `settings` is null.
-    /// Reads the layout remembered under `key` and writes it there when the view goes. Call after
-    /// setTable.
+    /// Restores the layout stored under `key` and saves it when the view is destroyed. Nothing is
+    /// stored if `settings` is null. Call after setTable.
     void rememberLayout(QSettings* settings, const QString& key);
-    /// What stands there while there is no row; `action` is a button when not empty.
+    /// Sets the placeholder for an empty table. A non-empty `action` adds a button.
     void setEmptyText(const QString& why, const QString& whatToDo, const QString& action = {});
     /// Fills the context menu for the rows selected now.
     void setRowMenu(std::function<void(QMenu& menu, const QStringList& ids)> fill);
 
     [[nodiscard]] QStringList selectedIds() const; ///< in the order shown
-    /// The selected row, when it is the only one; empty: none, or several. What acts on a row takes
-    /// this one: the current row (`currentId`) moves on by itself, without being selected.
+    /// The selected row's id; empty unless exactly one is selected. Use this for row actions: the
+    /// current row (`currentId`) can move without being selected.
     [[nodiscard]] QString chosenId() const;
     [[nodiscard]] QString currentId() const;
     void selectId(const QString& id);
@@ -50,21 +49,21 @@ public:
     [[nodiscard]] QString selectionAsCsv() const;
     [[nodiscard]] QAction* copyAction() const { return m_copy; }
     [[nodiscard]] QAction* copyCsvAction() const { return m_copyCsv; }
-    /// Widths by content, the room left over shared out; happens by itself until somebody drags a
-    /// header.
+    /// Sizes columns to their content and distributes spare space. Runs automatically until the
+    /// user resizes a column.
     void fitColumns();
-    /// Where it stands with others on a page that scrolls: room for so many rows, if it has them.
+    /// For a table sharing a scrolling page: reserves space for this many rows, if it has them.
     void setRowsLeast(int rows)
     {
         m_rowsLeast = rows;
         updateGeometry();
     }
-    /// As high as its titles and so many rows, from now on.
+    /// Fixes the height to the header plus this many rows.
     void fitHeight(int rows);
     void saveLayout();
     /// Fills `menu` with one checkable action per column (also for the View menu).
     void fillColumnMenu(QMenu& menu);
-    [[nodiscard]] QSize minimumSizeHint() const override; ///< header and some rows, or the words
+    [[nodiscard]] QSize minimumSizeHint() const override; ///< header plus rows, or placeholder
 
 Q_SIGNALS:
     void selectedIdsChanged();
@@ -89,7 +88,7 @@ private:
     void spreadColumns();
     void keepHeight();
     void openRowMenu(const QPoint& globalPosition);
-    [[nodiscard]] QList<int> shownColumns() const; ///< logical, in the order shown
+    [[nodiscard]] QList<int> shownColumns() const; ///< logical indexes, in display order
     [[nodiscard]] QList<int> rowsToCopy() const;
 
     const Theme& m_theme;
@@ -103,13 +102,13 @@ private:
     QPointer<QSettings> m_settings;
     QString m_layoutKey;
     int m_rowsLeast = 0;
-    int m_rowsFitted = 0; ///< 0: as high as there is room
+    int m_rowsFitted = 0; ///< 0: use the available height
     bool m_fitted = false;
     bool m_isFitting = false;
-    bool m_widthsAreChosen = false; ///< by a person, now or in the remembered layout
+    bool m_widthsAreChosen = false; ///< by the user, now or in the saved layout
     std::vector<int> m_natural;     ///< widths by content
-    QTimer m_growSoon;              ///< many changes, one look
-    std::set<int> m_growColumns;    ///< those that have changed since
+    QTimer m_growSoon;              ///< batches changes into one width check
+    std::set<int> m_growColumns;    ///< columns changed since the last check
 };
 
 } // namespace quorate::ui

@@ -24,8 +24,7 @@
 #include <cmath>
 #include <tuple>
 
-/// The resources are in a static library, and would not be there if nothing named them. (Outside of
-/// any namespace.)
+/// Resources in a static library are only linked if referenced. Must be outside any namespace.
 static void initThemeResources()
 {
     Q_INIT_RESOURCE(icons);
@@ -38,8 +37,8 @@ namespace {
 constexpr int kBodyPixels = 13;
 constexpr double kScaleMin = 0.8;
 constexpr double kScaleMax = 3.0;
-constexpr double kTickRadius = 3; ///< of the corners of a box to tick
-constexpr double kFocusWidth = 2; ///< as that of buttons
+constexpr double kTickRadius = 3; ///< corner radius of a check box
+constexpr double kFocusWidth = 2; ///< same as for buttons
 
 struct StyleSpec {
     int pixels = kBodyPixels;
@@ -63,8 +62,7 @@ StyleSpec specOf(TextStyle style)
     return {};
 }
 
-/// Paints a glyph in the theme's colours of the moment, so that icons in actions need not be
-/// replaced.
+/// Paints a glyph in the theme's current colours, so action icons never need replacing.
 class GlyphIconEngine final : public QIconEngine {
 public:
     GlyphIconEngine(const Theme* theme, Glyph glyph, Tone tone)
@@ -82,7 +80,7 @@ public:
     }
     QPixmap scaledPixmap(const QSize& size, QIcon::Mode mode, QIcon::State, qreal scale) override
     {
-        // Qt hands the size in device pixels and sets the ratio itself.
+        // Qt passes the size in device pixels and sets the ratio itself.
         Q_UNUSED(scale)
         return glyphPixmap(m_glyph, colorOf(mode), std::min(size.width(), size.height()), 1.0);
     }
@@ -102,7 +100,7 @@ private:
     Tone m_tone;
 };
 
-/// Fusion with icons that grow with the text, and with boxes to tick that are seen on every ground.
+/// Fusion, with icons that scale with the text and check boxes visible on any background.
 class ThemeStyle final : public QProxyStyle {
 public:
     explicit ThemeStyle(const Theme* theme)
@@ -110,8 +108,8 @@ public:
         , m_theme(theme)
     {}
     using QProxyStyle::polish;
-    /// No label and no tool tip takes a text for HTML because it looks like it: names and messages
-    /// of nodes are shown there. One that is to hold HTML says so by its text format.
+    /// Disables HTML auto-detection in labels and tool tips, since they show names and messages
+    /// from nodes. A label that needs HTML must set its text format explicitly.
     void polish(QWidget* widget) override
     {
         QProxyStyle::polish(widget);
@@ -120,7 +118,7 @@ public:
             label->setTextFormat(Qt::PlainText);
         }
         if (qobject_cast<QTabBar*>(widget->parentWidget()) != nullptr) {
-            widget->setFocusPolicy(Qt::NoFocus); // its arrows; the keys do what they do
+            widget->setFocusPolicy(Qt::NoFocus); // tab scroll buttons; arrow keys do the same
         }
     }
     int pixelMetric(PixelMetric metric, const QStyleOption* option,
@@ -139,8 +137,8 @@ public:
     QIcon standardIcon(StandardPixmap icon, const QStyleOption* option,
                        const QWidget* widget) const override
     {
-        // Every menu bar asks for it, and Qt's own would load all image plugins before the first
-        // window.
+        // Every menu bar requests this icon. Qt's version would load all image plugins before the
+        // first window appears.
         return m_theme && icon == SP_ToolBarHorizontalExtensionButton
                    ? m_theme->icon(Glyph::ChevronRight, Tone::Plain)
                    : QProxyStyle::standardIcon(icon, option, widget);
@@ -183,8 +181,7 @@ private:
         painter.restore();
     }
 
-    QPointer<const Theme>
-        m_theme; // the application keeps its style longer than main() keeps the theme
+    QPointer<const Theme> m_theme; // the application's style outlives the theme in main()
 };
 
 /// Fontconfig's alias, given when no desktop has chosen a font.
@@ -194,7 +191,7 @@ bool isUnchosenFamily(const QString& family)
            || family.compare(QStringLiteral("Sans"), Qt::CaseInsensitive) == 0;
 }
 
-/// The desktop's text size against the one it has at 100 % on this platform.
+/// The desktop's text size relative to this platform's default.
 double scaleOf(const QFont& font)
 {
 #if defined(Q_OS_WIN)
@@ -250,9 +247,8 @@ void Theme::install(QApplication& application, Sheet sheet)
 void Theme::applySheet()
 {
     m_hasSheet = true;
-    // Qt styles a widget anew for itself and for each of its ancestors when a sheet takes the place
-    // of another, which took over a second in a window with all its panes. Without one before it
-    // each widget is styled once.
+    // Clear the sheet first, so each widget is styled once. When one sheet replaces another, Qt
+    // also restyles each widget once per ancestor, which took over a second with all panes open.
     m_application->setStyleSheet(QString());
     m_application->setStyleSheet(styleSheet());
 }
@@ -392,10 +388,10 @@ void Theme::refresh()
 
 bool Theme::eventFilter(QObject* watched, QEvent* event)
 {
-    // Qt tells every window, and not the application itself.
+    // Qt sends this event to every window, but not to the application.
     if (event->type() == QEvent::ThemeChange && watched->isWindowType()) {
         const auto before = std::tuple(m_systemScale, m_family, m_fixedFamily, m_systemIsDark);
-        QApplication::setPalette(QPalette()); // lets the desktop's own palette through to be read
+        QApplication::setPalette(QPalette()); // reset, so the desktop's palette can be read
         readSystem();
         if (before != std::tuple(m_systemScale, m_family, m_fixedFamily, m_systemIsDark)) {
             refresh();

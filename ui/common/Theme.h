@@ -38,9 +38,10 @@ public:
     ~Theme() override;
 
     enum class Sheet { Now, Later };
-    /// Fusion, palette, style sheet and font of the whole application, now and after every change.
-    /// `Later`: the style sheet with applySheet() only. Qt styles a widget and all in it anew each
-    /// time that it gets another parent; a window made first and styled then is made much sooner.
+    /// Applies Fusion, the palette, style sheet and font to the application, now and on every
+    /// change. `Later` defers the style sheet until applySheet(). Qt restyles a widget and its
+    /// children on each reparenting, so it is much faster to build a window first and style it
+    /// afterwards.
     void install(QApplication& application, Sheet sheet = Sheet::Now);
     void applySheet();
 
@@ -57,18 +58,19 @@ public:
     [[nodiscard]] QColor color(Tone tone) const { return m_tokens->color(tone); }
     [[nodiscard]] QColor back(Tone tone) const { return m_tokens->back(tone); }
     [[nodiscard]] QFont font(TextStyle style) const;
-    /// A distance that grows with the text: 4, 8, 12, 16, 20 and the heights made of text.
+    /// Scales a distance with the text size. For spacings (4, 8, 12, 16, 20) and text-based
+    /// heights.
     [[nodiscard]] int px(int atHundredPercent) const;
     [[nodiscard]] int rowHeight() const { return px(30); } ///< of tables and lists
     [[nodiscard]] int glyphSize() const { return px(12); }
-    /// Follows the theme by itself, also after a change of colours; dimmed when disabled.
+    /// Returns an icon that follows theme changes and is dimmed when disabled.
     [[nodiscard]] QIcon icon(Glyph glyph, Tone tone = Tone::Plain) const;
 
     [[nodiscard]] QPalette palette() const;
     [[nodiscard]] QString styleSheet() const;
 
 Q_SIGNALS:
-    /// Colours or sizes are others; widgets that paint themselves update and re-measure.
+    /// Colours or sizes changed. Custom-painted widgets must repaint and re-measure.
     void changed();
 
 protected:

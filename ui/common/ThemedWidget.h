@@ -15,8 +15,7 @@ class ThemedWidget : public QWidget {
 public:
     ThemedWidget(const Theme& theme, QWidget* parent);
 
-    /// A rectangle given for left-to-right, turned round within `bounds` when the layout is
-    /// right-to-left.
+    /// Mirrors a left-to-right rectangle within `bounds` if the layout is right-to-left.
     [[nodiscard]] QRectF visual(const QRectF& rect, const QRectF& bounds) const;
 
 protected:

@@ -7,7 +7,7 @@
 
 namespace quorate::ui {
 
-/// What a colour says. Never used alone: always beside a glyph or a word.
+/// The meaning of a colour. Always used together with a glyph or a word.
 enum class Tone { Plain, Muted, Accent, Ok, Warn, Bad, Unknown };
 
 /// How the program chooses its colours; System follows the desktop.
@@ -39,13 +39,13 @@ struct Tokens {
     [[nodiscard]] QColor back(Tone tone) const; ///< the soft fill that belongs to a tone
 };
 
-/// System is not a set of colours of its own and answers as Light.
+/// System has no colours of its own and returns those of Light.
 [[nodiscard]] const Tokens& tokensFor(ThemeMode mode);
 
 /// WCAG 2 contrast ratio, 1 to 21.
 [[nodiscard]] double contrastRatio(const QColor& first, const QColor& second);
 
-/// A foreground and the background it is used on; tests hold every one to the limit of its theme.
+/// A foreground and its background. Tests check each pair against its theme's minimum contrast.
 struct ColorPair {
     const char* name = "";
     QColor front{};

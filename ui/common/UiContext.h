@@ -37,12 +37,12 @@ struct UiContext {
     service::ActivityFeed& activity;
     service::Attention& attention; ///< what needs a person, on every cluster
     service::Timeline& timeline;   ///< what happened to nodes and clusters
-    /// Whose key signs evidence here; asked for when a person wants to see it.
+    /// Looks up whose key signs evidence here. Called on demand.
     std::function<Async<service::EvidenceIdentity>()> evidence;
     QSettings* settings = nullptr;
     QString userName;
     QString home;                      ///< where reports and backups go by default
-    service::Alerts* alerts = nullptr; ///< null: nobody is told outside of the window
+    service::Alerts* alerts = nullptr; ///< null: no alerts outside the window
     /// Null: there is no certificates pane.
     service::CertificateService* certificates = nullptr;
     service::ExchangeService* exchanges = nullptr;

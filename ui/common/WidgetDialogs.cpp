@@ -103,7 +103,7 @@ void WidgetDialogs::choose(const Choice& question, std::function<void(int)> answ
     dialog->addText(question.text);
     dialog->addAnswer(DialogWords::tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
     for (int option = 0; option < int(question.options.size()); ++option) {
-        // Results from 1 on mean options; 0 is QDialog::Rejected.
+        // Options are numbered from 1; 0 is QDialog::Rejected.
         dialog
             ->addAnswer(question.options[option], option + 1,
                         QStringLiteral("option%1Button").arg(option))

@@ -14,12 +14,12 @@ class QFileDialog;
 
 namespace quorate::ui {
 
-/// The real façade: window-modal dialogs over `parent`, opened and never executed.
+/// The real Dialogs implementation: window-modal dialogs over `parent`, using open(), never exec().
 class WidgetDialogs final : public Dialogs {
 public:
     WidgetDialogs(const Theme& theme, QWidget* parent);
     ~WidgetDialogs() override;
-    /// Whose window the next dialogs belong to.
+    /// Sets the parent for future dialogs.
     void setParent(QWidget* parent) { m_parent = parent; }
 
     void showMessage(const Message& message, std::function<void()> closed) override;
@@ -42,9 +42,9 @@ private:
     const Theme& m_theme;
     QPointer<QWidget> m_parent;
     QPointer<QDialog> m_current;
-    QString m_folder = QDir::homePath();     ///< where a file was chosen last
-    std::deque<QPointer<QDialog>> m_waiting; ///< asked while another is open
-    QObject m_life;                          ///< connections end with it
+    QString m_folder = QDir::homePath();     ///< folder of the last chosen file
+    std::deque<QPointer<QDialog>> m_waiting; ///< queued while another is open
+    QObject m_life;                          ///< context object for connections
 };
 
 } // namespace quorate::ui

@@ -136,7 +136,7 @@ QWidget* AccessPage::makeFiles(const platform::Registration& access)
         toggle->setIcon(
             m_context.theme.icon(isOpen ? Glyph::ChevronDown : Glyph::ChevronRight, Tone::Muted));
         section->setVisible(isOpen);
-        if (isOpen) { // it grows; nobody's own size is taken back
+        if (isOpen) { // only grow, so a size set by the user is kept
             PageScroll::letGrow(section);
             window()->resize(window()->size().expandedTo(window()->sizeHint()));
         }
@@ -173,7 +173,7 @@ QLineEdit* AccessPage::addFile(QGridLayout* grid, const platform::Option& option
     return field;
 }
 
-/// The namespace that goes with the chosen entry, unless somebody has written another one.
+/// Fills in the selected entry's namespace, unless the user has typed one.
 void AccessPage::fillLease()
 {
     const auto chosen = std::ranges::find(m_entries, entry(), &Entry::name);
@@ -186,7 +186,7 @@ void AccessPage::setEntries(const platform::Registration& access, const std::vec
 {
     const QSignalBlocker quiet(this);
     m_entries = list;
-    m_lease->clear(); // also "modified"
+    m_lease->clear(); // also resets isModified()
     m_model->setRows(list);
     if (!list.empty()) {
         m_table->selectId(list.front().name);

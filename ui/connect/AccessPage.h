@@ -15,18 +15,18 @@ namespace quorate::ui {
 
 class TableView;
 
-/// What a file of access data leaves open: which of its entries, where the maintenance lease is
-/// kept, and files that its platform can do with.
+/// Asks for what an access data file does not specify: which entry to use, where to keep the
+/// maintenance lease, and optional files for its platform.
 class AccessPage final : public QWidget {
     Q_OBJECT
 
 public:
     AccessPage(const UiContext& context, QWidget* parent);
-    /// Begins anew, with the first one chosen.
+    /// Resets the page and selects the first entry.
     void setEntries(const platform::Registration& access, const std::vector<platform::Entry>& list);
     [[nodiscard]] QString entry() const; ///< empty: none is chosen
     [[nodiscard]] QString leaseNamespace() const;
-    [[nodiscard]] platform::Given files() const; ///< by option
+    [[nodiscard]] platform::Given files() const; ///< keyed by option
     [[nodiscard]] bool isComplete() const;
 
 Q_SIGNALS:
@@ -46,8 +46,8 @@ private:
     TableView* m_table = nullptr;
     QWidget* m_leasePart = nullptr;
     QLineEdit* m_lease = nullptr;
-    QPointer<QWidget> m_more;         ///< with the fields for files
-    std::vector<QLineEdit*> m_fields; ///< their object names are options
+    QPointer<QWidget> m_more;         ///< holds the file fields
+    std::vector<QLineEdit*> m_fields; ///< each object name is the field's option
 };
 
 } // namespace quorate::ui

@@ -8,8 +8,7 @@
 
 namespace quorate::ui {
 
-/// Certificates as a person judges them: who, by whom, for which names, until when, and the
-/// fingerprint to compare.
+/// Shows certificates for review: subject, issuer, names, expiry, and the fingerprint to compare.
 class CertificateView final : public QScrollArea {
     Q_OBJECT
 

@@ -18,7 +18,7 @@ void ConnectController::setState(State state, std::optional<Error> problem)
     Q_EMIT changed();
 }
 
-/// Forgets what an attempt before this one was about.
+/// Clears the state of the previous attempt.
 void ConnectController::begin()
 {
     m_access = nullptr;
@@ -71,8 +71,8 @@ bool ConnectController::isOfFile() const
            && m_problem->code == QLatin1String("trust-widened");
 }
 
-/// False when no platform knows such files: then it is told what is wrong with it as a cluster
-/// file.
+/// Returns false if no platform recognises the file. The caller then reports it as an invalid
+/// cluster file.
 bool ConnectController::useAccessData(const QString& path)
 {
     for (const platform::Registration& each : platform::accessRegistrations()) {
@@ -95,7 +95,7 @@ bool ConnectController::useAccessData(const QString& path)
     return false;
 }
 
-/// Connecting once more must not look as if the lease were somewhere else.
+/// When reconnecting, show the lease namespace that is actually in use.
 void ConnectController::addKnownNamespaces()
 {
     for (const ClusterId& id : m_context.clusters.clusters()) {
@@ -189,7 +189,7 @@ void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
     switch (m_outcome.need) {
     case service::ConnectOutcome::Need::Trust: setState(State::Trust, m_outcome.reason); return;
     case service::ConnectOutcome::Need::Password:
-        // Access data have all that there is: others are needed, not a password.
+        // Access data includes the credentials, so ask for other access data, not a password.
         setState(platform::accessOf(m_request.file.platform).open != nullptr ? State::Source
                                                                              : State::Password,
                  m_outcome.reason);

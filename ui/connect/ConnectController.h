@@ -9,9 +9,9 @@
 
 namespace quorate::ui {
 
-/// The steps of connecting, without widgets: source → (context → (program), of access data) →
+/// The steps of connecting, without widgets: source → (context → (program), for access data) →
 /// (trust) → (password) → (environment) → connected. Nothing is stored before the last two. Each
-/// answer of the registry leads to exactly one state.
+/// response from the registry leads to exactly one state.
 class ConnectController final : public QObject {
     Q_OBJECT
 
@@ -20,45 +20,44 @@ public:
 
     ConnectController(const UiContext& context, QObject* parent);
     [[nodiscard]] State state() const { return m_state; }
-    /// The certificates that a person is to judge, while in Trust; parallel to `hostPorts`.
+    /// In state Trust: the certificates for the user to review; parallel to `hostPorts`.
     [[nodiscard]] const std::vector<net::CertificateInfo>& certificates() const
     {
         return m_outcome.certificates;
     }
     [[nodiscard]] const std::vector<QString>& hostPorts() const { return m_outcome.hostPorts; }
-    /// While in Trust: one of them takes the place of another that was trusted before.
+    /// In state Trust: whether a certificate replaces a previously trusted one.
     [[nodiscard]] bool isChange() const;
-    /// While in Trust: they stand in a file for a cluster that is known already.
+    /// In state Trust: whether the certificates come from a file for an already known cluster.
     [[nodiscard]] bool isOfFile() const;
-    /// Why the last step did not work; nullopt when there is nothing to say.
+    /// Why the last step failed; nullopt if there is nothing to report.
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
     [[nodiscard]] QString clusterName() const;
-    /// What has opened the file of access data, while in Context and Program.
+    /// In states Context and Program: the platform that opened the access data file.
     [[nodiscard]] const platform::Registration& access() const { return *m_access; }
-    /// The entries of that file, the usual one first; of a known cluster with the namespace that
-    /// its lease is kept in.
+    /// That file's entries, default first. Entries of known clusters include their lease namespace.
     [[nodiscard]] const std::vector<platform::Entry>& contexts() const { return m_entries; }
-    /// What the file wants of this computer, while in Program.
+    /// In state Program: what the file needs permission to do on this computer.
     [[nodiscard]] const platform::Question& question() const { return *m_question; }
-    /// What the file says that a person should know; whole sentences.
+    /// Warnings about the file, as full sentences.
     [[nodiscard]] const QStringList& warnings() const { return m_warnings; }
     [[nodiscard]] QString user() const { return m_request.user; }
 
-    /// A cluster file, or one of access data.
+    /// Opens a cluster file or an access data file.
     void useFile(const QString& path);
-    /// Once more what is connected already, to decide about what has changed of it.
+    /// Reconnects a known cluster, so the user can review what has changed.
     void useKnown(const ClusterFile& file, const QString& user,
                   const std::optional<ClusterId>& id = std::nullopt);
-    /// One of `contexts`, while in Context. `leaseNamespace`: as it was when that is empty, or what
-    /// was shown.
+    /// In state Context: selects one of `contexts`. The lease namespace is unchanged if
+    /// `leaseNamespace` is empty or equals the one shown.
     void useContext(const QString& name, const QString& leaseNamespace = {},
                     platform::Given given = {});
-    void allowProgram();                     ///< what is asked, while in Program
+    void allowProgram();                     ///< in state Program: approves `question`
     void useAddress(const QString& address); ///< "host", "host:9443", "https://host:9443"
     void acceptCertificates();               ///< the ones shown; sent on as fingerprints
     void givePassword(const QString& user, Secret password, bool remember);
-    /// What the cluster is for, while in Environment; nullopt: it is said later, and the cluster
-    /// counts as production until then.
+    /// In state Environment: sets what the cluster is for. Nullopt defers the choice; until then
+    /// the cluster counts as production.
     void giveEnvironment(std::optional<Environment> environment);
     void backToSource();
 
@@ -84,7 +83,7 @@ private:
     QString m_accessFile;
     std::vector<platform::Entry> m_entries;
     QString m_entry;         ///< the chosen one
-    platform::Given m_given; ///< beside it, and what a person has allowed
+    platform::Given m_given; ///< extra input for the entry, and what the user allowed
     std::optional<platform::Question> m_question;
     QStringList m_warnings;
     std::optional<Error> m_problem;

@@ -28,11 +28,11 @@ using State = ConnectController::State;
 
 namespace {
 
-constexpr int kContextPage = 4; ///< in the order in which the constructor adds them
+constexpr int kContextPage = 4; ///< page index, in the order the constructor adds pages
 constexpr int kProgramPage = 5;
 constexpr int kEnvironmentPage = 6;
 
-/// What else than cluster files can be opened, a sentence each.
+/// Describes what can be opened besides cluster files, one sentence each.
 QString accessTexts()
 {
     QStringList texts;
@@ -251,7 +251,7 @@ QWidget* ConnectDialog::makeEnvironmentPage()
     return page;
 }
 
-/// The cluster is connected by the time that its environment is asked for.
+/// At the Environment step the cluster is already connected, so cancelling only skips the question.
 void ConnectDialog::cancel()
 {
     if (m_controller->state() == State::Environment) {

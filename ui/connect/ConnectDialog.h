@@ -18,14 +18,14 @@ class NoticeBar;
 class PageStack;
 class TextLabel;
 
-/// The view of ConnectController. Opened, never executed; deletes itself when closed.
+/// The view for ConnectController. Use open(), never exec(). Deletes itself when closed.
 class ConnectDialog final : public QDialog {
     Q_OBJECT
 
 public:
     ConnectDialog(const UiContext& context, QWidget* parent);
-    void setClusterFile(const QString& path); ///< fills the field and goes on at once
-    /// Goes on at once with a cluster that is connected already (ConnectController::useKnown).
+    void setClusterFile(const QString& path); ///< fills the field and continues immediately
+    /// Continues immediately with an already connected cluster (ConnectController::useKnown).
     void setKnown(const ClusterFile& file, const QString& user,
                   const std::optional<ClusterId>& id = std::nullopt);
     [[nodiscard]] ConnectController& controller() { return *m_controller; }

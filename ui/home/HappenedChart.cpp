@@ -15,7 +15,7 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kBarHeight = 16;
-constexpr int kShortest = 3; ///< pixels: what was short is seen, too
+constexpr int kShortest = 3; ///< minimum width in pixels, so short spans stay visible
 constexpr std::chrono::hours kTick{6};
 
 } // namespace
@@ -125,7 +125,7 @@ void HappenedChart::paintLane(QPainter& painter, size_t lane) const
         const HappenedSpan& span = shown.spans[index];
         const QRectF box = rectOf(span, lane);
         const double wide = painter.fontMetrics().horizontalAdvance(span.label) + theme().px(8);
-        double free = width() - box.right(); // up to what comes next
+        double free = width() - box.right(); // space before the next span
         for (size_t other = index + 1; other < shown.spans.size(); ++other) {
             free = std::min(free, rectOf(shown.spans[other], lane).left() - box.right());
         }

@@ -13,13 +13,13 @@ struct HappenedSpan {
     TimePoint end{};
     Tone tone = Tone::Ok;
     bool planned = false; ///< dashed
-    QString label{};      ///< stands beside it where there is room; all of it in the tool tip
+    QString label{};      ///< shown beside the span if it fits, and in full in the tool tip
     bool operator==(const HappenedSpan&) const = default;
 };
 
 struct HappenedLane {
     QString title{};
-    std::vector<HappenedSpan> spans{}; ///< later ones lie over earlier ones
+    std::vector<HappenedSpan> spans{}; ///< later spans are painted over earlier ones
     bool operator==(const HappenedLane&) const = default;
 };
 
@@ -30,7 +30,7 @@ struct HappenedData {
     bool operator==(const HappenedData&) const = default;
 };
 
-/// A lane for each cluster over the last hours: green while all was well, and what was not.
+/// One lane per cluster for the last few hours: green while healthy, with problems marked.
 class HappenedChart final : public ThemedWidget {
     Q_OBJECT
 

@@ -15,7 +15,7 @@ QString tr(const char* text) { return QCoreApplication::translate("Home", text);
 
 DateMark nothing(const QString& why) { return {.text = QStringLiteral("–"), .toolTip = why}; }
 
-/// "today 00:10", "yesterday 23:40", "9 days ago": by the calendar of this place.
+/// "today 00:10", "yesterday 23:40", "9 days ago", in local time.
 QString dayText(TimePoint at, TimePoint now)
 {
     const auto dateOf = [](TimePoint time) {

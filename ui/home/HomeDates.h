@@ -7,20 +7,20 @@
 
 namespace quorate::ui {
 
-/// A date of a cluster as the page of all clusters shows it: "6 d", "today 00:10".
+/// A cluster's date as shown on the home page: "6 d", "today 00:10".
 struct DateMark {
     QString text{};
-    std::optional<TimePoint> at{}; ///< to sort by; nullopt: none is known
+    std::optional<TimePoint> at{}; ///< sort key; nullopt if unknown
     Tone tone = Tone::Muted;
     QString toolTip{};
     [[nodiscard]] Glyph glyph() const;
     bool operator==(const DateMark&) const = default;
 };
 
-/// When the first certificate of the cluster ends.
+/// The earliest expiry among the cluster's certificates.
 [[nodiscard]] DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster,
                                        TimePoint now);
-/// Null: this cluster keeps no backups, or has not answered yet.
+/// `backups` is null if the cluster keeps no backups or has not responded yet.
 [[nodiscard]] DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now);
 
 } // namespace quorate::ui

@@ -14,10 +14,10 @@ namespace {
 QString tr(const char* text) { return QCoreApplication::translate("Home", text); }
 
 constexpr std::chrono::hours kSpan{24};
-/// The margin history has a point every five minutes while somebody watches.
+/// The margin history has a point every five minutes while the cluster is monitored.
 constexpr Millis kWatchedGap = std::chrono::minutes(6);
 
-/// "one may fail", "no spare", "majority lost": how a cluster stands, in two words.
+/// The cluster's state in brief: "one may fail", "no spare", "majority lost".
 StateMark standing(const service::ClusterStatus& status)
 {
     StateMark mark = markOf(status.assessment.state);
@@ -113,7 +113,7 @@ Column<Row> dateColumn(const QString& id, const QString& title, DateMark Row::*m
     column.info.id = id;
     column.info.title = title;
     column.text = [mark](const Row& row) { return (row.*mark).text; };
-    column.sortValue = [mark](const Row& row) { // what is not known comes last
+    column.sortValue = [mark](const Row& row) { // unknown dates sort last
         const auto at = (row.*mark).at.value_or(TimePoint::max());
         return QVariant(qint64(at.time_since_epoch().count()));
     };
@@ -137,7 +137,7 @@ Tone toneOf(const service::Outage& outage)
                                                                            : Tone::Warn;
 }
 
-/// Only where somebody watched is it known that all was well.
+/// Only monitored periods are known to have been healthy.
 void addWatched(const service::ClusterStatus& status, const HappenedData& data, HappenedLane& lane)
 {
     for (size_t index = 0; index < status.history.size(); ++index) {
@@ -174,7 +174,7 @@ ClusterRow clusterRow(service::ClusterRegistry& clusters, const service::Cluster
     row.answeredAt = oldest ? oldest : status->snapshot->newestAnswer();
     if (row.answeredAt) {
         row.age = std::chrono::floor<std::chrono::seconds>(now - *row.answeredAt);
-        row.answeredAt = now - row.age; // a row that looks the same is the same
+        row.answeredAt = now - row.age; // so rows that look the same compare equal
     }
     return row;
 }
@@ -270,7 +270,7 @@ HappenedData happenedData(service::ClusterRegistry& clusters,
                           const std::vector<service::Outage>& outages, TimePoint now)
 {
     HappenedData data;
-    data.end = std::chrono::ceil<std::chrono::minutes>(now); // no new picture every second
+    data.end = std::chrono::ceil<std::chrono::minutes>(now); // avoids repainting every second
     data.start = data.end - kSpan;
     for (const ClusterId& id : clusters.clusters()) {
         const auto* service = clusters.service(id);

@@ -11,22 +11,22 @@
 
 namespace quorate::ui {
 
-/// What the page of all clusters says, worked out without widgets.
+/// The home page's content, computed without widgets.
 struct ClusterRow {
     QString id{};
     QString name{};
     StateMark environment{};
     StateMark state{};
-    QString voters{}; ///< "3 of 3"; "last 3 of 3" of one that cannot be reached
+    QString voters{}; ///< "3 of 3"; "last 3 of 3" if the cluster is unreachable
     QString versions{};
-    DateMark certificates{}; ///< when the first of them ends
+    DateMark certificates{}; ///< earliest expiry
     DateMark backup{};       ///< the last one
     QString work{};
     std::optional<TimePoint> answeredAt{};
     Millis age{0}; ///< in whole seconds
     bool operator==(const ClusterRow&) const = default;
 };
-/// All but the dates, of which other services know.
+/// Fills in everything except the dates, which come from other services.
 [[nodiscard]] ClusterRow clusterRow(service::ClusterRegistry& clusters,
                                     const service::ClusterService& cluster,
                                     const service::RunService& runs, TimePoint now);

@@ -99,7 +99,7 @@ QWidget* HomePage::makeHappened()
     m_which = new QComboBox(card);
     m_which->setObjectName(QStringLiteral("happenedCombo"));
     m_which->setAccessibleName(tr("What to show of it"));
-    m_which->addItems({tr("Planned"), tr("Not planned"), tr("Everything")}); // as in Happened
+    m_which->addItems({tr("Planned"), tr("Not planned"), tr("Everything")}); // order of Happened
     m_which->setCurrentIndex(static_cast<int>(Happened::NotPlanned));
     row->addWidget(m_which);
     row->addStretch(1);

@@ -17,7 +17,7 @@ class QuorumBanner;
 class TableView;
 class TextLabel;
 
-/// All clusters on one page: what needs you, how each stands, what happened (look/home.png).
+/// All clusters on one page: what needs attention, each cluster's state, and recent events.
 class HomePage final : public QWidget {
     Q_OBJECT
 

@@ -35,7 +35,7 @@ Tone toneOf(const service::Need& need)
                                                 : Tone::Plain;
 }
 
-/// By the minute; the first one has no length yet.
+/// Rounds down to minutes; omits the duration during the first minute.
 QString NeedList::sinceText(TimePoint since, TimePoint now)
 {
     const auto lasted = std::chrono::floor<std::chrono::minutes>(now - since);
@@ -58,7 +58,7 @@ void NeedList::setNeeds(const std::vector<service::Need>& needs, TimePoint now)
     for (const service::Need& need : needs) {
         since.append(need.since ? sinceText(*need.since, now) : QString());
     }
-    if (needs != m_needs || since != m_since) { // each minute; a rebuild takes the focus
+    if (needs != m_needs || since != m_since) { // once a minute; rebuilding loses the focus
         const int focused = isAncestorOf(focusWidget()) ? 1 : 0;
         m_needs = needs;
         m_since = since;
@@ -74,7 +74,7 @@ void NeedList::setNeeds(const std::vector<service::Need>& needs, TimePoint now)
 void NeedList::rebuild()
 {
     while (QLayoutItem* item = m_column->takeAt(0)) {
-        if (item->widget() != nullptr) { // its button may be what is just pressed
+        if (item->widget() != nullptr) { // its button may be handling a click right now
             item->widget()->hide();
             item->widget()->setParent(nullptr);
             item->widget()->deleteLater();

@@ -11,8 +11,7 @@ namespace quorate::ui {
 [[nodiscard]] Glyph glyphOf(const service::Need& need);
 [[nodiscard]] Tone toneOf(const service::Need& need);
 
-/// What needs a person, a row each: what, on which cluster, why, since when, and the button that
-/// leads there.
+/// Lists needs, one per row: what, on which cluster, why, since when, and a button to go there.
 class NeedList final : public ThemedWidget {
     Q_OBJECT
 
@@ -32,7 +31,7 @@ private:
     [[nodiscard]] QWidget* makeRow(const service::Need& need);
 
     std::vector<service::Need> m_needs;
-    QStringList m_since; ///< parallel to it, as shown
+    QStringList m_since; ///< display texts, parallel to m_needs
     QVBoxLayout* m_column = nullptr;
 };
 

@@ -19,7 +19,7 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
     auto* page = new QWidget(this);
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
-    outer->addWidget(new PageScroll(page, this)); // while there is nothing to measure
+    outer->addWidget(new PageScroll(page, this)); // now, while there is nothing to measure
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(theme.px(40), theme.px(40), theme.px(40), theme.px(40));
     column->setSpacing(theme.px(20));

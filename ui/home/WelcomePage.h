@@ -13,14 +13,14 @@ namespace quorate::ui {
 class NoticeBar;
 class TextLabel;
 
-/// What is there while no cluster is known: the three ways to begin.
+/// Shown while no cluster is known. Offers three ways to get started.
 class WelcomePage final : public QWidget {
     Q_OBJECT
 
 public:
     /// Without `canPractise` the practice cluster is not offered.
     WelcomePage(const Theme& theme, bool canPractise, QWidget* parent);
-    /// While a practice cluster is being started; empty: none is.
+    /// Shows `what` while a practice cluster is starting; empty clears it.
     void setBusy(const QString& what);
 
 Q_SIGNALS:

@@ -26,7 +26,7 @@ using PreviewPtr = std::shared_ptr<const metering::Preview>;
     });
 }
 
-/// All of them, in the order of their starts.
+/// Merges the sessions of all days, ordered by start time.
 metering::Sessions together(const metering::Days& days)
 {
     if (days.empty()) {
@@ -113,7 +113,7 @@ PreviewRows previewRows(const metering::Preview& preview, const metering::Zone& 
     for (qsizetype column = all.heads.size() - 1; column >= 0; --column) {
         const bool isEmpty = std::ranges::all_of(
             all.rows, [column](const QStringList& row) { return row.at(column).isEmpty(); });
-        if (isEmpty) { // what the file has not, or nobody chose
+        if (isEmpty) { // not in the file, or not mapped
             all.heads.removeAt(column);
             for (QStringList& row : all.rows) {
                 row.removeAt(column);

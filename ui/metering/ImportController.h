@@ -6,8 +6,8 @@
 
 namespace quorate::ui {
 
-/// Which column of a table has what, and what its first rows are then; nothing is kept. Knows no
-/// widgets. Lives on the window's thread.
+/// Maps a table's columns to fields and previews its first rows. Stores nothing and has no widgets.
+/// Lives on the GUI thread.
 class ImportController final : public QObject {
     Q_OBJECT
 
@@ -15,18 +15,19 @@ public:
     ImportController(QString path, metering::ReadOptions options, QObject* parent = nullptr);
 
     void look(); ///< reads the first rows
-    /// A name for ReadOptions::columns, which no other column has then; empty: it is not kept.
+    /// Maps the column to a ReadOptions::columns name and unmaps any other column with that name.
+    /// An empty name skips the column.
     void setMeaning(int column, const QString& name);
     void setDates(quint8 order); ///< metering::Order
 
     [[nodiscard]] const QString& path() const { return m_path; }
     [[nodiscard]] const metering::ReadOptions& options() const { return m_options; }
-    /// Null until the first rows are there.
+    /// Null until the first rows have been read.
     [[nodiscard]] const std::shared_ptr<const metering::Preview>& preview() const
     {
         return m_preview;
     }
-    [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< of the file
+    [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< a file error
     [[nodiscard]] bool canImport() const;
 
 Q_SIGNALS:
@@ -38,10 +39,10 @@ private:
     service::Pool m_pool;
     std::shared_ptr<const metering::Preview> m_preview;
     std::optional<Error> m_error;
-    int m_round = 0; ///< answers of older rounds are dropped
+    int m_round = 0; ///< used to drop outdated results
 };
 
-/// The first rows as they will be read: a head, and cells for people.
+/// The first rows as they will be imported: headers and cells formatted for display.
 struct PreviewRows {
     QStringList heads{};
     std::vector<QStringList> rows{};

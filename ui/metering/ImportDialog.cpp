@@ -21,7 +21,7 @@ namespace {
 constexpr QSize kImportSize{760, 620}; ///< six columns and eight rows; fits a small laptop
 constexpr std::size_t kTroublesShown = 3;
 
-/// What a column may be, as ReadOptions::columns name it.
+/// The possible meanings of a column, named as in ReadOptions::columns.
 std::vector<std::pair<QString, QString>> meanings()
 {
     const auto word = [](const char* name) { return QString::fromLatin1(name); };
@@ -40,7 +40,7 @@ std::vector<std::pair<QString, QString>> meanings()
             {word("reason"), ImportDialog::tr("reason of a denial")}};
 }
 
-/// Of a column of the preview, which reports call `key`.
+/// The title of the preview column that reports call `key`.
 QString titleOf(const QString& key)
 {
     const std::vector<std::pair<const char*, QString>> titles{
@@ -150,7 +150,7 @@ void ImportDialog::showState()
     showProblems();
 }
 
-/// One line a column: its name, what it is, and what stands in it.
+/// One line per column: its name, its meaning and sample values.
 void ImportDialog::showColumns()
 {
     const metering::Preview& preview = *m_controller.preview();

@@ -23,7 +23,7 @@ struct ImportRow {
     bool operator==(const ImportRow&) const = default;
 };
 
-/// Says which column of a table has what, and shows what its first rows will be.
+/// Lets the user map a table's columns to fields, and previews the first rows.
 class ImportDialog final : public QDialog {
     Q_OBJECT
 
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] ImportController& controller() { return m_controller; }
 
 Q_SIGNALS:
-    /// Import it like this.
+    /// The user confirmed the import with these options.
     void chosen(const metering::ReadOptions& options);
 
 private:
@@ -47,13 +47,13 @@ private:
     metering::Zone m_zone;
     ImportController m_controller;
     QGridLayout* m_columns = nullptr;
-    std::vector<QComboBox*> m_meanings; ///< one a column
+    std::vector<QComboBox*> m_meanings; ///< one per column
     QComboBox* m_dates = nullptr;
     NoticeBar* m_notice = nullptr;
     QVBoxLayout* m_preview = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<ImportRow>* m_model = nullptr;
-    QStringList m_heads; ///< of the table
+    QStringList m_heads; ///< the table's headers
     QPushButton* m_import = nullptr;
 };
 

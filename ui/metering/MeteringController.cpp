@@ -20,22 +20,22 @@ using report::UsageData;
 using report::UsageDataPtr;
 using store::UsageStore;
 
-/// Our own: the file is made in memory, and no spreadsheet takes many more.
+/// Our own limit: the file is built in memory, and spreadsheets cannot load many more rows.
 constexpr std::size_t kCsvRowsMax = 1'000'000;
 
-/// Each answer needs two bytes a session for a moment. glibc would keep such blocks for ever, for
-/// each thread.
+/// Each query briefly needs two bytes per session. By default glibc would keep such blocks forever,
+/// per thread.
 void returnLargeBlocks()
 {
 #ifdef __GLIBC__
-    constexpr int kLargeBytes = 4 << 20; // our own: above a page of an API server's list
+    constexpr int kLargeBytes = 4 << 20; // our choice: larger than one page of an API server list
     mallopt(M_MMAP_THRESHOLD, kLargeBytes);
     mallopt(M_TRIM_THRESHOLD, kLargeBytes);
     malloc_trim(0);
 #endif
 }
 
-/// The curve of the last days needs only these days: a twelfth of a year.
+/// Loads only the recent days that the curve needs, typically a twelfth of a year.
 [[nodiscard]] Result<UsageBoard>
 readCurve(const QString& place, const report::UsageQuestion& question, const metering::Zone& zone)
 {
@@ -290,7 +290,7 @@ void MeteringController::answer()
     }
 }
 
-/// First the curve, with all processors; then the rest.
+/// Computes the curve first, on all cores, then the rest.
 void MeteringController::compute(bool isWhole)
 {
     const std::stop_token token = m_asked.get_token();
@@ -311,7 +311,7 @@ void MeteringController::compute(bool isWhole)
                     return;
                 }
                 if (!isWhole) {
-                    board->pools = std::move(m_board.pools); // they can still be chosen
+                    board->pools = std::move(m_board.pools); // keep the pools selectable
                 }
                 m_board = *std::move(board);
                 m_isWhole = isWhole;

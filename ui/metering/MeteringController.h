@@ -8,34 +8,34 @@
 
 namespace quorate::ui {
 
-/// Reads the usage data and answers what is asked of them, away from the window's thread. Only the
-/// answer to the last question is told. Lives on the window's thread.
+/// Loads usage data and runs queries on worker threads. Only the latest query's result is reported.
+/// The object itself lives on the GUI thread.
 class MeteringController final : public QObject {
     Q_OBJECT
 
 public:
     enum class State { Empty, Loading, Ready, Failed };
 
-    /// `place`: as UsageStore has it; empty: data are only given by `setData`.
+    /// `place` is a UsageStore location. If empty, data comes only from `setData`.
     MeteringController(QString place, metering::Zone zone, const Clock& clock,
                        QObject* parent = nullptr);
 
-    void load(); ///< what is there now, once what is older than is kept has become sums
-    void setPlace(const QString& place); ///< forgets what was read, and reads there
+    void load(); ///< reduces data past the retention period to sums, then loads
+    void setPlace(const QString& place); ///< discards the data and loads from `place`
     void setData(report::UsageDataPtr data);
     void ask(const report::UsageQuestion& question);
     void filterBy(int field, const QString& shown); ///< a name or its pseudonym; empty: all
     void importFile(const QString& path, const metering::ReadOptions& options);
-    /// Keeps what a cluster told of.
+    /// Stores usage reported by a cluster.
     [[nodiscard]] Async<bool> take(metering::Reading reading);
     void setPool(const metering::PoolSize& size, const metering::PoolTerms& terms);
     void setKeptDays(int days); ///< 0: for ever
-    /// Writes one table of what is asked now as CSV; without a table, the whole report as PDF.
+    /// Exports one table of the current query as CSV or, without a table, the whole report as PDF.
     void exportTo(const QString& path, std::optional<report::UsageTable> table);
-    /// One table of what is asked now. Cancelled when something else is asked meanwhile.
+    /// Computes one table of the current query. Cancelled if the query changes.
     [[nodiscard]] Async<report::Sheet> sheet(report::UsageTable table);
-    /// What so many licences would have meant in the time and the pool that are asked for now.
-    /// `pool`: of that one instead.
+    /// Simulates having this many licences for the current time range and pool. A non-empty `pool`
+    /// overrides the current one.
     [[nodiscard]] Async<metering::WhatIf> whatIf(int licences, const QString& pool = {});
 
     [[nodiscard]] State state() const { return m_state; }
@@ -43,20 +43,20 @@ public:
     [[nodiscard]] const report::UsageDataPtr& data() const { return m_data; }
     [[nodiscard]] const report::UsageQuestion& question() const { return m_question; }
     [[nodiscard]] const report::UsageBoard& board() const { return m_board; }
-    [[nodiscard]] report::Pseudonyms names() const; ///< how people are shown now
+    [[nodiscard]] report::Pseudonyms names() const; ///< how user names are currently shown
     [[nodiscard]] bool hasData() const { return m_data && m_state != State::Empty; }
-    [[nodiscard]] bool isWhole() const { return m_isWhole; } ///< not the curve alone
+    [[nodiscard]] bool isWhole() const { return m_isWhole; } ///< false: only the curve is ready
     [[nodiscard]] const metering::Zone& zone() const { return m_zone; }
 
 Q_SIGNALS:
     void stateChanged();
     void boardChanged();
-    /// An import or an export has ended: what came of it, or why nothing did.
+    /// An import or export has finished, with its outcome or error.
     void workEnded(const QString& outcome, const std::optional<Error>& error);
 
 private:
     void change(std::function<Result<void>(store::UsageStore&)> what);
-    /// The text of a field that is shown like this.
+    /// The real value of a field that is displayed as `shown`.
     [[nodiscard]] QString nameBehind(int field, const QString& shown) const;
     void readAll();
     void answer();
@@ -74,7 +74,7 @@ private:
     report::UsageBoard m_board;
     bool m_isWhole = false;
     bool m_isOutdated = false; ///< the store was changed while it was being read
-    std::stop_source m_asked;  ///< the last question's
+    std::stop_source m_asked;  ///< cancels the latest query
 };
 
 /// "1,204 added, 30 known already, 2 not readable".

@@ -27,7 +27,7 @@ Async<std::vector<platform::LiveSession>> readLive(service::ClusterService& clus
         cluster.platform(), [](platform::Metering& of) { return of.sessionsNow({}); });
 }
 
-/// Asks for what is new since `cursor` and keeps it; answers with the next cursor.
+/// Fetches and stores everything new since `cursor`. Returns the next cursor.
 Async<QString> takeNews(MeteringController& controller, service::ClusterService& cluster,
                         const QString& cursor, const QString& name)
 {
@@ -163,7 +163,7 @@ void MeteringPane::showLive()
     showScope();
 }
 
-/// Only who is in at this moment is asked of the chosen cluster.
+/// Only the live sessions are specific to the selected cluster.
 void MeteringPane::showScope()
 {
     if (!m_tabs->showsLive() || cluster() == nullptr) {
@@ -268,7 +268,7 @@ void MeteringPane::askImport()
         });
 }
 
-/// 01/02/2024 can be two days, and the file does not show which.
+/// A date like 01/02/2024 is ambiguous, and the file does not reveal the order.
 void MeteringPane::askDateOrder(const Error& why)
 {
     m_context.dialogs.choose({.title = tr("How are the dates written?"),
@@ -284,7 +284,8 @@ void MeteringPane::askDateOrder(const Error& why)
                              });
 }
 
-/// The head does not show which column has what. The answer is kept for files with the same head.
+/// For headers that do not identify the columns. The answer is saved for files with the same
+/// header.
 void MeteringPane::askColumns()
 {
     auto* dialog =

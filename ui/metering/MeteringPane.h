@@ -18,8 +18,8 @@ class TextLabel;
 class UsageTabs;
 class WeekMap;
 
-/// Who uses what, how much of it at once, and when it will not be enough. One bar chooses the time,
-/// the pool and more; everything below answers it.
+/// Shows who uses what, peak usage, and when licences will run short. The bar selects the time
+/// range, pool and filters for everything below it.
 class MeteringPane final : public Pane {
     Q_OBJECT
 
@@ -40,7 +40,7 @@ private:
     [[nodiscard]] QWidget* makeBar();
     [[nodiscard]] QWidget* makeCharts();
     [[nodiscard]] QWidget* makeTables();
-    void fillEmpty(); ///< the button of the page without data
+    void fillEmpty(); ///< handles the button on the empty page
     Reading<QString>& newsOf(const ClusterId& id);
     void showState();
     void showBoard();
@@ -54,16 +54,16 @@ private:
     MeteringController* m_controller = nullptr;
     bool m_isLoaded = false;
     QString m_importPath;                               ///< of the last import
-    metering::ReadOptions m_importOptions;              ///< what was answered for it
+    metering::ReadOptions m_importOptions;              ///< the options chosen for that import
     Reading<std::vector<platform::LiveSession>> m_live; ///< what the cluster itself lists
-    /// Take in what has happened on each cluster; their value is the next cursor.
+    /// Polls each cluster for new usage. Each Reading's value is the next cursor.
     std::map<ClusterId, Reading<QString>> m_news;
     ScopeLabel* m_scope = nullptr;
-    PageStack* m_pages = nullptr; ///< nothing yet, or the board
+    PageStack* m_pages = nullptr; ///< the empty page or the board
     EmptyState* m_empty = nullptr;
-    NoticeBar* m_outcome = nullptr; ///< of an import, or an error
+    NoticeBar* m_outcome = nullptr; ///< an import's result, or an error
     NoticeBar* m_headline = nullptr;
-    TextLabel* m_deleted = nullptr; ///< since when there are only sums
+    TextLabel* m_deleted = nullptr; ///< says which period has only sums
     Card* m_chartCard = nullptr;
     PeakChart* m_chart = nullptr;
     WeekMap* m_week = nullptr;

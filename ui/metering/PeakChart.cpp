@@ -19,11 +19,11 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kTimeTicks = 5;
-constexpr double kHeadroom = 1.08; ///< above the highest value, so that its line is seen whole
+constexpr double kHeadroom = 1.08; ///< above the highest value, so its line is not clipped
 
 TimePoint pointAt(qint64 utc) { return TimePoint(Millis(utc)); }
 
-/// A step of the value axis that people can read: 1, 2 or 5 times a power of ten.
+/// A readable tick interval for the value axis: 1, 2 or 5 times a power of ten.
 double tickFor(double most)
 {
     const double rough = std::max(most / 3, 1.0);
@@ -96,10 +96,10 @@ void PeakChart::addLine(const QList<QPointF>& points, const QPen& pen)
     chart()->addSeries(series);
     series->attachAxis(m_times);
     series->attachAxis(m_counts);
-    series->replace(points); // last: each step before would lay them out anew
+    series->replace(points); // last, or each call above would lay the points out again
 }
 
-/// Steps without a gap between them.
+/// Draws one contiguous range of steps.
 void PeakChart::drawRun(std::size_t first, std::size_t last)
 {
     QList<QPointF> points;
@@ -110,7 +110,7 @@ void PeakChart::drawRun(std::size_t first, std::size_t last)
     auto* upper = new QLineSeries(this);
     auto* lower = new QLineSeries(this);
     auto* area = new QAreaSeries(upper, lower);
-    upper->setParent(area); // an area does not own its borders
+    upper->setParent(area); // an area does not own its boundary series
     lower->setParent(area);
     QColor fill = m_theme.color(Tone::Accent);
     fill.setAlphaF(0.12F);

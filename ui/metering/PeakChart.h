@@ -12,8 +12,8 @@ class QValueAxis;
 
 namespace quorate::ui {
 
-/// The most in use at once over time, as steps, with the number of licences as a dashed line. A
-/// time without data is a gap, not zero.
+/// A step chart of peak usage over time, with the licence count as a dashed line. Periods without
+/// data are gaps, not zero.
 class PeakChart final : public QChartView {
     Q_OBJECT
 

@@ -18,7 +18,7 @@ namespace {
 
 constexpr int kPoolWidth = 460;
 
-/// `words` are kept as they are, and shown in the reader's language.
+/// Shows `words` translated and stores the originals as item data.
 QComboBox* choiceOf(const QStringList& words, const QString& chosen, QWidget* parent)
 {
     auto* combo = new QComboBox(parent);
@@ -52,7 +52,7 @@ PoolDialog::PoolDialog(const UiContext& context, MeteringController& controller,
     m_meaning = new TextLabel(theme, TextStyle::Body, {}, this, Tone::Muted);
     m_meaning->setObjectName(QStringLiteral("poolMeaning"));
     m_meaning->setWordWrap(true);
-    m_meaning->setMinimumHeight(theme.px(44)); // two lines: the fields stay where they are
+    m_meaning->setMinimumHeight(theme.px(44)); // two lines, so the fields do not shift
     column->addWidget(m_meaning);
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);

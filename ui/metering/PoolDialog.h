@@ -14,8 +14,8 @@ namespace quorate::ui {
 
 class TextLabel;
 
-/// How many licences a pool has from now on, and what they are. Says what that number would have
-/// meant before anything is kept.
+/// Edits a pool's licence count, effective from now, and its terms. Before saving, shows how that
+/// count would have affected past usage.
 class PoolDialog final : public QDialog {
     Q_OBJECT
 
@@ -32,7 +32,7 @@ private:
     const UiContext& m_context;
     MeteringController& m_controller;
     report::PoolUse m_use;
-    int m_round = 0; ///< answers of older rounds are dropped
+    int m_round = 0; ///< used to drop outdated results
     QLineEdit* m_licences = nullptr;
     QComboBox* m_type = nullptr;
     QLineEdit* m_number = nullptr;

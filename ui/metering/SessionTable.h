@@ -15,7 +15,7 @@ namespace quorate::ui {
 
 class FilterBar;
 
-/// Sessions as rows, made when they are seen: there may be millions.
+/// A model of sessions. Rows are built on demand, since there may be millions.
 class SessionModel final : public QAbstractTableModel {
     Q_OBJECT
 
@@ -40,8 +40,8 @@ private:
     TimePoint m_now;
 };
 
-/// The sessions of a selection with a filter over them. Rows are looked for away from the window's
-/// thread; what was typed last counts.
+/// A filterable table of the sessions in a selection. Filtering runs off the GUI thread; the latest
+/// input wins.
 class SessionTable final : public QWidget {
     Q_OBJECT
 
@@ -68,7 +68,7 @@ private:
     metering::Selection m_selection;
     report::Pseudonyms m_names;
     bool m_openOnly = false;
-    std::size_t m_all = 0; ///< without the filter
+    std::size_t m_all = 0; ///< row count before filtering
     std::stop_source m_asked;
 };
 

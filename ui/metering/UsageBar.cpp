@@ -23,13 +23,13 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kRanges[] = {1, 7, 30, 90, 365, 0};
-constexpr quint32 kNamesInMenu = 40; ///< more are found by typing, in the table of sessions
+constexpr quint32 kNamesInMenu = 40; ///< use the session table's filter to find the rest
 constexpr int kMonthsInMenu = 24;
 constexpr int kKeptDays[] = {0, 90, 180, 365, 730};
 const QString kReports = QStringLiteral("usageReports");
 const QString kDatabase = QStringLiteral("usageDatabase");
 
-/// A name from a file, as the text of a button or a menu.
+/// Escapes a name from a file for use on a button or in a menu.
 QString labelOf(const QString& name)
 {
     return visibleText(name).replace(QLatin1Char('&'), QStringLiteral("&&"));
@@ -387,7 +387,7 @@ void UsageBar::askSaveReport()
          .text = m_poolChoice->text() + QStringLiteral(", ") + m_range->text(),
          .action = tr("Save")},
         [this](QString name) {
-            name.replace(QLatin1Char('/'), QLatin1Char('-')); // a group to QSettings
+            name.replace(QLatin1Char('/'), QLatin1Char('-')); // QSettings group separator
             if (!name.isEmpty() && m_context.settings != nullptr) {
                 m_context.settings->setValue(
                     kReports + QLatin1Char('/') + name,

@@ -13,7 +13,7 @@ namespace quorate::ui {
 
 class ElidedLabel;
 
-/// Where the window keeps usage: the shared database, if one was chosen, or a file in the home.
+/// Where usage is stored: the shared database, if one was chosen, or a file in UiContext::home.
 [[nodiscard]] QString usagePlace(const UiContext& context);
 
 /// The bar of the metering pane: time, pool and filters; saved reports, privacy and exports.
@@ -21,7 +21,7 @@ class UsageBar final : public QWidget {
     Q_OBJECT
 
 public:
-    /// Both outlive it.
+    /// `context` and `controller` must outlive this widget.
     UsageBar(const UiContext& context, MeteringController& controller, QWidget* parent);
 
 Q_SIGNALS:

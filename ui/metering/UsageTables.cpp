@@ -88,7 +88,7 @@ QString sheetText(const QVariant& cell)
     }
 }
 
-/// "evaluation · version 14 · concurrent": what is known of it.
+/// The known terms: "evaluation · version 14 · concurrent".
 QString termsText(const metering::PoolTerms& terms)
 {
     QStringList parts{shownWord(terms.type)};

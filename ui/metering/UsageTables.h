@@ -16,13 +16,13 @@ struct PoolRow {
     report::PoolUse use{};
     bool operator==(const PoolRow&) const = default;
 };
-/// A row of a report::Sheet, its cells by their keys.
+/// A row of a report::Sheet, with cells indexed by key.
 struct SheetRow {
     QString id{};
     QVariantMap cells{};
     bool operator==(const SheetRow&) const = default;
 };
-/// Somebody who is in now, and how long ago there was a sign of life.
+/// A live session and the time since it was last seen.
 struct LiveRow {
     platform::LiveSession session{};
     Millis silence{0};
@@ -38,21 +38,21 @@ using SheetTableModel = SnapshotTableModel<SheetRow>;
 constexpr int kTableRowsLeast = 5; ///< in a small window the page scrolls instead
 /// For peaks, use or hosts.
 [[nodiscard]] SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent);
-/// Our own: what a table sorts within a frame.
+/// Our own limit: as many rows as a table can sort within one frame.
 constexpr std::size_t kSheetRowsMax = 5000;
-/// The first of them. The id of a row of use or hosts is its name.
+/// Returns the first kSheetRowsMax rows. In the use and hosts tables, a row's id is its name.
 [[nodiscard]] std::vector<SheetRow> sheetRows(report::UsageTable table, const report::Sheet& sheet);
 
 [[nodiscard]] LiveTableModel* makeLiveTableModel(QObject* parent);
 [[nodiscard]] std::vector<LiveRow> liveRows(const std::vector<platform::LiveSession>& sessions,
                                             const report::Pseudonyms& names, TimePoint now);
-/// Six missed beats of ten minutes: most likely nobody is there any more.
+/// Six missed ten-minute heartbeats: the user has most likely gone.
 constexpr Millis kStaleAfter = std::chrono::hours(1);
 
 [[nodiscard]] std::vector<RefusalRow> refusalRows(const report::UsageBoard& board);
 [[nodiscard]] std::vector<PoolRow> poolRows(const report::UsageBoard& board);
 
-/// How a pool stands: enough, nearly full (80 %), full.
+/// The tone for a pool's usage: enough, nearly full (80 %), full.
 [[nodiscard]] Tone poolTone(int peak, int licences);
 
 } // namespace quorate::ui

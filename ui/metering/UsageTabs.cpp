@@ -131,7 +131,7 @@ void UsageTabs::setLive(std::optional<std::vector<platform::LiveSession>> sessio
     }
 }
 
-/// A cluster that lists its sessions knows better who is in than files do.
+/// A cluster's own list of live sessions is more accurate than files.
 bool UsageTabs::showsLive() const { return m_tabs->currentIndex() == InUse && m_live; }
 
 void UsageTabs::showLive()

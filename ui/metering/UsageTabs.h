@@ -18,14 +18,14 @@ class SessionTable;
 class TableView;
 class TextLabel;
 
-/// The tables of the metering pane, one in front. Only that one is computed.
+/// The metering pane's tables, as tabs. Only the visible one is computed.
 class UsageTabs final : public QWidget {
     Q_OBJECT
 
 public:
-    /// Both outlive it.
+    /// `context` and `controller` must outlive this widget.
     UsageTabs(const UiContext& context, MeteringController& controller, QWidget* parent);
-    /// Who is in now, as the chosen cluster lists them; nothing: it has no such list.
+    /// Sets the selected cluster's live sessions; nullopt if it does not list them.
     void setLive(std::optional<std::vector<platform::LiveSession>> sessions);
     [[nodiscard]] bool showsLive() const;
     void focusFilter();
@@ -55,7 +55,7 @@ private:
     QTabBar* m_tabs = nullptr;
     QPushButton* m_group = nullptr;
     QPushButton* m_edit = nullptr;
-    TextLabel* m_note = nullptr; ///< that rows are left out, or why there are none
+    TextLabel* m_note = nullptr; ///< says that rows are omitted, or why there are none
     PageStack* m_pages = nullptr;
     SessionTable* m_sessions = nullptr;
     TableView* m_refusals = nullptr;

@@ -7,7 +7,7 @@
 
 namespace quorate::ui {
 
-/// The one sentence above all figures: the peak, who was turned away, and until when it is enough.
+/// The headline above the figures: the peak, the denials, and how long the licences will suffice.
 struct UsageHeadline {
     Glyph glyph = Glyph::None;
     Tone tone = Tone::Plain;
@@ -15,7 +15,7 @@ struct UsageHeadline {
 };
 [[nodiscard]] UsageHeadline headlineOf(const report::UsageBoard& board);
 
-/// Since when there are only sums, and what was deleted; empty when nothing was.
+/// Says which period has only sums and what was deleted; empty if nothing was.
 [[nodiscard]] QString deletedWords(const metering::Deleted& deleted);
 /// "with 80 instead of 100 licences: 14 denials on 3 days. In fact there were 2."
 [[nodiscard]] QString whatIfWords(const report::UsageBoard& board, int licences,
@@ -24,7 +24,7 @@ struct UsageHeadline {
 [[nodiscard]] QString rangeWords(const report::UsageQuestion& question);
 [[nodiscard]] QString periodWords(metering::Period period);               ///< "By day"
 [[nodiscard]] QString fieldWord(const metering::Names& names, int field); ///< "Machine"
-/// Those besides the pool by which these data can be filtered and summed up.
+/// The fields, other than the pool, by which this data can be filtered and grouped.
 [[nodiscard]] std::vector<int> fieldsInUse(const metering::Names& names);
 /// "Peak in use at once, each 6 hours"
 [[nodiscard]] QString stepWords(int hours);

@@ -15,8 +15,8 @@ namespace {
 
 constexpr int kDaysOfWeek = 7;
 constexpr int kHoursOfDay = 24;
-constexpr double kBusyShare = 0.85; ///< of the highest mean: an hour that counts as busy, too
-constexpr double kFaintest = 0.05;  ///< an hour without use is still a cell
+constexpr double kBusyShare = 0.85; ///< share of the highest mean at which an hour counts as busy
+constexpr double kFaintest = 0.05;  ///< keeps the cells of unused hours visible
 
 QColor mixed(const QColor& from, const QColor& to, double share)
 {

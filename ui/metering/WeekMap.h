@@ -6,7 +6,7 @@
 
 namespace quorate::ui {
 
-/// When something is used: a cell for each hour of the week, darker where more is in use.
+/// A heat map with one cell per hour of the week. Darker means more use.
 class WeekMap final : public ThemedWidget {
     Q_OBJECT
 

@@ -25,7 +25,7 @@ namespace {
 
 constexpr int kDifferencesShown = 5; ///< the others are in the table
 
-/// A line a file: what it is, and what would become of it.
+/// One line per file: what it is and what would happen to it.
 QString lineOf(const product::JudgedActivation& judged)
 {
     if (!judged.file) {

@@ -16,15 +16,15 @@ class MatrixView;
 class NoticeBar;
 class TextLabel;
 
-/// Which node has which product, what is not alike, and what mends it; activation files by dialog
-/// or drop.
+/// Shows which node has which product, the differences, and how to fix them. Activation files can
+/// be chosen in a dialog or dropped.
 class ActivationsPage final : public Pane {
     Q_OBJECT
 
 public:
     ActivationsPage(const UiContext& context, QWidget* parent);
     void focusFilter() override;
-    /// Reads and judges the files, shows what would become of each, and asks.
+    /// Reads and checks the files, shows what would happen to each, and asks for confirmation.
     void install(const QStringList& paths);
 
 protected:
@@ -38,7 +38,7 @@ private:
     QWidget* makeDifferences();
     void showProducts();
     void refreshActions();
-    [[nodiscard]] QString whyNotChange() const; ///< empty: changes can be asked for
+    [[nodiscard]] QString whyNotChange() const; ///< empty if changes are allowed
     void askFiles();
     void askInstall(const product::ActivationChoice& choice);
     void removeChosen();

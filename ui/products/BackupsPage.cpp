@@ -17,7 +17,7 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kBackupsLeft = 3; ///< on each node; as `backup prune`
+constexpr int kBackupsLeft = 3; ///< per node; same as `backup prune`
 
 using BackupColumn = Column<product::Backup>;
 

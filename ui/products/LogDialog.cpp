@@ -13,8 +13,8 @@
 namespace quorate::ui {
 namespace {
 
-constexpr Millis kShownLast = std::chrono::minutes(15); ///< our own; the cluster keeps more
-constexpr Millis kReadLogEvery = Seconds(3);            ///< while it is followed
+constexpr Millis kShownLast = std::chrono::minutes(15); ///< our choice; the cluster keeps more
+constexpr Millis kReadLogEvery = Seconds(3);            ///< while following
 constexpr int kLogWidth = 900;
 constexpr int kLogHeight = 560;
 
@@ -115,7 +115,7 @@ void LogDialog::showLines()
     const int place = bar->value();
     m_text->setPlainText(shown.isEmpty() ? tr("Nothing was written.")
                                          : shown.join(QLatin1Char('\n')));
-    bar->setValue(atEnd ? bar->maximum() : place); // whoever reads further up stays there
+    bar->setValue(atEnd ? bar->maximum() : place); // keep the position if scrolled up
 }
 
 } // namespace quorate::ui

@@ -16,8 +16,8 @@ namespace quorate::ui {
 class FilterBar;
 class NoticeBar;
 
-/// What a service, or all services of a node, wrote in the last minutes: lines that hold what is
-/// searched for, and new ones as they come while it is followed.
+/// Shows the last few minutes of logs for one service or all of a node's services. Can filter lines
+/// and follow new output.
 class LogDialog final : public QDialog {
     Q_OBJECT
 

@@ -9,7 +9,7 @@ namespace {
 
 using MatrixColumn = Column<product::MatrixRow>;
 
-/// A row that came before the table has its columns has fewer cells.
+/// A row that arrived before the columns were set up has fewer cells.
 const product::Cell& cellOf(const product::MatrixRow& row, std::size_t at)
 {
     static const product::Cell none;

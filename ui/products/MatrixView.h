@@ -9,8 +9,8 @@
 
 namespace quorate::ui {
 
-/// A matrix of things and nodes as a table, a column a node. What is not like the others has a
-/// glyph and its reason as a tool tip.
+/// A matrix of items and nodes, with one column per node. Cells that differ from the rest get a
+/// glyph and a tool tip with the reason.
 class MatrixView final : public QWidget {
     Q_OBJECT
 

@@ -24,7 +24,7 @@ Async<std::vector<quorum::Candidate>> readCandidates(service::ClusterService& cl
         cluster.platform(), [](platform::Members& of) { return of.candidates({}); });
 }
 
-/// Empty where new nodes show up by themselves.
+/// Instructions for adding a node; empty if new nodes appear automatically.
 QString howToBringOne(service::ClusterService& cluster)
 {
     const auto members = cluster.platform().offered<platform::Members>();

@@ -26,8 +26,8 @@ struct MemberRow {
     bool operator==(const MemberRow&) const = default;
 };
 
-/// Members and nodes that could join. What is chosen shows what its removal or joining would mean,
-/// moment by moment, before anything is asked.
+/// Lists members and nodes that could join. Selecting one previews its removal or joining, step by
+/// step, before any confirmation.
 class MembersPage final : public Pane {
     Q_OBJECT
 

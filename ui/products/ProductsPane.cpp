@@ -29,7 +29,7 @@ std::function<bool(service::ClusterService&)> offers()
     };
 }
 
-/// Only servers that are no cluster have this service.
+/// Only non-clustered servers run this service.
 bool replicates(service::ClusterService& cluster)
 {
     const auto runsIt = [](const NodeRecord& node) {
@@ -118,7 +118,7 @@ void ProductsPane::refresh()
     }
 }
 
-/// What is offered is known once somebody has signed in.
+/// The platform's features are known only after sign-in.
 void ProductsPane::refreshTabs()
 {
     for (int index = 0; index < m_tabs->count(); ++index) {

@@ -55,7 +55,7 @@ PropertyDialog::PropertyDialog(const UiContext& context, service::ClusterService
     makeButtons();
 
     connect(m_editor, &PropertyEditor::changed, this, &PropertyDialog::refill,
-            Qt::QueuedConnection); // the cell that was typed into is still in use
+            Qt::QueuedConnection); // the edited cell is still in use
     connect(&cluster, &service::ClusterService::changeProgressed, this,
             [this](const service::ChangeProgress& progress) {
                 if (progress.ended) {
@@ -223,7 +223,7 @@ void PropertyDialog::tryOut()
     });
 }
 
-/// Looks once more first: whoever was faster is shown before he is overwritten.
+/// Reloads first, so that concurrent changes are shown before they are overwritten.
 void PropertyDialog::apply()
 {
     deliver(m_editor->read(), this, [this](const Result<bool>& newer) {

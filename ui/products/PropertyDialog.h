@@ -16,8 +16,8 @@ namespace quorate::ui {
 class NoticeBar;
 class TextLabel;
 
-/// The properties of one service in a table: what is typed is checked at once, what will be sent
-/// stands below, and what somebody else changed meanwhile is shown before anything is sent.
+/// Edits one service's properties in a table. Validates input immediately and shows what will be
+/// sent below. Concurrent changes by others are shown before anything is sent.
 class PropertyDialog final : public QDialog {
     Q_OBJECT
 
@@ -52,7 +52,7 @@ private:
     QPushButton* m_remove = nullptr;
     QPushButton* m_try = nullptr;
     QPushButton* m_apply = nullptr;
-    std::vector<product::PropertyChange> m_made; ///< last, to take it back
+    std::vector<product::PropertyChange> m_made; ///< the last applied changes, for reverting
     bool m_isFilling = false;
 };
 

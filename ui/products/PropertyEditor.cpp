@@ -112,7 +112,7 @@ Async<bool> PropertyEditor::read()
                    });
 }
 
-/// What was typed stays, on what is there now.
+/// Keeps the edits on top of the newly read values.
 bool PropertyEditor::adopt(std::vector<product::PropertySet> sets)
 {
     const product::PropertySet before = set();
@@ -123,7 +123,7 @@ bool PropertyEditor::adopt(std::vector<product::PropertySet> sets)
     const bool isNewer = known && !before.tag.isEmpty() && same->tag != before.tag;
     const auto theirs =
         isNewer ? product::changesBetween(before, *same) : std::vector<product::PropertyChange>();
-    if (!theirs.empty()) { // a tag may be another one though no value is
+    if (!theirs.empty()) { // the tag can change even if no value did
         m_theirs = theirs;
     }
     Q_EMIT changed();

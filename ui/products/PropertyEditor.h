@@ -21,30 +21,30 @@ public:
     [[nodiscard]] const product::ServiceId& service() const { return m_service; }
     [[nodiscard]] const std::vector<product::PropertySet>& sets() const { return m_sets; }
     [[nodiscard]] const product::PropertySet& set() const; ///< the chosen one; empty before `read`
-    void choose(int set);                                  ///< forgets what was typed
+    void choose(int set);                                  ///< discards the edits
     [[nodiscard]] int chosen() const { return m_chosen; }
 
-    /// nullopt removes the property, or brings back its usual value.
+    /// nullopt removes the property or restores its default.
     void edit(const QString& key, const std::optional<QString>& value);
     void undo(); ///< the last edit
     [[nodiscard]] bool canUndo() const { return !m_history.empty(); }
-    [[nodiscard]] QString valueOf(const QString& key) const; ///< as it is typed now
+    [[nodiscard]] QString valueOf(const QString& key) const; ///< including edits
     [[nodiscard]] bool isRemoved(const QString& key) const;
-    [[nodiscard]] QStringList addedKeys() const; ///< typed, and not in the set
+    [[nodiscard]] QStringList addedKeys() const; ///< added by edits, not in the set
     [[nodiscard]] std::vector<product::PropertyChange> changes() const;
-    [[nodiscard]] QString problem() const; ///< the first thing that cannot be right; empty: none
-    /// What others changed since it was read first; what they and these edits both changed.
+    [[nodiscard]] QString problem() const; ///< the first validation error; empty if none
+    /// `theirs`: changes by others since the first read. `clashes`: keys that both sides changed.
     [[nodiscard]] const std::vector<product::PropertyChange>& theirs() const { return m_theirs; }
     [[nodiscard]] QStringList clashes() const { return product::clashes(m_theirs, m_edits); }
 
-    /// Reads it (again), and keeps what was typed. True: somebody has changed it since.
+    /// Loads or reloads the properties, keeping the edits. True if someone else has changed them.
     [[nodiscard]] Async<bool> read();
-    /// Lets the cluster judge the changes; nothing is kept there.
+    /// Has the cluster validate the changes without storing them.
     [[nodiscard]] Async<bool> tryOut();
     [[nodiscard]] service::Change change(bool redeploy) const;
-    /// The changes were made: nothing is typed any more, and they are not somebody else's.
+    /// Call after applying: clears the edits, so they are not mistaken for someone else's changes.
     void forget();
-    /// The opposite of changes that were made becomes what is typed.
+    /// Sets the edits to the inverse of `made`.
     void takeBack(const std::vector<product::PropertyChange>& made);
 
 Q_SIGNALS:
@@ -58,7 +58,7 @@ private:
     std::vector<product::PropertySet> m_sets;
     int m_chosen = 0;
     product::PropertyEdits m_edits;
-    std::vector<product::PropertyEdits> m_history; ///< before each edit
+    std::vector<product::PropertyEdits> m_history; ///< the state before each edit
     std::vector<product::PropertyChange> m_theirs;
 };
 

@@ -14,8 +14,8 @@ class AttentionList;
 class NoticeBar;
 class TableView;
 
-/// Servers that replicate: roles with the vendor's words, tests in both directions, what is wrong;
-/// set up and taken apart in the order that the vendor asks for.
+/// Shows replicating servers: roles in the vendor's terms, tests in both directions, and problems.
+/// Sets up and tears down replication in the order the vendor requires.
 class ReplicationPage final : public Pane {
     Q_OBJECT
 

@@ -26,7 +26,7 @@ Glyph readyGlyph(const Workload& workload)
     switch (readyTone(workload)) {
     case Tone::Ok: return Glyph::Check;
     case Tone::Bad: return Glyph::Cross;
-    default: return Glyph::Triangle; // what is neither well nor gone
+    default: return Glyph::Triangle; // neither healthy nor down
     }
 }
 
@@ -47,7 +47,7 @@ std::vector<WorkloadRow> workloadRows(const Inventory& inventory)
 std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly)
 {
     std::vector<EventRow> rows;
-    QHash<QString, int> seen; // the same thing may have been noted by two sources
+    QHash<QString, int> seen; // two sources may report the same event
     for (const ClusterEvent& event : inventory.events) {
         if (warningsOnly && !event.warning) {
             continue;
@@ -61,7 +61,7 @@ std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly)
 
 namespace {
 
-/// What runs there has these everywhere; only `readyTitle` differs.
+/// The columns that services and workloads share; only `readyTitle` differs.
 std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
 {
     using Row = WorkloadRow;

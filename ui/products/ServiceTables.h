@@ -18,12 +18,12 @@ struct EventRow {
 };
 
 [[nodiscard]] std::vector<WorkloadRow> workloadRows(const Inventory& inventory);
-/// `warningsOnly` leaves out what is merely told.
+/// `warningsOnly` omits informational events.
 [[nodiscard]] std::vector<EventRow> eventRows(const Inventory& inventory, bool warningsOnly);
 
 using WorkloadTableModel = SnapshotTableModel<WorkloadRow>;
 using EventTableModel = SnapshotTableModel<EventRow>;
-/// Of appliances, whose services have neither namespace, kind nor image.
+/// For appliances, whose services have no namespace, kind or image.
 [[nodiscard]] WorkloadTableModel* makeServiceTableModel(QObject* parent);
 [[nodiscard]] WorkloadTableModel* makeWorkloadTableModel(QObject* parent);
 [[nodiscard]] EventTableModel* makeEventTableModel(QObject* parent);

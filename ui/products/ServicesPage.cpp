@@ -26,7 +26,7 @@
 namespace quorate::ui {
 namespace {
 
-/// What was done from here stands among the events for so long. Our own: one night on call.
+/// How long this console's actions stay in the event list. Our choice: covers a night on call.
 constexpr Millis kOwnEventsAge = std::chrono::hours(24);
 
 Async<Inventory> readInventory(service::ClusterService& cluster)
@@ -35,7 +35,7 @@ Async<Inventory> readInventory(service::ClusterService& cluster)
         cluster.platform(), [](platform::Workloads& of) { return of.inventory({}); });
 }
 
-/// Of its own, besides workloads: only those know of web servers.
+/// Whether nodes report services of their own, besides workloads. The web server setup needs these.
 bool hasServices(const ClusterSnapshot& snapshot)
 {
     return std::ranges::any_of(snapshot.nodes, [](const NodeRecord& node) {
@@ -113,7 +113,7 @@ ServicesPage::ServicesPage(const UiContext& context, QWidget* parent)
     });
 }
 
-/// In the words of the cluster: an appliance has services, and neither namespaces nor images.
+/// Uses the cluster's terms: an appliance has services, but no namespaces or images.
 void ServicesPage::makeTable()
 {
     const bool workloads = m_hasWorkloads;
@@ -121,7 +121,7 @@ void ServicesPage::makeTable()
     m_filter->setPlaceholder(workloads ? tr("Filter workloads and events")
                                        : tr("Filter services and events"));
     m_card->setTitle(title);
-    delete m_workloads; // keeps the layout of its columns
+    delete m_workloads; // the destructor saves the column layout
     delete m_workloadModel;
     m_workloadModel = workloads ? makeWorkloadTableModel(this) : makeServiceTableModel(this);
     m_workloads = new TableView(m_context.theme, m_card);
@@ -187,7 +187,7 @@ void ServicesPage::onRead()
     if (!error && !silence.isEmpty()) {
         m_notice->setNotice(Glyph::Triangle, Tone::Warn, silence);
     } else if (!error) {
-        if (hadError) { // what an act came to stays until something else is to be said
+        if (hadError) { // an act's result stays until another notice replaces it
             m_notice->setNotice(Glyph::None, Tone::Plain, {});
         }
     } else if (error->code == QLatin1String("not-offered")) {

@@ -18,7 +18,7 @@ class NoticeBar;
 class TableView;
 class TextLabel;
 
-/// Services or workloads, and events, of a cluster that lists them; "Redeploy" of the chosen one.
+/// Shows a cluster's services or workloads and its events. Can redeploy the selected entry.
 class ServicesPage final : public Pane {
     Q_OBJECT
 
@@ -36,7 +36,7 @@ private:
     void onRead();
     void showInventory();
     void refreshAge();
-    [[nodiscard]] QString whyNotRedeploy() const; ///< empty: it can be asked for
+    [[nodiscard]] QString whyNotRedeploy() const; ///< empty if a redeploy is allowed
     [[nodiscard]] std::optional<product::ServiceId> chosenService() const;
     void openDialog(const std::function<QDialog*(const product::ServiceId&)>& make);
     void askRedeploy();
@@ -57,7 +57,7 @@ private:
     EventTableModel* m_eventModel = nullptr;
     Reading<Inventory> m_inventory;
     bool m_hadError = false;
-    bool m_hasWorkloads = false; ///< else services
+    bool m_hasWorkloads = false; ///< false: services
 };
 
 } // namespace quorate::ui

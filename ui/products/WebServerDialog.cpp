@@ -74,7 +74,7 @@ WebServerDialog::WebServerDialog(const UiContext& context, service::ClusterServi
     column->addLayout(buttons);
 
     connect(m_address, &QLineEdit::textEdited, this,
-            [this] { showFront({}); }); // checked anew first
+            [this] { showFront({}); }); // must be checked again
     connect(m_check, &QPushButton::clicked, this, &WebServerDialog::check);
     connect(m_apply, &QPushButton::clicked, this, &WebServerDialog::apply);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
@@ -123,7 +123,7 @@ void WebServerDialog::check()
             [this, asked](const Result<service::WebServerFront>& front) {
                 m_check->setEnabled(true);
                 if (asked != m_address->text()) {
-                    return; // another one was typed meanwhile
+                    return; // the address has been edited since
                 }
                 showFront(front.value_or(service::WebServerFront{}));
                 if (!front) {

@@ -15,8 +15,8 @@ namespace quorate::ui {
 class NoticeBar;
 class TextLabel;
 
-/// Puts a cluster behind a web server: its address is checked first, then what is still to do and
-/// what will be sent are shown, and then the services are changed.
+/// Puts a cluster behind a web server. Checks the server's address, shows the remaining work and
+/// what will be sent, then changes the services.
 class WebServerDialog final : public QDialog {
     Q_OBJECT
 

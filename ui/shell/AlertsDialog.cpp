@@ -66,7 +66,7 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, &AlertsDialog::save);
     connect(m_try, &QPushButton::clicked, this, &AlertsDialog::tryOut);
-    for (const QLineEdit* field : {m_command, m_webhook}) { // what was said is of the old text
+    for (const QLineEdit* field : {m_command, m_webhook}) { // editing invalidates the result
         connect(field, &QLineEdit::textChanged, m_notice,
                 [this] { m_notice->setNotice(Glyph::None, Tone::Plain, {}); });
     }
@@ -96,7 +96,7 @@ service::AlertSettings AlertsDialog::chosen() const
 void AlertsDialog::tryOut()
 {
     if (m_try->hasFocus()) {
-        m_save->setFocus(Qt::OtherFocusReason); // else Qt gives it to "Cancel"
+        m_save->setFocus(Qt::OtherFocusReason); // or Qt moves the focus to "Cancel"
     }
     m_try->setEnabled(false);
     m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Sending an alert that says it is none…"));
@@ -104,9 +104,9 @@ void AlertsDialog::tryOut()
     deliver(m_alerts.tryOut(settings), this, [this, settings](const Result<bool>& sent) {
         m_try->setEnabled(true);
         if (settings != chosen()) {
-            return; // this was another command or address
+            return; // the command or address has changed since
         }
-        if (!sent) { // in its own words: the usual ones for its kind are about nodes
+        if (!sent) { // use the error's own message; the standard texts are about nodes
             m_notice->setNotice(Glyph::Cross, Tone::Bad, errorText(sent.error()).happened);
             return;
         }

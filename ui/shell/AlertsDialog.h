@@ -13,7 +13,7 @@ namespace quorate::ui {
 
 class NoticeBar;
 
-/// How somebody is told of a lost majority, a waiting run or an ending certificate.
+/// Configures alerts for a lost majority, a waiting run or an expiring certificate.
 class AlertsDialog final : public QDialog {
     Q_OBJECT
 

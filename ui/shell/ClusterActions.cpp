@@ -97,7 +97,7 @@ void ClusterActions::keepReadOnly(service::ClusterService& cluster, bool on)
     }
 }
 
-/// On at once; off only after a yes, and on production with the cluster's name typed.
+/// Enabling is immediate. Disabling needs confirmation and, in production, the typed cluster name.
 void ClusterActions::changeReadOnly(bool on)
 {
     auto* service = cluster();
@@ -108,7 +108,7 @@ void ClusterActions::changeReadOnly(bool on)
         Q_EMIT changed();
         return;
     }
-    Q_EMIT changed(); // the tick stays until it is true
+    Q_EMIT changed(); // keep the check mark until the change takes effect
     const ClusterIdentity identity = service->status()->identity;
     Confirmation question;
     question.title = tr("Allow changes to %1").arg(clusterName(m_context.clusters, identity));
@@ -128,7 +128,7 @@ void ClusterActions::changeReadOnly(bool on)
     });
 }
 
-/// Only some platforms have more than one place for it.
+/// Only some platforms offer a choice of lease location.
 void ClusterActions::changeLeaseNamespace()
 {
     auto* service = cluster();

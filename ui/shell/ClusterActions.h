@@ -9,8 +9,8 @@ namespace quorate::ui {
 
 class ConnectDialog;
 
-/// What a person does to the connection of the shown cluster. Each asks first; the answer applies
-/// to the cluster that was shown then.
+/// Actions on the current cluster's connection. Each asks first; the answer applies to the cluster
+/// that was shown at the time of asking.
 class ClusterActions final : public QObject {
     Q_OBJECT
 
@@ -27,7 +27,7 @@ public:
         return m_context.clusters.service(m_current);
     }
     void openConnectDialog(const QString& clusterFile);
-    void decideTrust(); ///< about a certificate that is not trusted, or no longer
+    void decideTrust(); ///< asks about a certificate that is not, or no longer, trusted
     void askPassword();
     void removeCluster();
     void changeReadOnly(bool on);

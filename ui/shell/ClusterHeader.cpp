@@ -33,7 +33,7 @@ ClusterHeader::ClusterHeader(const UiContext& context, QWidget* parent)
     m_tag->setObjectName(QStringLiteral("environmentTag"));
     m_where = new ElidedLabel(theme, {}, this);
     m_where->setTone(Tone::Muted);
-    m_where->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the name goes first
+    m_where->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the name has priority
     row->addWidget(m_name);
     row->addWidget(m_tag);
     row->addWidget(m_where, 1);
@@ -97,13 +97,13 @@ void ClusterHeader::refreshNotice(const service::ClusterStatus& status)
         tr("Read-only: nothing is changed from here. The Cluster menu switches that off.");
     const QStringList debts = service::openObligations(m_context.runs.runs(), status.identity.id);
     if (!debts.isEmpty()) {
-        // They may stay for long: read-only mode is not to be hidden by them.
+        // Obligations can stay open for a long time, so they must not hide the read-only notice.
         const QString open = tr("To be undone: %1").arg(debts.join(QStringLiteral(", ")));
         m_notice->setNotice(Glyph::Flag, Tone::Warn,
                             status.readOnly ? open + QLatin1Char('\n') + readOnly : open);
     } else if (status.readOnly) {
         m_notice->setNotice(Glyph::Lock, Tone::Muted, readOnly);
-    } else if (status.practice && !isLow(m_context.theme, *this)) { // its tag says it, too
+    } else if (status.practice && !isLow(m_context.theme, *this)) { // the tag also shows it
         m_notice->setNotice(
             Glyph::Info, Tone::Accent,
             tr("A practice cluster on this machine, %1 times as fast as a real one.")

@@ -86,8 +86,8 @@ ClusterList::ClusterList(const UiContext& context, QWidget* parent)
     rebuildClusters();
 }
 
-/// Qt makes the first row current when a list without one gets the focus: somebody who only passes
-/// by from the page of all clusters has not chosen it.
+/// When a list without a current row gets the focus, Qt makes the first row current. Tabbing
+/// through from the home page must not select that cluster.
 bool ClusterList::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_clusters && event->type() == QEvent::FocusIn && m_home->isChecked()) {
@@ -107,7 +107,7 @@ QListWidget* ClusterList::makeList(const QString& name, const QString& spoken)
     list->setItemDelegate(new SideDelegate(m_context.theme, list));
     list->viewport()->setAutoFillBackground(false);
     list->setMouseTracking(true);
-    list->setResizeMode(QListView::Adjust); // rows are higher where the list is narrow
+    list->setResizeMode(QListView::Adjust); // rows are taller when the list is narrow
     return list;
 }
 
@@ -225,7 +225,7 @@ int ClusterList::openObligations() const
     return count;
 }
 
-/// As high as its rows.
+/// Fits the work list's height to its rows.
 void ClusterList::fitWork()
 {
     if (!testAttribute(Qt::WA_WState_Polished)) {

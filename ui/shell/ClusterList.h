@@ -11,22 +11,22 @@ class QPushButton;
 
 namespace quorate::ui {
 
-/// The left side: clusters with state, name and margin; below it work that is going on. Keyboard:
-/// arrow keys, Enter.
+/// The sidebar: clusters with state, name and margin, and work in progress below. Keyboard: arrow
+/// keys, Enter.
 class ClusterList final : public QWidget {
     Q_OBJECT
 
 public:
     ClusterList(const UiContext& context, QWidget* parent);
-    void setCurrent(const ClusterId& id); ///< empty: the page of all clusters
+    void setCurrent(const ClusterId& id); ///< empty: the home page
     [[nodiscard]] std::optional<ClusterId> current() const;
-    void refresh();     ///< words, ages, counts
-    void refreshWork(); ///< counts of runs and obligations alone
+    void refresh();     ///< texts, ages, counts
+    void refreshWork(); ///< only the run and obligation counts
 
 Q_SIGNALS:
     void homeChosen();
     void clusterChosen(const quorate::ClusterId& id);
-    void clusterClicked();                  ///< with the mouse, also the one that is shown already
+    void clusterClicked();                  ///< any mouse click, even on the current cluster
     void workChosen(const QString& target); ///< "runs", "obligations", "activity"
     void connectRequested();
 

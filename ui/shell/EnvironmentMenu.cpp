@@ -52,7 +52,7 @@ void EnvironmentMenu::refresh()
 
 void EnvironmentMenu::choose(Environment environment)
 {
-    refresh(); // the tick stays until it is true
+    refresh(); // keep the old check mark until the change takes effect
     if (m_cluster == nullptr) {
         return;
     }

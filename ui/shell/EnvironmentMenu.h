@@ -10,8 +10,8 @@ class QActionGroup;
 
 namespace quorate::ui {
 
-/// What the shown cluster is for, and the way to say it. That it is no longer production is asked
-/// about first: from then on acts need no typed name.
+/// Shows and sets the current cluster's environment. Leaving production needs confirmation, because
+/// acts then no longer require a typed name.
 class EnvironmentMenu final : public QMenu {
     Q_OBJECT
 

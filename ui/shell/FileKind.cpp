@@ -8,7 +8,7 @@
 namespace quorate::ui {
 namespace {
 
-/// PEM at the beginning of a line, where neither JSON nor YAML have it, or DER.
+/// Detects DER, or a PEM marker at the start of a line, where JSON and YAML never have one.
 bool isCertificate(const QByteArray& begin)
 {
     constexpr char kSequence = 0x30;

@@ -5,9 +5,9 @@
 
 namespace quorate::ui {
 
-enum class FileKind { Package, Cluster, Certificate }; ///< Cluster: its file, or a kubeconfig
-/// What a person has dropped or chosen, by what it holds. What cannot be read counts as Cluster:
-/// the dialog for those says why.
+enum class FileKind { Package, Cluster, Certificate }; ///< Cluster: cluster file or kubeconfig
+/// Classifies a file by its content. An unreadable file counts as Cluster, so the connect dialog
+/// reports the error.
 [[nodiscard]] FileKind fileKindOf(const QString& path);
 
 } // namespace quorate::ui

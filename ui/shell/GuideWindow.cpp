@@ -14,7 +14,7 @@
 
 #include <algorithm>
 
-/// The resources are in a static library, and would not be there if nothing named them.
+/// Resources in a static library are only linked if referenced.
 static void initGuideResources() { Q_INIT_RESOURCE(guide); }
 
 namespace quorate::ui {
@@ -22,7 +22,7 @@ namespace {
 
 constexpr qint64 kGuidePageMax = 1024 * 1024;
 
-/// Every word of the search, in any order.
+/// Whether `text` contains all the words, in any order.
 bool holds(const QString& text, const QString& words)
 {
     const QStringList each = words.split(QLatin1Char(' '), Qt::SkipEmptyParts);
@@ -127,7 +127,7 @@ void GuideWindow::showPage(int index)
     mark();
 }
 
-/// Every place that was searched for, and the first of them in sight.
+/// Highlights all matches and scrolls to the first.
 void GuideWindow::mark()
 {
     QList<QTextEdit::ExtraSelection> places;

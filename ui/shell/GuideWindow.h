@@ -11,8 +11,8 @@ class QTextBrowser;
 
 namespace quorate::ui {
 
-/// The whole guide, as it was when the program was built: pages at the left, a search over all of
-/// them. Reaches no network.
+/// Shows the guide embedded at build time, with a page list on the left and full-text search. Does
+/// not use the network.
 class GuideWindow final : public QDialog {
     Q_OBJECT
 

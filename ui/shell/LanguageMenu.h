@@ -7,7 +7,7 @@
 
 namespace quorate::ui {
 
-/// The language that the program speaks.
+/// Selects the user interface language.
 class LanguageMenu final : public QMenu {
     Q_OBJECT
 
@@ -15,7 +15,7 @@ public:
     LanguageMenu(const UiContext& context, QWidget* parent);
 
 Q_SIGNALS:
-    void chosen(); ///< another one than before; it is in the settings
+    void chosen(); ///< a different language was saved in the settings
 
 private:
     void choose(const QString& code);

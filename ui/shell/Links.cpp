@@ -53,7 +53,7 @@ void Links::openNeed(const service::Need& need)
     followLink(need.target);
 }
 
-/// Runs of every cluster: the one that is under way, or the page of all when there are several.
+/// Opens the active run on any cluster, or the home page if there are several.
 void Links::openRuns()
 {
     std::vector<RunId> active;
@@ -71,7 +71,7 @@ void Links::openRuns()
     }
 }
 
-/// The newest run that has something open, also while it is under way.
+/// Opens the newest run with open obligations, even if it is still active.
 void Links::openObligations()
 {
     const auto runs = m_context.runs.runs();
@@ -96,7 +96,7 @@ void Links::openFile(const QString& path)
         return;
     }
     if (kind != FileKind::Package) {
-        m_window.openConnectDialog(path); // which says what is wrong with it
+        m_window.openConnectDialog(path); // the dialog reports any problem with the file
         return;
     }
     if (m_context.clusters.clusters().empty()) {

@@ -9,7 +9,7 @@ namespace quorate::ui {
 class ClusterActions;
 class MainWindow;
 
-/// Leads from a link, a need or a file to the page or the dialog that deals with it.
+/// Opens the page or dialog that handles a link, a need or a file.
 class Links final : public QObject {
     Q_OBJECT
 
@@ -17,9 +17,9 @@ public:
     Links(const UiContext& context, MainWindow& window, ClusterActions& actions);
     void followLink(const QString& target); ///< see Pane::linkChosen
     void openNeed(const service::Need& need);
-    /// A cluster file, a kubeconfig, a package or a certificate, by what it holds.
+    /// Opens a cluster file, kubeconfig, package or certificate, detected by content.
     void openFile(const QString& path);
-    void judgeCertificate(const QString& path); ///< empty: a person chooses it
+    void judgeCertificate(const QString& path); ///< empty: the user picks a file
     void showLogs(const NodeId& node);
 
 Q_SIGNALS:

@@ -32,10 +32,10 @@ namespace {
 
 constexpr auto kGeometryKey = "window/geometry";
 constexpr int kSideWidth = 232;        ///< pixels at 100 %
-constexpr double kSideShare = 0.27;    ///< of the window at most, with large text
+constexpr double kSideShare = 0.27;    ///< maximum share of the window, for large text
 constexpr QSize kFrame{0, 40};         ///< a title bar, whose size is not known before it is shown
 constexpr QSize kFirstSize{1280, 800}; ///< fits a small laptop
-constexpr Millis kStatusAge{1500};     ///< a service that lives has a new one each second
+constexpr Millis kStatusAge{1500};     ///< a live service publishes a status every second
 constexpr QSize kSmallestSize{800, 560}; ///< below the 1024 × 700 that must fit
 
 } // namespace
@@ -89,14 +89,14 @@ MainWindow::MainWindow(const UiContext& context, QWidget* parent)
     });
     m_timer = new QTimer(this);
     connect(m_timer, &QTimer::timeout, this, &MainWindow::tick);
-    m_timer->setTimerType(Qt::VeryCoarseTimer); // when the services' timers wake us, too
+    m_timer->setTimerType(Qt::VeryCoarseTimer); // wake up together with the services' timers
     m_timer->start(Seconds(1));
     restoreLayout();
     context.activity.look();
     showFirst();
 }
 
-/// One cluster is shown itself; of several the page of all, where what needs somebody is first.
+/// Shows the only cluster or, if there are several, the home page, which lists needs first.
 void MainWindow::showFirst()
 {
     const auto ids = m_context.clusters.clusters();
@@ -157,8 +157,8 @@ void MainWindow::showCluster(const ClusterId& id)
     m_last = m_current ? m_current : m_last;
     m_actions->setCluster(id);
     auto* now = cluster();
-    // All of them, since a cluster begins in the foreground: a window that opens on five asks one
-    // of them often.
+    // Update every cluster, since each starts in the foreground. Only the one shown should be
+    // polled frequently.
     for (const ClusterId& each : m_context.clusters.clusters()) {
         if (auto* service = m_context.clusters.service(each)) {
             service->setForeground(service == now);
@@ -182,7 +182,7 @@ void MainWindow::showPane(const QString& name)
 {
     if (const int index = m_stack->indexOfName(name); index >= 0) {
         m_header->tabs()->setCurrentIndex(index);
-        m_stack->showPane(index); // it is the first tab already
+        m_stack->showPane(index); // in case the tab was already current
         m_needBar->refresh();
     }
 }
@@ -198,7 +198,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
     }
 }
 
-/// What was opened, typed or begun in it would be gone with this window.
+/// Whether replacing this window would lose open dialogs, typed text or work in progress.
 bool MainWindow::isInUse() const
 {
     const auto isOpen = [](const QDialog* dialog) { return dialog->isVisible(); };
@@ -241,7 +241,7 @@ void MainWindow::restoreLayout()
     if (m_context.settings != nullptr) {
         restoreGeometry(m_context.settings->value(QLatin1String(kGeometryKey)).toByteArray());
     }
-    if (const QScreen* screen = QMainWindow::screen()) { // it may have been a larger one
+    if (const QScreen* screen = QMainWindow::screen()) { // the last screen may have been larger
         resize(size().boundedTo(screen->availableSize() - kFrame));
     }
 }
@@ -255,7 +255,7 @@ void MainWindow::tick()
         m_isLanguageChosen = false;
         Q_EMIT languageChanged();
     }
-    m_needBar->refresh(); // it may have more room now, or less
+    m_needBar->refresh(); // the available space may have changed
     m_context.activity.look();
     const auto* now = cluster();
     if (now == nullptr || m_context.clock.now() - now->status()->assessedAt > kStatusAge) {
@@ -263,7 +263,7 @@ void MainWindow::tick()
         m_list->refresh();
         now != nullptr ? m_stack->shownPane()->tick() : refreshHome();
     } else {
-        m_list->refreshWork(); // a status that has just come has shown all else
+        m_list->refreshWork(); // a recent status has already refreshed the rest
     }
     refreshBars();
 }
@@ -309,7 +309,7 @@ void MainWindow::resizeEvent(QResizeEvent* event)
     fitSide();
 }
 
-/// Until it is needed it is kept out of the layout, which would measure it.
+/// The cluster page joins the layout only when needed, to avoid measuring it earlier.
 void MainWindow::showClusterPlace()
 {
     if (m_places->indexOf(m_clusterPlace) < 0) {
@@ -322,7 +322,7 @@ void MainWindow::showPlace()
 {
     if (m_current) {
         m_header->parentWidget()->show();
-        m_stack->showPane(m_stack->currentIndex()); // made with the first cluster
+        m_stack->showPane(m_stack->currentIndex()); // created when a cluster is first shown
         showClusterPlace();
     } else if (!m_context.clusters.clusters().empty()) {
         if (m_home == nullptr) {
@@ -348,7 +348,7 @@ void MainWindow::showPlace()
         }
         m_places->setCurrentWidget(m_welcome);
     }
-    // Without a cluster there is nothing to choose there.
+    // Without clusters the sidebar has nothing to select.
     m_list->parentWidget()->setVisible(m_places->currentWidget() != m_welcome);
 }
 
@@ -359,7 +359,7 @@ void MainWindow::refreshHome()
     }
 }
 
-/// Whether the page that is shown says it already.
+/// Whether the current page already shows this need.
 bool MainWindow::isShown(const service::Need& need)
 {
     if (m_places->currentWidget() != m_clusterPlace) {
@@ -370,7 +370,7 @@ bool MainWindow::isShown(const service::Need& need)
     }
     if (need.kind != service::Need::Kind::Run) {
         return need.kind == service::Need::Kind::Quorum || need.kind == service::Need::Kind::Node
-               || need.kind == service::Need::Kind::Obligation; // the header's
+               || need.kind == service::Need::Kind::Obligation; // shown in the header
     }
     return m_stack->currentIndex() == m_stack->indexOfName(QStringLiteral("upgradePane"))
            && upgradePane().isRunShown();
@@ -385,7 +385,7 @@ std::optional<ClusterId> MainWindow::lastCluster() const
     return ids.empty() ? std::nullopt : std::optional(ids.front());
 }
 
-/// A pane belongs to a cluster: from the page of all clusters it is the last one's.
+/// A pane belongs to a cluster. From the home page, use the cluster shown last.
 void MainWindow::showPaneOfSome(const QString& name)
 {
     if (const auto last = lastCluster(); !m_current && last) {
@@ -395,14 +395,14 @@ void MainWindow::showPaneOfSome(const QString& name)
             return;
         }
         m_header->parentWidget()->hide();
-        m_list->parentWidget()->show(); // the way back
+        m_list->parentWidget()->show(); // so the user can navigate back
         showClusterPlace();
     }
     const QWidget* focused = focusWidget();
     showPane(name);
     auto* table = m_stack->shownPane()->findChild<TableView*>();
     if (table != nullptr && (focused == nullptr || !focused->isVisible())) {
-        table->setFocus(Qt::OtherFocusReason); // it stays where the work is
+        table->setFocus(Qt::OtherFocusReason); // keep the focus in the pane
     }
 }
 

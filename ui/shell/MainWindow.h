@@ -25,9 +25,9 @@ class StatusStrip;
 class UpgradePane;
 class WelcomePage;
 
-/// The window. It shows what services publish and sends what people ask for; runs go on without it.
-/// Closing it while a run or an act is under way hides it (`hiddenWhileRunning`); the program ends
-/// when nothing is under way (`WorkWatch::workEnded`).
+/// The main window. Shows what services publish and forwards user requests; runs continue without
+/// it. Closing it during a run or an act only hides it (`hiddenWhileRunning`). The program exits
+/// once all work has ended (`WorkWatch::workEnded`).
 class MainWindow final : public QMainWindow {
     Q_OBJECT
 
@@ -35,28 +35,27 @@ public:
     MainWindow(const UiContext& context, QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    /// Without an id: the page of all clusters, or the welcome while none is known.
+    /// An empty id shows the home page, or the welcome page if no cluster is known.
     void showCluster(const ClusterId& id);
     void showHome() { showCluster({}); }
-    /// Nullopt while the page of all clusters is shown.
+    /// Nullopt while the home page is shown.
     [[nodiscard]] std::optional<ClusterId> currentCluster() const;
     /// By object name: "overviewPane", "nodesPane", "productsPane", "upgradePane", ….
     void showPane(const QString& name);
-    void showPaneOfSome(const QString& name); ///< of the last cluster, when none is shown
+    void showPaneOfSome(const QString& name); ///< uses the last cluster if none is shown
     void showRun(const RunId& id);
-    void changeLanguage(); ///< as soon as nothing would be lost by it
+    void changeLanguage(); ///< deferred until no work would be lost
     void openConnectDialog(const QString& clusterFile = {});
     [[nodiscard]] UpgradePane& upgradePane();
     [[nodiscard]] NodeActions& nodeActions() { return *m_nodeActions; }
     [[nodiscard]] WorkWatch& work() { return *m_work; }
     [[nodiscard]] Links& links() { return *m_links; }
-    /// Shows what the other one does, at its place.
+    /// Takes over the other window's view and position.
     void takePlaceOf(const MainWindow& other);
 
 Q_SIGNALS:
     void hiddenWhileRunning();
-    /// Another one was chosen, and nothing that a person has begun would be gone with this window:
-    /// a new one speaks it.
+    /// A new language was chosen, and this window can now be replaced without losing work.
     void languageChanged();
 
 protected:
@@ -93,10 +92,10 @@ private:
     NeedBar* m_needBar = nullptr;
     QTimer* m_timer = nullptr;
     QWidget* m_clusterPlace = nullptr;
-    QStackedWidget* m_places = nullptr; ///< a cluster, all clusters, or the welcome
+    QStackedWidget* m_places = nullptr; ///< cluster, home or welcome page
     HomePage* m_home = nullptr;         ///< made when first shown
     WelcomePage* m_welcome = nullptr;   ///< likewise
-    bool m_isLanguageChosen = false;    ///< and not spoken yet
+    bool m_isLanguageChosen = false;    ///< chosen but not yet applied
     std::optional<ClusterId> m_current;
     std::optional<ClusterId> m_last; ///< shown last
 };

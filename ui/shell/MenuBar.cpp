@@ -24,10 +24,10 @@ namespace quorate::ui {
 
 namespace {
 
-constexpr Millis kTextScaleDelay{60}; ///< several presses of a key are one change
+constexpr Millis kTextScaleDelay{60}; ///< merges repeated key presses into one change
 constexpr double kTextScaleStep = 0.25;
 constexpr double kTextScaleMin = 0.75;
-constexpr double kTextScaleMax = 2.0; ///< the pictures are checked up to 200 %
+constexpr double kTextScaleMax = 2.0; ///< screenshots are checked up to 200 %
 
 QAction* add(QMenu* menu, const QString& text, const QString& name, const QKeySequence& keys = {})
 {
@@ -126,7 +126,7 @@ void MenuBar::makePracticeMenu(QMenu& menu)
     });
 }
 
-/// Nothing can be chosen that would do nothing.
+/// Disables items that would have no effect.
 void MenuBar::onOtherCluster()
 {
     m_environment->setCluster(m_actions.cluster());

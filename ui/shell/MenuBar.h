@@ -24,7 +24,7 @@ public:
     MenuBar(const UiContext& context, MainWindow& window, PaneStack& panes,
             ClusterActions& actions);
     void onOtherCluster();
-    void refresh(); ///< what changes with the cluster's status
+    void refresh(); ///< updates items that depend on the cluster's status
     [[nodiscard]] PracticeMenu& practice() { return *m_practice; }
     void askForFile();
     void showGuide();
@@ -45,7 +45,7 @@ private:
     QPointer<GuideWindow> m_guide;
     PracticeMenu* m_practice = nullptr;
     EnvironmentMenu* m_environment = nullptr;
-    QList<QAction*> m_clusterActions; ///< of use only while a cluster is shown
+    QList<QAction*> m_clusterActions; ///< enabled only while a cluster is shown
     QAction* m_readOnlyAction = nullptr;
     QAction* m_leaseAction = nullptr;
     QTimer* m_scaleSoon = nullptr; ///< changes the text size to m_wishedScale

@@ -21,7 +21,7 @@ NeedBar::NeedBar(const UiContext& context, IsShown isShown, QWidget* parent)
     setObjectName(QStringLiteral("needBar"));
     connect(&context.attention, &service::Attention::changed, this, &NeedBar::refresh);
     connect(this, &NoticeBar::actionChosen, this, [this] {
-        if (const auto need = m_need) { // a copy: it changes on the way
+        if (const auto need = m_need) { // copy: m_need changes while it is handled
             Q_EMIT needChosen(*need);
         }
     });

@@ -7,10 +7,10 @@
 
 namespace quorate::ui {
 
-/// The window of `widget` has so few lines of text that what stands above the page must be brief.
+/// Whether the window of `widget` is so short that notices above the page must be brief.
 [[nodiscard]] bool isLow(const Theme& theme, const QWidget& widget);
 
-/// Above every page: the first thing that waits for a person, unless the page shows it already.
+/// Shows the first need above every page, unless the page already shows it.
 class NeedBar final : public NoticeBar {
     Q_OBJECT
 

@@ -10,34 +10,34 @@
 
 namespace quorate::ui {
 
-/// The panes of the window, one page each. A pane is made when it is first asked for.
+/// The window's panes, one per page. Each is created on first use.
 class PaneStack final : public QStackedWidget {
     Q_OBJECT
 
 public:
     struct Entry {
-        QString name; ///< object name of the pane, and by which it is asked for
+        QString name; ///< the pane's object name and lookup key
         QString title;
         std::function<Pane*(QWidget* parent)> make{};
-        bool worksAlone = false; ///< also while no cluster is known
+        bool worksAlone = false; ///< usable even if no cluster is known
     };
 
     explicit PaneStack(QWidget* parent = nullptr);
 
-    /// Its index. `make` runs once, later, on the GUI thread.
+    /// Returns the new index. `make` runs once, later, on the GUI thread.
     int add(Entry entry);
     [[nodiscard]] const Entry& entry(int index) const
     {
         return m_entries[static_cast<size_t>(index)];
     }
     [[nodiscard]] int indexOfName(const QString& name) const; ///< -1: there is none
-    /// Makes it if need be.
+    /// Creates the pane if needed.
     Pane* pane(int index);
-    /// Makes it if need be, and shows it.
+    /// Creates the pane if needed and shows it.
     void showPane(int index);
     /// Null only when nothing was added.
     [[nodiscard]] Pane* shownPane() { return count() == 0 ? nullptr : pane(currentIndex()); }
-    /// Of all panes, also of those that are made later; null: none.
+    /// Applies to all panes, including those created later; null for no cluster.
     void setCluster(service::ClusterService* cluster);
 
 Q_SIGNALS:
@@ -45,7 +45,7 @@ Q_SIGNALS:
 
 private:
     std::vector<Entry> m_entries;
-    std::vector<Pane*> m_panes; ///< null: a page without content holds its place
+    std::vector<Pane*> m_panes; ///< null: not created yet; an empty page is the placeholder
     QPointer<service::ClusterService> m_cluster;
 };
 

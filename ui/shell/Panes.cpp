@@ -21,14 +21,14 @@ auto plainPane(const UiContext& context)
     return [&context](QWidget* parent) { return new P(context, parent); };
 }
 
-/// Its rows are nodes, and have their menu.
+/// Returns a factory for a pane whose rows are nodes and have the node context menu.
 template <typename P>
 auto paneOfNodes(const UiContext& context, NodeActions& nodes)
 {
     return [&context, &nodes](QWidget* parent) {
         auto* pane = new P(context, nodes, parent);
         pane->setRowMenu([&nodes](QMenu& menu, const QStringList& ids) {
-            if (ids.size() == 1) { // which is the chosen node then
+            if (ids.size() == 1) { // that row is the selected node
                 menu.addAction(nodes.heading());
                 menu.addActions(nodes.actions());
                 menu.addSeparator();

@@ -12,7 +12,7 @@
 namespace quorate::ui {
 namespace {
 
-/// Where the nodes of a practice cluster of this computer live; empty: it is none.
+/// The folder of a local practice cluster; empty for any other cluster.
 QString folderOf(const service::ClusterService& cluster)
 {
     const ClusterFile file = cluster.clusterFile();
@@ -60,7 +60,7 @@ void PracticeMenu::fill()
     }
 }
 
-/// Also one of before whose cluster was forgotten: then that is started again.
+/// May return the folder of a forgotten cluster, which is then restarted.
 QString PracticeMenu::newFolder() const
 {
     QStringList taken;

@@ -20,8 +20,8 @@ public:
     [[nodiscard]] bool isBusy() const { return !m_busyWith.isEmpty(); }
 
 Q_SIGNALS:
-    void busyWith(const QString& what);         ///< a sentence; empty: nothing any more
-    void started(const QString& clusterFile);   ///< of one that is not known yet
+    void busyWith(const QString& what);         ///< a sentence; empty when done
+    void started(const QString& clusterFile);   ///< a new cluster, not yet connected
     void changed(const quorate::ClusterId& id); ///< its nodes were started or stopped
 
 private:
@@ -33,7 +33,7 @@ private:
     const UiContext& m_context;
     PracticeStart* m_program = nullptr;
     QString m_busyWith;
-    ClusterId m_order; ///< whose nodes are being started or stopped; empty: a new cluster's
+    ClusterId m_order; ///< the cluster being started or stopped; empty for a new one
 };
 
 } // namespace quorate::ui

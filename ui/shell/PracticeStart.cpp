@@ -8,7 +8,7 @@
 namespace quorate::ui {
 namespace {
 
-constexpr qsizetype kSaidMax = 400; ///< of what the program says about a failure
+constexpr qsizetype kSaidMax = 400; ///< limit on the sandbox program's error output
 
 QString sandboxProgram()
 {

@@ -8,17 +8,17 @@
 
 namespace quorate::ui {
 
-/// Starts and stops practice clusters of three nodes with the program beside this one. The nodes go
-/// on when the window is closed.
+/// Starts and stops three-node practice clusters using the sandbox program next to this executable.
+/// The nodes keep running after the window closes.
 class PracticeStart final : public QObject {
     Q_OBJECT
 
 public:
     explicit PracticeStart(QObject* parent);
-    [[nodiscard]] static bool isThere(const QString& home); ///< the program, and a place for it
-    /// Of a cluster that lives in this folder already, or a new one there. One order at a time.
+    [[nodiscard]] static bool isThere(const QString& home); ///< needs the program and a home folder
+    /// Starts the cluster in this folder, creating it if needed. One command at a time.
     void start(const QString& folder);
-    void stop(const QString& folder); ///< what its nodes know stays
+    void stop(const QString& folder); ///< the nodes keep their state
 
 Q_SIGNALS:
     void ended(const quorate::Result<QString>& clusterFile);

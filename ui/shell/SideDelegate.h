@@ -13,8 +13,8 @@ inline constexpr int kSideToneRole = Qt::UserRole + 3;
 inline constexpr int kSideCaptionRole = Qt::UserRole + 4;
 inline constexpr int kSideCaptionToneRole = Qt::UserRole + 5;
 
-/// A row of the left side: glyph, name, muted caption at the far end, or below the name where both
-/// do not fit; the chosen one on a rounded ground.
+/// Paints a sidebar row: glyph, name, and a muted caption at the far end, or below the name if they
+/// do not both fit. The selected row has a rounded background.
 class SideDelegate final : public QStyledItemDelegate {
     Q_OBJECT
 

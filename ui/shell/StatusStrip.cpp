@@ -13,7 +13,7 @@ StatusStrip::StatusStrip(const UiContext& context, QWidget* parent)
     const auto label = [this](const QString& name) {
         auto* made = new PlainLabel({}, this);
         made->setObjectName(name);
-        made->setTextFormat(Qt::PlainText); // names and commands of others
+        made->setTextFormat(Qt::PlainText); // shows external names and commands
         return made;
     };
     m_connectionLabel = label(QStringLiteral("connectionLabel"));
@@ -30,7 +30,7 @@ StatusStrip::StatusStrip(const UiContext& context, QWidget* parent)
     addPermanentWidget(m_userLabel);
 }
 
-/// Of all clusters together.
+/// Totals for all clusters.
 QString StatusStrip::connectedText() const
 {
     int reachable = 0;

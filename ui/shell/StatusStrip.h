@@ -8,14 +8,13 @@
 
 namespace quorate::ui {
 
-/// The window's last line: how many nodes answer, the run, what happened last, and who is signed
-/// in.
+/// The status bar: how many nodes respond, the run, the latest event, and who is signed in.
 class StatusStrip final : public QStatusBar {
     Q_OBJECT
 
 public:
     StatusStrip(const UiContext& context, QWidget* parent);
-    void refresh(const service::ClusterService* service); ///< null: of all clusters
+    void refresh(const service::ClusterService* service); ///< null: summarise all clusters
     void tell(const QString& text) { m_messageLabel->setText(text); }
     void tellWithTime(const QString& text);
 

@@ -13,7 +13,7 @@ namespace quorate::ui {
 
 namespace {
 
-/// The one file that is being dragged; empty: something else is.
+/// The dragged file; empty unless exactly one local file is being dragged.
 QString draggedFile(const QMimeData& data)
 {
     const QList<QUrl> urls = data.urls();
@@ -38,7 +38,7 @@ bool WindowInput::eventFilter(QObject* watched, QEvent* event)
     if (widget == nullptr) {
         return false;
     }
-    // Qt presses a focused button by Enter only in dialogs, and there not always that one.
+    // In Qt, Enter presses a button only in dialogs, and not always the focused one.
     if (event->type() == QEvent::KeyPress) {
         const auto* key = static_cast<QKeyEvent*>(event);
         const bool isEnter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
@@ -56,7 +56,7 @@ bool WindowInput::eventFilter(QObject* watched, QEvent* event)
         return false;
     }
     if (qobject_cast<QLineEdit*>(widget) != nullptr) {
-        event->ignore(); // a field would take the file for text
+        event->ignore(); // a field would insert the file as text
         return true;
     }
     if (widget != parent()) {

@@ -5,7 +5,7 @@
 
 namespace quorate::ui {
 
-/// Makes Enter press the focused button in every window, and takes a file wherever it is dropped on
+/// Makes Enter press the focused button in every window, and accepts a file dropped anywhere on
 /// `window`.
 class WindowInput final : public QObject {
     Q_OBJECT
@@ -14,7 +14,7 @@ public:
     explicit WindowInput(QWidget* window);
 
 Q_SIGNALS:
-    void fileDropped(const QString& path); ///< whoever dragged it waits until this returns
+    void fileDropped(const QString& path); ///< the drag source blocks until this returns
 
 private:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -12,9 +12,9 @@ namespace quorate::ui {
 
 namespace {
 
-constexpr Millis kStopLimit = Seconds(6); ///< an act that was stopped gives its lease back in 5 s
+constexpr Millis kStopLimit = Seconds(6); ///< a stopped act releases its lease within 5 s
 
-/// Those that a run has taken out and has still to bring back.
+/// Nodes that a run has taken out of service and not yet brought back.
 QStringList nodesOut(const service::RunService& runs)
 {
     QStringList names;
@@ -79,7 +79,7 @@ std::vector<service::ActProgress> WorkWatch::actsUnderWay() const
     return acts;
 }
 
-/// Not when one is paused: it waits for a person, who is to be told.
+/// A paused run does not count as ended: it is waiting for the user, who must be notified.
 void WorkWatch::onRunChanged(const RunId& id)
 {
     const auto view = m_context.runs.view(id);
@@ -164,8 +164,8 @@ void WorkWatch::confirmQuit(const QString& why, const QStringList& consequence)
                               });
 }
 
-/// What can be stopped gives its lease back first: else no other change would be let through until
-/// that has ended by itself.
+/// Lets stoppable acts release their leases first. Otherwise other changes would be blocked until
+/// the leases expire.
 void WorkWatch::stopActsAndQuit()
 {
     m_quits = true;

@@ -7,7 +7,7 @@
 
 namespace quorate::ui {
 
-/// Knows what is under way on all clusters, and asks before the program quits in the middle of it.
+/// Tracks work in progress on all clusters and asks for confirmation before quitting during it.
 class WorkWatch final : public QObject {
     Q_OBJECT
 
@@ -16,7 +16,7 @@ public:
 
     [[nodiscard]] bool isRunUnderWay() const;
     [[nodiscard]] bool isActUnderWay() const;
-    /// While anything is, the program goes on without a window.
+    /// While true, the program keeps running without a window.
     [[nodiscard]] bool isAnythingUnderWay() const
     {
         return isRunUnderWay() || isActUnderWay() || isStaging();
@@ -26,7 +26,7 @@ public:
 
 Q_SIGNALS:
     void message(const QString& text); ///< for the status strip
-    void quitWanted();                 ///< may come more than once
+    void quitWanted();                 ///< may be emitted more than once
     void workEnded();                  ///< a run or an act has ended, and nothing else is under way
 
 private:
@@ -41,7 +41,7 @@ private:
 
     const UiContext& m_context;
     QWidget* m_window;
-    bool m_quits = false; ///< as soon as what can be stopped has given back its lease
+    bool m_quits = false; ///< quit once all stoppable acts have released their leases
 };
 
 } // namespace quorate::ui

@@ -200,7 +200,7 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
         }
         rows.push_back(std::move(row));
     }
-    // What somebody has to look at is seen without scrolling.
+    // Sort problems first, so they are visible without scrolling.
     std::ranges::stable_sort(rows, {}, [](const CheckRow& row) {
         return row.state.tone == Tone::Bad       ? 0
                : row.state.tone == Tone::Warn    ? 1

@@ -10,7 +10,7 @@
 
 namespace quorate::ui {
 
-/// What plans, checks and runs say, worked out without widgets.
+/// Display data for plans, checks and runs, computed without widgets.
 struct StepRow {
     QString id;
     int number = 0;
@@ -40,12 +40,11 @@ struct CheckRow {
 [[nodiscard]] std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& results);
 [[nodiscard]] SnapshotTableModel<CheckRow>* makeCheckTableModel(QObject* parent);
 
-/// Nothing happens at this step before a person does something: the run is paused there, or the
-/// step is their own work. Else a step that waits does so for the cluster, and nobody needs to do
-/// anything.
+/// Whether the step needs the user: the run is paused there, or it is a manual step. Any other
+/// waiting step is waiting for the cluster.
 [[nodiscard]] bool waitsForPerson(const run::RunView& view, const run::StepView& step);
 [[nodiscard]] StateMark markOf(run::RunPhase phase);
-/// The lanes of a run: solid as it was, dashed as it is expected.
+/// The lanes of a run: solid for the past, dashed for the forecast.
 [[nodiscard]] LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& leader,
                                     TimePoint now);
 /// The lanes of a plan as if it were started at `start`.

@@ -20,10 +20,10 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kRowsShown = 10;    ///< of the plan; the page scrolls
-constexpr int kBesideTable = 900; ///< in less room the names of the steps would be cut
+constexpr int kRowsShown = 10;    ///< rows of the plan; the page scrolls
+constexpr int kBesideTable = 900; ///< any narrower and step names would be clipped
 
-/// The words beside a box, which wrap: a click on them ticks it, as on a box's own.
+/// A wrapping label for a check box. Clicking it toggles the box, like the built-in label.
 class TickLabel final : public TextLabel {
 public:
     TickLabel(const Theme& theme, const QString& text, QCheckBox* box, QWidget* parent)
@@ -51,7 +51,7 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     : WizardPage(context, controller, parent)
 {
     setObjectName(QStringLiteral("planPage"));
-    m_column->addWidget(makeDecisions()); // first what a person has to decide
+    m_column->addWidget(makeDecisions()); // the user's decisions come first
     auto* lanesCard = new Card(theme(), tr("Forecast"), this);
     m_lanes = new LaneChart(theme(), lanesCard);
     m_lanes->setObjectName(QStringLiteral("planLanes"));
@@ -190,7 +190,7 @@ void PlanPage::refreshConsent()
     m_consent->setAccessibleName(tr("Type %1 to agree").arg(m_controller.consentWord()));
 }
 
-/// What was ticked and typed belonged to the plan that is gone.
+/// Clears the user's answers, which applied to the previous plan.
 void PlanPage::forgetAnswers()
 {
     forgetWarnings();
@@ -227,7 +227,7 @@ void PlanPage::refreshWarnings()
         row->addWidget(check, 0, Qt::AlignTop);
         row->addWidget(text, 1);
         m_warnings->addWidget(line);
-        line->show(); // the layout would do it later, and the focus goes there now
+        line->show(); // show it now so it can take the focus; the layout would do so later
         connect(check, &QCheckBox::toggled, this,
                 [this, id = warning.id](bool on) { m_controller.accept(id, on); });
     }

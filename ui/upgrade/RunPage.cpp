@@ -23,7 +23,7 @@
 namespace quorate::ui {
 namespace {
 
-/// The steps of a run that has ended close nothing any more.
+/// Once a run has ended, its steps can no longer close obligations.
 QString stateText(const run::ObligationView& obligation, bool ended)
 {
     if (obligation.closedAt) {
@@ -123,7 +123,7 @@ QWidget* RunPage::makeHead()
     column->addWidget(m_title);
     column->addWidget(m_meta);
     column->addSpacing(theme.px(4));
-    auto* row = new QHBoxLayout; // what can be done with the run first, then the way back
+    auto* row = new QHBoxLayout; // run actions first, then the back button
     row->setSpacing(theme.px(8));
     m_offerRow = new FlowLayout(theme.px(8));
     row->addLayout(m_offerRow, 1);
@@ -180,7 +180,8 @@ void RunPage::showRun(const std::optional<RunId>& id)
     refresh();
 }
 
-/// Not to a button: a second Enter would press it. Not to the steps: the buttons would scroll away.
+/// Focuses the title. On a button, a second Enter would press it; on the steps, the buttons would
+/// scroll out of view.
 void RunPage::takeFocus() { m_title->setFocus(); }
 
 void RunPage::showObligations()
@@ -241,7 +242,7 @@ void RunPage::refreshOffers(const run::RunView& view)
     m_offers = view.offers;
     bool hadFocus = false;
     while (QLayoutItem* item = m_offerRow->takeAt(0)) {
-        hadFocus = hadFocus || item->widget() == window()->focusWidget(); // also behind a dialog
+        hadFocus = hadFocus || item->widget() == window()->focusWidget(); // even behind a dialog
         item->widget()->hide();
         item->widget()->deleteLater();
         delete item;
@@ -258,7 +259,7 @@ void RunPage::refreshOffers(const run::RunView& view)
         m_offerRow->addWidget(button);
         button->show();
     }
-    if (hadFocus) { // it stays where the work is
+    if (hadFocus) { // keep the focus on this page
         m_offers.empty() ? takeFocus() : m_offerRow->itemAt(0)->widget()->setFocus();
     }
 }

@@ -19,15 +19,15 @@ class NoticeBar;
 class TableView;
 class TextLabel;
 
-/// A run: lanes and the voters-ready line, steps with what each waits for, what is open, what a
-/// person can do now; at the end the report (look/run.png).
+/// Shows a run: lanes, ready voters, steps and what each waits for, open obligations, available
+/// actions, and finally the report.
 class RunPage final : public QWidget {
     Q_OBJECT
 
 public:
     RunPage(const UiContext& context, QWidget* parent);
     void showRun(const std::optional<RunId>& id);
-    void showObligations(); ///< brings into view what is to be undone
+    void showObligations(); ///< scrolls the obligations into view
     [[nodiscard]] const std::optional<RunId>& run() const { return m_run; }
     void refresh();
     void takeFocus();

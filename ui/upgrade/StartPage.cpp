@@ -125,7 +125,7 @@ void StartPage::setCluster(service::ClusterService* cluster)
     refresh();
 }
 
-/// Whether anything that can be done here begins with a package.
+/// Whether any procedure for this cluster needs a package. Also true if none applies.
 bool StartPage::hasPackages() const
 {
     const ClusterIdentity& identity = m_cluster->status()->identity;
@@ -151,7 +151,7 @@ void StartPage::refreshDamaged()
         for (const auto& [id, bar] : std::exchange(m_damaged, {})) {
             m_damagedColumn->removeWidget(bar);
             bar->hide();
-            bar->deleteLater(); // its button may be what is just pressed
+            bar->deleteLater(); // its button may be handling a click right now
         }
         for (const RunId& id : damaged) {
             auto* bar = new NoticeBar(m_context.theme, this);
@@ -162,7 +162,7 @@ void StartPage::refreshDamaged()
         }
     }
     for (const auto& [id, bar] : m_damaged) {
-        // Not by errorText: for most kinds it says that nothing was changed, which is not known.
+        // Avoid errorText: it usually says that nothing was changed, which we do not know here.
         const Error problem = m_context.runs.problemOf(id).value_or(Error{});
         QStringList parts{
             tr("Run %1 can't be read. No other run can start before it is given up").arg(id.value),
@@ -193,7 +193,7 @@ void StartPage::giveUp(const RunId& id)
                 "Look at each node before anything else is started."),
          .destructive = true},
         [this, id](bool yes) {
-            // Meanwhile it may have become readable: then this would cancel it.
+            // The run may have become readable since; do not cancel it in that case.
             if (yes && isDamaged(id)) {
                 if (const auto done = m_context.runs.command(id, run::RunCommand::Cancel); !done) {
                     m_context.dialogs.showError(done.error(), [] {});
@@ -215,7 +215,7 @@ void StartPage::refresh()
     }
     const auto status = m_cluster->status();
     m_runsCard->setTitle(
-        m_context.clusters.clusters().size() > 1 // the list on the left counts those of all
+        m_context.clusters.clusters().size() > 1 // the sidebar counts all clusters' runs
             ? tr("Runs on %1").arg(clusterName(m_context.clusters, status->identity))
             : tr("Runs"));
     const bool packages = hasPackages();
@@ -243,7 +243,7 @@ void StartPage::refresh()
     std::vector<RunRowView> rows;
     for (const auto& view : m_context.runs.runs()) {
         if (view->cluster.id == status->identity.id) {
-            // The procedure's own title is on the page of the run.
+            // The run page shows the procedure's full title.
             rows.push_back({view->id.value, service::shortTitle(view->title), markOf(view->phase),
                             view->startedAt, view->endedAt, view->startedBy,
                             localTimes(sentences({view->sentence}), m_context.clock.now())});

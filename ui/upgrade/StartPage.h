@@ -17,8 +17,8 @@ class NoticeBar;
 class TableView;
 struct RunRowView;
 
-/// What is on the nodes, and which runs there were; the way into the wizard. Closed while a run
-/// that cannot be read holds the cluster: here it can be given up.
+/// Shows what is on the nodes and past runs, and opens the wizard. An unreadable run that holds the
+/// cluster blocks the wizard; it can be abandoned here.
 class StartPage final : public QWidget {
     Q_OBJECT
 
@@ -27,7 +27,7 @@ public:
     ~StartPage() override;
     void setCluster(service::ClusterService* cluster);
     void refresh();
-    void takeFocus(); ///< after the wizard was left
+    void takeFocus(); ///< call after leaving the wizard
 
 Q_SIGNALS:
     void wizardRequested();

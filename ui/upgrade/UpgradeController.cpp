@@ -11,16 +11,15 @@
 namespace quorate::ui {
 namespace {
 
-/// Enough for every single fault of three nodes. A build with all checks in it simulates some fifty
-/// times slower.
+/// Enough to cover every single fault on three nodes. A build with all checks enabled simulates
+/// about fifty times slower.
 #ifdef NDEBUG
 constexpr int kSimulatedRuns = 2000;
 #else
 constexpr int kSimulatedRuns = 8;
 #endif
 
-/// The method that is chosen before anybody chooses: the only one, or the only one with a path from
-/// a version that runs here.
+/// The default method: the only one, or the only one with an upgrade path from a running version.
 std::optional<ProcedureId> onlyFitting(const std::vector<procedure::Procedure>& methods,
                                        const ClusterSnapshot& snapshot)
 {
@@ -239,7 +238,7 @@ void UpgradeController::choosePackage(const QString& path)
     m_read = {0, 0};
     setBusy(true);
     const int generation = m_generation;
-    // Whoever leaves the wizard while a package is read or staged hears of it no more.
+    // Ignore progress if the user leaves the wizard while a package is being read or staged.
     const auto progress = [this, self = QPointer(this), generation](qint64 done, qint64 total) {
         if (self && generation == m_generation) {
             m_read = {done, total};
@@ -397,7 +396,7 @@ void UpgradeController::startStaging()
     m_problem.reset();
     m_stagingStop = {};
     const auto listener = [this, self = QPointer(this)](const platform::StagingProgress& progress) {
-        if (self) { // its end comes later than that of a wizard which is left
+        if (self) { // staging can outlive the wizard
             m_progress[progress.node] = progress;
             Q_EMIT stagingChanged();
         }

@@ -11,9 +11,8 @@
 
 namespace quorate::ui {
 
-/// The wizard without widgets: what was chosen, what came of it, and whether one may go on. Later
-/// choices are dropped when an earlier one changes, so that a plan never belongs to another
-/// package.
+/// The wizard's logic, without widgets: choices, results, and whether the user may continue.
+/// Changing a choice discards later ones, so a plan always matches its package.
 class UpgradeController final : public QObject {
     Q_OBJECT
 
@@ -37,16 +36,16 @@ public:
     /// Reads and verifies it. One that this cluster cannot take is refused at once, with the
     /// reason.
     void choosePackage(const QString& path);
-    /// Begins anew with this package; not while one is being staged.
+    /// Starts over with this package, unless one is being staged.
     void beginWith(const QString& path);
     [[nodiscard]] const std::optional<Package>& package() const { return m_package; }
-    [[nodiscard]] const QString& packagePath() const { return m_path; } ///< also of a refused one
+    [[nodiscard]] const QString& packagePath() const { return m_path; } ///< even if refused
     [[nodiscard]] std::pair<qint64, qint64> readProgress() const { return m_read; }
     // Method
     [[nodiscard]] const std::vector<procedure::Procedure>& methods() const { return m_methods; }
     void chooseMethod(const ProcedureId& id);
     [[nodiscard]] const procedure::Procedure* method() const;
-    /// Without one there is no page to choose it on, and none to stage it.
+    /// If false, the Package and Staging pages are skipped.
     [[nodiscard]] bool needsPackage() const;
     [[nodiscard]] Page firstPage() const;
     [[nodiscard]] QString
@@ -55,7 +54,8 @@ public:
     // Checks
     void runChecks();
     [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const { return m_checks; }
-    /// Staging puts the package on the nodes; that it is not there yet does not block before.
+    /// Whether staging will satisfy this check. A package not yet on the nodes must not block
+    /// earlier pages.
     [[nodiscard]] static bool isSettledByStaging(const procedure::CheckResult& result);
     // Plan
     [[nodiscard]] const std::optional<procedure::Plan>& plan() const { return m_plan; }
@@ -68,14 +68,14 @@ public:
     {
         return m_accepted.contains(warningId);
     }
-    /// Warnings of the plan and failed warnings of the checks, by id, that need a yes.
+    /// Plan warnings and failed warning-level checks that the user must accept, by id.
     [[nodiscard]] std::vector<procedure::PlanWarning> warnings() const;
     void typeConsent(const QString& text);
-    [[nodiscard]] QString consentWord() const; ///< what is to be typed; empty: no consent is needed
+    [[nodiscard]] QString consentWord() const; ///< the word to type; empty if no consent is needed
     [[nodiscard]] bool hasConsent() const;
     // Staging
     void startStaging();
-    void stopStaging(); ///< what was sent stays; starting again goes on from there
+    void stopStaging(); ///< keeps what was sent; restarting resumes from there
     [[nodiscard]] bool isStaging() const { return m_staging; }
     [[nodiscard]] bool isStaged() const { return m_staged; }
     [[nodiscard]] const std::map<NodeId, platform::StagingProgress>& progress() const
@@ -121,7 +121,7 @@ private:
     std::map<NodeId, platform::StagingProgress> m_progress;
     std::stop_source m_work; ///< reading, simulating
     std::stop_source m_stagingStop;
-    int m_generation = 0; ///< answers of an older one are dropped
+    int m_generation = 0; ///< used to drop outdated results
 };
 
 } // namespace quorate::ui

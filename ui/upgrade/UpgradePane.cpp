@@ -96,8 +96,7 @@ void UpgradePane::onOtherCluster()
     }
 }
 
-/// A run that is under way is what a person comes here for, also after the program was started
-/// again.
+/// Shows the active run, if any, even after a restart: it is what the user came to see.
 void UpgradePane::findRun()
 {
     m_start->refresh();
@@ -129,7 +128,7 @@ void UpgradePane::startWizard()
     }
     if (wizard() == nullptr && !m_context.runs.damagedRuns(shown()).empty()) {
         m_run->showRun(std::nullopt);
-        m_stack->setCurrentWidget(m_start); // says why
+        m_stack->setCurrentWidget(m_start); // the start page explains why
         m_start->refresh();
         return;
     }
@@ -163,7 +162,7 @@ void UpgradePane::offerPackage(const QString& path)
     startWizard();
     UpgradeWizard* open = wizard();
     if (open == nullptr || m_stack->currentWidget() != open) {
-        return; // a run is under way, or one that cannot be read: what is shown says so
+        return; // a run is active or unreadable; the current page says so
     }
     if (!open->controller().needsPackage()) {
         m_context.dialogs.showMessage(
@@ -190,7 +189,7 @@ void UpgradePane::closeWizard(const ClusterId& id)
     wizard->deleteLater();
 }
 
-/// The answer may come when another cluster is looked at.
+/// The response may arrive after the user has switched clusters.
 void UpgradePane::onStarted(const ClusterId& id, const RunId& run)
 {
     closeWizard(id);
@@ -209,7 +208,7 @@ void UpgradePane::showRun(const RunId& id)
 {
     const bool hadFocus = isAncestorOf(window()->focusWidget());
     if (wizard() != nullptr && m_context.runs.activeRun(shown()) == id) {
-        closeWizard(shown()); // what it prepared is under way, or cannot be any more
+        closeWizard(shown()); // its plan is now running, or can no longer run
     }
     m_kept[shown()].run = id;
     m_run->showRun(id);

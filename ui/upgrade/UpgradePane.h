@@ -12,25 +12,25 @@ class RunPage;
 class StartPage;
 class UpgradeWizard;
 
-/// Packages & upgrade: what is staged and which runs there were; the wizard; the run view while a
-/// run is under way. Each cluster keeps its own wizard with all that was chosen, ticked and typed
-/// there, and its staging goes on, while another one is looked at.
+/// Packages & upgrade: staged packages and past runs, the wizard, and the view of an active run.
+/// Each cluster has its own wizard, which keeps its input and continues staging while another
+/// cluster is shown.
 class UpgradePane final : public Pane {
     Q_OBJECT
 
 public:
     UpgradePane(const UiContext& context, QWidget* parent);
-    /// Opens the wizard for the chosen cluster, or the run that is under way; or the page that says
-    /// which run cannot be read and stands in its way.
+    /// Opens the wizard for the selected cluster. Shows the active run instead if there is one, or
+    /// the start page if an unreadable run blocks the wizard.
     void startWizard();
-    /// The wizard with this package in it, unless something else is under way.
+    /// Opens the wizard with this package, unless other work is in progress.
     void offerPackage(const QString& path);
     void showRun(const RunId& id);
     void showObligations(); ///< of the run that is shown
-    /// Of the cluster that is shown; null while it is not open.
+    /// The current cluster's wizard; null if it is not open.
     [[nodiscard]] UpgradeWizard* wizard() const;
     [[nodiscard]] RunPage& runPage() { return *m_run; }
-    [[nodiscard]] bool isRunShown() const; ///< the page of a run, not another one
+    [[nodiscard]] bool isRunShown() const; ///< whether the run page is the current page
     [[nodiscard]] bool isStaging() const;  ///< on any cluster
     [[nodiscard]] bool isInUse() const override;
 

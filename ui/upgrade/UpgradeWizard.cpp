@@ -56,7 +56,7 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
     for (WizardPage* page : m_pages) {
         m_stack->addWidget(page);
     }
-    column->addWidget(new PageScroll(m_stack, this), 1); // the way on stays in sight
+    column->addWidget(new PageScroll(m_stack, this), 1); // the buttons stay visible
     column->addWidget(makeFooter());
     connect(m_controller, &UpgradeController::changed, this, &UpgradeWizard::refresh);
     connect(m_controller, &UpgradeController::started, this, &UpgradeWizard::started);
@@ -120,7 +120,7 @@ QString UpgradeWizard::nextText() const
     return {};
 }
 
-/// Only a staging that is under way is worth a question: nothing else was sent anywhere.
+/// Asks for confirmation only during staging; no other page sends anything.
 void UpgradeWizard::close()
 {
     if (!m_controller->isStaging()) {
@@ -181,7 +181,7 @@ void UpgradeWizard::refresh()
     m_reason->setText(m_controller->whyNot());
     m_reason->setVisible(!m_reason->text().isEmpty());
     m_lead->setVisible(waitsForPerson());
-    // Qt would give it to whatever comes next, which may be the list of clusters.
+    // Qt would move the focus to the next widget, which may be the cluster list.
     const bool isLost =
         hadFocus && (QApplication::focusWidget() != focused || !focused->isEnabled());
     const bool hasAnswered = std::exchange(m_wasBusy, m_controller->isBusy()) && !m_wasBusy;
@@ -190,7 +190,7 @@ void UpgradeWizard::refresh()
     }
 }
 
-/// What keeps one from going on can be dealt with on the page that is shown.
+/// Whether the user can resolve what blocks Next on the current page.
 bool UpgradeWizard::waitsForPerson() const
 {
     const bool isSimulating =
@@ -199,8 +199,7 @@ bool UpgradeWizard::waitsForPerson() const
            && m_pages[static_cast<size_t>(m_controller->page())]->toDo()->isEnabled();
 }
 
-/// To the next thing to do: what is still to be ticked or chosen, then the way on. Never to the
-/// button that starts the run.
+/// Focuses the next required input, or else Next. Never focuses the button that starts the run.
 void UpgradeWizard::takeFocus()
 {
     WizardPage* page = m_pages[static_cast<size_t>(m_controller->page())];

@@ -14,15 +14,15 @@ class PageStack;
 class TextLabel;
 class WizardPage;
 
-/// The frame of the wizard: step names on top, a page, Back and Next with the reason when one
-/// cannot go on.
+/// The wizard's frame: step names on top, a page, Back and Next, and the reason if Next is
+/// disabled.
 class UpgradeWizard final : public QWidget {
     Q_OBJECT
 
 public:
     UpgradeWizard(const UiContext& context, service::ClusterService& cluster, QWidget* parent);
     [[nodiscard]] UpgradeController& controller() { return *m_controller; }
-    void takeFocus(); ///< to what is to be done on this page
+    void takeFocus(); ///< focuses the next thing to do on this page
 
 Q_SIGNALS:
     void started(const quorate::RunId& id);
@@ -43,7 +43,7 @@ private:
     NoticeBar* m_notice = nullptr;
     PageStack* m_stack = nullptr;
     TextLabel* m_reason = nullptr;
-    QPushButton* m_lead = nullptr; ///< to what the reason is about
+    QPushButton* m_lead = nullptr; ///< jumps to whatever blocks Next
     QPushButton* m_back = nullptr;
     QPushButton* m_next = nullptr;
     bool m_wasBusy = false;

@@ -117,7 +117,7 @@ void PackagePage::refresh()
     refreshProgress();
     const auto& package = m_controller.package();
     m_card->setVisible(package.has_value());
-    if (!m_controller.packagePath().isEmpty() && !m_path->hasFocus()) { // it may have been dropped
+    if (!m_controller.packagePath().isEmpty() && !m_path->hasFocus()) { // may come from a drop
         m_path->setText(m_controller.packagePath());
     }
     if (!package) {
@@ -195,7 +195,7 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
     m_column->addStretch(1);
 }
 
-/// One field for each parameter of the method; made anew when another method is chosen.
+/// Shows one field per parameter of the method. Rebuilt when the method changes.
 void MethodPage::showParameters(const procedure::Procedure* method)
 {
     const ProcedureId shown = method != nullptr ? method->id : ProcedureId{};
@@ -306,7 +306,7 @@ ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, 
 
 QWidget* ChecksPage::toDo() { return m_table; }
 
-/// Those that are not passed stand on top.
+/// Checks that did not pass are at the top.
 void ChecksPage::showFirst(bool isFocused)
 {
     m_table->selectId(m_model->idAt(0));

@@ -21,14 +21,14 @@ class ProgressRow;
 class TableView;
 class TextLabel;
 
-/// One page of the wizard: shows the controller, holds nothing of its own.
+/// One page of the wizard. Shows the controller's state and has none of its own.
 class WizardPage : public QWidget {
     Q_OBJECT
 
 public:
     WizardPage(const UiContext& context, UpgradeController& controller, QWidget* parent);
     virtual void refresh() = 0;
-    [[nodiscard]] virtual QWidget* toDo() = 0; ///< where a person goes on; never null
+    [[nodiscard]] virtual QWidget* toDo() = 0; ///< the widget to focus next; never null
 
 protected:
     [[nodiscard]] const Theme& theme() const { return m_context.theme; }
@@ -87,9 +87,9 @@ private:
     void showFirst(bool isFocused);
     void showChosen();
     TextLabel* m_summary = nullptr;
-    QPushButton* m_first = nullptr; ///< leads to what somebody has to look at
+    QPushButton* m_first = nullptr; ///< jumps to the first check that needs attention
     QPushButton* m_again = nullptr;
-    TextLabel* m_chosen = nullptr; ///< all of what the table has no room for
+    TextLabel* m_chosen = nullptr; ///< full text of the selected check
     TableView* m_table = nullptr;
     SnapshotTableModel<CheckRow>* m_model = nullptr;
 };

@@ -16,7 +16,7 @@ struct Right {
     QString group; ///< empty: the core group
     QString resource;
     QString subresource;
-    QString nameSpace; ///< empty: everywhere
+    QString nameSpace; ///< One permission, for example "may patch nodes".
     bool operator==(const Right&) const = default;
     [[nodiscard]] QString
     text() const; ///< "create pods/eviction", "update leases.coordination.k8s.io in ops"
@@ -25,19 +25,19 @@ QJsonObject accessReview(const Right& right);
 
 struct Access {
     bool allowed = false;
-    QString reason; ///< why not, as the cluster says it; may be empty
+    QString reason; ///< the cluster's reason for a denial; may be empty
     bool operator==(const Access&) const = default;
 };
 [[nodiscard]] Result<Access> decodeAccess(const QJsonObject& object);
 
-/// Something that we can do when all its rights are there.
+/// Something we can do if all its rights are granted.
 struct Ability {
-    QString name; ///< by quorate::actName, or "lease"
+    QString name; ///< from quorate::actName, or "lease"
     std::vector<Right> rights;
-    bool byHand = false; ///< a person does it on the node; the rights are what it takes to see that
-                         ///< it is done
+    bool byHand = false; ///< a person does it on the node; the rights are needed to watch it
 };
-/// All that this platform can do, with what it takes. `leaseNamespace`: of the maintenance lease.
+/// Everything this platform can do, with the rights required. `leaseNamespace` holds the
+/// maintenance lease.
 std::vector<Ability> abilities(const QString& leaseNamespace);
 
 } // namespace quorate::platform::kubernetes

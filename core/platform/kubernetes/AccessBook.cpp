@@ -35,7 +35,7 @@ Capabilities AccessBook::capabilities() const
                                                               answer->second.reason.left(200))));
             }
         }
-        if (ability.byHand) { // that is so whether or not it may be watched
+        if (ability.byHand) { // even without the rights to watch it
             out.byHand.insert(ability.name);
         }
         if (!missing.isEmpty()) {
@@ -52,12 +52,12 @@ Capabilities AccessBook::capabilities() const
 
 Async<bool> AccessBook::ask(std::stop_token stop)
 {
-    auto clusterId = askClusterId(stop); // at the same time
+    auto clusterId = askClusterId(stop); // runs in parallel
     return andThen(askRights(stop), [clusterId](bool) { return clusterId; });
 }
 
-/// That it cannot be told, or not by this user, is no error. What the server remembers will do: a
-/// cluster does not become another one, and without a majority it has to be told too.
+/// Failing to read the id, even for lack of rights, is not an error. A cached value will do: the id
+/// never changes, and we also need it when quorum is lost.
 Async<bool> AccessBook::askClusterId(const std::stop_token& stop)
 {
     const Resolver<bool> out;
@@ -97,7 +97,7 @@ Async<bool> AccessBook::askRights(const std::stop_token& stop)
     const QPointer<AccessBook> self(this);
     all<KubeAnswer>(std::move(asked))
         .then([self, out, names](const std::vector<Result<KubeAnswer>>& answers) {
-            if (!self) { // nobody has noted what was answered
+            if (!self) { // the answers can no longer be stored
                 out.resolve(fail(cancelledError()));
                 return;
             }

@@ -5,15 +5,15 @@
 
 namespace quorate::platform::kubernetes {
 
-/// What this user may do here, asked of the cluster itself and remembered. What has not been asked
-/// yet counts as forbidden.
+/// Asks the cluster what this user may do and caches the answers. Anything not yet checked counts
+/// as forbidden.
 class AccessBook final : public QObject {
     Q_OBJECT
 public:
     explicit AccessBook(Servers& servers, QObject* parent = nullptr);
 
     [[nodiscard]] Capabilities capabilities() const;
-    /// Asks for every right once, and which cluster this is; again with each call (rights change).
+    /// Queries each right and the cluster id. Every call queries again, because rights change.
     [[nodiscard]] Async<bool> ask(std::stop_token stop);
 
 private:

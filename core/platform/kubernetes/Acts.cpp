@@ -13,7 +13,7 @@ namespace quorate::platform::kubernetes {
 namespace {
 
 constexpr char kRedeployKey[] =
-    "quorate/redeploy"; ///< annotation: the key of the redeploy that was asked for last
+    "quorate/redeploy"; ///< annotation: idempotency key of the last redeploy
 constexpr char kRedeployPrefix[] = "redeploy/";
 
 ProbeOutcome doneWhen(bool done) { return done ? ProbeOutcome::Done : ProbeOutcome::NotDone; }
@@ -128,7 +128,7 @@ Acts::Acts(Servers& servers, QObject* parent)
     , m_servers(servers)
 {}
 
-/// The same intent begins such a drain anew.
+/// Forgets drains that a gap ended, so that the same idempotency key restarts them.
 void Acts::forgetLeftBehind()
 {
     std::erase_if(m_drains, [](const auto& entry) {
@@ -149,7 +149,7 @@ Async<OperationId> Acts::perform(const ActTarget& target, const Act& act, const 
     }
     const OperationId id = operationFor(key);
     if (m_ended.contains(id) || m_drains.contains(id) || m_byHand.contains(id)) {
-        return ready<OperationId>(id); // the same intent again
+        return ready<OperationId>(id); // repeated idempotency key
     }
     const bool isCordon = std::holds_alternative<act::Cordon>(act);
     const auto* drained = std::get_if<act::Drain>(&act);
@@ -270,7 +270,7 @@ Async<OperationId> Acts::redeploy(const act::Redeploy& act, const IdempotencyKey
             const auto last = now.annotations.find(QLatin1String(kRedeployKey));
             if (!key.value.isEmpty() && last != now.annotations.end()
                 && last->second == key.value) {
-                return ready<OperationId>(redeployId(act)); // the same intent again
+                return ready<OperationId>(redeployId(act)); // repeated idempotency key
             }
             if (auto refusal = redeployRefusal(now)) {
                 return ready<OperationId>(fail(*std::move(refusal)));

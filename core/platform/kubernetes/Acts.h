@@ -6,19 +6,20 @@
 
 namespace quorate::platform::kubernetes {
 
-/// What one node's state says of an act: "is it done?". Pure. `own`: the node as the cluster has
+/// Decides from a node's state whether an act is done. Pure. `own`: the node as the cluster reports
 /// it; `podsLeft`: pods that a drain would still move.
 ProbeOutcome judgeNodeAct(const Act& act, const NodeObject& own, int podsLeft,
                           const std::optional<Observation>& before);
 /// "/apis/apps/v1/namespaces/shop/deployments/web"; Validation error for another kind.
 [[nodiscard]] Result<QString> workloadPath(const act::Redeploy& redeploy);
-/// What `Acts::follow` knows a rollout of it by, whoever began it.
+/// The id by which `Acts::follow` tracks the workload's rollout, no matter who started it.
 OperationId redeployId(const act::Redeploy& act);
-/// Why it would not replace its instances by itself; nullopt: it would.
+/// Why the workload would not replace its instances by itself; nullopt if it would.
 std::optional<Error> redeployRefusal(const WorkloadObject& workload);
 
-/// Acts on nodes and workloads. Kubernetes knows no operations: a drain, or the watch over what a
-/// person does, is one as long as this object lives; a redeploy is read from the workload itself.
+/// Performs acts on nodes and workloads. Kubernetes has no concept of an operation. A drain or an
+/// act by hand is tracked only while this object lives; a redeploy's status is read from the
+/// workload itself.
 class Acts final : public QObject {
     Q_OBJECT
 public:
@@ -53,7 +54,7 @@ private:
     [[nodiscard]] Async<int> podsLeft(const NodeId& node, const Act& act, std::stop_token stop);
 
     Servers& m_servers;
-    std::map<OperationId, OperationStatus> m_ended; ///< acts that were over when they were answered
+    std::map<OperationId, OperationStatus> m_ended; ///< acts that finished with their response
     std::map<OperationId, Drainer*> m_drains;
     std::map<OperationId, ByHandAct*> m_byHand;
 };

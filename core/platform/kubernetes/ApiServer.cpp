@@ -17,30 +17,29 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-/// What is asked late in a look still gets this long.
+/// Minimum timeout for requests sent late in a round.
 constexpr Millis kAnswerMin{200};
-/// A read of one object takes milliseconds. After this we do not wait for a list that needs the
-/// majority too.
+/// Reading one object takes milliseconds. If the quorum read takes longer than this, we stop
+/// waiting for a node list that also needs quorum.
 constexpr Millis kPatience{800};
-/// When the read that needs the majority has not come back by then, it is asked once more, on a
-/// connection of its own: one that was kept may lead nowhere (a tunnel that was set up anew), and
-/// our own trouble must not be taken for etcd's. Our own choice: it leaves the second one as long.
+/// If the quorum read takes this long, it is repeated on a new connection. A pooled connection may
+/// be dead (after a tunnel restart), and that must not look like an etcd failure. Our own choice:
+/// it leaves the second attempt as much time.
 constexpr Millis kDoubt{900};
-/// When a member's silence is the first that we hear of etcd: until the others, asked at the same
-/// time (20 ms), have told whether etcd can be asked from here at all. Our own choice.
+/// If a member is silent before any has answered, wait this long for the others. They are queried
+/// at the same time (20 ms) and show whether etcd is reachable from here at all. Our own choice.
 constexpr Millis kMembersWait{500};
-/// A look takes one connection as long as the server answers at once: what else is asked follows
-/// the read that needs the majority, and the list. After this it no longer waits for them and goes
-/// over a second one, one question after the other. Our own choice: a shake of hands costs more
-/// than several questions to a server nearby.
+/// A round uses one connection while the server is fast: other requests follow the quorum read and
+/// the list. After this delay they stop waiting and are sent one by one on a second connection. Our
+/// own choice: a handshake costs more than several requests to a nearby server.
 constexpr Millis kBeside{100};
-/// A server that keeps us waiting for this long gets the rest at once, on further ones. Our own
-/// choice: across an ocean an answer takes as long.
+/// After this delay the remaining requests are sent in parallel on more connections. Our own
+/// choice: a response from across an ocean takes this long.
 constexpr Millis kAside{250};
-/// Nodes; up to here the signs of life of all are one question, above it is one for each voter: a
-/// list takes 600 bytes a node. Our own choice.
+/// Up to this many nodes, one request lists all kubelet leases. Above it, each voter's lease is
+/// read separately, because a list takes 600 bytes per node. Our own choice.
 constexpr std::size_t kLeaseListMax = 32;
-/// Nodes; above, the answers are merged beside the window's thread: 5,000 take longer than a frame.
+/// Above this many nodes, responses are merged off the UI thread: 5,000 take longer than a frame.
 constexpr std::size_t kMergeHereMax = 200;
 
 } // namespace
@@ -57,16 +56,16 @@ struct ApiServer::Round {
     Resolver<ServerAnswers> out;
     std::stop_token stop;
     int open = 0;
-    bool answered = false;        ///< something came back, whatever it was
-    std::optional<Error> trouble; ///< why nothing came back
-    std::optional<Error> refusal; ///< 401: nothing that it says later is of use
-    int ownNodeOpen = 0;          ///< how often the read that needs the majority is under way
-    std::stop_source ownNodeStop; ///< of both of them, when one has answered
+    bool answered = false;        ///< any response arrived
+    std::optional<Error> trouble; ///< why no response arrived
+    std::optional<Error> refusal; ///< a 401, which makes later responses useless
+    int ownNodeOpen = 0;          ///< quorum reads in flight
+    std::stop_source ownNodeStop; ///< stops both quorum reads once one is answered
     std::optional<std::stop_callback<std::function<void()>>> onStop{};
     bool ownNodeEnded = false;
-    bool asksMore = false; ///< what follows the first question is being asked
+    bool asksMore = false; ///< the queued requests are being sent
     bool awaitsList = false;
-    bool isLate = false; ///< the server keeps us waiting: nothing waits for something else any more
+    bool isLate = false; ///< the server is slow: send everything in parallel
     bool asksLeases = false;
     bool asksEndpoints = false;
 };
@@ -82,7 +81,7 @@ ApiServer::ApiServer(const KubernetesOptions& options, ClusterFileNode node, QSt
 {
     if (isGateway(options.server)) {
         m_secondHand = options.nodes.size() > 1;
-        m_node.address = options.server; // whatever was stored: see isGateway
+        m_node.address = options.server; // overrides the stored address; see isGateway
     } else if (options.server.isValid() && !namesANode(options)) {
         m_balancer = options.server.host();
     }
@@ -127,8 +126,7 @@ Async<Observation> ApiServer::observeWorker(QString worker, std::stop_token stop
                    });
 }
 
-/// The times of a look begin when we are able to ask: a program that signs in may take half a
-/// minute.
+/// A round's timers start only once we have credentials: a plug-in may take half a minute.
 Async<ServerAnswers> ApiServer::askSignedIn(std::stop_token stop)
 {
     return andThen(m_client->options().credentials->current(stop),
@@ -146,10 +144,10 @@ Async<ServerAnswers> ApiServer::ask(std::stop_token stop)
     round->answers.node = m_node.id.value;
     QUrlQuery verbose;
     verbose.addQueryItem(QStringLiteral("verbose"), QStringLiteral("true"));
-    round->open = 1; // until all have been sent
+    round->open = 1; // held until all requests are sent
     askOwnNode(round, false);
     queue(*round, QStringLiteral("/readyz"), verbose, &ApiServer::takeReadyz);
-    if (!m_wasReady) { // what makes it ready includes what makes it alive: livez is news only then
+    if (!m_wasReady) { // ready implies alive, so livez matters only when not ready
         queue(*round, QStringLiteral("/livez"), verbose, &ApiServer::takeLivez);
     }
     if (m_version.isEmpty() || m_wasSilent || !m_wasReady) {
@@ -182,7 +180,7 @@ Async<ServerAnswers> ApiServer::ask(std::stop_token stop)
     return future;
 }
 
-/// No resourceVersion: only with the consent of etcd's majority.
+/// The quorum read: without a resourceVersion, the request needs etcd's majority.
 void ApiServer::askOwnNode(const RoundPtr& round, bool onNewConnection)
 {
     KubeRequest request =
@@ -192,8 +190,8 @@ void ApiServer::askOwnNode(const RoundPtr& round, bool onNewConnection)
     transmit(round, std::move(request), &ApiServer::takeOwnNode);
 }
 
-/// The list of all nodes, when it is not there yet: asked only once the majority is proved, or as
-/// the server remembers it.
+/// Waits for the first node list. It is requested once quorum is proved or, with `remembered`, from
+/// the server's cache.
 void ApiServer::awaitList(const RoundPtr& round, bool remembered)
 {
     if (remembered) {
@@ -253,7 +251,7 @@ void ApiServer::sendNext(const RoundPtr& round)
         const Round::Question next = round->waiting.front();
         round->waiting.pop_front();
         send(round, next.path, next.query, next.take);
-        part(round); // as one that waits
+        part(round); // releases the count taken by queue()
     }
 }
 
@@ -294,7 +292,7 @@ void ApiServer::answered(const RoundPtr& round, Take take, const Result<KubeAnsw
     const bool isOwnNode = take == &ApiServer::takeOwnNode;
     round->ownNodeOpen -= isOwnNode ? 1 : 0;
     if (isOwnNode && (round->ownNodeEnded || (!answer && round->ownNodeOpen > 0))) {
-        return; // the other of the two has spoken, or may yet
+        return; // the other quorum read has finished or may still succeed
     }
     if (answer) {
         round->answered = true;
@@ -368,7 +366,7 @@ void ApiServer::takeLeases(Round& round, const KubeAnswer& answer)
 {
     const auto list = parseJsonObject(answer.body, kKubeJson);
     if (!list || !answer.isOk()) {
-        m_mayListLeases = false; // each by itself is another right
+        m_mayListLeases = false; // reading single leases needs a different right
         queueLeases(round);
         return;
     }
@@ -385,7 +383,7 @@ void ApiServer::takeEndpoints(Round&, const KubeAnswer& answer)
     if (const auto object = parseJsonObject(answer.body); object && answer.isOk()) {
         m_endpoints = decodeEndpointAddresses(*object);
     } else if (answer.status == 403) {
-        m_endpoints = QStringList(); // not ours to see: the marks must do
+        m_endpoints = QStringList(); // forbidden: rely on the role marks
     }
 }
 
@@ -421,7 +419,7 @@ void ApiServer::part(const RoundPtr& round)
     if (--round->open > 0) {
         return;
     }
-    // Where the nodes carry no marks, their addresses tell who serves the API.
+    // If the nodes have no role marks, the Endpoints addresses show which ones serve the API.
     const bool unmarked = !m_endpoints && !round->asksEndpoints && m_store->isSynced()
                           && !isControlPlaneMarked(*m_store->nodes());
     if (!unmarked) {
@@ -447,18 +445,18 @@ void ApiServer::finish(const RoundPtr& round)
         round->out.resolve(fail(error));
         return;
     }
-    m_balancer.reset(); // it can be reached: from now on silence is news
+    m_balancer.reset(); // the server is reachable, so silence is significant from now on
     if (round->refusal) {
         round->out.resolve(fail(*round->refusal));
         return;
     }
-    if (m_wasSilent) { // it may be another process by now
+    if (m_wasSilent) { // the server may have restarted
         m_wasSilent = false;
         m_store->suspect(makeError(ErrorKind::Transport, QStringLiteral("was-silent"),
                                    QStringLiteral("It had not answered for a while")));
     }
     ServerAnswers& answers = round->answers;
-    // A server without its etcd forgets its nodes. What is wrong with it must be told all the same.
+    // A server without etcd loses its node list, but its problem must still be reported.
     if (!m_store->isSynced() && !isWithoutEtcd(answers.quorum)) {
         round->out.resolve(fail(m_store->error().value_or(noNodeList(m_node.name))));
         return;

@@ -6,40 +6,40 @@
 
 namespace quorate::platform::kubernetes {
 
-/// Who is a member of etcd, by the last of its members that said so: for nodes whose own etcd says
-/// nothing.
+/// The most recent member list reported by any etcd member. Used for nodes whose own etcd does not
+/// respond.
 struct Membership {
     std::optional<std::vector<EtcdMember>> list;
     TimePoint toldAt{};
 };
 
-/// Whether the kubeconfig's server is a node's own address; else it is a load balancer.
+/// Whether the kubeconfig's server is a node's own address rather than a load balancer.
 [[nodiscard]] bool namesANode(const KubernetesOptions& options);
 
-/// After this a list of etcd's members proves nothing any more: one may have joined. As long as any
-/// answer counts (docs/limits.md).
+/// An older etcd member list is stale: a member may have joined since. The same limit applies to
+/// every response (docs/limits.md).
 constexpr Seconds kMembershipMax{15};
 
-/// Of one question to one API server. With the poll interval it keeps "lost within 5 s" and "cannot
-/// be reached within 3 s" true, and stays below the console's own limit for a node's answer. Our
-/// own choice.
+/// Timeout of one request to one API server. Together with the poll interval it meets the targets
+/// "lost within 5 s" and "cannot be reached within 3 s", and it stays below the console's own
+/// timeout for a node. Our own choice.
 constexpr Millis kAnswerMax{2200};
 
-/// The API server of one control-plane node: its word about itself, and its view of all nodes.
+/// The API server of one control-plane node: its own status and its view of all nodes.
 class ApiServer final : public QObject {
     Q_OBJECT
 public:
-    /// `leases`: the nodes whose kubelets' signs of life are read with each observation.
+    /// `leases`: the nodes whose kubelet leases are read with each observation.
     ApiServer(const KubernetesOptions& options, ClusterFileNode node, QStringList leases,
               std::shared_ptr<Membership> membership, QObject* parent = nullptr);
     ~ApiServer() override;
 
     [[nodiscard]] const ClusterFileNode& node() const { return m_node; }
     [[nodiscard]] KubeClient& client() const { return *m_client; }
-    [[nodiscard]] bool isSilent() const { return m_wasSilent; } ///< when it was asked last
-    /// gitVersion, when it has said it.
+    [[nodiscard]] bool isSilent() const { return m_wasSilent; } ///< in the last round
+    /// The server's gitVersion; empty until it is known.
     [[nodiscard]] const QString& version() const { return m_version; }
-    /// Its clock, as its last answer told it.
+    /// The server's current time, estimated from its last response.
     [[nodiscard]] TimePoint serverNow() const { return m_clock->now() + m_skew; }
 
     [[nodiscard]] Async<Observation> observe(std::stop_token stop);
@@ -76,7 +76,7 @@ private:
     void takeEndpoints(Round& round, const KubeAnswer& answer);
 
     ClusterFileNode m_node;
-    bool m_secondHand = false; ///< a gateway answers, and nobody knows which node behind it
+    bool m_secondHand = false; ///< behind a gateway, so the responding node is unknown
     QStringList m_leases;
     std::shared_ptr<Membership> m_membership;
     std::shared_ptr<const Clock> m_clock;
@@ -89,11 +89,10 @@ private:
     std::map<QString, LeaseObject> m_heard; ///< the newest lease of each node
     bool m_mayListLeases = true;
     Millis m_skew{0};
-    std::optional<QString>
-        m_balancer; ///< where the kubeconfig leads to, while this server never answered
+    std::optional<QString> m_balancer; ///< the kubeconfig's host, until this server responds
     bool m_awaitedMembers = false;
     bool m_wasSilent = false;
-    bool m_wasReady = true; ///< by its last readyz
+    bool m_wasReady = true; ///< according to its last readyz
 };
 
 } // namespace quorate::platform::kubernetes

@@ -40,7 +40,7 @@ double ByHandWatch::progress() const
     if (m_state == OperationStatus::State::Succeeded) {
         return 1;
     }
-    return m_gone ? 0.5 : 0; // it went, and has to come back
+    return m_gone ? 0.5 : 0; // halfway: gone but not back yet
 }
 
 void ByHandWatch::look(const NodeGlimpse& seen, TimePoint now)

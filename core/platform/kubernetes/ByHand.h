@@ -4,51 +4,50 @@
 #include "core/domain/Act.h"
 #include "core/platform/kubernetes/NodeObject.h"
 
-/// Restarting and switching off a node: Kubernetes has no call for it, so a person does it and we
-/// tell from what the cluster says when it is done. Pure.
+/// Restarting or shutting down a node. Kubernetes has no API for this, so a person does it and we
+/// infer from the cluster's state when it is done. Pure.
 namespace quorate::platform::kubernetes {
 
-/// One look at the node.
+/// The result of polling the node once.
 struct NodeGlimpse {
     enum class Own {
         None,
         Silent,
         Ill,
         Well
-    };                              ///< its own API server; None: it has none (a worker)
-    bool told = false;              ///< an API server answered with etcd's consent
-    std::optional<NodeObject> node; ///< nullopt though told: the cluster does not list it any more
-    std::optional<TimePoint>
-        renewedAt; ///< its kubelet's lease; nullopt: there is none, or we may not read it
+    };                                  ///< its own API server; None: it has none (a worker)
+    bool told = false;                  ///< an API server answered a quorum read
+    std::optional<NodeObject> node;     ///< nullopt despite `told`: the node is no longer listed
+    std::optional<TimePoint> renewedAt; ///< of its kubelet's lease; nullopt: absent or forbidden
     Own own = Own::None;
-    bool bootIdShared = false; ///< another node reports the same: it tells no machine
+    bool bootIdShared = false; ///< another node has the same boot id, so it proves nothing
 };
 
-/// All limits are our own: the machine is out of our reach. How long a node may take is that of MSS
-/// (docs/domain.md: ready within 15 minutes), and whoever restarts it gets as long to do so.
+/// All limits are our own, since we do not control the machine. A node gets as long as in MSS
+/// (docs/domain.md: ready within 15 minutes), and the person gets the same time to restart it.
 struct ByHandTimes {
     Millis goneLimit = std::chrono::minutes(15); ///< from the act until the node is seen gone
     Millis backLimit = std::chrono::minutes(15); ///< from then on until it is back
-    Millis lateAfter{15'000};  ///< of a kubelet: it renews each 10 s; half of that again (Merge.h)
+    Millis lateAfter{15'000};  ///< 1.5 times a kubelet's 10 s renewal interval (Merge.h)
     Millis graceAfter{40'000}; ///< node-monitor-grace-period (Merge.h)
 };
 
-/// Follows one node through its restart, or until it is off. Restarted is a node that is Ready with
-/// another boot id than before. Where the boot id tells nothing (none, or the same on several
-/// nodes: nodes in containers), it is one that was seen gone and whose kubelet was heard anew
-/// since. A node that comes back with its own boot id was out of touch, not restarted. Silence
-/// counts only from when we could have heard: what nobody can tell us is not known.
+/// Follows one node through a restart or shutdown. A node has restarted once it is Ready with a new
+/// boot id. If the boot id is missing or shared (nodes in containers), the node must have been seen
+/// gone and its kubelet must have reported since. A node that returns with its old, unique boot id
+/// was unreachable, not restarted. A kubelet's silence counts only while an API server can report
+/// on it.
 class ByHandWatch {
 public:
     ByHandWatch(QString node, bool isReboot, QString bootId, ByHandTimes times, TimePoint now);
 
     void look(const NodeGlimpse& seen, TimePoint now);
     [[nodiscard]] OperationStatus::State state() const { return m_state; }
-    /// For people; changes only when something has happened.
+    /// Text for the user; changes only when something has happened.
     [[nodiscard]] const QString& text() const { return m_text; }
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< set when failed
     [[nodiscard]] double progress() const;
-    /// It is back with the boot id that it had: whether others have the same is worth a question.
+    /// The node is back with its old boot id; the caller should check whether others share it.
     [[nodiscard]] bool needsBootIds() const { return m_needsBootIds; }
 
 private:
@@ -62,12 +61,12 @@ private:
 
     QString m_node;
     bool m_isReboot;
-    QString m_bootId; ///< before
+    QString m_bootId; ///< before the act
     ByHandTimes m_times;
-    TimePoint m_since;   ///< of the present limit
-    TimePoint m_heardAt; ///< the kubelet's last sign of life, or when we began to listen
+    TimePoint m_since;   ///< start of the current timeout
+    TimePoint m_heardAt; ///< the kubelet's last heartbeat, or when we began to listen
     std::optional<TimePoint> m_renewedAt;
-    std::optional<TimePoint> m_renewedBefore; ///< when it went
+    std::optional<TimePoint> m_renewedBefore; ///< the last renewal before the node went away
     OperationStatus::State m_state = OperationStatus::State::Running;
     QString m_text;
     QString m_goneText;

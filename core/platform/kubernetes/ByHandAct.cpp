@@ -16,7 +16,7 @@ KubeRequest question(const KubeClient& client, const QString& path)
 
 NodeGlimpse::Own ownOf(const Result<KubeAnswer>& answer)
 {
-    if (answer) { // who may not read /readyz is answered all the same
+    if (answer) { // a 401 or 403 still shows that the server is up
         const bool isWell = answer->isOk() || answer->status == 401 || answer->status == 403;
         return isWell ? NodeGlimpse::Own::Well : NodeGlimpse::Own::Ill;
     }
@@ -71,7 +71,7 @@ void ByHandAct::look()
     }
     m_seen = {};
     m_seen.bootIdShared = m_bootIdShared;
-    m_open = 1; // until all have been asked
+    m_open = 1; // held until all requests are sent
     askNode();
     askLease();
     if (const ApiServer* server = m_servers.find(m_node)) {

@@ -10,8 +10,8 @@
 
 namespace quorate::platform::kubernetes {
 
-/// Watches one node while a person restarts it or switches it off, until that is done, its limit
-/// passes or `stop` is asked for. It sends no change: when it goes away nothing has to be undone.
+/// Watches one node while a person restarts it or shuts it down, until that is done, it times out
+/// or `stop` is requested. It changes nothing, so destroying it leaves nothing to undo.
 class ByHandAct final : public QObject {
     Q_OBJECT
 public:
@@ -24,7 +24,7 @@ public:
 
 private:
     void look();
-    /// Of whichever API server answers; `take` is not called when none does.
+    /// Reads from any API server that responds; `take` is not called if none does.
     void askAny(const QString& path, std::function<void(const KubeAnswer&)> take);
     void askNode();
     void askLease();
@@ -37,8 +37,8 @@ private:
     NodeId m_node;
     QString m_bootId;
     ByHandWatch m_watch;
-    NodeGlimpse m_seen; ///< of the present look
-    int m_open = 0;     ///< questions of the present look without an answer
+    NodeGlimpse m_seen; ///< results of the current poll
+    int m_open = 0;     ///< pending requests of the current poll
     bool m_bootIdShared = false;
     bool m_cancelled = false;
     std::stop_token m_stop;

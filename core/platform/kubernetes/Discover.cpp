@@ -11,11 +11,11 @@ namespace quorate::platform {
 namespace kubernetes {
 namespace {
 
-constexpr int kApiPort = 6443; ///< kubeadm's, k3s', RKE2's, Talos' and OpenShift's
-/// For a page of 500 nodes (some 2.5 MB). After this what the server remembers must do, which needs
-/// no etcd. Our own.
+constexpr int kApiPort = 6443; ///< default of kubeadm, k3s, RKE2, Talos and OpenShift
+/// Timeout for a page of 500 nodes (about 2.5 MB). After it we fall back to the server's cache,
+/// which needs no etcd. Our own choice.
 constexpr Millis kFirstPageMax{3000};
-/// An API server gives its etcd up after 11 s; until then it may be the line that is slow.
+/// An API server gives up on etcd after 11 s; until then the network may just be slow.
 constexpr Millis kRememberedMax{15'000};
 
 QUrl addressOf(const NodeObject& node, int port)
@@ -27,13 +27,13 @@ QUrl addressOf(const NodeObject& node, int port)
     return url;
 }
 
-/// What is asked before there is a platform; keeps its client until all is answered.
+/// Discovery state, used before a platform exists. Keeps the client alive until all requests end.
 struct Asking {
     std::shared_ptr<KubeClient> client;
     QUrl server;
     std::vector<NodePtr> nodes;
-    bool certain = false;    ///< nothing that is only remembered is wanted
-    bool remembered = false; ///< as this server has it, without etcd's consent
+    bool certain = false;    ///< do not fall back to the server's cache
+    bool remembered = false; ///< reading from the server's cache, without etcd quorum
     QStringList apiServers;
     int port = kApiPort;
     QString version;
@@ -67,7 +67,7 @@ Async<KubernetesCluster> askEndpoints(const AskingPtr& asking, std::stop_token s
     }
     return andThen(
         asking->client->send(std::move(request), stop), [asking, stop](const KubeAnswer& answer) {
-            // A user who may not read it gets along with the marks of the nodes.
+            // If the user may not read the Endpoints, we rely on the nodes' role marks.
             if (const auto object = parseJsonObject(answer.body); object && answer.isOk()) {
                 asking->apiServers = decodeEndpointAddresses(*object);
                 asking->port = decodeEndpointPort(*object);
@@ -76,7 +76,7 @@ Async<KubernetesCluster> askEndpoints(const AskingPtr& asking, std::stop_token s
         });
 }
 
-/// The list of nodes could not be read for want of etcd.
+/// Whether listing the nodes failed because etcd is unavailable.
 bool isWithoutEtcd(const Error& error)
 {
     return error.httpStatus > 0 && isWithoutEtcd(quorumReadOf(error.httpStatus, error.message));
@@ -120,8 +120,8 @@ Async<KubeListEnd> listNodes(const AskingPtr& asking, std::stop_token stop)
                      std::move(stop));
 }
 
-/// As etcd's majority has them, or else as the server remembers them: a cluster that is lost is to
-/// be shown as that.
+/// Lists the nodes with a quorum read, or else from the server's cache, so that a lost cluster can
+/// be shown as lost.
 Async<KubeListEnd> findNodes(const AskingPtr& asking, std::stop_token stop)
 {
     const Resolver<KubeListEnd> out;
@@ -242,7 +242,7 @@ Async<KubernetesCluster> discoverKubernetes(KubernetesOptions options, std::stop
     auto asking = std::make_shared<Asking>();
     asking->server = options.server;
     asking->certain = certain;
-    // The last answer lets go of it, and stands in its call then.
+    // deleteLater: the last reference is dropped inside one of the client's own callbacks.
     asking->client = std::shared_ptr<KubeClient>(
         new KubeClient(clientOptions(options, options.server.host(), options.server)),
         [](KubeClient* done) { done->deleteLater(); });

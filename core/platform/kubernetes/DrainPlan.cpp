@@ -9,7 +9,7 @@ namespace {
 /// "a/b, c/d and 3 more".
 QString someOf(const QStringList& names)
 {
-    constexpr qsizetype kShown = 5; // our own: what a person reads at a glance
+    constexpr qsizetype kShown = 5; // our own choice: readable at a glance
     if (names.size() <= kShown) {
         return names.join(QStringLiteral(", "));
     }
@@ -96,7 +96,7 @@ DrainPlan planDrain(const std::vector<PodObject>& pods, const act::Drain& drain)
 
 namespace {
 
-/// An eviction is made as an object of its own, which such a namespace takes no more of.
+/// An eviction creates an object, and a terminating namespace accepts no new objects.
 bool isNamespaceGoing(const KubeStatus& answer)
 {
     return answer.hasCause(QStringLiteral("NamespaceTerminating"))
@@ -119,7 +119,7 @@ EvictionOutcome outcomeOf(int status, const KubeStatus& answer)
     }
     switch (status) {
     case 404: return EvictionOutcome::Gone;
-    case 409: return EvictionOutcome::Gone; // the uid is another's: our pod is gone
+    case 409: return EvictionOutcome::Gone; // the uid differs, so our pod is gone
     case 429:
         // Since 1.18 the cause says that a budget blocks; before, the message does.
         return answer.hasCause(QStringLiteral("DisruptionBudget"))

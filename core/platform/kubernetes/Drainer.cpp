@@ -22,13 +22,13 @@ QString budgetsPath(const QString& version)
                                  : QStringLiteral("/apis/policy/v1/poddisruptionbudgets");
 }
 
-/// Pods are ended by the kubelet of their node.
+/// Pods are terminated by their node's kubelet.
 QString silentKubelet()
 {
     return QStringLiteral("the cluster has not heard from its kubelet, which has to end the pods");
 }
 
-/// No use in going on: it will not be allowed later either.
+/// Whether the error is permanent, so that retrying is pointless.
 bool isFinal(const Error& error)
 {
     switch (error.kind) {
@@ -139,7 +139,7 @@ void Drainer::onNode(const DrainPlan& plan, const Result<QJsonObject>& object)
     judge(plan);
 }
 
-/// One failed look is no failed drain.
+/// One failed poll does not fail the drain.
 void Drainer::onTrouble(const Error& error)
 {
     if (m_callersStop.stop_requested()) {
@@ -186,7 +186,7 @@ void Drainer::evict(const DrainPlan& plan)
         if (waits) {
             continue;
         }
-        // Until the answer is there it is not asked for again, and waits for what it waited for.
+        // Do not repeat the eviction while it is pending; keep the pod's previous wait reason.
         Waiting& asked = m_waiting[pod.meta.uid];
         asked.pod = pod;
         asked.notBefore = now + kBlockedPause;
@@ -209,7 +209,7 @@ void Drainer::evict(const DrainPlan& plan)
 void Drainer::onBudgets(const Result<QJsonArray>& items)
 {
     if (!items) {
-        return; // then the API server's own words must do
+        return; // fall back to the API server's message
     }
     m_budgets.clear();
     for (const QJsonValue value : *items) {
@@ -228,7 +228,7 @@ void Drainer::onEvicted(const PodObject& pod, Result<KubeAnswer> answer)
         if (isFinal(answer.error())) {
             failCordoned(answer.error().withContext(pod.fullName()));
         }
-        return; // asked for again after the pause
+        return; // retried after the pause
     }
     const KubeStatus said = statusFrom(*answer);
     const EvictionOutcome outcome = outcomeOf(answer->status, said);
@@ -287,7 +287,7 @@ void Drainer::report(const DrainPlan& plan)
     }
     constexpr qsizetype kParts = 6; // what fits a status line
     m_status.message = parts.mid(0, kParts).join(QStringLiteral("; "));
-    constexpr qsizetype kReasons = 3; // what a person reads at a glance
+    constexpr qsizetype kReasons = 3; // readable at a glance
     m_status.heldUpBy = reasons.mid(0, kReasons).join(QStringLiteral("; "));
 }
 

@@ -32,8 +32,8 @@ void takeMembers(EtcdAnswers& answers, const QJsonObject& object)
     }
 }
 
-/// With TLS 1.3 a server refuses a client's certificate only after the handshake. We then hear its
-/// alert, or only that it hung up, when our question was on its way already.
+/// With TLS 1.3 a server rejects a client certificate only after the handshake. We then get its
+/// alert, or just a closed connection if our request was already in flight.
 Error explained(const Error& error)
 {
     const bool refused = error.code == QLatin1String("client-certificate-refused");
@@ -50,10 +50,10 @@ Error explained(const Error& error)
     return out;
 }
 
-/// What a promotion was answered with; false: the state of the member does not allow it yet.
+/// Decodes the response to a promotion; false if the member's state does not allow it yet.
 Result<bool> decodePromotion(const net::HttpResponse& answer)
 {
-    constexpr int kFailedPrecondition = 9; // of gRPC
+    constexpr int kFailedPrecondition = 9; // gRPC status code
     if (answer.status == 200) {
         return true;
     }
@@ -67,7 +67,7 @@ Result<bool> decodePromotion(const net::HttpResponse& answer)
                 QStringLiteral("Look at the members of etcd, and try again"));
 }
 
-/// Of several errors the one that a person can mend.
+/// Prefers the error that the user can fix.
 bool saysMore(const Error& later, const std::optional<Error>& before)
 {
     return !before || (later.kind == ErrorKind::Tls && before->kind != ErrorKind::Tls);
@@ -99,7 +99,7 @@ Async<EtcdAnswers> EtcdClient::ask(Millis limit, std::stop_token stop)
     auto round = std::make_shared<Round>();
     round->limit = limit;
     round->stop = std::move(stop);
-    round->open = 1; // until all have been sent
+    round->open = 1; // held until all requests are sent
     auto future = round->out.future();
     send(round, QStringLiteral("/health"), &takeHealth);
     send(round, QStringLiteral("/v3/maintenance/status"), &takeStatus);
@@ -145,7 +145,7 @@ void EtcdClient::send(const RoundPtr& round, const QString& path, Take take)
     }
     request.limits.connect = round->limit;
     request.limits.total = round->limit;
-    request.anyStatus = true; // an ill etcd answers 503 with its reason
+    request.anyStatus = true; // an unhealthy etcd returns 503 with the reason
     ++round->open;
     deliver(m_client.send(std::move(request), round->stop), this,
             [round, take](const Result<net::HttpResponse>& answer) {

@@ -7,30 +7,29 @@
 
 namespace quorate::platform::kubernetes {
 
-/// What one member of etcd said of itself in one round; what it did not say is not there.
+/// What one etcd member reported in one round; unanswered parts are nullopt.
 struct EtcdAnswers {
     std::optional<HealthCheck> health;
     std::optional<EtcdStatus> status;
     std::optional<std::vector<EtcdMember>> members;
-    std::optional<Error>
-        trouble; ///< why it could not be asked; set only when it said nothing at all
+    std::optional<Error> trouble; ///< why the requests failed; set only if none was answered
 };
 
-/// The etcd of one node, over the JSON gateway of its clients' door (`/v3/…`, HTTP/1.1) and its
-/// `/health`.
+/// Talks to one node's etcd through the JSON gateway on its client port (`/v3/…`, HTTP/1.1) and
+/// through `/health`.
 class EtcdClient final : public QObject {
     Q_OBJECT
 public:
     EtcdClient(const EtcdAccess& access, const QString& host, std::shared_ptr<const Clock> clock,
                QObject* parent = nullptr);
 
-    /// Never fails: trouble is one of the answers. At the latest after `limit`.
+    /// Never fails: errors go into `EtcdAnswers::trouble`. Completes within `limit`.
     [[nodiscard]] Async<EtcdAnswers> ask(Millis limit, std::stop_token stop);
-    /// Takes a member out of etcd, by its id. Not this one's own: it would answer no more.
+    /// Removes an etcd member by id. Do not pass this member's own id: it would stop responding.
     [[nodiscard]] Async<bool> removeMember(const QString& id, Millis limit, std::stop_token stop);
-    /// Lets a learner vote; false: it has not caught up yet.
+    /// Promotes a learner to voter; returns false if it has not caught up yet.
     [[nodiscard]] Async<bool> promoteMember(const QString& id, Millis limit, std::stop_token stop);
-    /// What is under way answers Cancelled now.
+    /// Pending requests fail with Cancelled immediately.
     void shutDown() { m_client.shutDown(); }
 
 private:

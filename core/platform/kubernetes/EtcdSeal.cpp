@@ -9,8 +9,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr char kFormat[] =
-    "quorate-etcd/1"; ///< first line; the three follow in base64, a line each
+constexpr char kFormat[] = "quorate-etcd/1"; ///< line 1; then each PEM on its own line, in base64
 
 [[nodiscard]] Result<SecretPtr> readPem(const QString& path, const QString& what)
 {
@@ -70,7 +69,7 @@ Secret sealEtcd(const EtcdPems& pems)
     for (const SecretPtr* part : parts) {
         room += (*part)->reveal().size() * 4 / 3 + 8;
     }
-    out.reserve(room); // it must not move: that would leave a copy of the key behind
+    out.reserve(room); // a reallocation would leave a copy of the key behind
     out.append(kFormat);
     for (const SecretPtr* part : parts) {
         QByteArray encoded = (*part)->reveal().toBase64();

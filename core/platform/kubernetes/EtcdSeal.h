@@ -5,8 +5,8 @@
 
 namespace quorate::platform::kubernetes {
 
-/// What an operator gives for etcd: a client certificate, its key, and the authority of etcd's
-/// servers. PEM.
+/// What an operator provides for etcd, as PEM: a client certificate, its key, and the authority of
+/// etcd's servers.
 struct EtcdPems {
     SecretPtr certificate;
     SecretPtr key;
@@ -17,13 +17,13 @@ struct EtcdPems {
 /// "etcd-file" names the file.
 [[nodiscard]] Result<EtcdPems> readEtcdPems(const QString& certificate, const QString& key,
                                             const QString& authority);
-/// The certificate and the key fit each other, and there is an authority. Errors of
-/// readClientIdentity; "bad-etcd-authority".
+/// Checks that certificate and key match and that there is an authority. Errors: those of
+/// readClientIdentity, and "bad-etcd-authority".
 [[nodiscard]] Result<EtcdAccess> etcdAccess(const EtcdPems& pems);
 
-/// All three as one text, for the keychain.
+/// Packs all three into one secret for the keychain.
 [[nodiscard]] Secret sealEtcd(const EtcdPems& pems);
-/// The inverse, checked as by etcdAccess; Validation "bad-etcd-seal".
+/// The inverse of sealEtcd, with the checks of etcdAccess. Validation error "bad-etcd-seal".
 [[nodiscard]] Result<EtcdAccess> openEtcd(const Secret& sealed);
 
 } // namespace quorate::platform::kubernetes

@@ -17,8 +17,8 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr int kErrorTextMax = 600; // of a plug-in's complaint: what a dialog shows
-constexpr int kMaskFrom = 4; // shorter values are words such as "aws", and masking hides nothing
+constexpr int kErrorTextMax = 600; // how much of a plug-in's error output a dialog shows
+constexpr int kMaskFrom = 4;       // shorter values are words such as "aws", not worth masking
 
 void addPart(QCryptographicHash& hash, const QString& part)
 {
@@ -161,7 +161,7 @@ QByteArray execInfo(const ExecSpec& spec, const ExecCluster& cluster)
 Result<ExecResult> readExecCredential(const QByteArray& output, const QString& apiVersion)
 {
     const auto object = parseJsonObject(output);
-    if (!object) { // the parser's own words could quote nothing, but say where
+    if (!object) { // the parser's error could only give a position, not quote the text
         return fail(answerError(QStringLiteral("it is not one JSON object")));
     }
     const QString kind = object->value(QStringLiteral("kind")).toString();
@@ -209,8 +209,8 @@ QString maskedText(const QByteArray& text, const std::vector<SecretPtr>& secrets
     }
     QString out = QString::fromUtf8(bytes);
     wipeBytes(bytes);
-    // A JWT (or the beginning of one), then anything called a secret, then any long run of letters
-    // and digits: a path or a sentence has none of 40.
+    // Masks a JWT (or its beginning), then any value labelled as a secret, then any run of 40 or
+    // more letters and digits, which paths and sentences do not contain.
     static const QRegularExpression token(QStringLiteral("eyJ[A-Za-z0-9_-]{8,}[A-Za-z0-9_.-]*"));
     static const QRegularExpression named(
         QStringLiteral("((?:token|password|passwd|secret|authorization|bearer|api[_-]?key)"

@@ -10,8 +10,8 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-/// One run of a plug-in. Owns itself until the process has ended, so that nothing of it is left
-/// over; answers as soon as there is an answer.
+/// One run of a plug-in. Owns itself until the process exits, so that nothing is left behind.
+/// Resolves as soon as the result is known.
 class ExecRun final : public QObject {
 public:
     ExecRun(const ExecSpec& spec, const ExecCommand& command, ExecLimits limits)
@@ -44,7 +44,7 @@ public:
         auto future = m_out.future();
         m_onStop.emplace(std::move(stop), [this] {
             if (QThread::currentThread() == thread()) {
-                killGroup(m_process); // also where no event loop runs any more
+                killGroup(m_process); // works even if the event loop has stopped
             }
             QMetaObject::invokeMethod(
                 this, [this] { end(cancelledError()); }, Qt::QueuedConnection);
@@ -82,7 +82,7 @@ private:
 
     void onError(QProcess::ProcessError error)
     {
-        if (error == QProcess::FailedToStart) { // nothing else will be reported
+        if (error == QProcess::FailedToStart) { // no `finished` signal will follow
             resolve(fail(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-failed"),
                          QStringLiteral("The credential plug-in %1 cannot be started: %2")
                              .arg(m_command.program, m_process.errorString().left(200)),
@@ -119,7 +119,7 @@ private:
         return text.isEmpty() ? text : QStringLiteral(": ") + text;
     }
 
-    /// Answers with the error and kills; `finished` follows.
+    /// Kills the process and resolves with the error; `finished` follows.
     void end(Error error)
     {
         if (m_out.isResolved()) {

@@ -6,7 +6,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr double kExactMax = 9007199254740992.0; ///< 2^53: above, a double is no exact integer
+constexpr double kExactMax = 9007199254740992.0; ///< 2^53: larger integers are inexact as doubles
 
 QJsonValue valueOf(const QJsonObject& object, const char* key)
 {
@@ -17,7 +17,7 @@ QJsonValue valueOf(const QJsonObject& object, const char* key)
 
 QString TextPool::shared(const QString& text)
 {
-    constexpr std::size_t kKept = 4096; // texts; far more than kubelets of one release can say
+    constexpr std::size_t kKept = 4096; // strings; far more than kubelets of one release produce
     if (m_texts.size() >= kKept) {
         m_texts.clear();
     }

@@ -10,19 +10,18 @@
 #include <optional>
 #include <set>
 
-/// Reading Kubernetes objects: a field that is absent, null or of another type is one that was not
-/// said. API servers leave out what is empty, and add what we do not know; the few fields that we
-/// cannot do without are checked by whoever needs them. Texts are cut, so that no object of
-/// somebody's making fills the memory.
+/// Lenient readers for Kubernetes objects: a field that is absent, null or of the wrong type counts
+/// as unset. API servers omit empty fields and add unknown ones, so callers check the few fields
+/// they require. Strings are truncated so that a crafted object cannot exhaust memory.
 namespace quorate::platform::kubernetes {
 
 inline constexpr int kTextMax =
-    4096; ///< of one field; names are at most 253 (DNS), messages at most 32 KB
+    4096; ///< per field; names are at most 253 characters (DNS), messages 32 KB
 inline constexpr int kListMax = 10'000; ///< elements of one list inside one object
 
 [[nodiscard]] QString textOf(const QJsonObject& object, const char* key);
 [[nodiscard]] std::optional<qint64> integerOf(const QJsonObject& object, const char* key);
-/// Also numbers that are written as text, as etcd's gateway does with 64 bits.
+/// Also accepts numbers written as strings, which is how etcd's gateway writes 64-bit values.
 [[nodiscard]] std::optional<quint64> bigOf(const QJsonObject& object, const char* key);
 [[nodiscard]] bool truthOf(const QJsonObject& object, const char* key);
 [[nodiscard]] std::optional<TimePoint> timeOf(const QJsonObject& object, const char* key);
@@ -30,7 +29,7 @@ inline constexpr int kListMax = 10'000; ///< elements of one list inside one obj
 /// At most kListMax elements.
 [[nodiscard]] QJsonArray listOf(const QJsonObject& object, const char* key);
 
-/// One copy of each text that many objects repeat: reasons, messages, versions. Bounded.
+/// Interns strings that many objects repeat: reasons, messages, versions. Bounded in size.
 class TextPool {
 public:
     [[nodiscard]] QString shared(const QString& text);

@@ -4,7 +4,7 @@
 #include "core/base/Result.h"
 #include "core/platform/kubernetes/NodeObject.h"
 
-/// What API servers and etcd say of their own health. Pure.
+/// Health reports of API servers and etcd. Pure.
 namespace quorate::platform::kubernetes {
 
 struct HealthCheck {
@@ -20,14 +20,14 @@ struct HealthReport {
     std::vector<HealthCheck> checks;
     bool operator==(const HealthReport&) const = default;
 
-    /// What it says of etcd (checks "etcd" and "etcd-readiness"); nullopt when it says nothing.
+    /// The result of the checks "etcd" and "etcd-readiness"; nullopt if neither is listed.
     [[nodiscard]] std::optional<bool> etcd() const;
     [[nodiscard]] QStringList failed() const; ///< names of the checks that failed
-    /// Only start-up hooks fail: it is on its way up.
+    /// Only start-up hooks fail, so the server is still starting.
     [[nodiscard]] bool isStarting() const;
     [[nodiscard]] bool isShuttingDown() const;
 };
-/// `status` of the answer decides; the text gives the reasons. Total: any text is a report.
+/// The HTTP `status` decides; `body` gives the reasons. Never fails: any body yields a report.
 HealthReport readHealth(int status, const QByteArray& body);
 
 struct EtcdMember {
@@ -38,10 +38,11 @@ struct EtcdMember {
     bool isLearner = false;
     bool operator==(const EtcdMember&) const = default;
 };
-/// Answer of POST /v3/cluster/member/list. Protocol "bad-etcd-answer" when it lists nobody.
+/// Decodes the response to POST /v3/cluster/member/list. Protocol error "bad-etcd-answer" if it
+/// lists no members.
 [[nodiscard]] Result<std::vector<EtcdMember>> decodeMembers(const QJsonObject& object);
 
-/// Answer of POST /v3/maintenance/status.
+/// The response to POST /v3/maintenance/status.
 struct EtcdStatus {
     QString memberId;
     QString leaderId; ///< "0" or empty: it knows of no leader

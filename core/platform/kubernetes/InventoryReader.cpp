@@ -51,7 +51,7 @@ const std::array<std::pair<const char*, QString>, 5>& lists()
     return all;
 }
 
-/// Not being allowed to see one kind is no reason to show nothing; silence is.
+/// Tolerates forbidden kinds unless all are forbidden. Any other error fails the whole read.
 [[nodiscard]] Result<void> combine(const std::vector<Result<void>>& answers)
 {
     bool anything = false;
@@ -107,7 +107,7 @@ void InventoryBuilder::forget(const QString& kind)
     }
 }
 
-/// A workload looks only at the pods that have the rarest label of its selector.
+/// For each workload, checks only the pods that have the rarest label of its selector.
 void InventoryBuilder::matchPods()
 {
     std::vector<std::vector<const Pod*>> having(std::size_t(m_numbers.size()) + 1);

@@ -9,16 +9,16 @@
 
 namespace quorate::platform::kubernetes {
 
-constexpr int kEventsMax = 500; ///< our own bound: the latest; etcd keeps events for an hour
+constexpr int kEventsMax = 500; ///< our own limit; the newest are kept (etcd keeps an hour)
 
-/// Makes an inventory of objects that come one by one, in any order, and keeps of each only what is
-/// shown. Pods belong to the workloads of their namespace whose selector they match. Pure.
+/// Builds an inventory from objects that arrive one by one, in any order, keeping only the fields
+/// that are shown. A pod belongs to the workloads in its namespace whose selector it matches. Pure.
 class InventoryBuilder {
 public:
-    /// `kind`: that of a workload, "pod" or "event". What cannot be decoded is left out: one odd
-    /// object must not hide all others.
+    /// `kind`: a workload kind, "pod" or "event". Objects that cannot be decoded are skipped, so
+    /// that one bad object does not hide the others.
     void add(const QString& kind, const QJsonObject& object);
-    void forget(const QString& kind); ///< its list begins anew
+    void forget(const QString& kind); ///< call when the listing of this kind restarts
     [[nodiscard]] Inventory finish(TimePoint now) &&;
 
 private:
@@ -39,8 +39,8 @@ private:
     std::vector<ClusterEvent> m_events;
 };
 
-/// Lists workloads, pods and events. What the user may not list is left out, unless nothing is
-/// left: then its error.
+/// Lists workloads, pods and events. Skips kinds that the user may not list, but fails if all of
+/// them are forbidden.
 [[nodiscard]] Async<Inventory>
 readInventory(Servers& servers, const std::shared_ptr<const Clock>& clock, std::stop_token stop);
 

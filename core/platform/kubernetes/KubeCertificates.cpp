@@ -21,7 +21,7 @@ CertificateSite siteOf(const QString& host, int port, const char* role, bool isP
     return site;
 }
 
-/// Kubelets and etcd are mostly behind a firewall, and have authorities of their own.
+/// Kubelets and etcd are usually behind a firewall and have their own authorities.
 CertificateSite innerSite(const QString& host, int port, const char* role)
 {
     CertificateSite site = siteOf(host, port, role, false);
@@ -161,7 +161,7 @@ Async<std::vector<CertificateSite>> KubeCertificates::certificateSites(std::stop
 {
     using Sites = std::vector<CertificateSite>;
     const auto sites = std::make_shared<Sites>(controlPlane(m_servers.options()));
-    // Who may not list nodes or ingresses still sees the rest.
+    // A user who may not list nodes or ingresses still sees the rest.
     const Resolver<Sites> out;
     std::vector<Async<QJsonArray>> lists;
     lists.push_back(m_servers.list(QStringLiteral("/api/v1/nodes"), {}, stop));
@@ -193,7 +193,7 @@ Async<std::vector<CertificateSite>> KubeCertificates::certificateSites(std::stop
 Async<std::vector<CertificatePair>> KubeCertificates::certificatePairs(std::stop_token stop)
 {
     using Pairs = std::vector<CertificatePair>;
-    // Their metadata alone: whoever reads a secret reads its key.
+    // Metadata only: reading a whole secret would also fetch its private key.
     const auto listed = m_servers.askAny(
         [stop](KubeClient& client) {
             KubeRequest request;
@@ -261,7 +261,7 @@ Async<KubeAnswer> KubeCertificates::patch(const CertificateExchange& exchange, b
     quorate::detail::onAnswer<KubeAnswer>(
         m_servers.change(request, std::move(stop)),
         [out, body = request.body](Result<KubeAnswer> answer) mutable {
-            wipeBytes(body); // the last who holds it
+            wipeBytes(body); // this is the last reference
             out.resolve(std::move(answer));
         });
     return out.future();
@@ -300,7 +300,7 @@ Async<QStringList> KubeCertificates::rehearseExchange(CertificateExchange exchan
 Async<bool> KubeCertificates::exchange(CertificateExchange exchange, IdempotencyKey key,
                                        std::stop_token stop)
 {
-    Q_UNUSED(key) // the version sees to it that it is done once
+    Q_UNUSED(key) // the resourceVersion ensures that it is applied only once
     return andThen(patch(exchange, false, std::move(stop)), [](KubeAnswer answer) -> Result<bool> {
         return secretFrom(std::move(answer)).map([](const TlsSecret&) { return true; });
     });

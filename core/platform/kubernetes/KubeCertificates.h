@@ -6,8 +6,8 @@
 
 namespace quorate::platform::kubernetes {
 
-/// The certificates of a Kubernetes cluster: of its control plane and kubelets, our own, and the
-/// TLS secrets, which can be exchanged.
+/// The certificates of a Kubernetes cluster: those of the control plane and kubelets, our client
+/// certificate, and the TLS secrets, which can be replaced.
 class KubeCertificates final : public QObject, public Certificates {
     Q_OBJECT
 public:
@@ -31,11 +31,11 @@ private:
     Servers& m_servers;
 };
 
-/// Ingresses by the TLS secret that they use ("shop/web-tls"): who, for which hosts, and where.
+/// The ingresses that use one TLS secret ("shop/web-tls"), with their hosts and addresses.
 struct IngressUse {
     QStringList usedBy{};
     QStringList hosts{};
-    std::map<QString, QString> addresses{}; ///< host → where the ingress says that it is served
+    std::map<QString, QString> addresses{}; ///< host → the address that the ingress reports
 };
 [[nodiscard]] std::map<QString, IngressUse> ingressUses(const QJsonArray& ingresses);
 

@@ -44,7 +44,7 @@ KubeRequest makeRequest(const QByteArray& method, QString path, const QJsonObjec
 
 } // namespace
 
-/// Connections that show one certificate: either those of requests, or those of a few streams.
+/// Connections that use one client certificate, either for requests or for a few streams.
 struct KubeClient::Lane {
     std::unique_ptr<net::HttpClient> http;
     int identityGeneration = 0;
@@ -52,16 +52,16 @@ struct KubeClient::Lane {
     int streams = 0;
 };
 
-/// One request with its second tries.
+/// One request, including its retries.
 struct KubeClient::Attempt {
     KubeRequest request;
     bool isStream = false;
     bool renewed = false;
     int busy = 0;
-    std::optional<KubeAnswer> busyAnswer; ///< while it is asked again
-    Millis total{0};                      ///< the caller's own limit, for all tries together
-    std::optional<TimePoint> startedAt;   ///< when it could be sent: signing in is no part of it
-    TimePoint awakeSince; ///< when it was wanted: what is wanted is not sent after a gap
+    std::optional<KubeAnswer> busyAnswer; ///< kept during a retry
+    Millis total{0};                      ///< the caller's timeout for all attempts together
+    std::optional<TimePoint> startedAt;   ///< when it was ready to send; excludes signing in
+    TimePoint awakeSince;                 ///< value at request time; nothing is sent after a gap
     std::stop_token stop;
     Resolver<KubeAnswer> out;
     std::optional<std::stop_callback<std::function<void()>>> onStop; ///< during a pause
@@ -87,7 +87,7 @@ KubeClient::~KubeClient() { shutDown(); }
 void KubeClient::shutDown()
 {
     m_closed = true;
-    const auto lanes = std::exchange(m_lanes, {}); // a continuation may come back to us
+    const auto lanes = std::exchange(m_lanes, {}); // a continuation may re-enter this client
     for (const auto& lane : lanes) {
         lane->http->shutDown();
     }
@@ -111,7 +111,7 @@ Async<KubeAnswer> KubeClient::stream(KubeRequest request, std::stop_token stop)
 
 Async<KubeAnswer> KubeClient::sendOn(bool isStream, KubeRequest request, std::stop_token stop)
 {
-    for (const auto& lane : m_lanes) { // a watch hears nothing of it by itself
+    for (const auto& lane : m_lanes) { // a watch does not notice a gap by itself
         lane->http->noticeGap();
     }
     auto attempt = std::make_shared<Attempt>();
@@ -139,7 +139,7 @@ void KubeClient::authorize(const AttemptPtr& attempt)
             } else if (self->m_options.clock->awakeSince() != attempt->awakeSince) {
                 attempt->out.resolve(fail(net::stoodStillError()));
             } else if (!credential) {
-                attempt->out.resolve(fail(credential.error())); // which says nothing of the server
+                attempt->out.resolve(fail(credential.error())); // says nothing about the server
             } else {
                 self->transmit(attempt, *credential);
             }
@@ -175,7 +175,7 @@ void KubeClient::answered(const AttemptPtr& attempt, const KubeCredential& used,
 {
     if (!result) {
         if (attempt->busyAnswer && result.error().kind == ErrorKind::Timeout) {
-            attempt->out.resolve(*std::move(attempt->busyAnswer)); // it is busy, and not silent
+            attempt->out.resolve(*std::move(attempt->busyAnswer)); // busy, not unreachable
             return;
         }
         attempt->out.resolve(fail(result.error().withContext(m_options.label)));
@@ -195,8 +195,7 @@ void KubeClient::answered(const AttemptPtr& attempt, const KubeCredential& used,
         && attempt->busy + 1 < m_options.busyAttemptsMax) {
         ++attempt->busy;
         const Millis pause = pauseOf(*attempt, answer.retryAfter());
-        // Who gave a limit of its own hears of it within that limit: a busy server is no silent
-        // one.
+        // If the caller set a timeout, return within it: a busy server must not look unreachable.
         auto& limits = attempt->request.limits;
         attempt->total = limits && attempt->busy == 1 ? limits->total : attempt->total;
         const Millis left = attempt->total - (m_options.clock->now() - *attempt->startedAt) - pause;
@@ -234,7 +233,7 @@ std::shared_ptr<KubeClient::Lane> KubeClient::laneFor(const KubeCredential& cred
 {
     m_shown = credential.identity.chain.isEmpty() ? QSslCertificate()
                                                   : credential.identity.chain.constFirst();
-    // What is under way on an older certificate goes on; its continuation holds the lane.
+    // Requests in flight with an older certificate continue; their callbacks keep the lane alive.
     std::erase_if(m_retired, [](const auto& old) { return old.expired(); });
     std::erase_if(m_lanes, [&](const auto& lane) {
         const bool isOld = lane->identityGeneration != credential.identityGeneration;

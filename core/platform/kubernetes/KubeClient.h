@@ -22,38 +22,37 @@ struct KubeRequest {
     QByteArray body;
     QByteArray contentType = "application/json";
     QByteArray accept = "application/json";
-    qint64 expectedBytes = 0;              ///< of the answer: see net::HttpRequest
-    bool newConnection = false;            ///< none that is kept: it may lead nowhere any more
-    std::optional<net::HttpLimits> limits; ///< none: those of the client
+    qint64 expectedBytes = 0;              ///< expected response size; see net::HttpRequest
+    bool newConnection = false;            ///< do not reuse a pooled connection, which may be dead
+    std::optional<net::HttpLimits> limits; ///< nullopt: the client's limits
     net::HttpSink sink;
-    std::function<void(int status)> onHead; ///< when the head of the answer is there
+    std::function<void(int status)> onHead; ///< called when the response headers arrive
 };
 
-/// An answer of any status.
+/// A response with any status.
 struct KubeAnswer {
     int status = 0;
     QByteArray body;
     QString endpoint;
     net::HttpHeaders headers;
     [[nodiscard]] bool isOk() const { return status / 100 == 2; }
-    [[nodiscard]] Millis retryAfter() const; ///< the header's, at most an hour; 0: none
+    [[nodiscard]] Millis retryAfter() const; ///< from Retry-After, at most an hour; 0: none
 };
 
 struct KubeListOptions {
     QString labelSelector;
     QString fieldSelector;
-    QString
-        resourceVersion; ///< empty: as etcd's majority has it; "0": whatever this server remembers
-    int pageSize = 500;  ///< client-go's; 0: all in one answer
+    QString resourceVersion; ///< empty: a quorum read; "0": from this server's cache
+    int pageSize = 500;      ///< client-go's default; 0: no paging
     QByteArray accept = "application/json";
-    bool slim = false;                         ///< `withoutBulk` before it is parsed
-    qint64 pageBytesMax = 256LL * 1024 * 1024; ///< a page of 500 of the largest objects (1.5 MB in
-                                               ///< etcd) is three times that; real ones are a tenth
-    Millis pageLimit{60'000};                  ///< the API server's own limit of a request
+    bool slim = false;                         ///< apply `withoutBulk` before parsing
+    qint64 pageBytesMax = 256LL * 1024 * 1024; ///< 500 maximum-size objects (1.5 MB in etcd) would
+                                               ///< be three times this; real pages are a tenth
+    Millis pageLimit{60'000};                  ///< the API server's own request timeout
     int itemsMax = 200'000;                    ///< the largest supported cluster has 150,000 pods
 };
 
-/// Called for each page in order, on the thread of the client; an error ends the list with it.
+/// Called for each page in order, on the client's thread. Returning an error fails the listing.
 using KubePage = std::function<Result<void>(const QJsonObject& page)>;
 
 struct KubeListEnd {
@@ -61,22 +60,23 @@ struct KubeListEnd {
     int items = 0;
 };
 
-/// One API server, one identity. Lives on one thread, never blocks. Errors carry `label` as
-/// context; statuses become errors by `kubeError`. A 401 asks the credentials for others and tries
-/// once more; a safe request that is answered 429 or 503 with Retry-After is repeated a few times.
+/// A client for one API server and one identity. Lives on one thread and never blocks. Errors carry
+/// `label` as context; `kubeError` converts statuses to errors. After a 401 it refreshes the
+/// credentials and retries once. A safe request that gets 429 or 503 with Retry-After is retried a
+/// few times.
 class KubeClient final : public QObject {
     Q_OBJECT
 public:
     struct Options {
-        QString label; ///< of errors: the node's name
+        QString label; ///< context for errors: the node's name
         QUrl server;
         net::TrustPolicy trust;
         QString tlsServerName;
-        QUrl proxy; ///< http or socks5; empty: the system's choice
+        QUrl proxy; ///< http or socks5; empty: the system's proxy settings
         std::shared_ptr<KubeCredentials> credentials;
         std::shared_ptr<const Clock> clock;
         net::HttpLimits limits;
-        int busyAttemptsMax = 5; ///< of a safe request that is answered 429 or 503
+        int busyAttemptsMax = 5; ///< for a safe request that gets 429 or 503
         Millis busyPauseMax{10'000};
     };
     explicit KubeClient(Options options, QObject* parent = nullptr);
@@ -84,7 +84,7 @@ public:
 
     [[nodiscard]] const Options& options() const { return m_options; }
 
-    /// Any status is an answer, so that a refused eviction or a failing readyz can be read.
+    /// Succeeds with any status, so the caller can read a refused eviction or a failing readyz.
     [[nodiscard]] Async<KubeAnswer> send(KubeRequest request, std::stop_token stop);
     /// 2xx with a JSON object, or an error.
     [[nodiscard]] Async<QJsonObject> sendJson(KubeRequest request, std::stop_token stop);
@@ -98,10 +98,10 @@ public:
                                            std::stop_token stop);
     [[nodiscard]] Async<QJsonObject> remove(QString path, QJsonObject deleteOptions,
                                             std::stop_token stop);
-    /// A stream of its own connection (there are six for everything else); for KubeWatch.
+    /// For KubeWatch: streams on a dedicated connection (all other requests share six).
     [[nodiscard]] Async<KubeAnswer> stream(KubeRequest request, std::stop_token stop);
 
-    /// The Error of an answer that is not 2xx.
+    /// Converts a non-2xx response to an Error.
     [[nodiscard]] Error explained(const KubeAnswer& answer) const;
 
     void shutDown();
@@ -125,23 +125,23 @@ private:
     Options m_options;
     std::vector<std::shared_ptr<Lane>> m_lanes;
     std::vector<std::weak_ptr<Lane>> m_retired;
-    QSslCertificate m_shown; ///< our certificate of the latest credential
+    QSslCertificate m_shown; ///< the client certificate of the latest credential
     bool m_closed = false;
 };
 
 /// "/api/v1/namespaces/a/pods/b" from its parts, each percent-encoded.
 QString kubePath(std::initializer_list<QString> parts);
-/// The Leases by which kubelets show that they live, one a node.
+/// The Leases that kubelets renew as heartbeats, one per node.
 QString kubeletLeasesPath();
 /// The Endpoints object that names the API servers' addresses.
 QString apiEndpointsPath();
-/// resourceVersion=0: whatever the server remembers, without the consent of etcd's majority.
+/// resourceVersion=0: read from the server's cache, which needs no etcd quorum.
 QUrlQuery anyVersion();
-/// http and socks5 addresses as Qt's proxy; Validation "proxy-unsupported" for the others.
+/// Converts an http or socks5 URL. Validation error "proxy-unsupported" for other schemes.
 [[nodiscard]] Result<QNetworkProxy> proxyFrom(const QUrl& url);
 
-/// Goes through all pages. When the continue token has expired (410) the error is
-/// "list-expired": begin anew, what was handed out is not one consistent list.
+/// Reads all pages. Fails with "list-expired" if the continue token has expired (410). The caller
+/// must then start over, because the pages delivered so far are not a consistent list.
 [[nodiscard]] Async<KubeListEnd> listPages(KubeClient& client, QString path,
                                            KubeListOptions options, KubePage page,
                                            std::stop_token stop);

@@ -11,7 +11,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr Millis kLookPause{1000}; // between two looks at whether a file has changed
+constexpr Millis kLookPause{1000}; // minimum interval between checks for changed files
 constexpr int kCommandShown = 300; // characters of a plug-in's command
 
 QByteArray stampOf(const QString& path)
@@ -84,7 +84,7 @@ Async<KubeCredential> KubeCredentials::current(std::stop_token stop)
     }
     const bool failedLately =
         m_execFailure && m_options.clock->now() < m_execFailedAt + kRefusalPause;
-    if (isExecUsable()) { // the next one is made beside what the present one still opens
+    if (isExecUsable()) { // renew in the background while the current credential is valid
         if (!m_renewing && !failedLately) {
             renew();
         }
@@ -119,7 +119,7 @@ bool KubeCredentials::refuse(const KubeCredential& refused)
         m_execReady = false;
         return true;
     }
-    m_lookedAt.reset(); // whatever the files' times say
+    m_lookedAt.reset(); // force a re-read regardless of the files' times
     m_readAt.reset();
     return refreshFiles() && refused.generation != m_credential.generation;
 }
@@ -134,7 +134,7 @@ bool KubeCredentials::isExecUsable() const
     return m_execReady && m_expiresAt && m_options.clock->now() < *m_expiresAt;
 }
 
-/// Reads what stands in files: the first time, when one has changed, and each minute.
+/// Reads the credential files on first use, when one has changed, and every minute.
 Result<void> KubeCredentials::refreshFiles()
 {
     const KubeUser& user = m_options.user;
@@ -154,7 +154,7 @@ Result<void> KubeCredentials::refreshFiles()
         m_lookedAt.reset();
         return read;
     }
-    m_readAt = now; // what could be read before stays in use until the server refuses it
+    m_readAt = now; // if reading failed, the old values stay in use until the server rejects them
     m_stamp = stamp;
     m_credential.generation = std::max(m_credential.generation, 1);
     return {};
@@ -240,7 +240,7 @@ void KubeCredentials::askConsent(const ExecCommand& command)
             run(command);
             return;
         }
-        if (answer) { // a no is not asked again; a question that could not be put is
+        if (answer) { // remember a denial; ask again if the prompt itself failed
             m_denied.insert(command.key);
         }
         renewed(fail(answer ? refusedError(command) : answer.error()));
@@ -289,7 +289,7 @@ void KubeCredentials::renewed(Result<ExecResult> result)
     m_credential.bearer = result->token;
     ++m_credential.generation;
     m_expiresAt = result->expiresAt;
-    if (m_expiresAt) { // one that is over already (the clocks differ) is not run for each request
+    if (m_expiresAt) { // if already expired (clock skew), do not run the plug-in per request
         m_expiresAt =
             std::max(*m_expiresAt, m_options.clock->now() + kExpiryMargin + kRefusalPause);
     }

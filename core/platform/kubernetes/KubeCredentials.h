@@ -15,8 +15,8 @@ class QTimer;
 
 namespace quorate::platform::kubernetes {
 
-/// What one request carries. `generation` counts each change, `identityGeneration` those of the
-/// certificate, which need new connections.
+/// The credentials sent with one request. `generation` counts all changes; `identityGeneration`
+/// counts certificate changes, which need new connections.
 struct KubeCredential {
     SecretPtr bearer;
     SecretPtr basic; ///< "user:password", not yet encoded
@@ -26,25 +26,24 @@ struct KubeCredential {
     int identityGeneration = 0;
 };
 
-/// The credentials of one user, kept fresh: a token file is read again when it changes (at the
-/// latest each minute), a plug-in is run when its result is about to expire or was refused. All who
-/// ask meanwhile share one run. Shared by the clients of all API servers of a cluster; lives on
-/// their thread.
+/// Keeps one user's credentials fresh. A token file is re-read when it changes, and at least once a
+/// minute. A plug-in is run when its result is about to expire or was rejected; concurrent callers
+/// share one run. Shared by the clients of all API servers of a cluster; lives on their thread.
 class KubeCredentials final : public QObject {
     Q_OBJECT
 public:
     struct Options {
         KubeUser user;
         ExecCluster cluster;
-        std::set<QByteArray> approved; ///< keys of commands that may be run unasked
-        ExecConsent consent;           ///< null: what is not approved is refused
+        std::set<QByteArray> approved; ///< keys of commands that may run without asking
+        ExecConsent consent;           ///< null: unapproved commands are refused
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         ExecLimits limits;
         std::shared_ptr<const Clock> clock;
-        /// Told what is waited for, and how long at most, when a plug-in takes longer than this;
-        /// and nothing when that is over.
+        /// Called when a plug-in takes longer than `slowAfter`, with a text that names the plug-in
+        /// and its timeout. Called with an empty text when the wait is over.
         std::function<void(const QString& what)> onSlow;
-        Millis slowAfter{2000}; ///< issue 11: whatever we wait for is named then
+        Millis slowAfter{2000}; ///< issue 11: after this long, say what we are waiting for
     };
     explicit KubeCredentials(Options options, QObject* parent = nullptr);
     ~KubeCredentials() override;
@@ -52,14 +51,14 @@ public:
     /// Errors: Unauthorized "exec-plugin-refused" (no consent), "token-file-unreadable", and those
     /// of readClientIdentity and runExec.
     [[nodiscard]] Async<KubeCredential> current(std::stop_token stop);
-    /// Whoever asks now has to wait for a plug-in.
+    /// Whether a call to `current` would have to wait for a plug-in.
     [[nodiscard]] bool isSigningIn() const { return m_renewing && !isExecUsable(); }
-    /// The server did not accept it (401). True when `current` may now give another: worth one more
-    /// try. Refusal after refusal does not run the plug-in again and again, nor does failure after
-    /// failure: at most once in kRefusalPause.
+    /// Reports that the server rejected a credential (401). Returns true if `current` may now
+    /// return a different one, so a retry is worthwhile. Repeated rejections or failures run the
+    /// plug-in at most once per kRefusalPause.
     [[nodiscard]] bool refuse(const KubeCredential& refused);
 
-    static constexpr Millis kTokenFileAge{60'000}; ///< client-go's own; issue 3: "re-read"
+    static constexpr Millis kTokenFileAge{60'000}; ///< as in client-go; issue 3: "re-read"
     static constexpr Millis kExpiryMargin{30'000}; ///< renewed this long before it expires
     static constexpr Millis kRefusalPause{10'000};
 
@@ -73,7 +72,7 @@ private:
     [[nodiscard]] Result<void> readCertificate();
     void adoptIdentity(net::ClientIdentity identity);
     [[nodiscard]] bool isExecFresh() const;
-    [[nodiscard]] bool isExecUsable() const; ///< not for long any more, but now
+    [[nodiscard]] bool isExecUsable() const; ///< still valid, even if about to expire
     void renew();
     void askConsent(const ExecCommand& command);
     void run(const ExecCommand& command);
@@ -83,12 +82,12 @@ private:
     Options m_options;
     KubeCredential m_credential;
     bool m_usesExec = false;
-    std::optional<TimePoint> m_lookedAt; ///< at the files' sizes and times
-    std::optional<TimePoint> m_readAt;   ///< the files themselves
+    std::optional<TimePoint> m_lookedAt; ///< last check of the files' sizes and times
+    std::optional<TimePoint> m_readAt;   ///< last time the files were read
     QByteArray m_stamp;                  ///< their sizes and times when they were read
     bool m_execReady = false;
     bool m_renewing = false;
-    std::unique_ptr<QTimer> m_slow; ///< while a plug-in runs; has fired when that was told
+    std::unique_ptr<QTimer> m_slow; ///< set while a plug-in runs; inactive once `onSlow` was called
     std::optional<TimePoint> m_expiresAt;
     std::optional<TimePoint> m_refusedAt;
     std::optional<Error> m_execFailure;

@@ -33,7 +33,7 @@ KeyPtr readKey(const Secret& pem)
     return key;
 }
 
-/// What clients of Kubernetes take, and TLS has signatures for.
+/// Key types that Kubernetes clients accept and TLS can sign with.
 bool isForTls(const EVP_PKEY* key)
 {
     const int type = EVP_PKEY_get_base_id(key);

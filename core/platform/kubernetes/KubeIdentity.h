@@ -17,7 +17,7 @@ namespace quorate::platform::kubernetes {
 
 using SecretPtr = std::shared_ptr<const Secret>;
 
-/// Where something was written, for errors: "FILE:LINE:COLUMN".
+/// A position in a file, for errors: "FILE:LINE:COLUMN".
 struct Place {
     QString file;
     int line = 0;
@@ -27,14 +27,14 @@ struct Place {
 /// Validation error "FILE:LINE:COLUMN: WHAT" with its cure; code "bad-kubeconfig".
 Error kubeconfigError(const Place& place, const QString& what, const QString& cure);
 
-/// Bytes that stand in the kubeconfig itself, or in a file that it names (absolute by now). Data
-/// wins.
+/// Bytes embedded in the kubeconfig, or stored in a file that it names (`path` is absolute). `data`
+/// takes precedence.
 struct Material {
     SecretPtr data;
     QString path;
     Place place;
     [[nodiscard]] bool isEmpty() const { return !data && path.isEmpty(); }
-    /// The bytes; reads the file, at most KubeconfigLimits::kMaterialBytesMax of it.
+    /// Returns the bytes. Reads at most KubeconfigLimits::kMaterialBytesMax from the file.
     [[nodiscard]] Result<SecretPtr> bytes(const QString& what) const;
 };
 
@@ -50,7 +50,7 @@ struct ExecSpec {
     Place place;
 };
 
-/// What a plug-in is told of the cluster when it asks for it.
+/// The cluster information passed to a plug-in that asks for it.
 struct ExecCluster {
     QString server;
     QString tlsServerName;
@@ -68,21 +68,21 @@ struct Impersonation {
     std::vector<std::pair<QString, QStringList>> extra;
 };
 
-/// Who we are to the API server: at most one of the ways is used, in the order certificate and
-/// (token file, token, user and password, plug-in).
+/// Our identity for the API server: a certificate, and at most one other method. Their order of
+/// precedence is token file, token, user and password, plug-in.
 struct KubeUser {
     QString name;
     Place place;
     Material certificate;
     Material key;
     SecretPtr token;
-    QString tokenFile; ///< read again when it changes, at the latest each minute
+    QString tokenFile; ///< re-read when it changes, and at least once a minute
     QString userName;
     SecretPtr password;
     std::optional<ExecSpec> exec;
-    QString authProvider; ///< of an old form that clients have dropped; `resolve` refuses it
+    QString authProvider; ///< a legacy method that clients have dropped; `resolve` rejects it
     Impersonation impersonation;
-    QStringList notes; ///< of fields that were passed over
+    QStringList notes; ///< about ignored fields
 };
 
 /// Reads a certificate chain and its private key (PEM; RSA, EC or Ed25519; PKCS#1, PKCS#8 or SEC1)

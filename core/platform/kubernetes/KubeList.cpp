@@ -7,7 +7,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr qsizetype kPeekMax = 8192; ///< a token has some hundred bytes
+constexpr qsizetype kPeekMax = 8192; ///< a token is a few hundred bytes
 
 QString continueOf(const QJsonObject& page)
 {
@@ -28,8 +28,8 @@ QString continueOf(const QJsonObject& page)
     return object;
 }
 
-/// Goes from page to page; keeps itself alive through the answers that it waits for. While one page
-/// is read, the next one is on its way: one, so that a slow reader is not buried.
+/// Walks the pages of a list; its pending callbacks keep it alive. Prefetches only one page, so
+/// that a slow reader is not overwhelmed.
 class ListWalk final : public std::enable_shared_from_this<ListWalk> {
 public:
     ListWalk(KubeClient* client, QString path, KubeListOptions options, KubePage page,
@@ -52,8 +52,8 @@ public:
 
 private:
     struct Fetch {
-        QString token;     ///< it was asked with this one
-        QString following; ///< what its text says of the page after it; empty: nothing yet, or none
+        QString token;     ///< the continue token sent for this page
+        QString following; ///< the next page's token; empty: not known yet, or none
         Async<QJsonObject> page;
     };
     using FetchPtr = std::shared_ptr<Fetch>;
@@ -96,7 +96,7 @@ private:
         return made;
     }
 
-    /// The text of a page is there.
+    /// Called when a page's body has arrived.
     [[nodiscard]] Async<QJsonObject> read(const FetchPtr& of, KubeAnswer answer)
     {
         if (!m_client) {
@@ -104,7 +104,7 @@ private:
         }
         m_pageBytes =
             answer.body.size()
-            + answer.body.size() / 16; // pages are alike, and servers do not tell how long
+            + answer.body.size() / 16; // pages are similar in size; servers send no length
         of->following = answer.isOk() ? ListCursor::peek(answer.body) : QString();
         lookAhead();
         return parseAnswer(*m_client, std::move(answer), m_options.slim);
@@ -123,7 +123,7 @@ private:
         lookAhead();
     }
 
-    /// It may be there already: then it is taken at once.
+    /// If the page has already arrived, it is processed immediately.
     void awaitCurrent()
     {
         detail::onAnswer<QJsonObject>(
@@ -167,7 +167,7 @@ private:
 
     void end(Result<KubeListEnd> result)
     {
-        m_ahead.reset(); // its answer finds nobody
+        m_ahead.reset(); // its response is discarded
         m_out.resolve(std::move(result));
     }
 
@@ -177,9 +177,9 @@ private:
     KubePage m_page;
     std::stop_token m_stop;
     ListCursor m_cursor;
-    qint64 m_pageBytes = 0; ///< to be expected
+    qint64 m_pageBytes = 0; ///< expected page size
     FetchPtr m_current;     ///< the page that is read next
-    FetchPtr m_ahead;       ///< the one after it, when it has been asked for
+    FetchPtr m_ahead;       ///< the prefetched page after it, if any
     Resolver<KubeListEnd> m_out;
 };
 

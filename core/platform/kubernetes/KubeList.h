@@ -5,32 +5,32 @@
 
 namespace quorate::platform::kubernetes {
 
-/// Bodies above this are parsed on a thread of the pool, so that a window never waits for them: our
-/// measure is 16 ms a frame, and a processor of 2015 parses about 50 MB/s.
+/// Larger bodies are parsed on the thread pool so that the UI never blocks. Our budget is 16 ms per
+/// frame, and a 2015 processor parses about 50 MB/s.
 constexpr qsizetype kParseHereMax = 256 * 1024;
 
-/// The body of a 2xx answer as one JSON object, within kKubeJson, when `slim` without its bulk; the
-/// client's label becomes context of an error. Of another answer its error. Answers on the thread
-/// of the client.
+/// Parses the body of a 2xx response as one JSON object, limited by kKubeJson; `slim` applies
+/// `withoutBulk` first. Any other status becomes an error. Errors carry the client's label as
+/// context. Completes on the client's thread.
 [[nodiscard]] Async<QJsonObject> parseAnswer(KubeClient& client, KubeAnswer answer, bool slim);
 
-/// Where a list that comes in pages stands. Pure.
+/// The position in a paged list. Pure.
 class ListCursor {
 public:
     static constexpr int kPagesMax =
-        10'000; ///< our own; a page may be empty, and tokens may go round in a ring
+        10'000; ///< our own limit: pages may be empty and tokens may form a cycle
 
     explicit ListCursor(int itemsMax)
         : m_itemsMax(itemsMax)
     {}
 
-    /// Protocol "answer-too-large" for more objects or pages than that, or a page that leads to
+    /// Protocol error "answer-too-large" for too many objects or pages, or a page that points to
     /// itself.
     [[nodiscard]] Result<void> take(const QJsonObject& page);
-    /// The continue token of the next page; empty: that was the last.
+    /// The continue token of the next page; empty after the last page.
     [[nodiscard]] const QString& next() const { return m_next; }
-    /// The same of a page's text, without reading its items: API servers write it before them.
-    /// Empty when it is not there, or when that is not certain.
+    /// Extracts the continue token from a raw page without parsing the items, which API servers
+    /// write after it. Empty if the token is absent or cannot be found reliably.
     [[nodiscard]] static QString peek(const QByteArray& body);
     [[nodiscard]] const KubeListEnd& end() const { return m_end; }
 

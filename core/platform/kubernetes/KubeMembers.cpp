@@ -9,8 +9,8 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr Millis kEtcdAnswerMax{2200}; ///< as for a look at a node
-constexpr Millis kEtcdChangeMax{7000}; ///< etcd's own limit for a change (5 s), and the way
+constexpr Millis kEtcdAnswerMax{2200}; ///< same as for observing a node
+constexpr Millis kEtcdChangeMax{7000}; ///< etcd's own timeout for a change (5 s) plus latency
 
 struct EtcdView {
     std::vector<EtcdMember> members;
@@ -18,7 +18,7 @@ struct EtcdView {
     std::vector<std::pair<QString, std::size_t>> askedBy; ///< member id, index of its client
 };
 
-/// The list of a member that knows a leader; who else is well.
+/// Takes the member list from a member that knows a leader, and collects the healthy members.
 EtcdView viewFrom(const std::vector<Result<EtcdAnswers>>& answers)
 {
     EtcdView view;
@@ -59,7 +59,7 @@ Error noLeader()
                      QStringLiteral("Bring a majority of its members back first"));
 }
 
-const QString kPromotion = QStringLiteral("etcd-promotion/"); ///< then the node
+const QString kPromotion = QStringLiteral("etcd-promotion/"); ///< followed by the node id
 
 OperationStatus promotion(const NodeId& node, bool votes)
 {
@@ -162,7 +162,7 @@ std::vector<quorum::Candidate> candidatesFrom(const std::vector<EtcdMember>& mem
             out.push_back({.id = NodeId{name},
                            .name = name,
                            .address = host,
-                           .ready = !member.name.isEmpty(), // it gets its name when it starts
+                           .ready = !member.name.isEmpty(), // a member gets its name when it starts
                            .learns = true});
         }
     }
@@ -229,7 +229,8 @@ Async<OperationStatus> KubeMembers::promote(const NodeId& newcomer, std::stop_to
             if (wanted.votes) {
                 return ready<OperationStatus>(promotion(newcomer, true));
             }
-            // A learner answers no such question, and somebody else is well, or it was refused.
+            // A learner cannot serve this request. Another member is healthy, or we would have
+            // refused.
             const auto asked = std::ranges::find_if(view.askedBy, [&wanted](const auto& each) {
                 return each.first != wanted.memberId;
             });
@@ -250,14 +251,14 @@ Async<bool> KubeMembers::removeFromEtcd(const NodeId& node, const std::stop_toke
             return ready<bool>(fail(removal.refusal.value_or(cancelledError())));
         }
         if (removal.memberId.isEmpty()) {
-            return ready<bool>(true); // done before
+            return ready<bool>(true); // already removed
         }
         for (const auto& [member, at] : view.askedBy) {
             if (member != removal.memberId) {
                 return self->m_etcds[at]->removeMember(removal.memberId, kEtcdChangeMax, stop);
             }
         }
-        return ready<bool>(fail(cancelledError())); // a majority that stays has somebody to ask
+        return ready<bool>(fail(cancelledError())); // unreachable: a healthy majority remains
     });
 }
 
@@ -279,7 +280,7 @@ Async<OperationStatus> KubeMembers::removeMember(NodeId member, IdempotencyKey,
         }
         auto removed = self->m_servers.change(jsonRequest("DELETE", nodePath(member), {}), stop);
         return andThen(std::move(removed), [](const KubeAnswer& answer) -> Result<OperationStatus> {
-            if (!answer.isOk() && answer.status != 404) { // 404: done before
+            if (!answer.isOk() && answer.status != 404) { // 404: already deleted
                 return fail(kubeError(statusFrom(answer), answer.endpoint));
             }
             OperationStatus status;

@@ -9,21 +9,21 @@
 
 namespace quorate::platform::kubernetes {
 
-/// Which member of etcd belongs to a node that is to go, or why it may not. Pure.
+/// The etcd member of a node to be removed, or why the removal is refused. Pure.
 struct EtcdRemoval {
-    QString memberId{}; ///< empty without a refusal: etcd does not know the node any more
+    QString memberId{}; ///< empty without a refusal: the node is no longer an etcd member
     std::optional<Error> refusal{};
 };
-/// `healthy`: ids of the members that answer and are well. Refuses what would leave fewer of them
-/// than a majority of the voters that stay.
+/// `healthy`: ids of the members that respond and are healthy. Refuses the removal unless healthy
+/// members make up a majority of the remaining voters.
 [[nodiscard]] EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
                                             const std::set<QString>& healthy, const NodeId& node);
 
-/// Which learner may vote, or why it may not. Pure. Refuses while the newcomer, should it fail at
-/// once, would cost the majority.
+/// The learner to promote, or why the promotion is refused. Pure. It is refused if an immediate
+/// failure of the new voter would lose quorum.
 struct EtcdPromotion {
     QString memberId{};
-    bool votes = false; ///< nothing is left to do
+    bool votes = false; ///< already a voter; nothing to do
     std::optional<Error> refusal{};
 };
 [[nodiscard]] EtcdPromotion decideEtcdPromotion(const std::vector<EtcdMember>& members,
@@ -32,10 +32,10 @@ struct EtcdPromotion {
 /// Learners as nodes that could join: those that were added and never started are not ready.
 [[nodiscard]] std::vector<quorum::Candidate> candidatesFrom(const std::vector<EtcdMember>& members);
 
-/// Takes a control-plane node out of the cluster: its member of etcd first, then its Node object.
-/// In the other order etcd would go on counting a member that nobody sees. A new node is brought by
-/// the tool that made the cluster (kubeadm join --control-plane), and follows etcd as a learner; to
-/// join is to let it vote.
+/// Changes control-plane membership. Removal deletes the etcd member first, then the Node object;
+/// in the opposite order etcd would keep counting an invisible member. A new node is added by the
+/// tool that created the cluster (kubeadm join --control-plane) and starts as an etcd learner.
+/// Joining promotes it to voter.
 class KubeMembers final : public QObject, public Members {
     Q_OBJECT
 public:
@@ -43,12 +43,12 @@ public:
     [[nodiscard]] Async<std::vector<quorum::Candidate>> candidates(std::stop_token stop) override;
     [[nodiscard]] QString howToBringOne() const override;
     [[nodiscard]] QString joinRequests(const NodeId& newcomer) const override;
-    /// Answers with an operation: `promote` goes on with it.
+    /// Returns an operation, which `promote` continues.
     [[nodiscard]] Async<OperationStatus> join(NodeId newcomer, IdempotencyKey key,
                                               std::stop_token stop) override;
-    /// The node that an operation of `join` lets vote; nullopt: it is of something else.
+    /// The node that a `join` operation promotes; nullopt for other operations.
     [[nodiscard]] static std::optional<NodeId> promotedBy(const OperationId& operation);
-    /// Asks etcd once more: Running until the learner has caught up, then it votes.
+    /// Retries the promotion. The status is Running until the learner has caught up and votes.
     [[nodiscard]] Async<OperationStatus> promote(const NodeId& newcomer, std::stop_token stop);
     [[nodiscard]] QString removalRequests(const NodeId& member) const override;
     [[nodiscard]] Async<OperationStatus> removeMember(NodeId member, IdempotencyKey key,
@@ -58,7 +58,7 @@ private:
     [[nodiscard]] Async<bool> removeFromEtcd(const NodeId& node, const std::stop_token& stop);
 
     Servers& m_servers;
-    std::vector<EtcdClient*> m_etcds; ///< one a control-plane node; children
+    std::vector<EtcdClient*> m_etcds; ///< one per control-plane node; QObject children
 };
 
 } // namespace quorate::platform::kubernetes

@@ -10,7 +10,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr std::size_t kLogPodsMax = 10; ///< whose logs are read; a page of text from each
+constexpr std::size_t kLogPodsMax = 10; ///< pods whose logs are read; one page of text each
 constexpr int kLogLinesOfPod = 500;
 
 using Sets = std::vector<product::PropertySet>;
@@ -69,7 +69,7 @@ Async<PodLines> readPodLog(Servers& servers, const PodObject& pod, Millis last,
                    });
 }
 
-/// Of the pods that can tell; an error only when none can.
+/// Collects the logs that can be read; fails only if none can.
 Async<PodLines> readLogs(Servers& servers, const WorkloadObject& workload, const QJsonArray& items,
                          Millis last, const std::stop_token& stop)
 {
@@ -102,7 +102,7 @@ Async<PodLines> readLogs(Servers& servers, const WorkloadObject& workload, const
     return out.future();
 }
 
-/// `tryOnly`: the API server judges it as if it were meant, with its admission hooks, and keeps
+/// `tryOnly`: a dry run. The API server validates the change, including admission hooks, but stores
 /// nothing.
 Async<product::PropertySet> sendChange(Servers& servers, const product::ServiceId& service,
                                        const product::PropertySet& set,
@@ -135,7 +135,7 @@ Async<product::PropertySet> sendChange(Servers& servers, const product::ServiceI
     return andThen(
         servers.change(std::move(request), std::move(stop)),
         [read, title = set.title](const KubeAnswer& answer) -> Result<product::PropertySet> {
-            if (answer.status == 409) { // resourceVersion is another one by now
+            if (answer.status == 409) { // the resourceVersion has changed
                 return fail(ErrorKind::Conflict, QStringLiteral("changed-meanwhile"),
                             QStringLiteral("Somebody else has changed %1 meanwhile").arg(title),
                             QStringLiteral("Read it again and look at the change"));

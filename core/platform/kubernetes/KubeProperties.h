@@ -6,8 +6,8 @@
 
 namespace quorate::platform::kubernetes {
 
-/// Environment and ConfigMaps of workloads, changed with a precondition on what was read, and after
-/// the API server has tried the change; what their pods wrote.
+/// Workloads' environment variables, ConfigMaps and pod logs. A change follows a server-side dry
+/// run and is conditional on the version that was read.
 class KubeProperties final : public Properties {
 public:
     KubeProperties(Servers& servers, Acts& acts)
@@ -29,7 +29,7 @@ public:
     serviceLog(product::ServiceId service, Millis last, std::stop_token stop) override;
 
 private:
-    Servers& m_servers; ///< both as long as the platform, which owns this
+    Servers& m_servers; ///< both live as long as the platform, which owns this object
     Acts& m_acts;
 };
 

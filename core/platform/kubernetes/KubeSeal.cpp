@@ -10,12 +10,12 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr int kRoom = 64 * 1024; ///< of usual kubeconfigs some 10 KiB; one that grows leaves a copy
-constexpr auto kApproved = "quorate-approved-plugins"; // a field that other clients pass over
+constexpr int kRoom = 64 * 1024; ///< typical size is 10 KiB; a reallocation leaves a copy
+constexpr auto kApproved = "quorate-approved-plugins"; // a field that other clients ignore
 
 QString text(const char* latin1) { return QString::fromLatin1(latin1); }
 
-/// What of a user is no secret. Environment values of a plug-in may be one: they are added later.
+/// A user's non-secret fields. A plug-in's environment values may be secret and are added later.
 QJsonObject openPart(const KubeUser& user)
 {
     QJsonObject out;
@@ -69,7 +69,7 @@ QJsonObject clusterPart(const ResolvedContext& context)
     return out;
 }
 
-/// JSON whose secrets never were a QString: each copy of them can be wiped.
+/// Writes JSON without putting secrets into a QString, so that every copy can be wiped.
 class Writer {
 public:
     Writer() { m_out.reserve(kRoom); }
@@ -79,7 +79,7 @@ public:
     {
         m_out.append(QJsonDocument(value).toJson(QJsonDocument::Compact));
     }
-    /// The same without its closing brace.
+    /// Like `object`, without the closing brace.
     void openObject(const QJsonObject& value)
     {
         object(value);

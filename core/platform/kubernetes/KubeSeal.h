@@ -10,14 +10,14 @@ namespace quorate::platform::kubernetes {
 
 struct SealedContext {
     ResolvedContext context;
-    std::set<QByteArray> approved; ///< ExecCommand::key of the plug-ins that a person has let run
+    std::set<QByteArray> approved; ///< ExecCommand::key of the plug-ins that the user approved
 };
 
-/// One context as a kubeconfig of its own, in JSON: what the keychain keeps of a connected cluster.
-/// Certificate, key, token and password stand in it; a token file and a plug-in are still named,
-/// because what they give changes. Errors of Material::bytes.
+/// Writes one context as a standalone JSON kubeconfig, which the keychain stores for a connected
+/// cluster. Certificate, key, token and password are embedded. A token file or plug-in is only
+/// referenced, because its result changes. Errors: those of Material::bytes.
 [[nodiscard]] Result<Secret> sealContext(const SealedContext& sealed);
-/// The inverse. Errors as Kubeconfig::parse and Kubeconfig::resolve.
+/// The inverse of sealContext. Errors: those of Kubeconfig::parse and Kubeconfig::resolve.
 [[nodiscard]] Result<SealedContext> openSealed(const Secret& sealed);
 
 } // namespace quorate::platform::kubernetes

@@ -8,9 +8,9 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr int kMessageMax = 1000; // of a server's own words: a few lines for a person
+constexpr int kMessageMax = 1000; // length of a server message: a few lines for the user
 constexpr int kWordMax = 253;     // the longest name that Kubernetes allows
-constexpr int kCausesMax = 32;    // of an invalid object; nobody reads more
+constexpr int kCausesMax = 32;    // causes per invalid object; nobody reads more
 constexpr Seconds kStatusRetryMax{3600};
 
 /// One line of printable text, however hostile the server.
@@ -21,7 +21,7 @@ QString tamed(const QJsonValue& value, int most)
     return line;
 }
 
-/// "TooManyRequests" → "too-many-requests"; empty when it is not a word of letters.
+/// "TooManyRequests" → "too-many-requests"; empty unless it consists of ASCII letters.
 QString kebab(const QString& reason)
 {
     QString out;
@@ -55,7 +55,7 @@ ErrorKind kindOf(int code)
     return code >= 400 ? ErrorKind::Validation : ErrorKind::Protocol;
 }
 
-/// Rules (RBAC) say `User "ops" cannot …`. What else forbids, a webhook or a quota, names itself.
+/// RBAC denials say `User "ops" cannot …`. Other denials name their source: a webhook or a quota.
 bool isAboutRights(const QString& message)
 {
     return message.isEmpty() || message.contains(QLatin1String(" cannot "));
@@ -87,7 +87,7 @@ bool KubeStatus::hasCause(const QString& wanted) const
 
 bool KubeStatus::isExpired() const
 {
-    // 504 with this cause: the server's store was set back, for example by a restored backup.
+    // A 504 with this cause means the store was rolled back, for example by restoring a backup.
     return code == 410 || reason == QLatin1String("Expired") || reason == QLatin1String("Gone")
            || hasCause(QStringLiteral("ResourceVersionTooLarge"));
 }

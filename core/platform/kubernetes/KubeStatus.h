@@ -13,11 +13,11 @@ namespace quorate::platform::kubernetes {
 
 struct KubeAnswer;
 
-/// Bounds of one JSON answer of an API server: a page of 500 nodes has about 300,000 values; etcd
-/// itself refuses objects above 1.5 MB. Depth: custom resources nest deeper than ours.
+/// Limits for one JSON response from an API server. A page of 500 nodes has about 300,000 values;
+/// etcd itself rejects objects above 1.5 MB. Custom resources nest deeper than our own JSON.
 constexpr JsonLimits kKubeJson{256LL * 1024 * 1024, 96, 8'000'000};
 
-/// Why an API server said no: a "Status" object (meta/v1).
+/// Why an API server rejected a request: a "Status" object (meta/v1).
 struct KubeStatus {
     struct Cause {
         QString reason; ///< "DisruptionBudget", "FieldValueInvalid"
@@ -26,21 +26,21 @@ struct KubeStatus {
         bool operator==(const Cause&) const = default;
     };
     int code = 0;
-    QString reason; ///< "NotFound", "Expired", "TooManyRequests"; empty when it said none
+    QString reason; ///< "NotFound", "Expired", "TooManyRequests"; may be empty
     QString message;
-    QString kind; ///< of the object that it is about: "nodes"
+    QString kind; ///< kind of the affected object: "nodes"
     QString name;
     Millis retryAfter{0};
     std::vector<Cause> causes;
     bool operator==(const KubeStatus&) const = default;
 
     [[nodiscard]] bool hasCause(const QString& wanted) const;
-    /// The version to watch or list from is gone or was never there: begin anew with a list.
+    /// The requested resourceVersion has expired or never existed; the caller must list again.
     [[nodiscard]] bool isExpired() const;
 };
 
-/// Reads an answer that is not 2xx; texts are bounded and printable. What is not a Status still has
-/// its code.
+/// Reads a non-2xx response; strings are truncated and printable. `code` is set even if the body is
+/// not a Status.
 KubeStatus statusFrom(const KubeAnswer& answer);
 KubeStatus statusFrom(const QJsonObject& object, int code);
 /// The Error of a status. Codes are the reasons in kebab-case ("not-found", "expired",

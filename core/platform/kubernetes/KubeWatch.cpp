@@ -9,7 +9,7 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr qsizetype kDecodeHereMax = 16 * 1024; // more is decoded on a thread of the pool
+constexpr qsizetype kDecodeHereMax = 16 * 1024; // anything larger is decoded on the thread pool
 
 using Lines = std::vector<WatchLine>;
 
@@ -18,7 +18,7 @@ QJsonObject metadataOf(const QJsonObject& object)
     return object.value(QStringLiteral("metadata")).toObject();
 }
 
-/// No use in asking again soon: somebody must change something first.
+/// Retrying soon is pointless: somebody must fix something first.
 bool isLasting(const Error& error)
 {
     switch (error.kind) {
@@ -61,7 +61,7 @@ void KubeWatch::suspect(const Error& why)
     }
 }
 
-/// What is under way is over; its answers find another run and are dropped.
+/// Aborts pending requests. Late responses no longer match `m_run` and are dropped.
 void KubeWatch::breakOff()
 {
     ++m_run;
@@ -163,8 +163,7 @@ KubeRequest KubeWatch::watchRequest() const
     out.limits = m_client->options().limits;
     out.limits->total = Millis(0);
     out.limits->idle = m_options.silenceMax;
-    out.limits->bodyBytesMax =
-        std::numeric_limits<qint64>::max(); // lines have a bound of their own
+    out.limits->bodyBytesMax = std::numeric_limits<qint64>::max(); // lines have their own limit
     return out;
 }
 
@@ -235,7 +234,7 @@ void KubeWatch::decodePending()
 void KubeWatch::takeLines(int run, const Result<std::vector<WatchLine>>& lines)
 {
     if (run != m_run) {
-        decodePending(); // of the present run, which had to wait
+        decodePending(); // the current run's lines had to wait
         return;
     }
     const QPointer<KubeWatch> self(this);
@@ -263,7 +262,7 @@ void KubeWatch::takeLines(int run, const Result<std::vector<WatchLine>>& lines)
             note(KubeChange::Deleted, line.object, events);
         } else if (line.type == "ADDED" || line.type == "MODIFIED") {
             note(KubeChange::Modified, line.object, events);
-        } // a bookmark is only its version; other types may come with newer servers
+        } // a bookmark carries only a version; newer servers may send other types
     }
     publish(std::move(events));
     if (!self || run != m_run) {
@@ -313,8 +312,8 @@ void KubeWatch::watchEnded(const Result<KubeAnswer>& result)
         }
         return;
     }
-    // The server ended it in good order, as it does after a while. At once only when it said
-    // something, so that one which always ends at once is not asked without a pause.
+    // The server closed the watch normally, as it does periodically. Reconnect at once only if it
+    // sent something, to avoid a busy loop with a server that always closes immediately.
     if (m_heardLine) {
         openWatch();
     } else {
@@ -359,7 +358,7 @@ void KubeWatch::after(Millis pause, void (KubeWatch::*next)())
     });
 }
 
-/// Adds what has happened to the events, by what we know rather than by what the server calls it.
+/// Appends the change to `events`, classified by our own state rather than the server's event type.
 void KubeWatch::note(KubeChange change, const QJsonObject& object, QList<KubeEvent>& events)
 {
     const QJsonObject metadata = metadataOf(object);
@@ -378,7 +377,7 @@ void KubeWatch::note(KubeChange change, const QJsonObject& object, QList<KubeEve
         return;
     }
     const bool isOther = known != m_known.end() && known->uid != uid;
-    if (isOther) { // one of the same name has taken its place
+    if (isOther) { // replaced by a new object with the same name
         events.append({KubeChange::Deleted, key.first, key.second, known->uid, {}});
     }
     events.append({known == m_known.end() || isOther ? KubeChange::Added : KubeChange::Modified,

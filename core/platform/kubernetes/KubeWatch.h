@@ -12,7 +12,7 @@ namespace quorate::platform::kubernetes {
 
 enum class KubeChange { Added, Modified, Deleted };
 
-/// One change. A deletion that happened while we did not look has only its key.
+/// One change. A deletion that happened while we were not watching carries only the key.
 struct KubeEvent {
     KubeChange change = KubeChange::Added;
     QString nameSpace;
@@ -21,46 +21,46 @@ struct KubeEvent {
     QJsonObject object;
 };
 
-/// Keeps looking at one kind of object on one API server: list (in pages), then watch with
-/// bookmarks; after a cut or a silence it watches on from where it was, after 410 it lists anew and
-/// says only what differs. It never gives up: how long it has been blind is `staleSince`.
+/// Tracks one kind of object on one API server: lists (in pages), then watches with bookmarks.
+/// After a disconnect or an idle timeout it resumes where it left off. After a 410 it lists again
+/// and reports only the differences. It retries forever; `staleSince` tells when contact was lost.
 ///
-/// What a watch delivers may be late: an API server that has lost etcd's majority keeps it open and
-/// silent. Whether the server is well is asked elsewhere (readyz).
+/// Events may be late: an API server that has lost etcd quorum keeps the watch open but sends
+/// nothing. The server's health is checked elsewhere (readyz).
 class KubeWatch final : public QObject {
     Q_OBJECT
 public:
     struct Options {
         QString path; ///< of the collection: "/api/v1/nodes"
         KubeListOptions list;
-        Millis silenceMax{90'000};   ///< the server's bookmarks come each minute
+        Millis silenceMax{90'000};   ///< the server sends a bookmark every minute
         Millis watchAfter{0};        ///< pause after a list; no change is lost, it only comes later
         Millis serverLimit{300'000}; ///< how long we ask the server to keep one watch open
-        RetryPolicy retry{0, Millis(500), Millis(30'000)}; ///< pauses of client-go's reflector
+        RetryPolicy retry{0, Millis(500), Millis(30'000)}; ///< backoff as in client-go's reflector
         Scheduler scheduler = timerScheduler();
     };
     KubeWatch(std::shared_ptr<KubeClient> client, Options options, QObject* parent = nullptr);
     ~KubeWatch() override;
 
     void start();
-    /// Ends it; `start` begins anew with a list.
+    /// Stops watching; the next `start` lists again.
     void stop();
-    /// Somebody has seen that the server does not answer: stale at once, and connects anew.
+    /// Call when the server is unresponsive: marks the watch stale at once and reconnects.
     void suspect(const Error& why);
 
     [[nodiscard]] bool isSynced() const { return m_synced; }
-    /// The last moment at which we were in touch, when we are not any more.
+    /// The time of the last contact; nullopt unless contact is lost.
     [[nodiscard]] std::optional<TimePoint> staleSince() const { return m_staleSince; }
     [[nodiscard]] const QString& resourceVersion() const { return m_version; }
 
 Q_SIGNALS:
-    /// In the order of the server. During a list: what is new or differs, page by page.
+    /// Events in server order. During a list: new or changed objects, page by page.
     void changed(QList<quorate::platform::kubernetes::KubeEvent> events);
-    /// The list is complete; all that was not in it has been reported as deleted.
+    /// The list is complete; objects missing from it have been reported as deleted.
     void synced();
-    /// Blind since then, and why; repeated with each failed try.
+    /// Contact was lost at `since`. Emitted again after each failed attempt.
     void stale(quorate::Error error, quorate::TimePoint since);
-    /// In touch again.
+    /// Contact is restored.
     void fresh();
 
 private:
@@ -91,16 +91,16 @@ private:
 
     std::shared_ptr<KubeClient> m_client;
     Options m_options;
-    std::stop_source m_stop; ///< of the present connection
+    std::stop_source m_stop; ///< stops the current connection
     QHash<Key, Known> m_known;
-    WatchLines m_lines; ///< that are not decoded yet
+    WatchLines m_lines; ///< lines not yet decoded
     bool m_decoding = false;
-    std::optional<Result<KubeAnswer>> m_ended; ///< waits until all lines are taken
+    std::optional<Result<KubeAnswer>> m_ended; ///< held back until all lines are processed
     QString m_version;
     TimePoint m_heardAt;
     std::optional<TimePoint> m_staleSince;
-    int m_round = 0; ///< of lists; objects of older rounds are gone
-    int m_run = 0;   ///< of connections; what comes of older ones is dropped
+    int m_round = 0; ///< counts lists; objects last seen in an older round are gone
+    int m_run = 0;   ///< counts connections; data from older ones is dropped
     int m_failures = 0;
     bool m_heardLine = false;
     bool m_synced = false;

@@ -14,8 +14,8 @@ namespace {
 
 using procedure::yaml::Node;
 
-/// A JSON file may be indented with tabs, which YAML does not allow. One for one, so that places
-/// stay right.
+/// A JSON file may be indented with tabs, which YAML does not allow. Each tab becomes one space, so
+/// error positions stay correct.
 QByteArray withoutTabs(const QByteArray& text)
 {
     QByteArray out = text;
@@ -40,7 +40,7 @@ bool isJson(const QByteArray& text)
     return first != text.end() && *first == '{';
 }
 
-/// What nobody else holds is overwritten in place.
+/// Overwrites all unshared strings in place.
 void wipe(Node& node)
 {
     if (node.text.isDetached()) {
@@ -93,7 +93,7 @@ QString namesOf(const std::vector<Named>& list)
 
 Result<Kubeconfig> Kubeconfig::parse(const QByteArray& text, const QString& fileName)
 {
-    if (text.trimmed().isEmpty()) { // clients take it for a configuration without contexts
+    if (text.trimmed().isEmpty()) { // clients treat it as a configuration without contexts
         Kubeconfig out;
         out.m_fileNames = fileName;
         out.m_notes.append(QStringLiteral("%1 is empty").arg(fileName));

@@ -14,21 +14,20 @@
 
 namespace quorate::platform::kubernetes {
 
-/// What we accept of one kubeconfig file. Our own bounds: a file with 1,000 clusters, each with a
-/// chain of three certificates, is half as large.
+/// Our own limits for one kubeconfig file. A file with 1,000 clusters, each with a chain of three
+/// certificates, is half as large.
 struct KubeconfigLimits {
     static constexpr qint64 kBytesMax = 16LL * 1024 * 1024;
-    static constexpr qint64 kMaterialBytesMax =
-        1024 * 1024; ///< of a certificate, key or token file
+    static constexpr qint64 kMaterialBytesMax = 1024 * 1024; ///< per certificate, key or token file
     static constexpr int kDepthMax = 32;
     static constexpr int kValuesMax = 200'000;
-    static constexpr int kFilesMax = 64; ///< of a KUBECONFIG list
+    static constexpr int kFilesMax = 64; ///< in a KUBECONFIG list
 };
 
 struct KubeCluster {
     QString name;
     Place place;
-    QString server; ///< as written; `resolve` makes the address of it
+    QString server; ///< as written; `resolve` turns it into a URL
     Place serverPlace;
     Material authority;
     bool skipTlsVerify = false;
@@ -36,7 +35,7 @@ struct KubeCluster {
     QString proxy; ///< as written; may hold a password, so never shown
     Place proxyPlace;
     QJsonValue execConfig; ///< the extension client.authentication.k8s.io/exec, for plug-ins
-    QStringList notes;     ///< of fields that were passed over
+    QStringList notes;     ///< about ignored fields
 };
 
 struct KubeContext {
@@ -44,22 +43,22 @@ struct KubeContext {
     Place place;
     QString cluster;
     Place clusterPlace;
-    QString user; ///< may be empty: then nobody in particular
+    QString user; ///< empty: anonymous
     Place userPlace;
     QString nameSpace;
     QStringList notes; ///< as in KubeCluster
-    /// What clients take when it names none.
+    /// The context's namespace, or the default that clients use.
     [[nodiscard]] QString usedNamespace() const
     {
         return nameSpace.isEmpty() ? QStringLiteral("default") : nameSpace;
     }
 };
 
-/// Whom to believe at the other end.
+/// How the server's certificate is verified.
 struct KubeTrust {
-    QList<QSslCertificate> authorities; ///< empty: the system's
-    /// The file asks to verify nothing. We never do that: the caller shows the certificate, and
-    /// what a person accepts becomes a pin of the TrustPolicy.
+    QList<QSslCertificate> authorities; ///< empty: the system roots
+    /// The file asks to skip verification, which we never do. Instead the caller shows the
+    /// certificate; if the user accepts it, it becomes a pin in the TrustPolicy.
     bool pinNeeded = false;
 };
 
@@ -68,43 +67,42 @@ struct ResolvedContext {
     QString context;
     QString cluster;
     QString user;
-    QUrl server; ///< https, with the path that a proxy in front may want
+    QUrl server; ///< https, including any path that a reverse proxy needs
     KubeTrust trust;
     KubeUser identity;
     QString nameSpace; ///< "default" when the context names none
-    QUrl proxy;        ///< empty: the system's choice
+    QUrl proxy;        ///< empty: the system's proxy settings
     QString tlsServerName;
-    ExecCluster execCluster; ///< told to a plug-in that asks for it
+    ExecCluster execCluster; ///< passed to a plug-in that asks for it
     QStringList warnings;    ///< whole sentences
 };
 
 /// One or several kubeconfig files, read and merged as clients do. A plain value.
 class Kubeconfig {
 public:
-    /// Reads one file's text, YAML or JSON. Relative paths in it are taken from the folder of
+    /// Parses one file's text, YAML or JSON. Relative paths are resolved against the folder of
     /// `fileName`. Validation error "bad-kubeconfig", "FILE:LINE:COLUMN: …".
     [[nodiscard]] static Result<Kubeconfig> parse(const QByteArray& text, const QString& fileName);
     /// Reads one file, which must exist.
     [[nodiscard]] static Result<Kubeconfig> load(const QString& file);
-    /// Reads a list: files that do not exist are left out (a note says so), and of what two files
-    /// name alike the first wins, whole.
+    /// Reads several files. Missing files are skipped with a note. If two files define the same
+    /// name, the first entry wins; fields are not merged.
     [[nodiscard]] static Result<Kubeconfig> loadList(const QStringList& files);
-    /// What the environment says: the list in KUBECONFIG, or ~/.kube/config.
+    /// The files listed in KUBECONFIG, or else ~/.kube/config.
     static QStringList defaultFiles(const QProcessEnvironment& environment);
 
-    /// Adds what `later` has and this one has not.
+    /// Adds the entries of `later` that are missing here.
     void merge(const Kubeconfig& later);
 
     [[nodiscard]] const std::vector<KubeContext>& contexts() const { return m_contexts; }
     [[nodiscard]] const std::vector<KubeCluster>& clusters() const { return m_clusters; }
     [[nodiscard]] const std::vector<KubeUser>& users() const { return m_users; }
     [[nodiscard]] const QString& currentContext() const { return m_currentContext; }
-    /// What was passed over, whole sentences: unknown fields with their places, absent files.
+    /// What was ignored, in full sentences: unknown fields with their positions, missing files.
     [[nodiscard]] const QStringList& notes() const { return m_notes; }
 
-    /// Follows a context (empty: the current one) to its cluster and user, reads the files that
-    /// they name, and checks that the certificate and the key fit each other. The plug-in of an
-    /// exec user is not run.
+    /// Resolves a context (empty: the current one) to its cluster and user, reads the files they
+    /// name, and checks that certificate and key match. Does not run an exec plug-in.
     [[nodiscard]] Result<ResolvedContext> resolve(const QString& context = {}) const;
 
 private:

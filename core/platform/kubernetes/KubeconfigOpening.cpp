@@ -15,21 +15,21 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-constexpr qint64 kLookedAt = 64 * 1024; ///< of a file, to tell what it is
+constexpr qint64 kLookedAt = 64 * 1024; ///< bytes read to detect a file's type
 
 constexpr char kFile[] = "--kubeconfig";
 constexpr char kContext[] = "--context";
 constexpr char kAllowPlugin[] = "--allow-plugin";
 constexpr char kAcceptFile[] = "--accept-file";
 
-/// Of a client certificate of etcd, its key, and the authority of etcd's servers; PEM.
+/// Paths of PEM files: an etcd client certificate, its key, and the authority of etcd's servers.
 struct EtcdFiles {
     QString certificate;
     QString key;
     QString authority;
 };
 
-/// The same with the file that it is about.
+/// Adds the name of the affected file to the error.
 Error withFile(Error error, const EtcdFiles& files)
 {
     if (error.code == QLatin1String("client-key-mismatch")) {
@@ -54,7 +54,7 @@ Error withFile(Error error, const EtcdFiles& files)
                         : files);
 }
 
-/// The files that a person has to let be read; of kubeconfigs that are the user's own, none.
+/// The files that need the user's approval to be read; none for the user's own kubeconfigs.
 [[nodiscard]] Result<QStringList> filesToAskAbout(const Kubeconfig& kubeconfig,
                                                   const QString& context,
                                                   const std::set<QByteArray>& approved)
@@ -79,8 +79,8 @@ Error withFile(Error error, const EtcdFiles& files)
     return out;
 }
 
-/// Reads and checks them, and seals them for the keychain; null without files. Errors name the
-/// file.
+/// Reads and checks the files and seals them for the keychain; null if none is given. Errors name
+/// the file.
 [[nodiscard]] Result<std::shared_ptr<Secret>> readEtcdFiles(const EtcdFiles& files)
 {
     if (files.certificate.isEmpty() && files.key.isEmpty() && files.authority.isEmpty()) {
@@ -105,7 +105,7 @@ Error withFile(Error error, const EtcdFiles& files)
 std::optional<Result<std::vector<Entry>>> entriesOf(const QString& path)
 {
     QFile file(path);
-    // Which kubeconfig files begin with.
+    // Kubeconfig files begin with "apiVersion".
     if (!openPlainFile(file) || !file.read(kLookedAt).contains("apiVersion")) {
         return std::nullopt;
     }
@@ -163,7 +163,7 @@ Question aboutPlugin(const KubeconfigRequest& request)
                       QStringLiteral("If that is what it should do, repeat with --allow-plugin"))};
 }
 
-/// A switch on the command line allows whatever program there is; in a window it is the one shown.
+/// The command-line switch approves any plug-in; a window approves only the one it showed.
 [[nodiscard]] Result<KubeconfigRequest> readWith(const QStringList& files, const QString& context,
                                                  const Given& given)
 {

@@ -7,24 +7,24 @@
 
 namespace quorate::platform::kubernetes {
 
-/// What connecting with a context of a kubeconfig begins with.
+/// The input for connecting with a kubeconfig context.
 struct KubeconfigRequest {
     ClusterFile file{};
     QString user{};
-    std::shared_ptr<Secret> sealed{}; ///< KubeSeal.h
+    std::shared_ptr<Secret> sealed{}; ///< see KubeSeal.h
     QStringList warnings{};           ///< whole sentences, for the person who connects
-    /// A credential plug-in that has to be let run first, as a shell would show it; empty: none, or
-    /// one that `approved` holds already.
+    /// The command line of a credential plug-in that needs approval first. Empty if there is no
+    /// plug-in or it is already in `approved`.
     QString pluginCommand{};
     QByteArray pluginKey{};
-    /// Files beside the kubeconfig that it wants read, by a person's leave first; then nothing else
-    /// is set. The approval of each is its path.
+    /// Files next to the kubeconfig that may only be read with the user's approval. If there are
+    /// any, no other field is set. To approve a file, add its path to `approved`.
     QStringList localFiles{};
 };
-/// `files` empty: what the environment names (KUBECONFIG, ~/.kube/config). `context` empty: the
-/// current one. `approved`: keys of plug-ins that may be run, and paths of files that may be read:
-/// a kubeconfig that the environment does not name may come from anybody. One that names a file of
-/// another folder is refused: Precondition "file-elsewhere". Errors of Kubeconfig.
+/// Empty `files`: the defaults (KUBECONFIG, ~/.kube/config). Empty `context`: the current one.
+/// `approved`: keys of plug-ins that may run and paths of files that may be read. A kubeconfig
+/// other than the defaults is untrusted. If it names a file in another folder, it is rejected with
+/// Precondition error "file-elsewhere". Other errors: those of Kubeconfig.
 [[nodiscard]] Result<KubeconfigRequest> readKubeconfig(const QStringList& files,
                                                        const QString& context,
                                                        const std::set<QByteArray>& approved);

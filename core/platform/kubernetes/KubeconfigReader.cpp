@@ -14,7 +14,7 @@ namespace {
 using procedure::yaml::Kind;
 using procedure::yaml::Node;
 
-constexpr int kNotesMax = 100; // of unknown fields; a file with more is not read by a person
+constexpr int kNotesMax = 100; // notes about unknown fields; nobody reads more
 
 QString kindWord(Kind kind)
 {
@@ -27,7 +27,7 @@ QString kindWord(Kind kind)
     return {};
 }
 
-/// YAML 1.1, as Go's reader has it, knows these as truth values.
+/// The booleans of YAML 1.1, as Go's parser accepts them.
 std::optional<bool> truthOf(const Node& node)
 {
     const QString word = node.text.toLower();
@@ -345,7 +345,7 @@ void KubeconfigReader::readExec(const Node& value, KubeUser& user, const QString
     out.place = placeOf(*exec);
     out.apiVersion = text(*exec, QStringLiteral("apiVersion"), here);
     out.command = text(*exec, QStringLiteral("command"), here);
-    if (out.command.contains(QLatin1Char('/'))) { // else the search path finds it
+    if (out.command.contains(QLatin1Char('/'))) { // otherwise looked up on the search path
         out.command = absolute(out.command);
     }
     out.arguments = texts(*exec, QStringLiteral("args"), here);

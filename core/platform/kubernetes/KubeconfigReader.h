@@ -8,9 +8,9 @@
 
 namespace quorate::platform::kubernetes {
 
-/// Turns the tree of one file into a Kubeconfig; private to `Kubeconfig::parse`. Like clients it
-/// checks types and names here, and sense only for the context that is used (`resolve`): one bad
-/// user must not lock out all others. Remembers the first thing that was wrong.
+/// Turns one file's tree into a Kubeconfig; private to `Kubeconfig::parse`. Like other clients, it
+/// checks only types and names here. Values are validated only for the context in use (`resolve`),
+/// so that one bad user entry does not lock out the others. Keeps the first error.
 class KubeconfigReader {
 public:
     explicit KubeconfigReader(const QString& fileName);
@@ -43,7 +43,7 @@ private:
     SecretPtr secretData(const Node& map, const QString& key, const QString& path);
     Material material(const Node& map, const QString& fileKey, const QString& dataKey,
                       const QString& path);
-    /// Returns what it has noted.
+    /// Returns the notes that it added.
     QStringList noteUnknown(const Node& map, const QStringList& known, const QString& path);
 
     [[nodiscard]] Place placeOf(const Node& node) const;

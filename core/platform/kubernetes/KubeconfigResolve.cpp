@@ -48,8 +48,8 @@ Error placed(const Error& error, const Place& place, const QString& owner)
     return out;
 }
 
-/// The first field that goes into the head of a request and must not: a line break in it would
-/// begin a header of its own. Empty: none.
+/// Names the first field that would put control characters into a request header, where a line
+/// break would inject another header. Empty if there is none.
 QString spoiltByControls(const KubeUser& user)
 {
     const auto isSpoilt = [](const SecretPtr& secret) {
@@ -70,7 +70,7 @@ QString spoiltByControls(const KubeUser& user)
                                            : QString();
 }
 
-/// Walks the parts of one context; the first thing that is wrong ends it.
+/// Resolves the parts of one context; stops at the first error.
 class Resolution {
 public:
     Resolution(const KubeContext& context, const KubeCluster& cluster, const KubeUser& user)
@@ -83,7 +83,7 @@ public:
         m_out.nameSpace = context.usedNamespace();
         m_out.tlsServerName = cluster.tlsServerName;
         m_out.identity = user;
-        // A misspelt authority or certificate would be missed at the server only.
+        // Otherwise a misspelt authority or certificate field would only show up when connecting.
         m_out.warnings = context.notes + cluster.notes + user.notes;
     }
 

@@ -9,44 +9,42 @@
 
 namespace quorate::platform {
 
-/// Etcd's own clients' door, where the operator has a certificate for it (optional).
+/// Direct access to etcd's client port, if the operator has a certificate for it.
 struct EtcdAccess {
     net::ClientIdentity identity;
-    net::TrustPolicy trust; ///< etcd mostly has a CA of its own
+    net::TrustPolicy trust; ///< etcd usually has its own CA
     int port = 2379;
 };
 
-/// How one Kubernetes cluster is reached. `server` is the kubeconfig's: asked for the nodes, and by
-/// acts when no node's own server answers. With a path it is a gateway (Rancher's, for example):
-/// see `isGateway`. `nodes`: the control plane, each with the address of its own API server, as
-/// `discoverKubernetes` finds them.
+/// How to reach one Kubernetes cluster. `server` comes from the kubeconfig. It is used to discover
+/// the nodes, and for acts when no node's own server responds. If it has a path, it is a gateway
+/// such as Rancher's (see `isGateway`). `nodes`: the control-plane nodes with their own API
+/// addresses, as found by `discoverKubernetes`.
 struct KubernetesOptions : kubernetes::KubeClient::Options {
     std::vector<ClusterFileNode> nodes;
     QString leaseNamespace =
-        QStringLiteral("default"); ///< of the maintenance lease; the operator's choice
+        QStringLiteral("default"); ///< for the maintenance lease; set by the operator
     Seconds leaseTtl{180};         ///< docs/limits.md
-    Millis pause{1000};            ///< between two looks at work under way; our own choice
-    std::optional<Millis>
-        grace; ///< node-monitor-grace-period, where it is not the release's own default
+    Millis pause{1000};            ///< poll interval for work in progress; our own choice
+    std::optional<Millis> grace;   ///< node-monitor-grace-period, if not the release's default
     std::optional<EtcdAccess> etcd;
 };
 
-/// A cluster whose nodes run Kubernetes. Each control-plane node is asked through its own API
-/// server. Lives on the thread that makes it; when it goes, everything under way answers Cancelled,
-/// and a drain stops where it is.
+/// Creates the platform for a Kubernetes cluster. Each control-plane node is queried through its
+/// own API server. The platform lives on the creating thread. Destroying it fails pending calls
+/// with Cancelled and stops any drain where it is.
 [[nodiscard]] std::unique_ptr<Platform> makeKubernetesPlatform(KubernetesOptions options);
 
-/// What the kubeconfig's server says of the cluster, before it is connected.
+/// What the kubeconfig's server reports about a cluster that is not yet connected.
 struct KubernetesCluster {
-    std::vector<ClusterFileNode>
-        nodes; ///< the control plane; worker nodes are members that are not asked
+    std::vector<ClusterFileNode> nodes; ///< the control plane; workers are members but not queried
     QString version;
     kubernetes::Distribution distribution = kubernetes::Distribution::Other;
     int workers = 0;
     QStringList notes; ///< whole sentences: "The kubeconfig names a load balancer: …"
 };
-/// `options.nodes` is not looked at. Without etcd's majority the server may remember its nodes, as
-/// they were: `certain` takes that for no answer.
+/// Ignores `options.nodes`. Without etcd quorum the server may still have an old node list cached;
+/// `certain` fails instead of using it.
 [[nodiscard]] Async<KubernetesCluster>
 discoverKubernetes(KubernetesOptions options, std::stop_token stop, bool certain = false);
 

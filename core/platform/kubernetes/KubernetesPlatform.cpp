@@ -13,7 +13,7 @@ namespace quorate::platform {
 namespace kubernetes {
 namespace {
 
-/// The Platform over the Kubernetes API; the parts do the work, this joins them.
+/// Implements Platform on the Kubernetes API by delegating to its members.
 class KubernetesPlatform final : public Platform, public Workloads {
 public:
     explicit KubernetesPlatform(KubernetesOptions options)
@@ -28,7 +28,7 @@ public:
     {
         Capabilities able = m_access.capabilities();
         able.leaseNamespace = m_servers.options().leaseNamespace;
-        if (!isGateway(m_servers.options().server)) { // else its address is no node's own
+        if (!isGateway(m_servers.options().server)) { // a gateway's address is not a node's
             able.doors = {{.kind = NodeDoor::Kind::Shell}};
         }
         return able;

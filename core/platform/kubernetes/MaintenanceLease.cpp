@@ -111,7 +111,7 @@ QString MaintenanceLease::path(bool collection) const
     return collection ? base : base + QLatin1Char('/') + QLatin1String(kLeaseName);
 }
 
-/// An answer that is not 2xx, with the namespace: it is the operator's to choose.
+/// Converts a non-2xx response to an error that names the namespace, which the operator can change.
 Error MaintenanceLease::refused(const KubeAnswer& answer) const
 {
     const KubeStatus status = statusFrom(answer);
@@ -121,7 +121,7 @@ Error MaintenanceLease::refused(const KubeAnswer& answer) const
         error.endpoint = answer.endpoint;
         return error;
     }
-    if (answer.status == 404) { // what is asked for by name is "not there" before it comes to this
+    if (answer.status == 404) { // a 404 for reading the lease itself is handled earlier
         return makeError(
             ErrorKind::Precondition, QStringLiteral("lease-namespace-absent"),
             QStringLiteral("There is no namespace \"%1\" to keep the maintenance lease in")
@@ -178,7 +178,7 @@ Async<Lease> MaintenanceLease::write(const Found& found, const QString& note, st
             if (!self) {
                 return ready<Lease>(fail(cancelledError()));
             }
-            if (answer.status == 409) { // somebody was quicker: who is it?
+            if (answer.status == 409) { // we lost the race; find out who won
                 return andThen(self->look(stop), [self](const Found& winner) -> Result<Lease> {
                     if (self && winner.lease && !winner.lease->ours) {
                         return fail(heldError(*winner.lease, self->now()));
@@ -243,7 +243,7 @@ Async<bool> MaintenanceLease::release(QString owner, std::stop_token stop)
             return ready<bool>(fail(cancelledError()));
         }
         if (!found.lease || !found.lease->ours) {
-            return ready<bool>(false); // nothing of ours to give back
+            return ready<bool>(false); // we hold no lease to release
         }
         const QJsonObject body = releasedBody(found.object, self->m_servers.serverNow());
         return andThen(self->m_servers.change(jsonRequest("PUT", self->path(false), body), stop),

@@ -7,18 +7,18 @@ namespace quorate::platform::kubernetes {
 
 inline constexpr char kLeaseName[] = "quorate-maintenance";
 
-/// What a Lease object means to us; nullopt: nobody holds it (never taken, given back, or run out).
+/// Interprets a Lease object; nullopt if nobody holds it (never acquired, released or expired).
 std::optional<Lease> leaseFrom(const LeaseObject& object, const QString& owner,
                                TimePoint serverNow);
-/// The object that takes or renews it. `before`: what is there now; null for none.
+/// The request body that acquires or renews the lease. `before`: the current object; empty if none.
 QJsonObject leaseBody(const QString& nameSpace, const QJsonObject& before, const QString& owner,
                       const QString& note, TimePoint serverNow, Seconds ttl);
-/// The object that gives it back: an empty holder.
+/// The request body that releases the lease by clearing its holder.
 QJsonObject releasedBody(const QJsonObject& before, TimePoint serverNow);
 
-/// The right to coordinate, as a coordination.k8s.io/v1 Lease. Two who want it at the same time are
-/// told apart by the resourceVersion: the API server lets one write pass. What is written there has
-/// the API server's times.
+/// The right to coordinate, stored as a coordination.k8s.io/v1 Lease. The resourceVersion settles
+/// races: the API server accepts only one of two concurrent writes. Stored times use the API
+/// server's clock.
 class MaintenanceLease final : public QObject {
     Q_OBJECT
 public:

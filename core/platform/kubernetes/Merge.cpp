@@ -16,11 +16,11 @@ void warn(std::vector<Condition>& list, const char* id, const QString& text)
 
 QString because(const QString& text, const QString& reason)
 {
-    constexpr qsizetype kShown = 200; // of a message that somebody else wrote
+    constexpr qsizetype kShown = 200; // characters of an external message
     return reason.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, reason.left(kShown));
 }
 
-/// What a kubelet reports of its node, and what the cluster thinks of the kubelet.
+/// What a kubelet reports about its node, and the cluster's view of the kubelet.
 std::vector<Condition> conditionsOf(const NodeObject& node)
 {
     struct Trouble {
@@ -139,8 +139,8 @@ private:
         case QuorumRead::StoreDown: return std::nullopt;
         case QuorumRead::NotTold: break;
         }
-        // etcd's own word; then the check of the API server, which at least says yes only after
-        // such a read.
+        // Prefer etcd's own status. Then use the API server's check, which at least passes only
+        // after a quorum read.
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             return false;
         }
@@ -148,7 +148,8 @@ private:
         return checked.value_or(false) ? std::optional(true) : std::nullopt;
     }
 
-    /// The kubelet's last sign of life by our clock; the server's clock wrote it, or one like it.
+    /// The kubelet's last heartbeat, converted to our clock. Assumes that the clock that wrote it
+    /// is close to the server's.
     [[nodiscard]] std::optional<TimePoint> lastContact(const QString& node) const
     {
         const auto lease = m_answers.leases.find(node);
@@ -207,7 +208,7 @@ private:
         return out;
     }
 
-    /// One that never started has no name yet.
+    /// A member that has never started has no name yet.
     static QString nameOf(const EtcdMember& member)
     {
         const QString host = QUrl(member.peerUrls.value(0)).host();
@@ -216,8 +217,7 @@ private:
                    : QStringLiteral("etcd member ") + (host.isEmpty() ? member.id : host);
     }
 
-    /// Members of an etcd outside of the cluster's nodes vote too, though nobody here can look at
-    /// them.
+    /// Adds etcd members that run outside the cluster's nodes. They vote, but we cannot query them.
     void addForeignMembers(ClusterView& out) const
     {
         for (const EtcdMember& member : *m_answers.hints.members) {
@@ -266,7 +266,7 @@ private:
             const auto more = conditionsOf(*node);
             out.conditions.insert(out.conditions.end(), more.begin(), more.end());
         } else if (!m_answers.nodes) {
-            out.voter = true; // as the assessment has it, which counts whom it is told of then
+            out.voter = true; // matches the assessment, which then counts the nodes it is given
             out.conditions.push_back(
                 Condition{QStringLiteral("nodes-not-listed"), Severity::Info,
                           QStringLiteral("it cannot list the nodes: those that serve the API are "
@@ -285,7 +285,7 @@ private:
         return out;
     }
 
-    /// Of the trouble with etcd first, because that is what the vote hangs on.
+    /// Checks etcd problems first, because the node's vote depends on etcd.
     void judge(NodeSelf& out, const ClusterView& view) const
     {
         const auto& readyz = m_answers.readyz;
@@ -298,7 +298,7 @@ private:
             warn(out.conditions, "etcd-no-majority",
                  QStringLiteral("its etcd has no contact with a majority"));
         } else if (!judgeEtcd(out)) {
-            return; // it has said all
+            return; // judgeEtcd has set the state
         } else if (!view.majority && readyz && readyz->etcd() == std::optional(false)) {
             out.state = NodeState::NotReady;
             warn(out.conditions, "etcd-check", QStringLiteral("its check of etcd fails"));
@@ -318,16 +318,15 @@ private:
         }
     }
 
-    /// An API server that is given all members of etcd reads through another one when its own is
-    /// out: the majority is proved then, but not this member's vote. False: it has none, or nobody
-    /// knows.
+    /// An API server configured with all etcd members uses another one when its own is down. That
+    /// proves quorum, but not this member's vote. Returns false if the vote is lost or unknown.
     [[nodiscard]] bool judgeEtcd(NodeSelf& out) const
     {
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             out.state = NodeState::NotReady;
             warn(out.conditions, "etcd-no-leader", QStringLiteral("its own etcd knows no leader"));
         } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok && !isAlarmed()) {
-            out.state = NodeState::NotReady; // addEtcd says so
+            out.state = NodeState::NotReady; // addEtcd adds the condition
         } else if (m_answers.etcdTrouble && m_answers.anyEtcdAnswered
                    && (m_answers.etcdTrouble->kind == ErrorKind::Transport
                        || m_answers.etcdTrouble->kind == ErrorKind::Timeout)) {
@@ -341,8 +340,8 @@ private:
         return out.state == NodeState::Ready;
     }
 
-    /// All members call themselves unhealthy for the alarm of one (etcd, Maintenance: alarms), and
-    /// vote all the same. Since etcd 3.5 it is in the reason; before, only the status has it.
+    /// One member's alarm makes all members report unhealthy (etcd, Maintenance: alarms), but they
+    /// still vote. Since etcd 3.5 the alarm is in the health reason; before, only in the status.
     [[nodiscard]] bool isAlarmed() const
     {
         return m_answers.etcdHealth->text.startsWith(QLatin1String("ALARM"))
@@ -353,7 +352,7 @@ private:
     {
         QStringList failed = readyz.failed();
         if (view.majority == std::optional(true)) {
-            // Kept results lag behind; the read has just shown that etcd is well.
+            // Cached results lag behind; the quorum read has just shown that etcd is healthy.
             failed.removeAll(QStringLiteral("etcd"));
             failed.removeAll(QStringLiteral("etcd-readiness"));
             if (failed.isEmpty() && !readyz.failed().isEmpty()) {
@@ -375,8 +374,8 @@ private:
                 because(QStringLiteral("etcd calls itself unhealthy"), m_answers.etcdHealth->text));
         }
         if (m_answers.etcdTrouble) {
-            // Its API server says whether it works; what is wrong with our certificate only we can
-            // say.
+            // The API server reports whether etcd works, but only we can report a problem with our
+            // certificate.
             const bool ours = m_answers.etcdTrouble->kind == ErrorKind::Tls;
             out.conditions.push_back(Condition{
                 QStringLiteral("etcd-not-asked"), ours ? Severity::Warning : Severity::Info,
@@ -390,7 +389,7 @@ private:
             static_cast<qint64>(std::min<quint64>(m_answers.etcd->appliedIndex, quint64(1) << 62));
         for (const QString& alarm : m_answers.etcd->errors) {
             out.conditions.push_back(
-                Condition{QStringLiteral("etcd-alarm"), Severity::Error, // it takes no more writes
+                Condition{QStringLiteral("etcd-alarm"), Severity::Error, // etcd rejects writes
                           because(QStringLiteral("etcd raises an alarm"), alarm)});
         }
     }
@@ -414,7 +413,7 @@ NodeList nodeList(std::vector<NodeObject> nodes)
 
 QuorumRead quorumReadOf(int status, const QString& message)
 {
-    // What etcd's client puts into the message, as API servers pass it on with a 500, 503 or 504.
+    // Matches the etcd client's error texts, which API servers pass on with a 500, 503 or 504.
     const auto says = [&message](const char* text) {
         return message.contains(QLatin1String(text), Qt::CaseInsensitive);
     };

@@ -5,14 +5,14 @@
 
 namespace quorate::platform::kubernetes {
 
-/// A file of this computer that a kubeconfig wants read.
+/// A local file that a kubeconfig refers to.
 struct NamedFile {
     QString path;       ///< absolute
     QString kubeconfig; ///< the file that names it
 };
-/// What `resolve(context)` and the credentials after it would read to sign in: token, client
-/// certificate and key. Reads nothing. Not the authority: of that file only certificates are taken,
-/// and nothing is sent.
+/// The files that `resolve(context)` and the credentials would read to sign in: token, client
+/// certificate and key. Reads nothing itself. Omits the authority file, because only certificates
+/// are read from it and none of it is sent.
 std::vector<NamedFile> namedFiles(const Kubeconfig& kubeconfig, const QString& context);
 
 } // namespace quorate::platform::kubernetes

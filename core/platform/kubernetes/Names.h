@@ -9,7 +9,7 @@ namespace quorate::platform::kubernetes {
 /// names (63 octets is the bound of a label in RFC 1035 section 2.3.4).
 constexpr int kNamespaceMax = 63;
 
-/// Whether a namespace may be called so: an RFC 1123 label. Validation error "bad-namespace".
+/// Checks that `name` is a valid namespace: an RFC 1123 label. Validation error "bad-namespace".
 [[nodiscard]] Result<void> checkNamespaceName(const QString& name);
 
 } // namespace quorate::platform::kubernetes

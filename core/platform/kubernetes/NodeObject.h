@@ -8,13 +8,12 @@
 #include <memory>
 #include <vector>
 
-/// Objects that tell of nodes: Node (v1), Lease (coordination.k8s.io/v1), Endpoints (v1). Pure.
+/// Objects that describe nodes: Node (v1), Lease (coordination.k8s.io/v1), Endpoints (v1). Pure.
 namespace quorate::platform::kubernetes {
 
 struct NodeCondition {
     QString type;
-    std::optional<bool> status; ///< nullopt: "Unknown", which is what the cluster writes of a
-                                ///< kubelet that is silent
+    std::optional<bool> status; ///< nullopt: "Unknown", set when the kubelet stops reporting
     QString reason;
     QString message;
     std::optional<TimePoint> changedAt;
@@ -28,12 +27,11 @@ struct Taint {
     bool operator==(const Taint&) const = default;
 };
 
-/// What the cluster has of a node's kubelet: its condition "Ready", of which "Unknown" is written
-/// when it is silent.
+/// A kubelet's state, from the node's "Ready" condition. "Unknown" maps to Silent.
 enum class Kubelet { Unreported, Silent, NotReady, Ready };
 
-/// What we use of a Node. Of its labels and annotations only those by which distributions mark
-/// roles.
+/// The parts of a Node that we use. `marks` holds only the labels and annotations that
+/// distributions use to mark roles.
 struct NodeObject {
     Meta meta;
     std::map<QString, QString> marks;
@@ -54,15 +52,15 @@ struct NodeObject {
     [[nodiscard]] bool hasMark(const char* key) const;
     [[nodiscard]] bool hasAddress(const QString& host) const;
 };
-/// Protocol "bad-node" for an object without a name. `texts`: where the texts are kept that many
-/// nodes have in common.
+/// Protocol error "bad-node" for an object without a name. `texts` interns the strings that many
+/// nodes share.
 [[nodiscard]] Result<NodeObject> decodeNodeObject(const QJsonObject& object,
                                                   TextPool* texts = nullptr);
 
-/// Shared, since a list of thousands is made anew with each change of one.
+/// Shared, because a list of thousands of nodes is rebuilt whenever one changes.
 using NodePtr = std::shared_ptr<const NodeObject>;
 
-/// A kubelet's sign of life, or the lease that coordinates us.
+/// A kubelet's heartbeat, or our maintenance lease.
 struct LeaseObject {
     Meta meta;
     QString holder;
@@ -74,11 +72,11 @@ struct LeaseObject {
 };
 [[nodiscard]] Result<LeaseObject> decodeLeaseObject(const QJsonObject& object);
 
-/// The addresses of the Endpoints object "kubernetes" in namespace default: who serves the API.
+/// The API servers' addresses, from the Endpoints object "kubernetes" in namespace default.
 [[nodiscard]] QStringList decodeEndpointAddresses(const QJsonObject& object);
 
-/// "v1.29.4+k3s1", "v1.30.0-rc.1", "1.20.2": major.minor.patch, and the number at the end of what
-/// follows '+' as build.
+/// Parses "v1.29.4+k3s1", "v1.30.0-rc.1" or "1.20.2" as major.minor.patch. The trailing number of
+/// the part after '+' becomes the build.
 [[nodiscard]] std::optional<Version> kubeVersion(const QString& text);
 
 } // namespace quorate::platform::kubernetes

@@ -10,7 +10,7 @@ namespace {
 
 constexpr char kRolePrefix[] = "node-role.kubernetes.io/";
 constexpr char kControlPlane[] = "node-role.kubernetes.io/control-plane";
-constexpr char kMaster[] = "node-role.kubernetes.io/master"; ///< before 1.24; OpenShift to this day
+constexpr char kMaster[] = "node-role.kubernetes.io/master"; ///< before 1.24, and in OpenShift
 constexpr char kEtcd[] = "node-role.kubernetes.io/etcd";     ///< k3s and RKE2
 constexpr char kArbiter[] =
     "node-role.kubernetes.io/arbiter"; ///< OpenShift: a vote without a control plane
@@ -21,7 +21,7 @@ bool isMarkedControlPlane(const NodeObject& node)
            || node.mark("kubernetes.io/role") == QLatin1String("master");
 }
 
-/// k3s and RKE2 write a condition; its reason tells a learner from one that was removed.
+/// k3s and RKE2 set a condition whose reason distinguishes a learner from a removed member.
 EtcdRole rancherRole(const NodeObject& node)
 {
     const NodeCondition* voter = node.condition("EtcdIsVoter");

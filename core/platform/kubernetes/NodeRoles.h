@@ -6,8 +6,7 @@
 
 #include <set>
 
-/// Who holds a vote in etcd, who learns, who only works: read from the marks of each distribution.
-/// Pure.
+/// Tells etcd voters, learners and workers apart by each distribution's node marks. Pure.
 namespace quorate::platform::kubernetes {
 
 enum class Distribution { Kubeadm, K3s, Rke2, Talos, OpenShift, Other };
@@ -19,21 +18,20 @@ enum class EtcdRole { None, Learner, Voter };
 struct NodeRole {
     bool controlPlane = false; ///< it serves the API
     EtcdRole etcd = EtcdRole::None;
-    QStringList words; ///< for people: "control-plane", "etcd", or "worker" when there are none
+    QStringList words; ///< for display: "control-plane", "etcd", or "worker" if there are none
     bool operator==(const NodeRole&) const = default;
     [[nodiscard]] bool isWorker() const { return !controlPlane && etcd == EtcdRole::None; }
 };
 
-/// What helps to tell the roles, beside the Node itself.
+/// Information about roles from sources other than the Node itself.
 struct RoleHints {
-    QStringList
-        apiServers; ///< addresses of the Endpoints "kubernetes": for clusters that mark nothing
-    std::optional<std::vector<EtcdMember>> members; ///< etcd's own list: nothing beats it
+    QStringList apiServers; ///< from the Endpoints "kubernetes"; for clusters without role marks
+    std::optional<std::vector<EtcdMember>> members; ///< etcd's own list; takes precedence
 };
 
-/// The roles of all nodes, by name. When no mark and no list says who holds etcd (another
-/// datastore, an unknown distribution), the nodes that serve the API count as the voters, which is
-/// the careful choice.
+/// The roles of all nodes, by name. If neither marks nor a member list show where etcd runs
+/// (another datastore, an unknown distribution), we conservatively count the nodes that serve the
+/// API as voters.
 struct Roles {
     std::map<QString, NodeRole> byNode;
     bool votersAssumed = false;
@@ -41,11 +39,10 @@ struct Roles {
     [[nodiscard]] QStringList controlPlane() const;
 };
 Roles rolesOf(const std::vector<NodePtr>& nodes, const RoleHints& hints);
-/// Any of them is marked as control plane: then `RoleHints::apiServers` are not looked at.
+/// Whether any node is marked as control plane. If so, `RoleHints::apiServers` is ignored.
 bool isControlPlaneMarked(const std::vector<NodePtr>& nodes);
 
-/// The member of etcd that runs on this node: by name, by k3s' and RKE2's annotation, or by
-/// address.
+/// Finds this node's etcd member by name, by the k3s or RKE2 annotation, or by address.
 const EtcdMember* memberOf(const NodeObject& node, const std::vector<EtcdMember>& members);
 
 } // namespace quorate::platform::kubernetes

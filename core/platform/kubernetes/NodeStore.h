@@ -6,27 +6,26 @@
 
 namespace quorate::platform::kubernetes {
 
-/// The nodes as one API server sees them, kept current by a watch. The first list is asked of
-/// etcd's majority; where that gives none, of what the server remembers, so that a cluster that is
-/// lost can still be named.
+/// The nodes as one API server sees them, kept current by a watch. The first list is a quorum read.
+/// If that fails, the server's cache is used, so that a lost cluster's nodes can still be listed.
 class NodeStore final : public QObject {
     Q_OBJECT
 public:
     explicit NodeStore(std::shared_ptr<KubeClient> client, QObject* parent = nullptr);
 
     void start();
-    /// The server does not answer, or answers again: the watch connects anew at once.
+    /// Call when the server stops or resumes responding: the watch reconnects at once.
     void suspect(const Error& error);
-    /// Etcd has no majority: do not wait for its list.
+    /// Call when etcd has no quorum: lists from the server's cache instead of waiting.
     void takeRemembered();
     [[nodiscard]] bool isSynced() const { return m_synced; }
-    /// Not in touch for longer than a watch needs to connect anew: what is here may be old.
+    /// Contact has been lost for longer than a reconnect takes, so the nodes may be outdated.
     [[nodiscard]] bool isStale(TimePoint now) const;
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
     [[nodiscard]] NodeList nodes();
-    /// A newer form of one node, read beside the watch.
+    /// Stores a newer version of one node that was read outside the watch.
     void put(NodeObject node);
-    /// Ready when the first list is complete, at the latest after `limit`.
+    /// Resolves when the first list is complete, or after `limit`.
     [[nodiscard]] Async<bool> whenSynced(Millis limit);
 
 Q_SIGNALS:
@@ -39,7 +38,7 @@ private:
     std::shared_ptr<KubeClient> m_client;
     std::unique_ptr<KubeWatch> m_watch;
     std::map<QString, NodePtr> m_byName;
-    NodeList m_list; ///< null: to be made anew
+    NodeList m_list; ///< null: must be rebuilt
     std::optional<Error> m_error;
     TextPool m_texts;
     bool m_synced = false;

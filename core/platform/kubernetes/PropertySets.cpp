@@ -20,7 +20,7 @@ void addOnce(QStringList& names, const QString& name)
     }
 }
 
-/// ConfigMap values are whole files at times, which `textOf` would cut.
+/// ConfigMap values can be whole files, which `textOf` would truncate.
 QString wholeText(const QJsonValue& value) { return value.toString(); }
 
 } // namespace

@@ -6,26 +6,25 @@
 
 #include <QJsonObject>
 
-/// How a workload is set: the environment of its containers, and the ConfigMaps that it reads.
-/// Pure.
+/// A workload's settings: its containers' environment and the ConfigMaps that it reads. Pure.
 namespace quorate::platform::kubernetes {
 
-/// One set a container, of the values that the workload itself holds; references are left alone.
+/// One set per container, holding its literal values; references are skipped.
 [[nodiscard]] std::vector<product::PropertySet> environmentSets(const QJsonObject& workload);
-/// The ConfigMaps that its pods read, each once.
+/// The ConfigMaps that the workload's pods read, without duplicates.
 [[nodiscard]] QStringList configMapsOf(const QJsonObject& workload);
 [[nodiscard]] product::PropertySet configMapSet(const QJsonObject& configMap);
 
-/// What changes a set, for a strategic merge patch. It holds the version that was read, so that the
-/// API server refuses it when somebody was faster.
+/// The strategic merge patch that changes a set. It includes the version that was read, so the API
+/// server rejects it after a concurrent change.
 [[nodiscard]] QJsonObject patchOf(const product::PropertySet& set,
                                   const std::vector<product::PropertyChange>& changes);
 
-/// "2026-03-02T22:37:40.123456789Z text", as the API server writes with timestamps=true.
+/// Parses "2026-03-02T22:37:40.123456789Z text", the API server's format with timestamps=true.
 [[nodiscard]] std::vector<product::LogLine> logLinesOf(const QByteArray& text,
                                                        const QString& source);
 
-/// "environment web" and "configmap web-config": how sets are called.
+/// Prefixes of set ids, as in "environment web" and "configmap web-config".
 inline constexpr char kEnvironmentPrefix[] = "environment ";
 inline constexpr char kConfigMapPrefix[] = "configmap ";
 

@@ -13,9 +13,10 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-/// From the last of its users to the next: a person reads a question in between. Our own choice.
+/// How long credentials are kept for the next caller; the user may be reading a prompt in between.
+/// Our own choice.
 constexpr Millis kSignInKept{60'000};
-constexpr Millis kFetchMax{5000}; ///< docs/limits.md: to dial
+constexpr Millis kFetchMax{5000}; ///< connect timeout from docs/limits.md
 
 [[nodiscard]] Result<SealedContext> contextOf(const std::shared_ptr<const Secret>& sealed)
 {
@@ -30,9 +31,8 @@ constexpr Millis kFetchMax{5000}; ///< docs/limits.md: to dial
 /// What all clusters of this platform share.
 struct Shared {
     Surroundings around;
-    /// By the SHA-256 of the access data. Connecting, its first look and the cluster's service
-    /// follow each other: a program that signs in may want a person each time, so they share one
-    /// run.
+    /// Keyed by the SHA-256 of the access data. Connecting, the first observation and the cluster's
+    /// service follow each other. They share one plug-in run, because each run may prompt the user.
     std::map<QByteArray, std::weak_ptr<KubeCredentials>> signedIn{};
 };
 using SharedPtr = std::shared_ptr<Shared>;
@@ -71,7 +71,7 @@ KubernetesOptions optionsOf(const SharedPtr& shared, const SealedContext& sealed
     options.leaseNamespace =
         request.leaseNamespace.isEmpty() ? sealed.context.nameSpace : request.leaseNamespace;
     if (request.etcd) {
-        // What cannot be opened was told when it was read (ClusterServiceImpl::findEtcd).
+        // ClusterLink::findEtcd reports read errors. A secret that cannot be opened is ignored.
         if (auto etcd = openEtcd(*request.etcd)) {
             options.etcd = *std::move(etcd);
         }
@@ -83,12 +83,12 @@ std::unique_ptr<Platform> makePlatform(const SharedPtr& shared, const PlatformRe
 {
     const auto sealed = contextOf(request.password);
     if (!sealed) {
-        return nullptr; // every call answers that there is no password
+        return nullptr; // every call then reports a missing password
     }
     return makeKubernetesPlatform(optionsOf(shared, *sealed, request));
 }
 
-/// How the server is reached, as its kubeconfig says; nothing is signed in with.
+/// The route to the server according to its kubeconfig; uses no credentials.
 [[nodiscard]] Result<net::HttpRoute> routeOf(const ReachRequest& request)
 {
     net::HttpRoute route;
@@ -106,7 +106,7 @@ std::unique_ptr<Platform> makePlatform(const SharedPtr& shared, const PlatformRe
     });
 }
 
-/// Does anybody answer, and with a certificate that is trusted? Any status is an answer.
+/// Checks that the server responds and that its certificate is trusted. Any status counts.
 Async<bool> reachServer(const SharedPtr& shared, const ReachRequest& request)
 {
     const auto route = routeOf(request);
@@ -132,7 +132,7 @@ Async<bool> reachServer(const SharedPtr& shared, const ReachRequest& request)
     return out.future();
 }
 
-/// Asks the one server that a kubeconfig names who its control plane is.
+/// Discovers the control plane through the server named in the kubeconfig.
 Async<ClusterFile> lookUp(const SharedPtr& shared, const PlatformRequest& request)
 {
     const auto sealed = contextOf(request.password);

@@ -17,7 +17,7 @@ Error unknownNode(const NodeId& node)
                      QStringLiteral("\"%1\" is not a node of this cluster").arg(node.value));
 }
 
-/// Another server may do better: no contact, or a server that is not well itself.
+/// Whether to try another server because this one is unreachable, unhealthy or busy.
 bool mayDoBetter(const Result<KubeAnswer>& answer)
 {
     if (answer) {
@@ -40,7 +40,7 @@ struct Servers::Tour {
     std::vector<KubeClient*> left;
     std::stop_token stop;
     Resolver<KubeAnswer> out;
-    std::optional<Result<KubeAnswer>> best; ///< the first that was not good enough
+    std::optional<Result<KubeAnswer>> best; ///< the first bad response, or else the first error
 };
 
 Servers::Servers(KubernetesOptions options, QObject* parent)
@@ -63,8 +63,7 @@ Servers::Servers(KubernetesOptions options, QObject* parent)
 
 Servers::~Servers()
 {
-    // What is under way answers Cancelled now, while all that its continuations look at is still
-    // here.
+    // Cancel pending requests now, while everything their continuations use still exists.
     for (KubeClient* client : inOrder()) {
         client->shutDown();
     }
@@ -237,11 +236,11 @@ Async<void> Servers::each(QString path, KubeListOptions options, std::function<v
 Async<KubeAnswer> Servers::change(KubeRequest request, std::stop_token stop)
 {
     const QPointer<Servers> self(this);
-    // A read with a majority's consent first: it finds the server, and one that can write at all.
+    // Do a quorum read first, to find a server that responds and is able to write.
     return andThen(
         get(QStringLiteral("/api/v1/namespaces/default"), {}, stop),
         [self, request = std::move(request), stop](const KubeAnswer& found) -> Async<KubeAnswer> {
-            if (found.status >= 500) { // none of them is well enough to be told anything
+            if (found.status >= 500) { // no server is healthy enough to accept a change
                 return ready<KubeAnswer>(fail(kubeError(statusFrom(found), found.endpoint)));
             }
             if (!self) {

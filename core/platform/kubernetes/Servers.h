@@ -6,7 +6,7 @@
 
 namespace quorate::platform::kubernetes {
 
-/// The API servers of one cluster, and requests that any of them may carry. Lives on one thread.
+/// The API servers of one cluster. Routes requests that any of them can serve. Lives on one thread.
 class Servers final : public QObject {
     Q_OBJECT
 public:
@@ -14,32 +14,30 @@ public:
     ~Servers() override;
 
     [[nodiscard]] const KubernetesOptions& options() const { return m_options; }
-    [[nodiscard]] ApiServer* find(const NodeId& node) const; ///< null: not of the control plane
-    /// The kubeconfig names a node's own address, and that one did not answer when it was asked
-    /// last.
+    [[nodiscard]] ApiServer* find(const NodeId& node) const; ///< null: not a control-plane node
+    /// Whether the kubeconfig points at a node's own address and that node missed its last poll.
     [[nodiscard]] bool isNamedSilent() const;
     [[nodiscard]] Async<Observation> observe(const NodeId& node, std::stop_token stop);
-    /// By the clock of the server that answered last.
+    /// The current time on the server that responded last.
     [[nodiscard]] TimePoint serverNow() const;
     [[nodiscard]] QString version() const;
 
     using Send = std::function<Async<KubeAnswer>(KubeClient&)>;
-    /// Asks one server after the other, the one that answered last first, until one answers. Only
-    /// for requests that may be repeated; a server that says 5xx does not count as an answer while
-    /// there are others.
+    /// Tries each server in turn until one responds, starting with the one that responded last.
+    /// Only for requests that are safe to repeat. After a 5xx or 429 it tries the next server, if
+    /// there is one.
     [[nodiscard]] Async<KubeAnswer> askAny(Send send, std::stop_token stop);
     [[nodiscard]] Async<KubeAnswer> get(QString path, QUrlQuery query, std::stop_token stop);
     [[nodiscard]] Async<QJsonObject> getJson(QString path, QUrlQuery query, std::stop_token stop);
     /// All objects of a collection, on the first server that answers.
     [[nodiscard]] Async<QJsonArray> list(QString path, QString fieldSelector, std::stop_token stop);
-    /// The same for many objects: `take` gets each as its page comes, and none is kept. `begin` is
-    /// called before each server that is tried.
+    /// Like `list`, for large collections: passes each object to `take` as its page arrives and
+    /// keeps none. `begin` is called before each server is tried.
     [[nodiscard]] Async<void> each(QString path, KubeListOptions options,
                                    std::function<void()> begin,
                                    std::function<void(const QJsonObject&)> take,
                                    std::stop_token stop);
-    /// Sends a change to the server that answered a read just now; no other is tried once it was
-    /// sent.
+    /// Sends a change to a server that has just answered a read. Never retries on another server.
     [[nodiscard]] Async<KubeAnswer> change(KubeRequest request, std::stop_token stop);
     /// 2xx with an object, or its error.
     [[nodiscard]] Async<QJsonObject> changeJson(KubeRequest request, std::stop_token stop);
@@ -51,7 +49,7 @@ private:
 
     KubernetesOptions m_options;
     std::vector<ApiServer*> m_servers;
-    std::unique_ptr<KubeClient> m_named; ///< of the kubeconfig, when it is no node's own address
+    std::unique_ptr<KubeClient> m_named; ///< for the kubeconfig's server, unless that is a node
     KubeClient* m_preferred = nullptr;
 };
 

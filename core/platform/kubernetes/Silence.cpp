@@ -4,8 +4,8 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-/// How much it tells of why nothing came back. Of requests that share a handshake only one learns
-/// what was wrong with the certificate.
+/// Ranks how well an error explains a missing response. When requests share a handshake, only one
+/// gets the certificate error.
 int weightOf(const Error& error)
 {
     return error.code.startsWith(QLatin1String("certificate-")) ? 2 : isSilence(error.kind) ? 0 : 1;

@@ -5,16 +5,16 @@
 
 #include <QUrl>
 
-/// Why an API server says nothing, and what helps. Pure.
+/// Why an API server does not respond, and what to do about it. Pure.
 namespace quorate::platform::kubernetes {
 
 [[nodiscard]] bool isSilence(ErrorKind kind);
-/// The proxy on the way is to blame, and nothing is known of the node.
+/// The proxy caused the error, so it says nothing about the node.
 [[nodiscard]] bool isOfProxy(const Error& error);
-/// Whether `later` tells more of why nothing came back than `before` did.
+/// Whether `later` explains the missing response better than `before`.
 [[nodiscard]] bool saysMore(const Error& later, const Error& before);
-/// Nothing is wrong with the cluster when only its balancer can be reached from here; but nobody
-/// there can tell which node answers, so that it proves nothing of any of them.
+/// Advice for when only the load balancer is reachable. That is not a fault of the cluster, but we
+/// cannot tell which node responds, so a response proves nothing about any one node.
 [[nodiscard]] QString cureBehind(const QString& balancer, const QUrl& own);
 
 } // namespace quorate::platform::kubernetes

@@ -10,14 +10,14 @@ namespace {
 
 constexpr int kDepthMax = 96; ///< as kKubeJson; a list of nodes is nested 12 deep
 
-/// Of no use to the state of a cluster, nor to the list of its workloads. Source: ObjectMeta,
-/// NodeStatus, PodSpec and Container of the API reference.
+/// Members needed for neither the cluster's state nor its workload list. Source: ObjectMeta,
+/// NodeStatus, PodSpec and Container in the API reference.
 constexpr auto kBulk = std::to_array<std::string_view>(
     {"managedFields", "images", "capacity", "allocatable", "volumesInUse", "volumesAttached",
      "daemonEndpoints", "runtimeHandlers", "affinity", "env", "livenessProbe", "ports",
      "readinessProbe", "resources", "securityContext", "tolerations", "volumeMounts", "volumes"});
 
-/// Walks over the text once and copies what stays. Every step answers whether it was well-formed.
+/// Scans the text once and copies what is kept. Each step returns false on malformed input.
 class Walk {
 public:
     explicit Walk(const QByteArray& text)
@@ -63,7 +63,7 @@ private:
                 ++m_at;
             }
         }
-        m_at = m_end; // an escape may have led beyond it
+        m_at = m_end; // an escape may have skipped past the end
         return false;
     }
 
@@ -119,7 +119,7 @@ private:
             ++m_at;
             return true;
         }
-        const char* comma = nullptr; // before the member, when something before it stays
+        const char* comma = nullptr; // the comma before this member, if an earlier one is kept
         for (;;) {
             space();
             const char* member = m_at;
@@ -158,7 +158,7 @@ private:
         }
     }
 
-    /// Over an object or a list that goes.
+    /// Skips an object or array that is being removed.
     bool pass()
     {
         int depth = 0;
@@ -188,7 +188,7 @@ private:
 
     const char* m_at;
     const char* m_end;
-    const char* m_kept; ///< from here on nothing was copied yet
+    const char* m_kept; ///< start of the text not yet copied
     QByteArray m_out;
 };
 

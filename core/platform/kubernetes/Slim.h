@@ -5,14 +5,13 @@
 
 namespace quorate::platform::kubernetes {
 
-/// The JSON text of nodes, workloads or pods, or of a list or watch of them, without the members
-/// that make most of it and that their tables do not show: managedFields, images, capacity and the
-/// like. Done on the text, before anything is allocated for them: of 5 KB a node 2 KB are left.
-/// Only members whose value is an object or a list go, so that labels of those names stay. Not for
-/// a drain, which needs the volumes of a pod.
+/// Strips bulky members that our tables do not show (managedFields, images, capacity and so on)
+/// from the JSON of nodes, workloads or pods, including lists and watch events. Works on the raw
+/// text, before anything is allocated for them; a node shrinks from 5 KB to 2 KB. Only object and
+/// array values are removed, so labels with the same names survive. Do not use it for a drain,
+/// which needs a pod's volumes.
 ///
-/// Text that is not well-formed as far as we look comes back as it is: the parser says what is
-/// wrong with it.
+/// Text found to be malformed is returned unchanged, for the parser to report.
 [[nodiscard]] QByteArray withoutBulk(const QByteArray& text);
 
 } // namespace quorate::platform::kubernetes

@@ -16,7 +16,7 @@ bool isBase64(char byte)
            || (byte >= '0' && byte <= '9') || byte == '+' || byte == '/' || byte == '=';
 }
 
-/// Blanks each value that follows the name, escaped ones too; returns the first.
+/// Blanks every "tls.key" value, including those in escaped JSON; returns the first.
 Secret takeKey(QByteArray& body)
 {
     constexpr QByteArrayView name = "tls.key";
@@ -56,7 +56,7 @@ Result<TlsSecret> takeTlsSecret(QByteArray& body)
     out.nameSpace = meta.nameSpace;
     out.name = meta.name;
     out.version = meta.resourceVersion;
-    // Not textOf: that cuts long texts.
+    // Not textOf, which truncates long strings.
     out.chainPem = QByteArray::fromBase64(
         objectOf(*object, "data").value(QLatin1String("tls.crt")).toString().toLatin1());
     if (key.isEmpty() || out.chainPem.isEmpty() || out.name.isEmpty()) {
@@ -74,7 +74,7 @@ QByteArray exchangePatch(const CertificateExchange& exchange)
     QByteArray key = exchange.keyPem->reveal().toBase64();
     const QByteArray chain = exchange.chainPem.toBase64();
     QByteArray patch;
-    patch.reserve(key.size() + chain.size() + exchange.version.size() + 200); // it must not move
+    patch.reserve(key.size() + chain.size() + exchange.version.size() + 200); // never reallocate
     patch += "{\"metadata\":{\"resourceVersion\":\"" + exchange.version.toLatin1()
              + "\"},\"data\":{\"tls.crt\":\"";
     patch += chain;

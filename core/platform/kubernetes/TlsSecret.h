@@ -13,10 +13,11 @@ struct TlsSecret {
     QByteArray chainPem{};
     std::shared_ptr<const Secret> keyPem{}; ///< never null
 };
-/// Takes an API server's answer apart. Its keys, also those in annotations, are taken out of the
-/// text before it is parsed, and `body` is wiped. Protocol "bad-secret".
+/// Decodes an API server's response. Private keys, including those in annotations, are removed from
+/// the text before parsing, and `body` is wiped. Protocol error "bad-secret".
 [[nodiscard]] Result<TlsSecret> takeTlsSecret(QByteArray& body);
-/// A merge patch that is refused when the secret has changed since. Holds the key: wipe it.
+/// A merge patch that fails if the secret has changed since it was read. It contains the key, so
+/// the caller must wipe it.
 [[nodiscard]] QByteArray exchangePatch(const CertificateExchange& exchange);
 
 } // namespace quorate::platform::kubernetes

@@ -16,30 +16,29 @@ struct WatchLine {
     QJsonObject object;
 };
 
-/// Reads whole lines; `slim`: without their bulk. Protocol error when one of them is no change.
-/// Pure.
+/// Decodes complete lines; `slim` applies `withoutBulk`. Protocol error if a line is not a watch
+/// event. Pure.
 [[nodiscard]] Result<std::vector<WatchLine>> decodeWatchLines(const QByteArrayList& texts,
                                                               bool slim);
 
-/// Cuts the stream of a watch into lines, however it comes in parts; blank lines are dropped.
+/// Splits a watch stream into lines, regardless of chunk boundaries. Drops blank lines.
 class WatchLines {
 public:
-    // etcd takes objects of 1.5 MB; as JSON with managed fields they are at most a few times that.
+    // etcd accepts objects up to 1.5 MB; JSON with managed fields is at most a few times that.
     static constexpr qsizetype kLineMax = 16 * 1024 * 1024;
-    static constexpr qsizetype kPendingMax =
-        64 * 1024 * 1024; ///< lines that came faster than they are taken
+    static constexpr qsizetype kPendingMax = 64 * 1024 * 1024; ///< backlog of lines not yet taken
 
     /// Protocol error "answer-too-large" beyond these bounds.
     [[nodiscard]] Result<void> add(const QByteArray& part);
-    /// The whole lines that have come since.
+    /// Returns the complete lines received since the last call.
     [[nodiscard]] QByteArrayList take();
     [[nodiscard]] bool isEmpty() const { return m_lines.isEmpty(); }
-    [[nodiscard]] qsizetype bytes() const { return m_bytes; } ///< of the whole lines
+    [[nodiscard]] qsizetype bytes() const { return m_bytes; } ///< size of the complete lines
     void clear();
-    void dropPart() { m_part.clear(); } ///< another connection begins anew
+    void dropPart() { m_part.clear(); } ///< call for each new connection
 
 private:
-    QByteArray m_part; ///< of a line
+    QByteArray m_part; ///< an incomplete line
     QByteArrayList m_lines;
     qsizetype m_bytes = 0;
 };

@@ -88,11 +88,11 @@ void readCounts(WorkloadObject& workload, const QJsonObject& spec, const QJsonOb
         workload.available = countOf(status, "numberAvailable");
         return;
     }
-    workload.wanted = countOf(spec, "replicas", 1); // what the API takes when nothing is said
+    workload.wanted = countOf(spec, "replicas", 1); // the API's default
     workload.current = countOf(status, "replicas");
     workload.updated = countOf(status, "updatedReplicas");
     workload.ready = countOf(status, "readyReplicas");
-    // StatefulSets say it since 1.22 only.
+    // StatefulSets report this only since 1.22.
     workload.available =
         countOf(status, "availableReplicas",
                 workload.kind == QLatin1String("statefulset") ? workload.ready : 0);

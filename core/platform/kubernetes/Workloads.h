@@ -24,17 +24,16 @@ struct PodObject {
     QString phase; ///< "Pending", "Running", "Succeeded", "Failed", "Unknown"
     std::optional<Owner> controller;
     bool ready = false;
-    bool isMirror =
-        false; ///< of a static pod: the kubelet runs it from a file, the API cannot end it
-    bool emptyDir = false; ///< has data that is lost with it
+    bool isMirror = false; ///< mirrors a static pod, run from a file; the API cannot stop it
+    bool emptyDir = false; ///< has data that is lost with the pod
     int restarts = 0;
     QStringList images;
-    std::optional<TimePoint> startedAt; ///< of the running container that was started last
+    std::optional<TimePoint> startedAt; ///< start of the newest running container
     std::optional<int> graceSeconds;    ///< terminationGracePeriodSeconds
     bool operator==(const PodObject&) const = default;
 
     [[nodiscard]] QString fullName() const; ///< "namespace/name"
-    [[nodiscard]] bool isFinished() const;  ///< Succeeded or Failed: nothing of it runs
+    [[nodiscard]] bool isFinished() const;  ///< Succeeded or Failed: no container is running
     [[nodiscard]] bool isLeaving() const { return meta.deletedAt.has_value(); }
 };
 [[nodiscard]] Result<PodObject> decodePod(const QJsonObject& object);
@@ -44,28 +43,28 @@ struct WorkloadObject {
     QString kind; ///< "deployment", "statefulset", "daemonset"
     Meta meta;
     int wanted = 0;
-    int current = 0; ///< instances that are there, old and new
-    int updated = 0; ///< of the newest form
+    int current = 0; ///< existing instances, old and new
+    int updated = 0; ///< instances at the latest revision
     int ready = 0;
     int available = 0;
     qint64 observedGeneration = 0;
-    bool onDelete = false; ///< it replaces nothing by itself
+    bool onDelete = false; ///< does not replace instances automatically
     bool paused = false;
     int partition = 0; ///< a StatefulSet leaves instances below this number as they are
     QString currentRevision;
     QString updateRevision;
-    QString progressReason;                 ///< of a Deployment's condition Progressing
-    QString restartedAt;                    ///< of the template: when a redeploy was asked for last
-    std::map<QString, QString> annotations; ///< those of ours
+    QString progressReason; ///< reason of a Deployment's Progressing condition
+    QString restartedAt;    ///< from the template: time of the last redeploy request
+    std::map<QString, QString> annotations; ///< only Quorate's own
     std::map<QString, QString> selector;    ///< matchLabels
     QStringList images;
     bool operator==(const WorkloadObject&) const = default;
     [[nodiscard]] QString fullName() const;
 };
-/// `kind` as above; nullopt-like Validation error "bad-kind" for another.
+/// `kind` as in WorkloadObject; Validation error "bad-kind" for any other.
 [[nodiscard]] Result<WorkloadObject> decodeWorkload(const QString& kind, const QJsonObject& object);
 
-/// Is a redeploy (or any change of the template) complete? In the words of a person.
+/// The progress of a redeploy (or any template change), with text for the user.
 struct Rollout {
     enum class State { Running, Done, Failed } state = State::Running;
     double progress = 0;
@@ -85,7 +84,7 @@ struct DisruptionBudget {
     bool operator==(const DisruptionBudget&) const = default;
     [[nodiscard]] bool covers(const PodObject& pod) const;
     [[nodiscard]] QString fullName() const;
-    /// "budget shop/web: 2 of 2 must stay healthy, 2 are": why it lets nothing go now.
+    /// Why the budget blocks evictions: "budget shop/web: 2 of 2 must stay healthy, 2 are".
     [[nodiscard]] QString text() const;
 };
 [[nodiscard]] Result<DisruptionBudget> decodeBudget(const QJsonObject& object);

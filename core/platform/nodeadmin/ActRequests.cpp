@@ -35,7 +35,7 @@ ProbeOutcome judgeReboot(const NodeAnswer& now, const std::optional<Observation>
     if (now.self.state == NodeState::Restarting) {
         return ProbeOutcome::Running;
     }
-    // Another start than before, and nothing left that asks for one.
+    // Done if the boot id has changed and no further reboot is needed.
     return doneWhen(before && !before->self.bootId.isEmpty()
                     && before->self.bootId != now.self.bootId
                     && !now.self.rebootNeeded.value_or(false));

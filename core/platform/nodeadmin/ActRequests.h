@@ -6,22 +6,23 @@
 
 #include <QJsonObject>
 
-/// What each act is in the Node Admin API, and how the state of a node answers "is it done?". Pure.
+/// Maps acts to Node Admin API requests, and decides from a node's state whether they are done.
+/// Pure.
 namespace quorate::platform::nodeadmin {
 
 struct ActRequest {
     QString path;
     QJsonObject body;
 };
-/// nullopt: the act is not one request (stage), or no node can do it.
+/// Returns nullopt if the act is not a single request (stage) or is unsupported.
 [[nodiscard]] std::optional<ActRequest> requestFor(const Act& act);
 
 /// The outcome of an operation that was found by its key.
 ProbeOutcome outcomeOf(OperationStatus::State state);
 
-/// For a key that the node has never seen: what its state says. `before` is the observation from
-/// before the act. Start and stop of a service, restart, installing: judged by the node; scale and
-/// look-for-updates leave no trace of their own, so an unknown key is NotDone.
+/// Decides from the node's state when it has never seen the key. `before` is the observation from
+/// before the act. Works for service start and stop, reboot and install. Scale and look-for-updates
+/// leave no trace, so they are NotDone.
 ProbeOutcome judgeByState(const Act& act, const NodeAnswer& now,
                           const std::optional<Observation>& before);
 

@@ -14,9 +14,9 @@
 namespace quorate::platform::nodeadmin {
 namespace {
 
-constexpr qint64 kKeyBytesMax = 1024 * 1024; // a key file is some kilobytes
+constexpr qint64 kKeyBytesMax = 1024 * 1024; // a key file is a few kilobytes
 constexpr Millis kIdle{30'000};              // a list call's budget (docs/limits.md)
-constexpr int kPagesMax = 100;               // of the list of backups
+constexpr int kPagesMax = 100;               // when listing backups
 
 Error storageError(const QString& path, const QString& reason)
 {
@@ -48,7 +48,7 @@ void syncFolder(const QString& folder)
 #endif
 }
 
-/// A file that has its name only when it is complete. Removes what is left of it otherwise.
+/// A file that gets its final name only when complete. An incomplete one is removed.
 class PartFile {
 public:
     explicit PartFile(const QString& path)
@@ -66,7 +66,7 @@ public:
 
     Result<void> open()
     {
-        m_file.remove(); // left by an earlier try, perhaps with other permissions
+        m_file.remove(); // left by an earlier attempt, perhaps with other permissions
         if (!m_file.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
                          QFile::ReadOwner | QFile::WriteOwner)) {
             return fail(storageError(m_file.fileName(), m_file.errorString()));
@@ -122,7 +122,7 @@ QString backupPath(const QString& id, const char* what)
         .arg(QString::fromLatin1(QUrl::toPercentEncoding(id)), QString::fromLatin1(what));
 }
 
-/// `sha256` empty: there is nothing to compare with.
+/// An empty `sha256` skips the checksum test.
 Async<bool> downloadFile(const std::shared_ptr<NodeClient>& node, net::HttpRequest request,
                          const QString& path, const QByteArray& sha256, std::stop_token stop)
 {

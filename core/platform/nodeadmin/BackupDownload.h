@@ -5,18 +5,18 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// Where a backup of a node lies at home.
+/// The local paths of a node's backup.
 struct BackupFiles {
     QString content; ///< FOLDER/NODE-ID.backup
     QString key;     ///< FOLDER/NODE-ID.key: a secret, mode 0600
-    /// Both are complete: they get their names only when they are.
+    /// Whether both files exist. They get their final names only when complete.
     [[nodiscard]] bool exist() const;
 };
 BackupFiles backupFiles(const QString& folder, const QString& node, const QString& backupId);
 
-/// Brings a backup and its key home: each is written to a temporary file that only its owner can
-/// read, compared with the node's own size and SHA-256 (the key has none), synced, and renamed.
-/// Storage errors name the file; Protocol "backup-corrupt" when it is not what the node listed.
+/// Downloads a backup and its key. Each is written to an owner-only temporary file, checked against
+/// the node's size and SHA-256 (the key has none), synced and renamed. Storage errors name the
+/// file. Protocol "backup-corrupt" if it differs from what the node listed.
 [[nodiscard]] Async<BackupFiles> downloadBackup(std::shared_ptr<NodeClient> node, QString backupId,
                                                 QString folder, std::stop_token stop);
 

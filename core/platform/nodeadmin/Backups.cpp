@@ -6,7 +6,7 @@
 namespace quorate::platform::nodeadmin {
 namespace {
 
-constexpr int kAttemptsMax = 3; // retries per node (docs/limits.md: CAU)
+constexpr int kAttemptsMax = 3; // per node (docs/limits.md: Cluster-Aware Updating)
 
 QString jobKey(const NodeId& node, const OperationId& operation)
 {
@@ -45,7 +45,7 @@ OperationStatus Backups::adjusted(const std::shared_ptr<NodeClient>& node,
         status.state = OperationStatus::State::Failed;
         status.message = QStringLiteral("The backup was made but could not be downloaded");
         status.error = job->error;
-        job->state = Job::State::Waiting; // asking again tries again
+        job->state = Job::State::Waiting; // the next poll retries
         job->attempts = 0;
         break;
     }

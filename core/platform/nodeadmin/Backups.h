@@ -7,13 +7,13 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// "Take a backup" is an operation of the node and then a download of ours; both are one act to the
-/// caller. Remembers which operation's backup goes into which folder, and lets `follow` say Running
-/// until both files are at home. After a restart of the program the probe tells it again.
+/// Taking a backup is an operation on the node followed by a download; the caller sees one act.
+/// This class tracks each operation's target folder and makes `follow` report Running until both
+/// files are downloaded. After a program restart, the probe registers the folder again.
 class Backups final : public std::enable_shared_from_this<Backups> {
 public:
     void expect(const NodeId& node, const OperationId& operation, const QString& folder);
-    /// The node's answer, as the caller shall see it; begins the download when it is due.
+    /// Returns the status that the caller should see. Starts the download when the backup is ready.
     OperationStatus adjusted(const std::shared_ptr<NodeClient>& node,
                              const OperationAnswer& answer);
 

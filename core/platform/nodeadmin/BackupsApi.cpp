@@ -38,7 +38,7 @@ product::Backup readBackup(JsonReader& in, const NodeClientPtr& node, const QStr
 
 } // namespace
 
-/// The SHA-256 of copies. A file is read again only when it has changed. Any thread.
+/// Caches the SHA-256 of local copies. A file is reread only if it has changed. Thread-safe.
 class BackupsApi::Sums {
 public:
     QByteArray of(const QString& path)

@@ -20,7 +20,7 @@ private:
     class Sums;
     std::shared_ptr<Nodes> m_nodes;
     std::shared_ptr<Sums> m_sums;
-    QObject m_life; ///< answers come back on its thread
+    QObject m_life; ///< results are delivered on its thread
 };
 
 } // namespace quorate::platform::nodeadmin

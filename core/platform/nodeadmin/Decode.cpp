@@ -54,7 +54,7 @@ double readFraction(JsonReader& in, const char* key, double max)
     return value;
 }
 
-/// A list whose elements are read by `read(JsonReader&)`; too long a list is refused unread.
+/// Reads each element with `read(JsonReader&)`. Rejects an overlong list without reading it.
 template <typename T, typename Read>
 std::vector<T> readList(JsonReader& in, const char* key, int countMax, Read read)
 {
@@ -239,7 +239,7 @@ NodeSelf readSelf(JsonReader& in)
 
 Result<SessionAnswer> decodeSession(const QJsonObject& object)
 {
-    constexpr int kTokenMax = 4096; // a header line that servers take
+    constexpr int kTokenMax = 4096; // fits in a header line that servers accept
     JsonReader in(object);
     SessionAnswer answer;
     const QString token = in.string("token");

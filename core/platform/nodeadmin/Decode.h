@@ -9,15 +9,15 @@
 
 #include <memory>
 
-/// Answers of the Node Admin API as values. Total: whatever the object holds, the outcome is a
-/// value or a Protocol error that names the field. Words that we do not know stay visible
-/// (NodeState::Unrecognised); numbers and times that we do not understand are refused.
+/// Decoders for Node Admin API responses. Any input yields either a value or a Protocol error that
+/// names the field. Unknown enum values stay visible (NodeState::Unrecognised); invalid numbers and
+/// times are rejected.
 namespace quorate::platform::nodeadmin {
 
 /// Our own bounds on lists; far above what an appliance has (etcd: 7 voters).
 inline constexpr int kMembersMax = 1000;
 inline constexpr int kItemsMax = 10'000;
-inline constexpr int kIdMax = 200; ///< of the API (parameter Id)
+inline constexpr int kIdMax = 200; ///< the API's limit (parameter Id)
 
 struct SessionAnswer {
     std::shared_ptr<const Secret> token;
@@ -29,16 +29,16 @@ struct SessionAnswer {
 struct NodeAnswer {
     NodeId id;
     NodeSelf self;
-    bool drained = false;       ///< by an operator; stays over restarts
+    bool drained = false;       ///< by an operator; persists across restarts
     PackageId installedPackage; ///< what the last upgrade installed; empty before the first
 };
 
-/// OperationStatus, and what our own bookkeeping needs of it.
+/// OperationStatus, plus fields for our own bookkeeping.
 struct OperationAnswer {
     OperationStatus status;
     QString kind;
     QString subject;
-    QString result; ///< id of what it made: a backup
+    QString result; ///< id of what it created, such as a backup
     QString idempotencyKey;
     TimePoint startedAt{};
 };
@@ -72,7 +72,7 @@ struct Page {
 [[nodiscard]] Result<StagedPackage> decodePackage(const QJsonObject& object);
 [[nodiscard]] Result<Page<UploadAnswer>> decodeUploads(const QJsonObject& object);
 [[nodiscard]] Result<Page<BackupAnswer>> decodeBackups(const QJsonObject& object);
-/// nullopt: nobody has it. `ours` stays false: only the platform knows.
+/// Returns nullopt if nobody holds the lease. Leaves `ours` false for the platform to set.
 [[nodiscard]] Result<std::optional<Lease>> decodeLease(const QJsonObject& object);
 
 } // namespace quorate::platform::nodeadmin

@@ -5,6 +5,6 @@
 
 namespace quorate::platform::nodeadmin {
 
-inline constexpr PlatformFacts kFacts{.nodePort = 9443}; ///< of the appliances' administration
+inline constexpr PlatformFacts kFacts{.nodePort = 9443}; ///< the appliances' admin port
 
 } // namespace quorate::platform::nodeadmin

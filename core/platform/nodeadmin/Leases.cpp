@@ -7,8 +7,7 @@
 namespace quorate::platform::nodeadmin {
 namespace {
 
-/// Each call is an intent of its own: an old answer must never be given for a lease that has
-/// expired since.
+/// Each call gets a new key, so that a node never replays the response for an expired lease.
 QString freshKey() { return QUuid::createUuid().toString(QUuid::WithoutBraces); }
 
 Error withOwner(Error error, const Lease& lease, TimePoint now)
@@ -96,7 +95,7 @@ Async<Lease> Leases::take(const QByteArray& method, const QString& owner, const 
     return future;
 }
 
-/// Names the owner and the age of the lease that stands in the way; always an error.
+/// Always returns an error, naming the owner and age of the conflicting lease.
 Async<Lease> Leases::explainConflict(Error error, std::stop_token stop)
 {
     Resolver<Lease> out;

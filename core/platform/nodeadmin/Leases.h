@@ -5,8 +5,8 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// The coordinator lease; any node that answers speaks for the cluster. Taking, renewing and giving
-/// back are repeatable for the same owner, so the next node may be asked when one does not answer.
+/// The coordinator lease, which any node can serve. Acquire, renew and release are idempotent for
+/// the same owner, so the next node can be tried if one does not respond.
 class Leases final : public std::enable_shared_from_this<Leases> {
 public:
     Leases(std::shared_ptr<Nodes> nodes, Seconds ttl);
@@ -24,7 +24,7 @@ private:
 
     std::shared_ptr<Nodes> m_nodes;
     Seconds m_ttl;
-    QString m_owner; ///< of the lease that we took last
+    QString m_owner; ///< owner of the lease that we last acquired
 };
 
 } // namespace quorate::platform::nodeadmin

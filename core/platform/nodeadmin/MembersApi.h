@@ -6,8 +6,8 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// Who belongs to the cluster: resources/api/node-admin-members-v1.yaml. Any member that answers
-/// carries a change out; its operations are "node-1/op-17".
+/// Cluster membership (resources/api/node-admin-members-v1.yaml). Any reachable member can carry
+/// out a change. Operation ids look like "node-1/op-17".
 class MembersApi final : public Members {
 public:
     explicit MembersApi(std::shared_ptr<Nodes> nodes)

@@ -14,26 +14,25 @@ struct Credentials {
     QString user;
     std::shared_ptr<const Secret> password;
 };
-/// Asked before each log-in. Null: there are none now (requests answer Unauthorized
-/// "password-needed"). A pointer that a node has refused is not offered to it again: new
-/// credentials are a new pointer. So a wrong password is tried once per node, however often the
-/// cluster is polled.
+/// Called before each login. If it returns null, requests fail with Unauthorized "password-needed".
+/// A pointer that a node rejected is never offered to it again, so new credentials need a new
+/// pointer. A wrong password is thus tried once per node, however often the cluster is polled.
 using CredentialsProvider = std::function<std::shared_ptr<const Credentials>()>;
 
 struct NodeAdminOptions {
-    /// A node with an empty id takes the id that it gives itself (connecting by address); for the
-    /// others an answer in another name is a Protocol error "wrong-node".
+    /// A node with an empty id adopts the id that it reports (connecting by address). For other
+    /// nodes, a response with a different id is Protocol error "wrong-node".
     std::vector<ClusterFileNode> nodes;
     net::TrustPolicy trust;
     std::shared_ptr<const Clock> clock;
     CredentialsProvider credentials;
     net::HttpLimits limits;
     Seconds leaseTtl{180};         ///< docs/limits.md
-    std::vector<NodeDoor> doors{}; ///< as Capabilities::doors
+    std::vector<NodeDoor> doors{}; ///< see Capabilities::doors
 };
 
-/// A cluster whose nodes speak the Node Admin API v1 (resources/api/node-admin-v1.yaml). Lives on
-/// the thread that makes it. When it goes, everything under way answers Cancelled.
+/// Creates the platform for the Node Admin API v1 (resources/api/node-admin-v1.yaml). It lives on
+/// the calling thread. When it is destroyed, pending calls fail with Cancelled.
 [[nodiscard]] std::unique_ptr<Platform> makeNodeAdminPlatform(NodeAdminOptions options);
 
 } // namespace quorate::platform

@@ -43,8 +43,8 @@ Result<Observation> joinObservation(const NodeClientPtr& node, const QJsonObject
     return observation;
 }
 
-/// One question for both, so that they are of one moment. A node whose software does not know
-/// `include` yet leaves its own state out, and is asked for it.
+/// Fetches node and cluster state in one request, so that they are consistent. Older nodes ignore
+/// `include` and need a second request for their own state.
 Async<Observation> observeNode(std::shared_ptr<Nodes> nodes, NodeClientPtr node,
                                std::stop_token stop)
 {
@@ -69,7 +69,7 @@ Async<Observation> observeNode(std::shared_ptr<Nodes> nodes, NodeClientPtr node,
                    });
 }
 
-/// Ids of the cluster's own work carry the node that does it: "node-1/op-17".
+/// Ids of cluster-wide operations include the node that runs them: "node-1/op-17".
 OperationId clusterOperation(const NodeId& node, const OperationId& operation)
 {
     return OperationId{node.value + QLatin1Char('/') + operation.value};
@@ -192,7 +192,7 @@ Async<OperationId> NodeAdminPlatform::perform(ActTarget target, Act act, Idempot
         return client ? performOn(m_backups, *client, std::move(act), key, std::move(stop))
                       : ready<OperationId>(fail(client.error()));
     }
-    // One node takes it; it was seen to answer just now, and no other is tried once it was sent.
+    // Send it to one node that has just responded. Once it is sent, never try another.
     return andThen(m_nodes->firstAnswering(stop),
                    [backups = m_backups, act, key, stop](const NodeClientPtr& node) {
                        return andThen(performOn(backups, node, act, key, stop),

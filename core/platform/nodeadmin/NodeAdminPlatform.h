@@ -15,7 +15,7 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// The Platform over the Node Admin API; the parts do the work, this joins them.
+/// The Platform for the Node Admin API. Delegates the work to its parts.
 class NodeAdminPlatform final : public Platform {
 public:
     explicit NodeAdminPlatform(NodeAdminOptions options);

@@ -25,13 +25,13 @@ CertificateSite userSite(const QString& name, const QUrl& address)
     return net::jsonBody(response).and_then(decodeClusterCertificate);
 }
 
-/// {"certificate": …, "privateKey": …, "replaces": …}; without a key only the last. Holds the key:
-/// wipe it.
+/// {"certificate": …, "privateKey": …, "replaces": …}, or only "replaces" without a key. The result
+/// contains the key: wipe it.
 QByteArray bodyOf(const CertificateExchange& exchange)
 {
     QByteArray body;
     const qsizetype keySize = exchange.keyPem ? exchange.keyPem->reveal().size() : 0;
-    body.reserve(6 * (exchange.chainPem.size() + keySize) + 200); // it must not move
+    body.reserve(6 * (exchange.chainPem.size() + keySize) + 200); // must not reallocate
     body += "{\"replaces\":";
     appendJsonText(body, exchange.version.toUtf8());
     if (exchange.keyPem) {
@@ -53,7 +53,7 @@ Error explained(Error error)
     return error;
 }
 
-/// Sends it to one node that answers: another one could not know whether it was done.
+/// Sends to a single reachable node. Another node could not know whether it was already applied.
 [[nodiscard]] Async<CertificatePair> sendPair(const std::shared_ptr<Nodes>& nodes,
                                               const QByteArray& method, const QString& path,
                                               const CertificateExchange& exchange,
@@ -125,7 +125,7 @@ Async<std::vector<CertificatePair>> NodeCertificates::certificatePairs(std::stop
         [out](const Result<net::HttpResponse>& answer) {
             if (!answer) {
                 Error error = answer.error();
-                if (error.kind == ErrorKind::NotFound) { // its software is older than this
+                if (error.kind == ErrorKind::NotFound) { // the node's software is too old
                     error.kind = ErrorKind::Validation;
                     error.code = QStringLiteral("not-offered");
                 }

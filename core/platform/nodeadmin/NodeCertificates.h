@@ -6,7 +6,7 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// The cluster's own certificate, over `/certificates/cluster`. Nodes that do not know it yet:
+/// The cluster's own certificate, at `/certificates/cluster`. Older nodes without this path yield
 /// Validation "not-offered".
 class NodeCertificates final : public Certificates {
 public:
@@ -29,7 +29,7 @@ private:
     std::shared_ptr<Nodes> m_nodes;
 };
 
-/// Protocol error for an answer that is not as the contract has it.
+/// Protocol error if the response does not match the API specification.
 [[nodiscard]] Result<CertificatePair> decodeClusterCertificate(const QJsonObject& object);
 
 } // namespace quorate::platform::nodeadmin

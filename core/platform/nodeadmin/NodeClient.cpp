@@ -14,7 +14,7 @@ QByteArray credentialsBody(const Credentials& credentials)
     const QByteArray user = credentials.user.toUtf8();
     const QByteArray& password = credentials.password->reveal();
     QByteArray body;
-    body.reserve(6 * (user.size() + password.size()) + 64); // so that it never moves
+    body.reserve(6 * (user.size() + password.size()) + 64); // must not reallocate
     body.append("{\"user\":");
     appendJsonText(body, user);
     body.append(",\"password\":");
@@ -44,7 +44,7 @@ QString NodeClient::label() const
 
 QUrl NodeClient::url(const QString& path) const
 {
-    constexpr int kPort = 9443; // of the Node Admin API
+    constexpr int kPort = 9443; // the Node Admin API's default
     QUrl out;
     out.setScheme(m_node.address.scheme());
     out.setHost(m_node.address.host());
@@ -123,7 +123,7 @@ Async<QJsonObject> NodeClient::getJson(const QString& path, std::stop_token stop
 
 void NodeClient::dropToken(const TokenPtr& token)
 {
-    if (m_token == token) { // else somebody has renewed it already
+    if (m_token == token) { // otherwise it has already been renewed
         m_token.reset();
     }
 }

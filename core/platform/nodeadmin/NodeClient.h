@@ -11,8 +11,8 @@ namespace quorate::platform::nodeadmin {
 
 using TokenPtr = std::shared_ptr<const Secret>;
 
-/// One node: its address and its token. A request without a token waits for one log-in that all
-/// share; a 401 renews the token once per request. Errors get the node's name as context.
+/// The client for one node, with its address and token. Requests without a token wait for a single
+/// shared login. A 401 renews the token once per request. Errors get the node's name as context.
 class NodeClient final : public std::enable_shared_from_this<NodeClient> {
 public:
     NodeClient(ClusterFileNode node, std::shared_ptr<net::HttpClient> http,
@@ -24,7 +24,7 @@ public:
     [[nodiscard]] QString label() const;
     [[nodiscard]] const std::shared_ptr<net::HttpClient>& http() const { return m_http; }
 
-    /// "/node" → https://host:port/api/v1/node; `path` is encoded already, it may have a query.
+    /// "/node" → https://host:port/api/v1/node. `path` is already encoded and may have a query.
     [[nodiscard]] QUrl url(const QString& path) const;
     [[nodiscard]] net::HttpRequest request(const QByteArray& method, const QString& path) const;
     [[nodiscard]] Async<net::HttpResponse> send(net::HttpRequest request, std::stop_token stop);
@@ -32,7 +32,7 @@ public:
     [[nodiscard]] Async<QJsonObject> sendJson(net::HttpRequest request, std::stop_token stop);
 
     [[nodiscard]] Async<TokenPtr> token(std::stop_token stop);
-    /// The node has refused it: the next `token` logs in again.
+    /// Discards a token that the node rejected. The next `token` call logs in again.
     void dropToken(const TokenPtr& token);
 
 private:

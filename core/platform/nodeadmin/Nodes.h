@@ -9,8 +9,8 @@ namespace quorate::platform::nodeadmin {
 
 using NodeClientPtr = std::shared_ptr<NodeClient>;
 
-/// The nodes of one cluster, and requests that any of them may carry. Shared by everything that is
-/// under way; the platform shuts the HTTP client down when it goes.
+/// The nodes of one cluster, and requests that any of them can serve. Shared by all pending calls.
+/// The platform's destructor shuts down the HTTP client.
 class Nodes final : public std::enable_shared_from_this<Nodes> {
 public:
     explicit Nodes(NodeAdminOptions options);
@@ -20,18 +20,18 @@ public:
     [[nodiscard]] const std::shared_ptr<net::HttpClient>& http() const { return m_http; }
     /// Validation "unknown-node" when the cluster file does not have it.
     [[nodiscard]] Result<NodeClientPtr> find(const NodeId& id) const;
-    /// The node that answered last comes first: requests for the cluster as a whole go there.
+    /// Cluster-wide requests go first to the node that responded last.
     void answered(const NodeClientPtr& node) { m_preferred = node; }
-    /// The members that the latest views have named, with their addresses.
+    /// The voters in the latest accepted view, with their addresses.
     [[nodiscard]] const std::vector<ClusterFileNode>& members() const { return m_members; }
-    /// Only of a view whose leader is a member of it, too: who was removed, or is cut off, names
-    /// others.
+    /// Ignores a view whose leader is not among its members: a removed or isolated node reports the
+    /// wrong members.
     void learnMembers(const ClusterView& view);
     [[nodiscard]] std::vector<NodeClientPtr> inOrder() const;
 
     using Send = std::function<Async<net::HttpResponse>(const NodeClientPtr&)>;
-    /// Asks one node after the other until one answers; an error that another node would give as
-    /// well (Conflict, Unauthorized, …) is an answer. Only for requests that may be repeated.
+    /// Tries each node in turn until one responds. An error that any node would return (Conflict,
+    /// Unauthorized, …) counts as a response. Only for requests that are safe to repeat.
     [[nodiscard]] Async<net::HttpResponse> askAny(Send send);
     /// The first node that answers GET /node.
     [[nodiscard]] Async<NodeClientPtr> firstAnswering(std::stop_token stop);
@@ -43,7 +43,7 @@ private:
     std::vector<NodeClientPtr> m_clients;
     NodeClientPtr m_preferred;
     std::vector<ClusterFileNode> m_members;
-    qint64 m_term = -1; ///< of the view that named them
+    qint64 m_term = -1; ///< term of the view that `m_members` came from
 };
 
 } // namespace quorate::platform::nodeadmin

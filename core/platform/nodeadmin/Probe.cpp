@@ -78,7 +78,7 @@ ProbeOutcome Probe::judgeOperation(const NodeClientPtr& node, const OperationAns
     }
     m_backups->expect(node->id(), answer.status.id, backup->folder);
     const bool atHome = backupFiles(backup->folder, node->id().value, answer.result).exist();
-    // With the same key the node makes no second one, and `follow` brings the first one home.
+    // A retry with the same key creates no second backup, and `follow` downloads the first.
     return outcome == ProbeOutcome::Done && !atHome ? ProbeOutcome::NotDone : outcome;
 }
 

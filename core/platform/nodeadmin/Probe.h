@@ -6,15 +6,15 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// "Is it done?", asked by key first and by the state of the node then. A node that does not answer
-/// gives Unknown: never an error, except Cancelled and what a person must mend (trust, password).
+/// Checks whether an act is done, first by key and then by the node's state. An unresponsive node
+/// yields Unknown. The only errors are Cancelled and those a person must fix (trust, password).
 class Probe final : public std::enable_shared_from_this<Probe> {
 public:
     Probe(std::shared_ptr<Nodes> nodes, std::shared_ptr<Backups> backups, Act act,
           IdempotencyKey key, std::optional<Observation> before);
 
     [[nodiscard]] Async<ProbeOutcome> askNode(NodeClientPtr node, std::stop_token stop);
-    /// Of the cluster as a whole: any node may have carried it.
+    /// For a cluster-wide act, which any node may have performed.
     [[nodiscard]] Async<ProbeOutcome> askAll(std::stop_token stop);
 
 private:

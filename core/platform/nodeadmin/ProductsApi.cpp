@@ -156,7 +156,7 @@ ProductsApi::trusted(NodeId node, std::stop_token stop)
     detail::onAnswer<QJsonObject>(
         (*client)->getJson(path, std::move(stop)),
         [out, label = (*client)->label()](const Result<QJsonObject>& object) {
-            if (!object) { // software that does not know the question has no answer
+            if (!object) { // NotFound: the node's software does not support this request
                 out.resolve(object.error().kind == ErrorKind::NotFound ? Result<List>(List())
                                                                        : fail(object.error()));
                 return;

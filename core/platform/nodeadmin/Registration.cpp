@@ -21,7 +21,7 @@ net::HttpRequest firstQuestion(const QUrl& address, const QString& path)
     return request;
 }
 
-/// Logs come over the API itself. Practice nodes are processes of this computer and have no more.
+/// Logs come through the API itself. Practice nodes are local processes and have no other doors.
 std::vector<NodeDoor> doorsOf(const ClusterFile& file)
 {
     using Kind = NodeDoor::Kind;
@@ -76,7 +76,7 @@ Async<bool> reachNode(const Surroundings& around, const ReachRequest& request)
     return out.future();
 }
 
-/// One question of the look-up: who are you, as a signed-in user sees it.
+/// One cluster lookup: signs in and asks the node to describe its cluster.
 class LookUp final : public QObject {
 public:
     LookUp(const Surroundings& around, const PlatformRequest& request)
@@ -134,7 +134,7 @@ private:
                 });
     }
 
-    /// The members in the node's words, checked as strictly as a file from a person.
+    /// Builds a cluster file from the node's member list, validated as strictly as a user's file.
     [[nodiscard]] static Result<ClusterFile> fileOf(const QJsonObject& object)
     {
         QJsonArray nodes;

@@ -40,7 +40,7 @@ Result<product::ReplicationState> decodeReplication(const QJsonObject& object)
     return in.finish(std::move(state));
 }
 
-/// Reserved as a whole, so that no copy of the passphrase is left behind where it grew.
+/// Reserves the body up front, so that reallocation leaves no copy of the passphrase behind.
 QByteArray roleBody(const ReplicationStep& step, const ReplicationSettings& settings)
 {
     const QByteArray passphrase =

@@ -9,7 +9,7 @@
 namespace quorate::platform::nodeadmin {
 namespace {
 
-constexpr int kPageLimit = 500; ///< of the API; what a node lists of these is less
+constexpr int kPageLimit = 500; ///< the API's maximum; nodes list fewer items than this
 
 QString servicePathOf(const product::ServiceId& service, const char* what)
 {
@@ -17,7 +17,7 @@ QString servicePathOf(const product::ServiceId& service, const char* what)
         .arg(QString::fromLatin1(QUrl::toPercentEncoding(service.name)), QLatin1String(what));
 }
 
-/// What one node says of its services and of what was done there.
+/// Fetches one node's services and operations.
 Async<NodeServices> askNode(NodeClientPtr node, std::stop_token stop)
 {
     const QString operations = QStringLiteral("/operations?limit=%1").arg(kPageLimit);
@@ -40,7 +40,7 @@ Async<NodeServices> askNode(NodeClientPtr node, std::stop_token stop)
         });
 }
 
-/// The nodes' answers; an error only when there is none at all.
+/// Collects the successful responses. Fails only if there are none.
 template <typename T>
 [[nodiscard]] Async<std::vector<T>> whoAnswers(std::vector<Async<T>> asked)
 {
@@ -66,7 +66,7 @@ template <typename T>
 
 using LogLines = std::vector<product::LogLine>;
 
-/// What one service wrote on one node; `source` stands before each line.
+/// Fetches one service's log on one node. Each line is labelled with `source`.
 Async<LogLines> askLog(NodeClient& node, const product::ServiceId& service, Millis last,
                        const QString& source, const std::stop_token& stop)
 {
@@ -85,7 +85,7 @@ Async<LogLines> askLog(NodeClient& node, const product::ServiceId& service, Mill
                    });
 }
 
-/// By their time.
+/// Merges the logs by time.
 Async<LogLines> together(std::vector<Async<LogLines>> asked)
 {
     return andThen(whoAnswers<LogLines>(std::move(asked)),
@@ -102,7 +102,7 @@ Async<LogLines> together(std::vector<Async<LogLines>> asked)
 struct Gathered {
     Workload workload;
     int instances = 0;
-    int outdated = 0; ///< that have not read their new properties
+    int outdated = 0; ///< instances that have not read their new properties
 };
 
 void gather(Gathered& into, const QString& node, const ServiceAnswer& service)
@@ -184,7 +184,7 @@ Inventory inventoryOf(const std::vector<NodeServices>& nodes, TimePoint now)
         }
     }
     for (auto& [id, each] : services) {
-        // One that runs nowhere is switched off on purpose, as ssh is.
+        // A service that runs nowhere is disabled on purpose, like ssh.
         each.workload.wanted = each.workload.ready == 0 ? 0 : each.instances;
         if (each.outdated > 0 && each.workload.ready > 0) {
             each.workload.progress =
@@ -220,8 +220,7 @@ Async<Inventory> ServicesApi::inventory(std::stop_token stop)
     std::vector<Async<NodeServices>> asked;
     const std::vector<ClusterFileNode> members = m_nodes->members();
     for (const NodeClientPtr& node : m_nodes->all()) {
-        // One that was removed answers until it is reset. A server that stands alone names only
-        // itself.
+        // A removed node keeps responding until it is reset. A standalone server lists only itself.
         if (members.size() < 2
             || std::ranges::count(members, node->id(), &ClusterFileNode::id) > 0) {
             asked.push_back(askNode(node, stop));
@@ -266,7 +265,7 @@ ServicesApi::changeProperties(product::ServiceId service, product::PropertySet s
                                                       {QStringLiteral("remove"), removed}})
                                 .toJson(QJsonDocument::Compact);
     const QString path = servicePathOf(service, tryOnly ? "properties?dryRun=true" : "properties");
-    // The same key everywhere, and the tag: whichever node takes it, it is done once.
+    // Every node gets the same key and tag, so the change is applied only once.
     auto answer = m_nodes->askAny([=](const NodeClientPtr& node) {
         auto request = node->request("PATCH", path);
         request.body = body;
@@ -298,7 +297,7 @@ Async<OperationStatus> ServicesApi::redeploy(product::ServiceId service, std::op
         });
 }
 
-/// Nothing begins by itself here.
+/// This platform never starts a rollout automatically.
 Async<OperationStatus> ServicesApi::rollout(product::ServiceId, std::stop_token)
 {
     OperationStatus status;

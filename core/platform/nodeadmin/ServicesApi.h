@@ -7,7 +7,7 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// One service of one node, as it tells of it.
+/// One service, as its node reports it.
 struct ServiceAnswer {
     QString id;
     QString name;
@@ -18,8 +18,8 @@ struct ServiceAnswer {
     std::optional<TimePoint> since;
 };
 
-/// The services of all nodes as workloads, one instance a node; the operations of the nodes as
-/// events; properties, which the cluster has once.
+/// Presents the nodes' services as workloads (one instance per node) and their operations as
+/// events. Properties are cluster-wide.
 class ServicesApi final : public Workloads, public Properties {
 public:
     explicit ServicesApi(std::shared_ptr<Nodes> nodes)

@@ -9,8 +9,7 @@
 namespace quorate::platform::nodeadmin {
 namespace {
 
-constexpr int kRoundsMax =
-    3; // a token that ends during an upload is renewed; retries per node (CAU)
+constexpr int kRoundsMax = 3; // per node (Cluster-Aware Updating); a token may expire mid-upload
 constexpr RetryPolicy kLookPolicy{3, Millis(200), Millis(2000)};
 
 QByteArray base64Pair(const char* key, const QByteArray& value)
@@ -32,7 +31,7 @@ QString packagePath(const PackageId& id)
     return QStringLiteral("/packages/") + QString::fromLatin1(QUrl::toPercentEncoding(id.value));
 }
 
-/// Runs `look` again while its error is worth it: reading changes nothing.
+/// Retries `look` on retryable errors. This is safe because it only reads.
 template <typename Look>
 auto persistently(Look look, std::stop_token stop)
 {
@@ -88,7 +87,7 @@ Async<std::vector<StagedPackage>> Stager::run(const std::vector<NodeId>& ids)
     return future;
 }
 
-/// Does the node have it? Else, was an upload begun?
+/// Checks whether the node has the package, or else a partial upload.
 Async<bool> Stager::prepare(std::size_t index)
 {
     const NodeClientPtr node = m_parts[index].node;
@@ -213,8 +212,8 @@ void Stager::onUploaded(const std::vector<std::size_t>& indexes, Result<net::Upl
         .then([self = shared_from_this()](const std::vector<Result<bool>>&) { self->upload(); });
 }
 
-/// After an upload: the node's own verdict, or why there is none; an ended token is renewed for
-/// another round.
+/// After an upload, records the node's verification result or the error. An expired token is
+/// renewed for another round.
 Async<bool> Stager::judge(std::size_t index, const net::UploadOutcome& outcome)
 {
     Part& part = m_parts[index];
@@ -333,7 +332,7 @@ void Stager::finishWith(const Error& error)
 void Stager::cancel()
 {
     m_stop.request_stop();
-    const auto upload = std::move(m_upload); // waits for its thread, and answers Cancelled
+    const auto upload = std::move(m_upload); // its destructor joins and yields Cancelled
 }
 
 } // namespace quorate::platform::nodeadmin

@@ -6,8 +6,8 @@
 
 namespace quorate::platform::nodeadmin {
 
-/// Puts one package on many nodes: leaves out those that have it, resumes what was begun, uploads
-/// to the rest at once, and believes none before the node itself says "verified".
+/// Stages one package on many nodes. Skips nodes that have it, resumes partial uploads, and uploads
+/// in parallel. A node is done only when it reports "verified".
 class Stager final : public std::enable_shared_from_this<Stager> {
 public:
     Stager(std::shared_ptr<Nodes> nodes, Package package, StagingListener listener,

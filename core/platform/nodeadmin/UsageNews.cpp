@@ -8,8 +8,8 @@ namespace {
 
 namespace field = metering::field;
 
-constexpr auto kPage = "limit=500"; ///< the most that a node gives at once
-constexpr QChar kBetween = u'|';    ///< the cursor of sessions, then that of denials
+constexpr auto kPage = "limit=500"; ///< a node's maximum page size
+constexpr QChar kBetween = u'|';    ///< separates the session cursor from the denial cursor
 
 qint64 toMillis(TimePoint time) { return time.time_since_epoch().count(); }
 
@@ -50,7 +50,7 @@ metering::Session rowOf(const LiveSession& from, metering::detail::Collector& in
     return row;
 }
 
-/// Reads a page; gives the cursor for the next question, which is the last thing that came.
+/// Reads a page and returns the cursor for the next request, which points to the last item.
 template <typename Use>
 Result<QString> readPage(const QJsonObject& page, const QString& before, bool& isMore, Use use)
 {
@@ -90,7 +90,7 @@ Result<UsageNews> decodeNews(const QString& before, const NewsPages& pages)
     UsageNews news;
     news.reading.kind = QStringLiteral("cluster");
     metering::detail::Collector into(news.reading);
-    // Each session is told of when it begins and when it ends: what came last counts.
+    // A session is reported when it begins and when it ends. The latest report wins.
     std::map<std::pair<qint64, std::array<quint32, metering::kFieldsMax>>, qint64> ends;
     const auto first =
         readPage(pages.sessions, before.section(kBetween, 0, 0), news.isMore,
@@ -106,7 +106,7 @@ Result<UsageNews> decodeNews(const QString& before, const NewsPages& pages)
                          into.idOf(field::Reason, item.stringOr("reason", {}).toStdString());
                      into.addDenial(row);
                  });
-    // While there is more, some of the ends are still to come.
+    // While pages remain, some session ends have not arrived yet.
     news.reading.isPoolList = !news.isMore;
     for (const LiveSession& session : news.isMore ? std::vector<LiveSession>() : pages.inUse) {
         const metering::Session row = rowOf(session, into);
@@ -121,7 +121,7 @@ Result<UsageNews> decodeNews(const QString& before, const NewsPages& pages)
         const TimePoint since = item.time("since");
         const QString pool = item.string("id");
         news.reading.pools.push_back({pool, toMillis(since), licences});
-        static_cast<void>(into.idOf(field::Pool, pool.toStdString())); // perhaps nobody uses it
+        static_cast<void>(into.idOf(field::Pool, pool.toStdString())); // register it even if unused
         const auto version = item.optionalInteger("majorVersion");
         news.reading.terms.push_back({.pool = pool,
                                       .type = item.stringOr("type", {}),
@@ -166,7 +166,7 @@ Async<QJsonObject> get(const NodesPtr& nodes, const QString& path, const std::st
                    [](const net::HttpResponse& answer) { return net::jsonBody(answer); });
 }
 
-/// All pages after `cursor`, behind those that are there.
+/// Fetches all pages after `cursor` and appends them to `before`.
 Async<std::vector<LiveSession>> liveSessions(const NodesPtr& nodes, const QString& cursor,
                                              const std::vector<LiveSession>& before,
                                              const std::stop_token& stop)

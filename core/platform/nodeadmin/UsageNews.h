@@ -26,11 +26,11 @@ struct NewsPages {
     QJsonObject sessions{};
     QJsonObject denials{};
     QJsonObject pools{};
-    /// All that was in use just before the others were asked for: who is in neither has ended,
-    /// though the cluster no longer tells when.
+    /// The sessions that were active just before the pages were fetched. A session in neither has
+    /// ended, though the cluster no longer reports when.
     std::vector<LiveSession> inUse{};
 };
-/// `before` is the cursor that was asked with.
+/// `before` is the cursor that the request used.
 [[nodiscard]] Result<UsageNews> decodeNews(const QString& before, const NewsPages& pages);
 [[nodiscard]] Result<std::vector<PoolLevel>> decodeLevels(const QJsonObject& pools,
                                                           const std::vector<LiveSession>& sessions);

@@ -7,7 +7,7 @@ namespace quorate::run::detail {
 
 namespace {
 
-/// Pauses that a problem of the upgrade itself caused: a run that a person ends then has failed.
+/// Pauses caused by a problem with the upgrade itself. A run ended during one counts as failed.
 bool isProblem(const QString& code)
 {
     static const QStringList problems{
@@ -17,7 +17,7 @@ bool isProblem(const QString& code)
     return problems.contains(code);
 }
 
-/// These need no person once the coordinator is there again.
+/// Pauses that need no operator once the coordinator is back.
 bool goesOnByItself(const Attention& attention)
 {
     return attention.code == QLatin1String("interrupted")
@@ -49,7 +49,7 @@ bool Commands::takeUp()
 bool Commands::obey(const event::Commanded& commanded)
 {
     if (m_state.live.overlay) {
-        return false; // nobody carries it out: it has to be taken up (Resumed) first
+        return false; // no coordinator: the run needs a Resumed event first
     }
     const std::vector<CommandOffer> offers = offersOf(m_plan, m_state);
     const bool isOffered =
@@ -111,7 +111,7 @@ void Commands::cancelCommanded()
         m_state.pausedBefore = false;
         m_state.attention.reset();
         m_state.returnTo =
-            RunPhase::Cancelling; // first lease and looks, then what is under way is finished
+            RunPhase::Cancelling; // take the lease and poll, then finish the work in progress
         return;
     }
     if (paused && m_state.returnTo == RunPhase::Cancelling) {
@@ -121,7 +121,7 @@ void Commands::cancelCommanded()
         }
         m_flow.finish(m_state.problem
                           ? RunPhase::Failed
-                          : RunPhase::Cancelled); // asked for a second time: leave it as it is
+                          : RunPhase::Cancelled); // second cancel: leave things as they are
         return;
     }
     m_state.phase = RunPhase::Cancelling;
@@ -138,7 +138,7 @@ void Commands::cancelCommanded()
     cancelAtWork();
 }
 
-/// The step at work is finished when something was sent, dropped when not.
+/// Finishes the current step if something was already sent, and drops it otherwise.
 void Commands::cancelAtWork()
 {
     const auto drop = [this] {
@@ -156,7 +156,7 @@ void Commands::cancelAtWork()
             cancelAtWork();
         } else {
             m_flow.takeLease(m_state.stage,
-                             true); // something of ours is under way: only with the lease again
+                             true); // our act is in progress: reacquire the lease first
         }
         return;
     case Stage::Look:

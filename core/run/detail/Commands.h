@@ -5,14 +5,14 @@
 
 namespace quorate::run::detail {
 
-/// What a person tells a run to do.
+/// Handles the operator's commands to a run.
 class Commands {
 public:
     explicit Commands(Flow& flow)
         : m_flow(flow)
     {}
 
-    bool takeUp(); ///< after an interruption; false: the run is not under way
+    bool takeUp(); ///< resumes after an interruption; false: the run is not in progress
     bool obey(const event::Commanded& commanded); ///< false: the command is not offered
 
 private:

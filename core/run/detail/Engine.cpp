@@ -14,7 +14,8 @@ namespace quorate::run::detail {
 
 namespace {
 
-/// Before that the count only says who was quick. A member without an address cannot be asked.
+/// Until this is true, a count only shows who answered first. A member without an address cannot be
+/// queried.
 bool everyNodeWasAsked(const ClusterSnapshot& snapshot)
 {
     return std::ranges::all_of(snapshot.nodes, [](const NodeRecord& record) {
@@ -22,15 +23,15 @@ bool everyNodeWasAsked(const ClusterSnapshot& snapshot)
     });
 }
 
-/// A majority that was counted is known, and so is a loss that the nodes themselves attest. Any
-/// other count below the majority only says whom we did not hear: a console that is cut off has
-/// lost no voter. The same when a node has proved a majority that the count does not show.
+/// A count is reliable if it shows a majority, or a loss that the nodes themselves confirm. Any
+/// other count below the majority only shows who did not answer: the console may be cut off, or a
+/// node may have proved a majority that the count does not show.
 bool isCountKnown(const quorum::VoterCount& now)
 {
     return now.ready >= now.majority || now.state == quorum::ClusterState::Lost;
 }
 
-/// All that is not known is one point, whoever of them was heard in between.
+/// All unknown counts are treated as equal, whichever nodes answered.
 bool saysTheSame(const VotersPoint& left, const VotersPoint& right)
 {
     return left.known == right.known
@@ -48,7 +49,7 @@ Reaction Engine::run(const RunEvent& occurred)
     m_state.live.lastEventAt = m_flow.now();
     const bool accepted =
         std::visit([this](const auto& body) { return handle(body); }, occurred.body);
-    // Whoever looks at this run from another program knows it by its journal.
+    // Journal a new wait reason, because other processes see this run only through its journal.
     const QString& missing = m_state.live.memory.missing;
     if (accepted && missing != decidedOn.missing
         && withoutNumbers(missing) != withoutNumbers(decidedOn.missing)) {
@@ -83,9 +84,9 @@ bool Engine::handle(const event::Observed& observed)
     }
     m_state.live.snapshot = observed.snapshot;
     if (m_state.live.overlay) {
-        return true; // only shown: a replay, which has no overlay, would judge it
+        return true; // display only: a replay has no overlay and would evaluate the snapshot
     }
-    // At every look: the count can change by the peers' word, or by time alone.
+    // Recount on every poll: peer reports or time alone can change the count.
     if (!observed.repeats && everyNodeWasAsked(*observed.snapshot)) {
         countVoters();
     }
@@ -128,7 +129,7 @@ bool Engine::handle(const event::Performed& performed)
     } else if (isRefusal(performed.answer.error())) {
         m_flow.failOperation(performed.answer.error());
     } else if (!m_flow.guards().probeBeforeResend) {
-        m_state.newKey = true; // the planted defect: an unanswered act counts as not begun
+        m_state.newKey = true; // injected defect: an unanswered act counts as not started
         m_flow.lookIn(Stage::Look);
     } else {
         m_flow.startProbe(pollPause(m_plan));
@@ -149,11 +150,11 @@ bool Engine::handle(const event::Followed& followed)
         if (followed.answer.error().kind == ErrorKind::NotFound) {
             m_state.operation.reset();
             m_flow.startProbe(Millis(0)); // a node that lost its list of operations still knows
-                                          // keys, or shows the outcome
+                                          // the keys, or shows the outcome
             return true;
         }
         m_state.live.progressText = describe(followed.answer.error());
-        again(); // a node that restarts does not answer for minutes; the step's limit ends this
+        again(); // a restarting node is silent for minutes; the step's limit bounds the retries
         m_flow.checkDeadline();
         return true;
     }
@@ -239,7 +240,7 @@ bool Engine::handle(const event::LeaseAnswered& answered)
         if (memory.leaseExpiresAt) {
             memory.leaseRenewAt = m_flow.now()
                                   + (*memory.leaseExpiresAt - m_flow.now())
-                                        / 3; // a third of its life: two more tries
+                                        / 3; // a third of the lifetime leaves two retries
         }
         if (!answered.renewal && m_state.stage == Stage::Lease
             && m_state.phase != RunPhase::Paused) {
@@ -306,7 +307,7 @@ bool Engine::handle(const event::JournalFailed& failed)
 {
     m_state.live.overlay = attentionFor(m_plan, m_state, QStringLiteral("journal-failed"),
                                         failed.error.message, failed.error);
-    if (!failed.error.cure.isEmpty()) { // it may be more than a full disk
+    if (!failed.error.cure.isEmpty()) { // the cause may not be a full disk
         m_state.live.overlay->next = failed.error.cure + QStringLiteral(". Then resume.");
     }
     return true;

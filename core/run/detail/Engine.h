@@ -5,8 +5,8 @@
 
 namespace quorate::run::detail {
 
-/// Takes one event: answers of the cluster and the passing of time itself, looks and commands
-/// through StepStart, Waits and Commands.
+/// Processes one event. Handles cluster responses and timeouts itself, and delegates snapshots and
+/// commands to StepStart, Waits and Commands.
 class Engine {
 public:
     explicit Engine(Flow& flow)
@@ -16,7 +16,7 @@ public:
     Reaction run(const RunEvent& occurred);
 
 private:
-    // False: nobody waits for this event.
+    // Each returns false if the event is not expected.
     bool handle(const event::Started& started);
     bool handle(const event::Observed& observed);
     bool handle(const event::Performed& performed);

@@ -56,8 +56,7 @@ void Flow::enterStep(int index)
     lookIn(Stage::Look);
 }
 
-/// Goes on where a pause or an interruption left off: what may have changed meanwhile is asked
-/// again.
+/// Continues after a pause or an interruption. Anything that may have changed is queried again.
 void Flow::reenter(Stage stage)
 {
     if (m_state.phase == RunPhase::Resuming) {
@@ -209,7 +208,7 @@ void Flow::pause(const QString& code, const QString& what, std::optional<Error> 
         m_state.returnTo =
             m_state.phase == RunPhase::Cancelling ? RunPhase::Cancelling : RunPhase::Running;
     }
-    // Who resumes goes on to what the run was in before, a wished pause included.
+    // While resuming, keep the earlier phase and any requested pause.
     m_state.pauseWished = m_state.pauseWished && resumes;
     m_state.pausedBefore = false;
     m_state.phase = RunPhase::Paused;
@@ -225,7 +224,7 @@ void Flow::limitPassed()
     case Stage::Lease: stop("lease-unreachable"); return;
     case Stage::LookAll:
         reenter(m_state.stageBefore);
-        return; // the gates judge what is known and what is not
+        return; // the gates deal with whatever is still unknown
     case Stage::Look:
         if (step().kind == StepKind::Gate || takesAway(step())) {
             stop("gate-unknown");
@@ -235,7 +234,7 @@ void Flow::limitPassed()
         return;
     case Stage::Probe:
         if (m_state.newKey) {
-            foundNotDone(); // nobody can tell more than that it has failed
+            foundNotDone(); // all we can know is that the act failed
         } else {
             stop("outcome-unknown");
         }
@@ -263,12 +262,12 @@ void Flow::checkDeadline()
     }
 }
 
-/// It is certain that the act has not taken effect: so it may be sent again, after the gate was
-/// asked again, by the step's own policy or because a person said so (who sets the tries to 0).
+/// The act has definitely not taken effect, so it may be resent after passing the gate again. This
+/// needs either the step's retry policy or a person's command (which resets `tries` to 0).
 void Flow::foundNotDone()
 {
     if (m_state.newKey && m_state.tries > 0 && progress().state == StepState::Failed) {
-        // It has failed, and nobody has said that it is to be sent again.
+        // The act failed, and nobody has asked for a retry.
         failOperation(makeError(ErrorKind::Server, {}, progress().result));
     } else if (m_state.tries >= std::max(step().retry.attemptsMax, 1)) {
         failOperation(
@@ -340,7 +339,7 @@ void Flow::openObligation()
     }
 }
 
-/// The step is done; with it the debt that it had to undo.
+/// Finishes the step and closes its obligation, if any.
 void Flow::closeObligation()
 {
     if (step().closesObligation) {
@@ -355,7 +354,7 @@ void Flow::closeObligation()
     nextStep();
 }
 
-/// Every node was asked after this stage began, whatever it answered.
+/// True if every node was queried after this stage began, whatever the result.
 bool Flow::isRoundComplete() const
 {
     const ClusterSnapshot& snapshot = *m_state.live.snapshot;

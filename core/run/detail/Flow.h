@@ -16,7 +16,7 @@ public:
 
     void enterStep(int index);
     void enterStage(Stage stage);
-    void lookIn(Stage stage); ///< enters it and asks every node
+    void lookIn(Stage stage); ///< enters the stage and polls every node
     void reenter(Stage stage);
     void finishStep(StepState outcome, const QString& result);
     void nextStep();
@@ -37,19 +37,19 @@ public:
 
     void request(Effect effect) { m_effects.push_back(std::move(effect)); }
     std::vector<Effect> takeEffects() { return std::move(m_effects); }
-    void touch() { m_durable = true; } ///< the event has to be journalled
+    void touch() { m_durable = true; } ///< marks the event for journalling
     bool isTouched() const { return m_durable; }
 
     bool isWantedWhenCancelling(int index) const;
     bool isRoundComplete() const;
-    /// The state's snapshot, judged at the first call.
+    /// The current snapshot, evaluated on the first call.
     const quorum::Reading& reading();
     const procedure::PlanStep& step() const { return stepAt(m_plan, m_state.current); }
     StepProgress& progress() { return m_state.steps[static_cast<std::size_t>(m_state.current)]; }
     ActTarget target() const { return ActTarget{step().node}; }
     const Guards& guards() const { return m_guards; }
     const procedure::Plan& planAsMade() const { return m_made; }
-    const procedure::Plan& plan() const { return m_plan; } ///< in its order before this event
+    const procedure::Plan& plan() const { return m_plan; } ///< as ordered before this event
     RunState& state() { return m_state; }
     TimePoint now() const { return m_at; }
 

@@ -5,16 +5,16 @@
 
 namespace quorate::run::detail {
 
-/// What keeps a run safe, each with a switch, so that the simulator's tests can show that it would
-/// be noticed if one were missing. Product code calls run::step, which has them all; tests/tidy
-/// allows this header in core/run, core/simulate and tests only.
+/// The safeguards of a run. Each has a switch, so that the simulator's tests can show that its
+/// absence would be detected. Production code calls run::step, which enables them all. Use this
+/// header only in core/run, core/simulate and tests.
 struct Guards {
     bool gate = true;         ///< a node leaves only after a Yes
-    bool gateFresh = true;    ///< … on observations made after the step came up
+    bool gateFresh = true;    ///< … based on observations made after the step was reached
     bool gateAgain = true;    ///< … asked again directly before each act that takes a voter away
     bool waitBack = true;     ///< the next node waits until this one is back
     bool versionCheck = true; ///< back means: on the target version
-    bool probeBeforeResend = true; ///< an act without an answer is asked about, not sent again
+    bool probeBeforeResend = true; ///< an unanswered act is probed, not resent
     bool leaderLast = true;
     bool oneAtATime = true;
     bool journalFirst = true; ///< for drivers: durable before the effect
@@ -24,13 +24,13 @@ struct Guards {
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,
                                   const RunEvent& occurred);
 
-/// Transition, but for the state.
+/// A Transition without the state.
 struct Reaction {
     std::vector<Effect> effects;
     std::optional<RunEvent> record;
     bool accepted = true;
 };
-/// Changes the state in its place.
+/// Like stepWith, but updates the state in place.
 Reaction react(const Guards& guards, const procedure::Plan& plan, RunState& state,
                const RunEvent& occurred);
 

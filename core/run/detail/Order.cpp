@@ -10,8 +10,8 @@ namespace {
 using procedure::Plan;
 using procedure::StepKind;
 
-/// From the step after which `node` was last known to be back: what was found out since then is
-/// found out again.
+/// The first step of `node`'s turn since it was last known to be back. Steps from there on are
+/// repeated.
 int firstOfTurn(const Plan& plan, int current, const NodeId& node)
 {
     int first = current;
@@ -22,7 +22,7 @@ int firstOfTurn(const Plan& plan, int current, const NodeId& node)
     return first;
 }
 
-/// The next step that is for a node, and not for this one.
+/// The next step that targets a different node.
 int nextNodesStep(const Plan& plan, int from, const NodeId& node)
 {
     int index = from;
@@ -33,7 +33,7 @@ int nextNodesStep(const Plan& plan, int from, const NodeId& node)
     return index;
 }
 
-/// The end of the part that is carried out on each node in turn. The same for every order of them.
+/// The end of the per-node part of the plan. It does not depend on the node order.
 int endOfTurns(const Plan& made, int from)
 {
     const auto size = static_cast<int>(made.steps.size());

@@ -5,8 +5,8 @@
 
 namespace quorate::run::detail {
 
-/// Moves the current node, which has become the leader, behind all others. This happens once for
-/// each node, so that a cluster that keeps electing the next node cannot hold up a run for ever.
+/// Moves the current node, which has become the leader, to the end of the order. This happens at
+/// most once per node, so a cluster that keeps electing the next node cannot stall a run forever.
 void letOthersGoFirst(Flow& flow);
 
 } // namespace quorate::run::detail

@@ -48,7 +48,7 @@ bool drainsOnly(const Plan& plan, int index)
 
 bool isInstall(const PlanStep& step)
 {
-    // What a platform cannot install by machine a person installs, under the same condition.
+    // If the platform cannot install, a manual step with the same condition takes its place.
     const bool byHand = step.kind == StepKind::Manual && step.when == procedure::When::NotOnTarget;
     return step.node
            && (byHand || (step.act && std::holds_alternative<act::InstallPackage>(*step.act)));
@@ -68,8 +68,8 @@ const StepProgress& progressAt(const RunState& state, int index)
 
 int sizeOf(const Plan& plan) { return static_cast<int>(plan.steps.size()); }
 
-/// Asking about a lost act has to outlast what the act may have begun: a restart ends with the
-/// node's next WaitBack.
+/// Probing must outlast whatever the unanswered act may have started. A restart may take as long as
+/// the node's next WaitBack allows.
 Millis probeLimit(const Plan& plan, const RunState& state)
 {
     const PlanStep& step = stepAt(plan, state.current);
@@ -93,7 +93,7 @@ std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
     case Stage::RetryPause:
     case Stage::Ask: return std::nullopt;
     case Stage::Lease:
-        // The lease lies on the cluster: while its only node restarts nobody can give it.
+        // The lease is stored on the cluster, so it is unavailable while the only node restarts.
         return state.stageSince + (state.nodeOut ? probeLimit(plan, state) : lookLimit(plan));
     case Stage::LookAll: return state.stageSince + lookLimit(plan);
     case Stage::Look: {
@@ -152,7 +152,7 @@ bool looksForUpdates(const PlanStep& step)
 
 bool isOfUpdates(const PlanStep& step) { return installsUpdates(step) || looksForUpdates(step); }
 
-/// The node's updates were installed, or looked for, in a later round.
+/// True if a later round made up for the skipped update check or update install.
 bool isMadeGood(const Plan& plan, const RunState& state, int skipped)
 {
     const PlanStep& missing = stepAt(plan, skipped);
@@ -166,7 +166,7 @@ bool isMadeGood(const Plan& plan, const RunState& state, int skipped)
     return false;
 }
 
-/// Of a step without which a run has not done what it was for; empty when it was not left out.
+/// Describes a skipped step that leaves the run incomplete; empty for any other step.
 QString leftOutText(const Plan& plan, const RunState& state, int index)
 {
     const PlanStep& planned = stepAt(plan, index);

@@ -24,7 +24,7 @@ bool isOnlyForLeading(const quorum::GateVerdict& gate)
 
 } // namespace
 
-/// The answer of the step's own node, when it is one that was asked for after this stage began.
+/// The answer from the step's node if it was requested after this stage began, otherwise null.
 const Observation* StepStart::freshOwn() const
 {
     const NodeRecord* record =
@@ -75,7 +75,7 @@ bool StepStart::isConditionJudged()
     const bool holdsItOut = m_flow.step().node && m_state.nodeOut == m_flow.step().node;
     if (m_flow.step().when == When::Always || !m_flow.step().node
         || (m_flow.step().kind == StepKind::WaitBack && holdsItOut)) {
-        return true; // a node that we hold out is always waited for
+        return true; // always wait for a node that we took out
     }
     const Observation* own = freshOwn();
     if (own == nullptr) {
@@ -167,8 +167,8 @@ void StepStart::judgeChecks()
     }
 }
 
-/// While this run waited, somebody else may have upgraded the cluster. Nobody is taken out of
-/// service for nothing then, and no node goes back to an older version.
+/// Someone else may have upgraded the cluster while this run waited. This check avoids taking a
+/// node out of service needlessly or downgrading it.
 bool StepStart::isOutdated()
 {
     const auto planned = m_plan.sourceVersions.find(*m_flow.step().node);
@@ -210,8 +210,8 @@ void StepStart::judgeGate()
     m_flow.nextStep();
 }
 
-/// True after a Yes, with its sentence where one is wanted. A No pauses the run; an Unknown is
-/// asked again until the limit.
+/// Returns true on Yes, and fills in `sentence` if given. No pauses the run; Unknown is retried
+/// until the limit.
 bool StepStart::mayLeave(QString* sentence)
 {
     const NodeId leaving = *m_flow.step().node;
@@ -242,9 +242,8 @@ bool StepStart::mayLeave(QString* sentence)
         }
         request.expected += next.round == 1 ? next.expected : Millis(0);
     }
-    // The only node of a cluster: the plan and its forecast have said that the service stops.
-    request.outageAccepted = m_plan.voters == 1;
-    // Who is out already is not spared anything by another order.
+    request.outageAccepted = m_plan.voters == 1; // the plan and its forecast announced the outage
+    // Reordering does not help a node that is already out.
     if (m_flow.guards().leaderLast && m_state.nodeOut != leaving
         && std::ranges::find(m_state.postponed, leaving) == m_state.postponed.end()) {
         request.stillToLeave = stillToLeave(m_plan, m_state, leaving);
@@ -260,7 +259,7 @@ bool StepStart::mayLeave(QString* sentence)
         verdict = quorum::decideLeave(m_flow.reading(), request);
     }
     quorum::Verdict judged = verdict.verdict;
-    if (!m_flow.guards().oneAtATime) { // the planted defect: others that are out do not matter
+    if (!m_flow.guards().oneAtATime) { // injected defect: ignore other nodes that are out
         judged = quorum::Verdict::Yes;
         for (const quorum::GateReason& reason : verdict.reasons) {
             const bool ignored = reason.rule == quorum::GateRule::NobodyElseLeaving;

@@ -5,8 +5,8 @@
 
 namespace quorate::run::detail {
 
-/// Decides on a fresh look whether the current step may begin: its condition, the checks, the gate
-/// and the lease. Every act of a run is sent from here.
+/// Decides from a fresh snapshot whether the current step may start: its condition, the checks, the
+/// gate and the lease. Every act of a run is sent from here.
 class StepStart {
 public:
     explicit StepStart(Flow& flow)

@@ -7,21 +7,21 @@
 
 namespace quorate::run::detail {
 
-// The vendor's minutes shrink with a practice cluster's speed; the network between us and it does
-// not: hence floors.
+// Vendor durations shrink with a practice cluster's speed, but network delays do not. So each
+// duration has a minimum.
 
-/// A fresh look at all nodes must be complete and conclusive within this time. Our own choice: four
-/// observation rounds of the 15 s that an answer may take (docs/limits.md).
+/// A fresh poll of all nodes must be complete and conclusive within this time. Our own choice: four
+/// rounds of the 15 s that an answer may take (docs/limits.md).
 constexpr Millis kLookLimit = Seconds(60);
 constexpr Millis kLookLimitMin = Seconds(20);
-/// How long the outcome of a lost act is asked for at the least. Our own choice: the 5 min that MSS
-/// needs to notice a lost node (docs/domain.md).
+/// Minimum time to keep probing for the outcome of an unanswered act. Our own choice: the 5 min
+/// that MSS needs to notice a lost node (docs/domain.md).
 constexpr Millis kProbeLimit = std::chrono::minutes(5);
 constexpr Millis kProbeLimitMin = Seconds(30);
 /// For steps whose plan has no limit. Source: docs/limits.md, node wait after reboot.
 constexpr Millis kStepLimitDefault = std::chrono::minutes(15);
 constexpr Millis kStepLimitMin = Seconds(15);
-/// Between two looks at an operation, a probe, the lease. Source: docs/limits.md, node poll.
+/// Poll interval for operations, probes and the lease. Source: docs/limits.md, node poll.
 constexpr Millis kPoll = Seconds(2);
 constexpr Millis kPollMin = Millis(250);
 

@@ -32,7 +32,7 @@ void Waits::judgeWaitBack()
         if (!fresh) {
             return;
         }
-        // Before its restart a node shows the old version for good reason.
+        // A node is expected to report the old version until it restarts.
         const bool restarted = answered
                                && (criteria.bootIdBefore.isEmpty()
                                    || record->last->self.bootId != criteria.bootIdBefore);
@@ -118,7 +118,7 @@ void Waits::judgeWaitReady()
     }
 }
 
-/// A service that was to be stopped is seen stopped, on every node that was asked for it.
+/// Verifies that the service has stopped on every node that the step targets.
 void Waits::judgeVerify()
 {
     const auto* stopped =

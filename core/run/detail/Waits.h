@@ -5,7 +5,7 @@
 
 namespace quorate::run::detail {
 
-/// Decides on a new look whether what a step waits for has happened.
+/// Decides from a new snapshot whether a step's wait is over.
 class Waits {
 public:
     explicit Waits(Flow& flow)
@@ -13,7 +13,7 @@ public:
     {}
 
     void judgeWaitBack();  ///< the node is back and stable
-    void judgeWaitReady(); ///< all voters are
+    void judgeWaitReady(); ///< all voters are ready and stable
     void judgeVerify();    ///< a service has stopped
 
 private:
