@@ -959,7 +959,7 @@
             <translation>Noch ist kein Zertifikat bekannt.</translation>
         </message>
         <message>
-            <source>Quorate makes a handshake with every endpoint of your clusters.</source>
+            <source>Quorate does a TLS handshake with each endpoint of your clusters.</source>
             <translation>Quorate führt mit jedem Endpunkt Ihrer Cluster einen TLS-Handshake durch.</translation>
         </message>
         <message>
@@ -987,7 +987,7 @@
             <translation>Diese überwachen</translation>
         </message>
         <message>
-            <source>Save the ends as a calendar</source>
+            <source>Save expiry dates as a calendar</source>
             <translation>Ablaufdaten als Kalender speichern</translation>
         </message>
         <message>
@@ -1003,7 +1003,7 @@
             <translation>Tabellen (*.csv)</translation>
         </message>
         <message>
-            <source>its authority %1 ends first</source>
+            <source>its authority %1 expires first</source>
             <translation>seine Zertifizierungsstelle %1 läuft früher ab</translation>
         </message>
         <message>
@@ -1055,7 +1055,7 @@
             <translation>%1 mit einem Problem</translation>
         </message>
         <message>
-            <source>%1 ending within %2 days</source>
+            <source>%1 expiring within %2 days</source>
             <translation>%1, die innerhalb von %2 Tagen ablaufen</translation>
         </message>
         <message>
@@ -1159,7 +1159,7 @@
             <translation>Endpunkte</translation>
         </message>
         <message>
-            <source>No certificate was chosen yet.</source>
+            <source>No certificate chosen yet.</source>
             <translation>Noch wurde kein Zertifikat gewählt.</translation>
         </message>
         <message>
@@ -1227,7 +1227,7 @@
             <translation>Dieses Produkt nimmt ein Zertifikat nur von Hand an. Quorate schreibt die Dateien, sagt, wohin sie gehören, und beobachtet, bis jeder Endpunkt sie ausliefert.</translation>
         </message>
         <message>
-            <source>Applying takes a few minutes. The pair in use is kept for the way back.</source>
+            <source>Applying takes a few minutes. The current pair is kept for rollback.</source>
             <translation>Das Anwenden dauert einige Minuten. Das bisherige Paar wird für den Rückweg aufbewahrt.</translation>
         </message>
         <message>
@@ -1271,7 +1271,7 @@
             <translation>Texte (*.txt)</translation>
         </message>
         <message>
-            <source>serves it since %1</source>
+            <source>serving it since %1</source>
             <translation>liefert es seit %1 aus</translation>
         </message>
         <message>
@@ -1415,7 +1415,7 @@
             <translation>Anforderung speichern…</translation>
         </message>
         <message>
-            <source>Names, one a line</source>
+            <source>Names, one per line</source>
             <translation>Namen, einer je Zeile</translation>
         </message>
         <message>
@@ -1459,11 +1459,11 @@
             <translation>Noch einmal</translation>
         </message>
         <message>
-            <source>Write at least one name</source>
+            <source>Enter at least one name</source>
             <translation>Geben Sie mindestens einen Namen an</translation>
         </message>
         <message>
-            <source>Write the same passphrase twice</source>
+            <source>Enter the same passphrase twice</source>
             <translation>Geben Sie zweimal dieselbe Passphrase ein</translation>
         </message>
         <message>
@@ -1573,7 +1573,7 @@ SHA-256 %4</translation>
             <translation>Jeder Server wird gefragt</translation>
         </message>
         <message>
-            <source>%1 tells nobody whom it trusts. Choose the files of its certificates folder, or what you exported from its list</source>
+            <source>%1 does not report whom it trusts. Choose the files in its certificates folder, or an export of its list</source>
             <translation>%1 verrät niemandem, wem er vertraut. Wählen Sie die Dateien aus seinem Zertifikatsordner oder das, was Sie aus seiner Liste exportiert haben</translation>
         </message>
         <message>
@@ -1585,7 +1585,7 @@ SHA-256 %4</translation>
             <translation>Fehlende Paare: %1 von %2.</translation>
         </message>
         <message>
-            <source>Of %1 of %2 pairs nobody can tell yet.</source>
+            <source>Still unknown for %1 of %2 pairs.</source>
             <translation>Bei %1 von %2 Paaren lässt es sich noch nicht sagen.</translation>
         </message>
         <message>
@@ -1636,13 +1636,13 @@ SHA-256 %4</translation>
             <translation>Nachweise werden hier nicht signiert. %1.</translation>
         </message>
         <message>
-            <source>Evidence is signed here by &quot;%1&quot;. Who checks it compares this fingerprint (SHA-256):
+            <source>Evidence is signed here by &quot;%1&quot;. To verify it, compare this fingerprint (SHA-256):
 %2</source>
             <translation>Nachweise signiert hier „%1“. Wer sie prüft, vergleicht diesen Fingerabdruck (SHA-256):
 %2</translation>
         </message>
         <message>
-            <source>Also delete pods that nothing starts again elsewhere</source>
+            <source>Also delete pods that won't be recreated elsewhere</source>
             <translation>Auch Pods löschen, die nichts an anderer Stelle neu startet</translation>
         </message>
         <message>
@@ -1966,7 +1966,7 @@ SHA-256 %4</translation>
             <translation>Kein Knoten passt zum Filter.</translation>
         </message>
         <message>
-            <source>Empty the filter to see all nodes.</source>
+            <source>Clear the filter to see all nodes.</source>
             <translation>Leeren Sie den Filter, um alle Knoten zu sehen.</translation>
         </message>
         <message>
@@ -2038,7 +2038,7 @@ SHA-256 %4</translation>
             <translation>Alle Stimmberechtigten waren bereit, wann immer Quorate beobachtete.</translation>
         </message>
         <message>
-            <source>Once not all voters were ready, for %1.</source>
+            <source>Voters were not all ready once, for %1.</source>
             <translation>Einmal waren nicht alle Stimmberechtigten bereit, für %1.</translation>
         </message>
         <message>
@@ -2297,7 +2297,7 @@ SHA-256 %4</translation>
             <translation>Die Verbindung ist fehlgeschlagen</translation>
         </message>
         <message>
-            <source>The node itself may be well; only this console could not reach it.</source>
+            <source>The node itself may be fine; this console just could not reach it.</source>
             <translation>Dem Knoten selbst kann es gut gehen; nur diese Konsole konnte ihn nicht erreichen.</translation>
         </message>
         <message>
@@ -2373,7 +2373,7 @@ SHA-256 %4</translation>
             <translation>Der Knoten meldet einen Fehler</translation>
         </message>
         <message>
-            <source>Other nodes are not touched by it.</source>
+            <source>Other nodes are not affected.</source>
             <translation>Andere Knoten sind davon nicht berührt.</translation>
         </message>
         <message>
@@ -2417,7 +2417,7 @@ SHA-256 %4</translation>
             <translation>Eine Datei ließ sich nicht lesen oder schreiben</translation>
         </message>
         <message>
-            <source>The cluster is not touched by it.</source>
+            <source>The cluster is not affected.</source>
             <translation>Der Cluster ist davon nicht berührt.</translation>
         </message>
         <message>
@@ -2425,7 +2425,7 @@ SHA-256 %4</translation>
             <translation>Prüfen Sie den freien Platz und die Rechte auf diesem Rechner.</translation>
         </message>
         <message>
-            <source>Quorate has made a mistake</source>
+            <source>Internal error in Quorate</source>
             <translation>Quorate hat einen Fehler gemacht</translation>
         </message>
         <message>
@@ -2776,7 +2776,7 @@ SHA-256 %4</translation>
             <translation>Programm</translation>
         </message>
         <message>
-            <source>On production the name of a node has to be typed before it is restarted or switched off. Until this is said, the cluster counts as production. The Cluster menu changes it.</source>
+            <source>In production you must type a node's name before it is restarted or shut down. Until you choose, the cluster counts as production. You can change this in the Cluster menu.</source>
             <translation>In der Produktion muss der Name eines Knotens eingegeben werden, bevor er neu gestartet oder ausgeschaltet wird. Solange nichts angegeben ist, gilt der Cluster als Produktion. Im Menü „Cluster“ lässt sich das ändern.</translation>
         </message>
         <message>
@@ -2824,7 +2824,7 @@ SHA-256 %4</translation>
             <translation>Ich habe den Fingerabdruck mit dem verglichen, den die Konsole des Knotens zeigt</translation>
         </message>
         <message>
-            <source>This file trusts other authorities than before. Is that right? Nothing has been sent.</source>
+            <source>The authorities this file trusts have changed. Is that expected? Nothing has been sent.</source>
             <translation>Diese Datei vertraut anderen Zertifizierungsstellen als bisher. Ist das richtig? Es wurde nichts gesendet.</translation>
         </message>
         <message>
@@ -2931,7 +2931,7 @@ SHA-256 %4</translation>
             <translation>Letzte Sicherung</translation>
         </message>
         <message>
-            <source>Nothing waits for you.</source>
+            <source>Nothing is waiting for you.</source>
             <translation>Nichts wartet auf Sie.</translation>
         </message>
         <message>
@@ -2995,7 +2995,7 @@ SHA-256 %4</translation>
             <translation>Was geschah, letzte 24 h</translation>
         </message>
         <message>
-            <source>What to show of it</source>
+            <source>Which events to show</source>
             <translation>Was davon gezeigt wird</translation>
         </message>
         <message>
@@ -3166,7 +3166,7 @@ SHA-256 %4</translation>
             <translation>Daten</translation>
         </message>
         <message>
-            <source>as they show it</source>
+            <source>detect from the file</source>
             <translation>wie sie es zeigen</translation>
         </message>
         <message>
@@ -3266,7 +3266,7 @@ SHA-256 %4</translation>
             <translation>Noch ist keine Nutzung bekannt.</translation>
         </message>
         <message>
-            <source>Import what other programs wrote down: CSV or TSV files, FlexNet logs, or what lmstat prints.</source>
+            <source>Import data from other programs: CSV or TSV files, FlexNet logs, or lmstat output.</source>
             <translation>Importieren Sie, was andere Programme aufgezeichnet haben: CSV- oder TSV-Dateien, FlexNet-Protokolle oder die Ausgabe von lmstat.</translation>
         </message>
         <message>
@@ -3366,7 +3366,7 @@ SHA-256 %4</translation>
             <translation>Durchsetzung</translation>
         </message>
         <message>
-            <source>The cluster says it</source>
+            <source>Reported by the cluster</source>
             <translation>Das sagt der Cluster</translation>
         </message>
         <message>
@@ -3374,7 +3374,7 @@ SHA-256 %4</translation>
             <translation>Geben Sie eine ganze Zahl ab 1 ein.</translation>
         </message>
         <message>
-            <source>The peak was %1; nearly full is from %2 on.</source>
+            <source>The peak was %1; nearly full starts at %2.</source>
             <translation>Die Spitze war %1; fast voll ist ab %2.</translation>
         </message>
         <message>
@@ -3534,7 +3534,7 @@ SHA-256 %4</translation>
             <translation>Ältere löschen</translation>
         </message>
         <message>
-            <source>Of what is older, now and from now on, only sums for each hour are left: peak, hours of use and denials of each pool and product. Sessions, denials and the names of their users are deleted. This cannot be undone.</source>
+            <source>Now and in future, older data is reduced to hourly sums: peak, hours of use and denials for each pool and product. Sessions, denials and their user names are deleted. This cannot be undone.</source>
             <translation>Von allem, was älter ist, bleiben jetzt und künftig nur Summen für jede Stunde: Spitze, Nutzungsstunden und Abweisungen je Pool und Produkt. Sitzungen, Abweisungen und die Namen ihrer Benutzer werden gelöscht. Das lässt sich nicht rückgängig machen.</translation>
         </message>
         <message>
@@ -3590,7 +3590,7 @@ SHA-256 %4</translation>
             <translation>Gemeinsame Datenbank</translation>
         </message>
         <message>
-            <source>Address, or nothing for this computer. Data are not moved.</source>
+            <source>Address (blank for this computer). Data is not moved.</source>
             <translation>Adresse, oder leer für diesen Computer. Daten werden nicht verschoben.</translation>
         </message>
         <message>
@@ -3706,7 +3706,7 @@ SHA-256 %4</translation>
             <translation>Abweisungen kommen aus Lizenzprotokollen und aus Dateien, die einen Grund enthalten.</translation>
         </message>
         <message>
-            <source>Nobody uses anything at this moment.</source>
+            <source>Nothing is in use right now.</source>
             <translation>Im Moment nutzt niemand etwas.</translation>
         </message>
         <message>
@@ -3714,7 +3714,7 @@ SHA-256 %4</translation>
             <translation>Keine Sitzung nennt ihren Host.</translation>
         </message>
         <message>
-            <source>Clusters tell it, and files that have a column for it.</source>
+            <source>This comes from clusters and files with a host column.</source>
             <translation>Cluster sagen es, und Dateien, die eine Spalte dafür haben.</translation>
         </message>
         <message>
@@ -3734,7 +3734,7 @@ SHA-256 %4</translation>
             <translation>Gezählt wird nur, was zum Filter passt</translation>
         </message>
         <message>
-            <source>A forecast needs data of eight whole weeks.</source>
+            <source>A forecast needs eight full weeks of data.</source>
             <translation>Eine Vorhersage braucht Daten aus acht ganzen Wochen.</translation>
         </message>
         <message>
@@ -3750,7 +3750,7 @@ SHA-256 %4</translation>
             <translation>Beim jetzigen Wachstum reichen %1 noch lange.</translation>
         </message>
         <message>
-            <source>At the present growth %1 are too few from about %2 (between %3 and %4).</source>
+            <source>At current growth, %1 will fall short around %2 (between %3 and %4).</source>
             <translation>Beim jetzigen Wachstum reichen %1 etwa ab %2 nicht mehr (zwischen %3 und %4).</translation>
         </message>
         <message>
@@ -3766,7 +3766,7 @@ SHA-256 %4</translation>
             <translation>Spitze %1 von %2 Lizenzen am %3.</translation>
         </message>
         <message>
-            <source>Peak %1 on %2. How many licences there are is not known; say it under Pools.</source>
+            <source>Peak %1 on %2. The number of licences is unknown; set it under Pools.</source>
             <translation>Spitze %1 am %2. Wie viele Lizenzen es gibt, ist nicht bekannt; geben Sie es unter „Pools“ an.</translation>
         </message>
         <message>
@@ -3798,7 +3798,7 @@ SHA-256 %4</translation>
             <translation>%1: %2 Abweisungen an %3 Tagen. Tatsächlich waren es %4.</translation>
         </message>
         <message>
-            <source>Of the time before %1 it cannot be said.</source>
+            <source>Unknown for the time before %1.</source>
             <translation>Für die Zeit vor dem %1 lässt es sich nicht sagen.</translation>
         </message>
         <message>
@@ -3873,7 +3873,7 @@ SHA-256 %4</translation>
     <context>
         <name>ui/products</name>
         <message>
-            <source>nobody can tell here until when</source>
+            <source>expiry date unknown here</source>
             <translation>bis wann, kann hier niemand sagen</translation>
         </message>
         <message>
@@ -3939,7 +3939,7 @@ SHA-256 %4</translation>
             <translation>Wählen Sie zuerst ein Produkt</translation>
         </message>
         <message>
-            <source>Upgrade or stage packages to mend this</source>
+            <source>Upgrade or stage packages to fix this</source>
             <translation>Aktualisieren oder Pakete bereitstellen, um das zu beheben</translation>
         </message>
         <message>
@@ -4031,7 +4031,7 @@ SHA-256 %4</translation>
             <translation>Sicherung erstellen</translation>
         </message>
         <message>
-            <source>What %1 wrote in the last 15 minutes</source>
+            <source>What %1 logged in the last 15 minutes</source>
             <translation>Was %1 in den letzten 15 Minuten schrieb</translation>
         </message>
         <message>
@@ -4063,7 +4063,7 @@ SHA-256 %4</translation>
             <translation>Ein Learner: Er stimmt noch nicht ab</translation>
         </message>
         <message>
-            <source>It has other products or another version</source>
+            <source>Its products or version are different</source>
             <translation>Er hat andere Produkte oder eine andere Version</translation>
         </message>
         <message>
@@ -4195,7 +4195,7 @@ SHA-256 %4</translation>
             <translation>Ausprobieren</translation>
         </message>
         <message>
-            <source>The cluster judges the change and keeps nothing</source>
+            <source>The cluster checks the change but saves nothing</source>
             <translation>Der Cluster beurteilt die Änderung und behält nichts davon</translation>
         </message>
         <message>
@@ -4229,7 +4229,7 @@ SHA-256 %4</translation>
             <translation>Hinzufügen</translation>
         </message>
         <message>
-            <source>The cluster would take it. Nothing was changed.</source>
+            <source>The cluster would accept it. Nothing was changed.</source>
             <translation>Der Cluster würde es annehmen. Nichts wurde geändert.</translation>
         </message>
         <message>
@@ -4413,7 +4413,7 @@ SHA-256 %4</translation>
             <translation>Kein Ereignis ist bekannt.</translation>
         </message>
         <message>
-            <source>What was done on the cluster of late appears here.</source>
+            <source>Recent activity on the cluster appears here.</source>
             <translation>Hier erscheint, was in letzter Zeit auf dem Cluster getan wurde.</translation>
         </message>
         <message>
@@ -4437,7 +4437,7 @@ SHA-256 %4</translation>
             <translation>Webserver vor dem Cluster</translation>
         </message>
         <message>
-            <source>Where users come by a web server, such as IIS, the services have to know its address, and both have to serve the same certificate.</source>
+            <source>If users connect through a web server, such as IIS, the services need its address, and both must serve the same certificate.</source>
             <translation>Kommen Benutzer über einen Webserver wie IIS, so müssen die Dienste seine Adresse kennen, und beide müssen dasselbe Zertifikat ausliefern.</translation>
         </message>
         <message>
@@ -4445,7 +4445,7 @@ SHA-256 %4</translation>
             <translation>Adresse des Webservers</translation>
         </message>
         <message>
-            <source>https://web.example.com; empty: users come directly</source>
+            <source>https://web.example.com; blank for direct access</source>
             <translation>https://web.example.com; leer: Benutzer kommen direkt</translation>
         </message>
         <message>
@@ -4464,7 +4464,7 @@ SHA-256 %4</translation>
             <translation>Benachrichtigungen</translation>
         </message>
         <message>
-            <source>You are told when a cluster loses its majority, when a run waits for you, and when a certificate ends soon.</source>
+            <source>You are alerted when a cluster loses its majority, a run is waiting for you, or a certificate is about to expire.</source>
             <translation>Sie werden benachrichtigt, wenn ein Cluster seine Mehrheit verliert, wenn ein Lauf auf Sie wartet und wenn ein Zertifikat bald abläuft.</translation>
         </message>
         <message>
@@ -4488,15 +4488,15 @@ SHA-256 %4</translation>
             <translation>Ausprobieren</translation>
         </message>
         <message>
-            <source>Sending an alert that says it is none…</source>
+            <source>Sending a test alert…</source>
             <translation>Eine Benachrichtigung wird zur Probe gesendet…</translation>
         </message>
         <message>
-            <source>The command ended well.</source>
+            <source>The command succeeded.</source>
             <translation>Der Befehl ist gut zu Ende gegangen.</translation>
         </message>
         <message>
-            <source>The webhook took it.</source>
+            <source>The webhook accepted it.</source>
             <translation>Der Webhook hat sie angenommen.</translation>
         </message>
         <message>
@@ -4644,7 +4644,7 @@ SHA-256 %4</translation>
             <translation>Seite</translation>
         </message>
         <message>
-            <source>No page holds &quot;%1&quot;.</source>
+            <source>No page contains &quot;%1&quot;.</source>
             <translation>Keine Seite enthält „%1“.</translation>
         </message>
         <message>
@@ -4652,7 +4652,7 @@ SHA-256 %4</translation>
             <translation>&amp;Sprache</translation>
         </message>
         <message>
-            <source>That of the &amp;desktop (%1)</source>
+            <source>Same as the &amp;desktop (%1)</source>
             <translation>Die des &amp;Desktops (%1)</translation>
         </message>
         <message>
@@ -4804,7 +4804,7 @@ SHA-256 %4</translation>
             <translation>K&amp;leinerer Text</translation>
         </message>
         <message>
-            <source>Text as the des&amp;ktop has it</source>
+            <source>Use the des&amp;ktop text size</source>
             <translation>Text wie auf de&amp;m Desktop</translation>
         </message>
         <message>
@@ -4932,7 +4932,7 @@ SHA-256 %4</translation>
             <translation>lesen und schreiben</translation>
         </message>
         <message>
-            <source>What was sent to a node goes on there.</source>
+            <source>Work sent to a node continues there.</source>
             <translation>Was an einen Knoten gesendet wurde, läuft dort weiter.</translation>
         </message>
         <message>
@@ -4952,11 +4952,11 @@ SHA-256 %4</translation>
             <translation>Quorate beobachtet nicht mehr, was an einem Knoten von Hand getan wird.</translation>
         </message>
         <message>
-            <source>An action that can't be stopped goes on unwatched. For up to 3 minutes no other change is possible.</source>
+            <source>An action that can't be stopped continues unmonitored. No other change is possible for up to 3 minutes.</source>
             <translation>Eine Aktion, die sich nicht stoppen lässt, läuft unbeobachtet weiter. Bis zu 3 Minuten lang ist keine andere Änderung möglich.</translation>
         </message>
         <message>
-            <source>Putting a package on the nodes stops; a later staging goes on from there.</source>
+            <source>Copying the package to the nodes stops; staging can resume from there later.</source>
             <translation>Das Verteilen eines Pakets auf die Knoten stoppt; ein späteres Bereitstellen macht dort weiter.</translation>
         </message>
         <message>
@@ -4964,15 +4964,15 @@ SHA-256 %4</translation>
             <translation>Ein Paket wird auf die Knoten verteilt</translation>
         </message>
         <message>
-            <source>Closing the window instead lets both go on.</source>
+            <source>Close the window instead to keep both going.</source>
             <translation>Schließen Sie stattdessen das Fenster, läuft beides weiter.</translation>
         </message>
         <message>
-            <source>Closing the window instead lets the run go on.</source>
+            <source>Close the window instead to keep the run going.</source>
             <translation>Schließen Sie stattdessen das Fenster, geht der Lauf weiter.</translation>
         </message>
         <message>
-            <source>Closing the window instead lets the action go on.</source>
+            <source>Close the window instead to keep the action going.</source>
             <translation>Schließen Sie stattdessen das Fenster, geht die Aktion weiter.</translation>
         </message>
         <message>
@@ -5211,7 +5211,7 @@ SHA-256 %4</translation>
             <translation>Wiederhergestellt…</translation>
         </message>
         <message>
-            <source>Say that what the run left open was restored by hand</source>
+            <source>Confirm that what the run left open was restored by hand</source>
             <translation>Angeben, dass von Hand wiederhergestellt wurde, was der Lauf offen ließ</translation>
         </message>
         <message>
@@ -5451,7 +5451,7 @@ SHA-256 %4</translation>
             <translation>Bereitstellen fortsetzen</translation>
         </message>
         <message>
-            <source>What was sent stays on the nodes; a later staging goes on from there.</source>
+            <source>What was sent stays on the nodes; staging can resume from there later.</source>
             <translation>Was gesendet wurde, bleibt auf den Knoten; ein späteres Bereitstellen macht dort weiter.</translation>
         </message>
         <message>
@@ -5563,7 +5563,7 @@ SHA-256 %4</translation>
             <translation>Die Prüfungen laufen.</translation>
         </message>
         <message>
-            <source>Every node is asked afresh.</source>
+            <source>Asking every node again.</source>
             <translation>Jeder Knoten wird neu gefragt.</translation>
         </message>
         <message>
@@ -5623,7 +5623,7 @@ SHA-256 %4</translation>
             <translation>Das Paket wird auf jeden Knoten kopiert. Installiert wird noch nichts.</translation>
         </message>
         <message>
-            <source>This copies the package to every node and installs nothing. You can stop at any time; it goes on from there.</source>
+            <source>This copies the package to every node and installs nothing. You can stop at any time and resume later.</source>
             <translation>Das kopiert das Paket auf jeden Knoten und installiert nichts. Sie können jederzeit stoppen; es geht dort weiter.</translation>
         </message>
         <message>
@@ -5631,7 +5631,7 @@ SHA-256 %4</translation>
             <translation>auf dem Knoten, geprüft</translation>
         </message>
         <message>
-            <source>the node verifies it</source>
+            <source>the node is verifying it</source>
             <translation>der Knoten prüft es</translation>
         </message>
     </context>
@@ -5650,7 +5650,7 @@ SHA-256 %4</translation>
             <translation>Klicken Sie auf das Symbol oder starten Sie Quorate erneut, um sie zu sehen.</translation>
         </message>
         <message>
-            <source>The window is only made small. Start Quorate again to see it.</source>
+            <source>The window is only minimised. Start Quorate again to see it.</source>
             <translation>Das Fenster ist nur verkleinert. Starten Sie Quorate erneut, um es zu sehen.</translation>
         </message>
         <message>
@@ -5662,7 +5662,7 @@ SHA-256 %4</translation>
             <translation>Quorate: Eine Aktion ist im Gange</translation>
         </message>
         <message>
-            <source>Quorate: a run waits for you</source>
+            <source>Quorate: a run is waiting for you</source>
             <translation>Quorate: Ein Lauf wartet auf Sie</translation>
         </message>
         <message>
@@ -5749,7 +5749,7 @@ SHA-256 %4</translation>
             <translation>Wählen Sie einen anderen Ort oder schaffen Sie Platz</translation>
         </message>
         <message>
-            <source>it is no plain file</source>
+            <source>it is not a regular file</source>
             <translation>es ist keine gewöhnliche Datei</translation>
         </message>
         <message>
@@ -5761,11 +5761,11 @@ SHA-256 %4</translation>
             <translation>Nennen Sie die richtige Datei</translation>
         </message>
         <message>
-            <source>there is something that is no plain file</source>
+            <source>something other than a regular file is there</source>
             <translation>dort liegt etwas, das keine gewöhnliche Datei ist</translation>
         </message>
         <message>
-            <source>%1 is there already, and holds something else</source>
+            <source>%1 already exists with different contents</source>
             <translation>%1 gibt es schon, mit anderem Inhalt</translation>
         </message>
         <message>
@@ -5804,11 +5804,11 @@ SHA-256 %4</translation>
             <translation>%1 weitere</translation>
         </message>
         <message>
-            <source>Another chain is served here than by %1</source>
+            <source>The chain served here differs from %1</source>
             <translation>Hier wird eine andere Kette ausgeliefert als von %1</translation>
         </message>
         <message>
-            <source>Another certificate is served here than by %1</source>
+            <source>The certificate served here differs from %1</source>
             <translation>Hier wird ein anderes Zertifikat ausgeliefert als von %1</translation>
         </message>
         <message>
@@ -5816,7 +5816,7 @@ SHA-256 %4</translation>
             <translation>Installieren Sie auf allen dasselbe</translation>
         </message>
         <message>
-            <source>Certificate of %1 ends</source>
+            <source>Certificate of %1 expires</source>
             <translation>Zertifikat von %1 läuft ab</translation>
         </message>
         <message>
@@ -5834,11 +5834,11 @@ Ausgeliefert von %2</translation>
             <translation>%1 wurde von %2 ausgestellt, dessen Zertifikat fehlt</translation>
         </message>
         <message>
-            <source>Add it behind the others%1, or trust it if it is your own root</source>
+            <source>Add it after the others%1, or trust it if it is your own root</source>
             <translation>Fügen Sie es hinter den anderen an%1, oder vertrauen Sie ihm, wenn es Ihr eigenes Stammzertifikat ist</translation>
         </message>
         <message>
-            <source>Add it behind the server's certificate%1</source>
+            <source>Add it after the server's certificate%1</source>
             <translation>Fügen Sie es hinter dem Zertifikat des Servers an%1</translation>
         </message>
         <message>
@@ -5878,7 +5878,7 @@ Ausgeliefert von %2</translation>
             <translation>Erneuern Sie es</translation>
         </message>
         <message>
-            <source>Put the authority's present one in its place</source>
+            <source>Replace it with the authority's current one</source>
             <translation>Setzen Sie das jetzige der Zertifizierungsstelle an seine Stelle</translation>
         </message>
         <message>
@@ -5926,7 +5926,7 @@ Ausgeliefert von %2</translation>
             <translation>Nehmen Sie das Zertifikat der Zertifizierungsstelle, die es signiert hat</translation>
         </message>
         <message>
-            <source>Have it issued anew without this</source>
+            <source>Have it reissued without this</source>
             <translation>Lassen Sie es ohne dies neu ausstellen</translation>
         </message>
         <message>
@@ -5942,15 +5942,15 @@ Ausgeliefert von %2</translation>
             <translation>Die Signatur von %1 ist schwach: %2</translation>
         </message>
         <message>
-            <source>Have it issued anew with SHA-256</source>
+            <source>Have it reissued with SHA-256</source>
             <translation>Lassen Sie es mit SHA-256 neu ausstellen</translation>
         </message>
         <message>
-            <source>The private key is not that of %1</source>
+            <source>The private key does not match %1</source>
             <translation>Der private Schlüssel gehört nicht zu %1</translation>
         </message>
         <message>
-            <source>Take the key that its signing request was made with</source>
+            <source>Use the key its signing request was made with</source>
             <translation>Nehmen Sie den Schlüssel, mit dem die Zertifikatsanforderung erstellt wurde</translation>
         </message>
         <message>
@@ -5970,7 +5970,7 @@ Ausgeliefert von %2</translation>
             <translation>Lassen Sie eines ausstellen, das ihn als alternativen Namen (SAN) enthält</translation>
         </message>
         <message>
-            <source>The authority %1 ends on %2, before the server's certificate</source>
+            <source>The authority %1 expires on %2, before the server's certificate</source>
             <translation>Die Zertifizierungsstelle %1 läuft am %2 ab, vor dem Zertifikat des Servers</translation>
         </message>
         <message>
@@ -5982,7 +5982,7 @@ Ausgeliefert von %2</translation>
             <translation>Die Zertifikate stehen nicht in der Reihenfolge, in der ein Server sie sendet</translation>
         </message>
         <message>
-            <source>Put the server's first, and behind each its issuer</source>
+            <source>Put the server's first, then each issuer in order</source>
             <translation>Setzen Sie das des Servers an den Anfang und hinter jedes seinen Aussteller</translation>
         </message>
         <message>
@@ -6010,7 +6010,7 @@ Ausgeliefert von %2</translation>
             <translation>Nennen Sie die Datei mit dem Zertifikat der Zertifizierungsstelle</translation>
         </message>
         <message>
-            <source>Copy the whole text again from where it came</source>
+            <source>Copy the whole text again from its source</source>
             <translation>Kopieren Sie den ganzen Text noch einmal von dort, woher er kam</translation>
         </message>
         <message>
@@ -6070,7 +6070,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Passwort öffnet dies nicht: %1</translation>
         </message>
         <message>
-            <source>Give the one that it was encrypted with</source>
+            <source>Enter the one it was encrypted with</source>
             <translation>Geben Sie das an, mit dem verschlüsselt wurde</translation>
         </message>
         <message>
@@ -6086,15 +6086,15 @@ Ausgeliefert von %2</translation>
             <translation>Es ist mit einem Verfahren verschlüsselt, das gebrochen ist und das neue Programme ablehnen</translation>
         </message>
         <message>
-            <source>Export it again with a present one, such as AES-256</source>
+            <source>Export it again with a modern one, such as AES-256</source>
             <translation>Exportieren Sie es noch einmal mit einem heutigen, etwa AES-256</translation>
         </message>
         <message>
-            <source>Take a file in PEM, DER, PKCS#7 or PKCS#12 form</source>
+            <source>Use a file in PEM, DER, PKCS#7 or PKCS#12 format</source>
             <translation>Nehmen Sie eine Datei in der Form PEM, DER, PKCS#7 oder PKCS#12</translation>
         </message>
         <message>
-            <source>Its password is worked on in more than %1 rounds</source>
+            <source>Its password is hashed with more than %1 rounds</source>
             <translation>Sein Passwort wird in mehr als %1 Runden bearbeitet</translation>
         </message>
         <message>
@@ -6102,7 +6102,7 @@ Ausgeliefert von %2</translation>
             <translation>Exportieren Sie es noch einmal mit weniger</translation>
         </message>
         <message>
-            <source>It has more than %1 MB, which no certificate has</source>
+            <source>It is over %1 MB, too large for a certificate</source>
             <translation>Es hat mehr als %1 MB; so groß ist kein Zertifikat</translation>
         </message>
         <message>
@@ -6118,15 +6118,15 @@ Ausgeliefert von %2</translation>
             <translation>vertraut, wer %1 vertraut</translation>
         </message>
         <message>
-            <source>trusted by the same as now: who trusts %1</source>
+            <source>trusted as it is now: by clients that trust %1</source>
             <translation>vertraut, wer auch jetzt vertraut: wer %1 vertraut</translation>
         </message>
         <message>
-            <source>all who trust it now stop, but those who trust %1</source>
+            <source>clients will stop trusting it unless they trust %1</source>
             <translation>alle, die jetzt vertrauen, hören damit auf, außer wer %1 vertraut</translation>
         </message>
         <message>
-            <source>only who trusts %1 will</source>
+            <source>requires trust in %1</source>
             <translation>vertrauen wird nur, wer %1 vertraut</translation>
         </message>
         <message>
@@ -6142,7 +6142,7 @@ Ausgeliefert von %2</translation>
             <translation>Das jetzige Zertifikat gilt auch für %1, dieses nicht</translation>
         </message>
         <message>
-            <source>It ends on %1, earlier than what %2 serves now (%3)</source>
+            <source>It expires on %1, earlier than what %2 serves now (%3)</source>
             <translation>Es läuft am %1 ab, früher als das, was %2 jetzt ausliefert (%3)</translation>
         </message>
         <message>
@@ -6178,7 +6178,7 @@ Ausgeliefert von %2</translation>
             <translation>Der private Schlüssel von %1 fehlt; fügen Sie seine Datei hinzu</translation>
         </message>
         <message>
-            <source>&quot;%1&quot; cannot stand in a certificate</source>
+            <source>&quot;%1&quot; is not allowed in a certificate</source>
             <translation>„%1“ kann nicht in einem Zertifikat stehen</translation>
         </message>
         <message>
@@ -6202,7 +6202,7 @@ Ausgeliefert von %2</translation>
             <translation>Schreiben Sie zuerst einen kürzeren</translation>
         </message>
         <message>
-            <source>OpenSSL does not make the request</source>
+            <source>OpenSSL could not create the request</source>
             <translation>OpenSSL erstellt die Anforderung nicht</translation>
         </message>
         <message>
@@ -6429,7 +6429,7 @@ Ausgeliefert von %2</translation>
             <translation>{kind} {namespace}/{name} neu ausrollen</translation>
         </message>
         <message>
-            <source>Every instance of {namespace}/{name} is started anew, a few at a time, as the workload itself says. Its users may have to connect again.</source>
+            <source>Every instance of {namespace}/{name} is restarted, a few at a time, as the workload specifies. Its users may have to reconnect.</source>
             <translation>Jede Instanz von {namespace}/{name} wird neu gestartet, einige auf einmal, wie es der Workload selbst vorgibt. Seine Benutzer müssen sich vielleicht neu verbinden.</translation>
         </message>
         <message>
@@ -6469,7 +6469,7 @@ Ausgeliefert von %2</translation>
             <translation>Protokolle von {node} löschen</translation>
         </message>
         <message>
-            <source>What the services of {node} wrote until now is gone, and cannot be brought back: save it first. Nobody is cut off.</source>
+            <source>Everything the services on {node} have logged so far will be permanently deleted: save it first. Nobody is cut off.</source>
             <translation>Was die Dienste von {node} bisher geschrieben haben, ist weg und lässt sich nicht zurückholen: Speichern Sie es zuerst. Niemand wird abgeschnitten.</translation>
         </message>
         <message>
@@ -6521,7 +6521,7 @@ Ausgeliefert von %2</translation>
             <translation>Entfernen Sie das Feld „practice“ oder setzen Sie „environment“ auf „practice“</translation>
         </message>
         <message>
-            <source>practice.speed must lie between 1 and %1</source>
+            <source>practice.speed must be between 1 and %1</source>
             <translation>practice.speed muss zwischen 1 und %1 liegen</translation>
         </message>
         <message>
@@ -6577,7 +6577,7 @@ Ausgeliefert von %2</translation>
             <translation>Schreiben Sie ihn als „&gt;=14.0.0 &lt;14.2.0“</translation>
         </message>
         <message>
-            <source>No version lies in &quot;%1&quot;</source>
+            <source>No version falls within &quot;%1&quot;</source>
             <translation>In „%1“ liegt keine Version</translation>
         </message>
         <message>
@@ -6599,15 +6599,15 @@ Ausgeliefert von %2</translation>
             <translation>Das Protokoll nennt kein Datum, nur Uhrzeiten</translation>
         </message>
         <message>
-            <source>Say the date of its first line: --date 2024-03-15</source>
+            <source>Give the date of its first line: --date 2024-03-15</source>
             <translation>Geben Sie das Datum der ersten Zeile an: --date 2024-03-15</translation>
         </message>
         <message>
-            <source>%1 licences were given back that were taken before the log begins</source>
+            <source>%1 licences were returned that were checked out before the log starts</source>
             <translation>%1 Lizenzen wurden zurückgegeben, die vor Beginn des Protokolls genommen wurden</translation>
         </message>
         <message>
-            <source>%1 sessions were cut off when the licence server started anew; they end there</source>
+            <source>%1 sessions were cut off when the licence server restarted; they end there</source>
             <translation>%1 Sitzungen wurden abgeschnitten, als der Lizenzserver neu startete; sie enden dort</translation>
         </message>
         <message>
@@ -6631,7 +6631,7 @@ Ausgeliefert von %2</translation>
             <translation>, Beginn </translation>
         </message>
         <message>
-            <source>It is no line of lmstat that can be read</source>
+            <source>It is not a readable lmstat line</source>
             <translation>Das ist keine lesbare Zeile von lmstat</translation>
         </message>
         <message>
@@ -6651,7 +6651,7 @@ Ausgeliefert von %2</translation>
             <translation>Es gibt mehr als %1 Gruppen</translation>
         </message>
         <message>
-            <source>Group by something that fewer sessions differ in, or choose less</source>
+            <source>Group by something with fewer distinct values, or select less data</source>
             <translation>Gruppieren Sie nach etwas, worin sich weniger Sitzungen unterscheiden, oder wählen Sie weniger aus</translation>
         </message>
         <message>
@@ -6667,7 +6667,7 @@ Ausgeliefert von %2</translation>
             <translation>Exportieren Sie sie noch einmal; der letzte Export ist vielleicht fehlgeschlagen</translation>
         </message>
         <message>
-            <source>%1 times are of the hour that the clocks of %2 show twice; the first was taken</source>
+            <source>%1 times fall in the hour that repeats when clocks go back in %2; the first was used</source>
             <translation>%1 Zeiten liegen in der Stunde, die die Uhren von %2 doppelt zeigen; die erste wurde genommen</translation>
         </message>
         <message>
@@ -6695,19 +6695,19 @@ Ausgeliefert von %2</translation>
             <translation>Ein Anführungszeichen wird nie geschlossen</translation>
         </message>
         <message>
-            <source>It has %1 columns and the head %2</source>
+            <source>It has %1 columns, the header has %2</source>
             <translation>Sie hat %1 Spalten und der Kopf %2</translation>
         </message>
         <message>
-            <source>%1 is no time that can be read</source>
+            <source>%1 is not a readable time</source>
             <translation>%1 ist keine lesbare Zeit</translation>
         </message>
         <message>
-            <source>%1 is no time from 1980 to 2099</source>
+            <source>%1 is not a time from 1980 to 2099</source>
             <translation>%1 ist keine Zeit von 1980 bis 2099</translation>
         </message>
         <message>
-            <source>%1 is no %2 that can be read</source>
+            <source>%1 is not a readable %2</source>
             <translation>%1 ist nicht lesbar als %2</translation>
         </message>
         <message>
@@ -6715,7 +6715,7 @@ Ausgeliefert von %2</translation>
             <translation>Sie endet (%1), bevor sie beginnt (%2)</translation>
         </message>
         <message>
-            <source>Dates were read as %1, for line %2 has %3</source>
+            <source>Dates were read as %1, since line %2 has %3</source>
             <translation>Datumsangaben wurden als %1 gelesen, denn in Zeile %2 steht %3</translation>
         </message>
         <message>
@@ -6723,11 +6723,11 @@ Ausgeliefert von %2</translation>
             <translation>Das Datum %1 in Zeile %2 lässt sich auf mehr als eine Art lesen, und kein anderes Datum der Datei zeigt, welche gilt</translation>
         </message>
         <message>
-            <source>Say --dates dmy (day first), mdy (month first) or ymd (year first)</source>
+            <source>Use --dates dmy (day first), mdy (month first) or ymd (year first)</source>
             <translation>Geben Sie --dates dmy (Tag zuerst), mdy (Monat zuerst) oder ymd (Jahr zuerst) an</translation>
         </message>
         <message>
-            <source>Columns were taken as for the last file with this head: %1 (--column)</source>
+            <source>Columns were mapped as in the last file with this header: %1 (--column)</source>
             <translation>Die Spalten wurden wie bei der letzten Datei mit diesem Kopf genommen: %1 (--column)</translation>
         </message>
         <message>
@@ -6842,7 +6842,7 @@ Ausgeliefert von %2</translation>
             <translation>Die Antwort ist kein HTTP</translation>
         </message>
         <message>
-            <source>The head of the answer</source>
+            <source>The header of the answer</source>
             <translation>Der Kopf der Antwort</translation>
         </message>
         <message>
@@ -6918,7 +6918,7 @@ Ausgeliefert von %2</translation>
             <translation>ddd, dd MMM yyyy HH:mm:ss 'GMT'</translation>
         </message>
         <message>
-            <source>This computer slept, or this program stood still, before the answer came</source>
+            <source>This computer was asleep, or this program stalled, before the answer came</source>
             <translation>Dieser Rechner schlief, oder dieses Programm stand still, bevor die Antwort kam</translation>
         </message>
         <message>
@@ -6926,7 +6926,7 @@ Ausgeliefert von %2</translation>
             <translation>Der Server antwortete mit Status %1</translation>
         </message>
         <message>
-            <source>The server wants to send us elsewhere, which is refused</source>
+            <source>The server sent a redirect, which is not allowed</source>
             <translation>Der Server will uns an eine andere Stelle schicken, was abgelehnt wird</translation>
         </message>
         <message>
@@ -6962,7 +6962,7 @@ Ausgeliefert von %2</translation>
             <translation>Die Antwort</translation>
         </message>
         <message>
-            <source>The server talks on and does not begin TLS</source>
+            <source>The server keeps sending and won't start TLS</source>
             <translation>Der Server redet weiter und beginnt kein TLS</translation>
         </message>
         <message>
@@ -7038,7 +7038,7 @@ Ausgeliefert von %2</translation>
             <translation>Es kam keine Übertragung zustande</translation>
         </message>
         <message>
-            <source>The upload is said to be on another server</source>
+            <source>The upload location points to another server</source>
             <translation>Das Hochladen soll auf einem anderen Server geschehen</translation>
         </message>
         <message>
@@ -7046,7 +7046,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Paket lässt sich nicht mehr bis zum Ende lesen</translation>
         </message>
         <message>
-            <source>The server made an upload but names no place on itself for it</source>
+            <source>The server created an upload but gave no location on that server</source>
             <translation>Der Server hat ein Hochladen begonnen, nennt aber keinen Ort dafür</translation>
         </message>
         <message>
@@ -7062,7 +7062,7 @@ Ausgeliefert von %2</translation>
             <translation>Der Server ist mit dem Prüfen der Datei nicht fertig geworden</translation>
         </message>
         <message>
-            <source>No byte was taken</source>
+            <source>No bytes were accepted</source>
             <translation>Kein Byte wurde angenommen</translation>
         </message>
         <message>
@@ -7082,7 +7082,7 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie den Namen oder geben Sie die Adresse selbst an</translation>
         </message>
         <message>
-            <source>&quot;%1&quot; is no endpoint</source>
+            <source>&quot;%1&quot; is not an endpoint</source>
             <translation>„%1“ ist kein Endpunkt</translation>
         </message>
         <message>
@@ -7105,7 +7105,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Manifest des Pakets ist falsch: %1</translation>
         </message>
         <message>
-            <source>Fetch the package again; if it stays so, ask its publisher</source>
+            <source>Fetch the package again; if this persists, ask its publisher</source>
             <translation>Holen Sie das Paket noch einmal; bleibt es so, fragen Sie den Herausgeber</translation>
         </message>
         <message>
@@ -7193,7 +7193,7 @@ Ausgeliefert von %2</translation>
             <translation>sie hat %1 Bytes, erwartet waren %2</translation>
         </message>
         <message>
-            <source>its SHA-256 is another one</source>
+            <source>its SHA-256 is different</source>
             <translation>ihr SHA-256 ist ein anderer</translation>
         </message>
         <message>
@@ -7276,7 +7276,7 @@ Ausgeliefert von %2</translation>
             <translation>Die Wartungssperre lässt sich im Namespace „%1“ nicht schreiben: %2</translation>
         </message>
         <message>
-            <source>Have the rights to get, create and update leases there given to this user, or choose another namespace, the same on every console: quoratectl cluster lease-namespace NAME, or in the window when connecting it again</source>
+            <source>Grant this user the rights to get, create and update leases there, or choose another namespace (the same on every console): quoratectl cluster lease-namespace NAME, or in the window when you reconnect</source>
             <translation>Lassen Sie diesem Benutzer dort die Rechte geben, Leases zu lesen, anzulegen und zu ändern, oder wählen Sie einen anderen Namespace, denselben auf jeder Konsole: quoratectl cluster lease-namespace NAME, oder im Fenster beim erneuten Verbinden</translation>
         </message>
         <message>
@@ -7356,11 +7356,11 @@ Ausgeliefert von %2</translation>
             <translation>Er hatte eine Weile nicht geantwortet</translation>
         </message>
         <message>
-            <source>Reboot %1 now by its own means (its console, IPMI, ssh). Quorate watches: waiting until it is gone</source>
+            <source>Reboot %1 yourself now (its console, IPMI, ssh). Quorate is watching: waiting for it to go down</source>
             <translation>Starten Sie %1 jetzt mit seinen eigenen Mitteln neu (Konsole, IPMI, ssh). Quorate beobachtet: Es wartet, bis er weg ist</translation>
         </message>
         <message>
-            <source>Shut %1 down now by its own means (its console, IPMI, ssh). Quorate watches: waiting until it is gone</source>
+            <source>Shut %1 down yourself now (its console, IPMI, ssh). Quorate is watching: waiting for it to go down</source>
             <translation>Fahren Sie %1 jetzt mit seinen eigenen Mitteln herunter (Konsole, IPMI, ssh). Quorate beobachtet: Es wartet, bis er weg ist</translation>
         </message>
         <message>
@@ -7368,7 +7368,7 @@ Ausgeliefert von %2</translation>
             <translation>Kein API-Server kann sagen, wie es %1 geht: Warten auf einen, der es kann</translation>
         </message>
         <message>
-            <source>The API server of %1 does not answer; its kubelet is not missed yet</source>
+            <source>The API server of %1 is not answering; its kubelet is not overdue yet</source>
             <translation>Der API-Server von %1 antwortet nicht; sein Kubelet wird noch nicht vermisst</translation>
         </message>
         <message>
@@ -7404,15 +7404,15 @@ Ausgeliefert von %2</translation>
             <translation>%1 wurde neu gestartet und ist bereit</translation>
         </message>
         <message>
-            <source>%1 was gone and is Ready again (its boot id tells no machine)</source>
+            <source>%1 was gone and is Ready again (its boot id is inconclusive)</source>
             <translation>%1 war weg und ist wieder bereit (seine Boot-ID sagt nichts über die Maschine)</translation>
         </message>
         <message>
-            <source>%1 is back with the boot id that it had: it was out of touch, but not restarted. Reboot it now, or stop waiting</source>
+            <source>%1 is back with the same boot id: it lost contact but did not restart. Reboot it now, or stop waiting</source>
             <translation>%1 ist mit derselben Boot-ID wieder da: Er war außer Kontakt, wurde aber nicht neu gestartet. Starten Sie ihn jetzt neu oder hören Sie auf zu warten</translation>
         </message>
         <message>
-            <source>%1 is not back %2 after it went. Last: %3</source>
+            <source>%1 is not back %2 after going down. Last: %3</source>
             <translation>%1 ist %2 nach seinem Weggang nicht wieder da. Zuletzt: %3</translation>
         </message>
         <message>
@@ -7420,11 +7420,11 @@ Ausgeliefert von %2</translation>
             <translation>Sehen Sie auf seine Konsole. Nichts muss zurückgenommen werden; der Cluster zeigt ihn, sobald er wieder da ist</translation>
         </message>
         <message>
-            <source>%1 has not gone within %2. Last: %3</source>
+            <source>%1 did not go down within %2. Last: %3</source>
             <translation>%1 ist innerhalb von %2 nicht weggegangen. Zuletzt: %3</translation>
         </message>
         <message>
-            <source>Nothing was sent, so nothing has to be undone: begin anew when you are at the machine</source>
+            <source>Nothing was sent, so there is nothing to undo: start again when you are at the machine</source>
             <translation>Es wurde nichts gesendet, also muss nichts zurückgenommen werden: Beginnen Sie neu, wenn Sie an der Maschine sind</translation>
         </message>
         <message>
@@ -7440,7 +7440,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 antwortet, aber sein etcd hat keinen Kontakt zu einer Mehrheit, sodass er die Knoten seines Clusters nicht aufführen kann</translation>
         </message>
         <message>
-            <source>Bring back the nodes of its control plane first (power, network, etcd). A cluster that was connected before is shown also without</source>
+            <source>Bring its control-plane nodes back first (power, network, etcd). A previously connected cluster is shown even without them</source>
             <translation>Bringen Sie zuerst die Knoten der Control Plane zurück (Strom, Netzwerk, etcd). Ein Cluster, der schon einmal verbunden war, wird auch ohne sie angezeigt</translation>
         </message>
         <message>
@@ -7460,7 +7460,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 und %2 weitere</translation>
         </message>
         <message>
-            <source>nobody starts %1 again elsewhere</source>
+            <source>nothing recreates %1 elsewhere</source>
             <translation>niemand startet %1 an anderer Stelle neu</translation>
         </message>
         <message>
@@ -7536,7 +7536,7 @@ Ausgeliefert von %2</translation>
             <translation>Starten Sie an anderer Stelle mehr Instanzen oder ändern Sie das Budget; räumen Sie ihn dann noch einmal</translation>
         </message>
         <message>
-            <source>Settle what the pods wait for; then drain it again</source>
+            <source>Fix what is blocking the pods; then drain it again</source>
             <translation>Klären Sie, worauf die Pods warten; räumen Sie ihn dann noch einmal</translation>
         </message>
         <message>
@@ -7784,7 +7784,7 @@ Ausgeliefert von %2</translation>
             <translation>das Token enthält einen Zeilenumbruch oder ein anderes Steuerzeichen</translation>
         </message>
         <message>
-            <source>Let the file hold the token alone, on one line</source>
+            <source>Put only the token in the file, on one line</source>
             <translation>Die Datei soll nur das Token enthalten, in einer Zeile</translation>
         </message>
         <message>
@@ -7864,7 +7864,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 bekommt die Daten des Clusters</translation>
         </message>
         <message>
-            <source>Without etcd's client certificate nobody can tell what a change of members costs</source>
+            <source>Without etcd's client certificate, the impact of a membership change is unknown</source>
             <translation>Ohne das Client-Zertifikat für etcd kann niemand sagen, was eine Änderung der Mitglieder kostet</translation>
         </message>
         <message>
@@ -7872,7 +7872,7 @@ Ausgeliefert von %2</translation>
             <translation>Verbinden Sie den Cluster noch einmal mit --etcd-cert, --etcd-key und --etcd-ca</translation>
         </message>
         <message>
-            <source>Without %1 only %2 of %3 members of etcd are well, and %4 are needed</source>
+            <source>Without %1 only %2 of %3 etcd members are healthy, and %4 are needed</source>
             <translation>Ohne %1 sind nur %2 von %3 etcd-Mitgliedern gesund, und %4 sind nötig</translation>
         </message>
         <message>
@@ -7888,7 +7888,7 @@ Ausgeliefert von %2</translation>
             <translation>Führen Sie auf ihm zuerst den Beitrittsbefehl des Werkzeugs aus, mit dem der Cluster erstellt wurde</translation>
         </message>
         <message>
-            <source>Only %1 of %2 members of etcd are well. With %3 there are %4, and %5 are needed should it fail at once</source>
+            <source>Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 are needed if it fails right away</source>
             <translation>Nur %1 von %2 Mitgliedern von etcd geht es gut. Mit %3 sind es %4, und %5 sind nötig, falls er gleich ausfällt</translation>
         </message>
         <message>
@@ -7908,7 +7908,7 @@ Ausgeliefert von %2</translation>
             <translation>Lesen Sie es neu und sehen Sie sich die Änderung an</translation>
         </message>
         <message>
-            <source>Settle what it names, then try again</source>
+            <source>Fix what it reports, then try again</source>
             <translation>Klären Sie, was darin steht, und versuchen Sie es dann erneut</translation>
         </message>
         <message>
@@ -7960,7 +7960,7 @@ Ausgeliefert von %2</translation>
             <translation>Der private Schlüssel %1 gehört nicht zum Zertifikat %2</translation>
         </message>
         <message>
-            <source>%1 wants to read a file of another folder: %2</source>
+            <source>%1 wants to read a file in another folder: %2</source>
             <translation>%1 will eine Datei aus einem anderen Ordner lesen: %2</translation>
         </message>
         <message>
@@ -7968,7 +7968,7 @@ Ausgeliefert von %2</translation>
             <translation>Wenn die kubeconfig Ihre eigene ist, nennen Sie sie in KUBECONFIG</translation>
         </message>
         <message>
-            <source>Etcd is asked with a certificate, its key and the authority of etcd: all three are needed</source>
+            <source>Querying etcd needs all three: a certificate, its key and etcd's authority</source>
             <translation>Etcd wird mit einem Zertifikat, dessen Schlüssel und der Zertifizierungsstelle von etcd gefragt: Alle drei sind nötig</translation>
         </message>
         <message>
@@ -7976,7 +7976,7 @@ Ausgeliefert von %2</translation>
             <translation>Nennen Sie alle drei Dateien oder keine</translation>
         </message>
         <message>
-            <source>This kubeconfig reads files of this computer. Are they meant for it?</source>
+            <source>This kubeconfig reads files on this computer. Are they meant for it?</source>
             <translation>Diese kubeconfig liest Dateien dieses Rechners. Sind sie dafür bestimmt?</translation>
         </message>
         <message>
@@ -7988,7 +7988,7 @@ Ausgeliefert von %2</translation>
             <translation>Lesen erlauben</translation>
         </message>
         <message>
-            <source>This kubeconfig reads files of this computer, and may send what they hold to its server: %1</source>
+            <source>This kubeconfig reads files on this computer and may send their contents to its server: %1</source>
             <translation>Diese kubeconfig liest Dateien dieses Rechners und sendet ihren Inhalt vielleicht an ihren Server: %1</translation>
         </message>
         <message>
@@ -8000,7 +8000,7 @@ Ausgeliefert von %2</translation>
             <translation>Zur Anmeldung führt diese kubeconfig ein Programm aus. Ist es das richtige?</translation>
         </message>
         <message>
-            <source>It runs with your rights on this computer, now and each time that its credentials have expired. Another program or other arguments are asked about again.</source>
+            <source>It runs with your permissions on this computer, now and whenever its credentials expire. You will be asked again if the program or its arguments change.</source>
             <translation>Es läuft mit Ihren Rechten auf diesem Rechner, jetzt und jedes Mal, wenn seine Zugangsdaten abgelaufen sind. Bei einem anderen Programm oder anderen Argumenten werden Sie wieder gefragt.</translation>
         </message>
         <message>
@@ -8020,7 +8020,7 @@ Ausgeliefert von %2</translation>
             <translation>Geben Sie --etcd-cert, --etcd-key und --etcd-ca zusammen an</translation>
         </message>
         <message>
-            <source>A kubeconfig opens a Kubernetes cluster, for reading first.</source>
+            <source>A kubeconfig opens a Kubernetes cluster, read-only at first.</source>
             <translation>Eine kubeconfig öffnet einen Kubernetes-Cluster, zunächst zum Lesen.</translation>
         </message>
         <message>
@@ -8032,7 +8032,7 @@ Ausgeliefert von %2</translation>
             <translation>Etcd (optional)</translation>
         </message>
         <message>
-            <source>With these each node's etcd is asked itself: who is a member, who only learns, who leads. They go into this system's keychain.</source>
+            <source>With these, each node's etcd is asked directly for its members, learners and leader. They are stored in this system's keychain.</source>
             <translation>Damit wird das etcd jedes Knotens selbst gefragt: wer Mitglied ist, wer nur lernt, wer führt. Sie kommen in den Schlüsselbund dieses Systems.</translation>
         </message>
         <message>
@@ -8048,11 +8048,11 @@ Ausgeliefert von %2</translation>
             <translation>die kubeconfig das Programm ausführen lassen, mit dem sie sich anmeldet</translation>
         </message>
         <message>
-            <source>let the kubeconfig read this file, which lies beside it (may be repeated)</source>
+            <source>let the kubeconfig read this file next to it (may be repeated)</source>
             <translation>die kubeconfig diese Datei lesen lassen, die neben ihr liegt (auch mehrmals)</translation>
         </message>
         <message>
-            <source>client certificate to ask etcd itself with; needs the next two</source>
+            <source>client certificate to query etcd directly; needs the next two</source>
             <translation>Client-Zertifikat, um etcd selbst zu fragen; braucht auch die nächsten beiden</translation>
         </message>
         <message>
@@ -8180,7 +8180,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 ist ein Gateway vor dem Cluster. Bei mehreren Control-Plane-Knoten kann es nicht sagen, welcher ein funktionierendes etcd hat; verwenden Sie dafür eine kubeconfig, die den eigenen API-Server des Clusters nennt</translation>
         </message>
         <message>
-            <source>cluster %1: its tls-server-name is no host</source>
+            <source>cluster %1: its tls-server-name is not a host</source>
             <translation>Cluster %1: sein tls-server-name ist kein Host</translation>
         </message>
         <message>
@@ -8336,7 +8336,7 @@ Ausgeliefert von %2</translation>
             <translation>Bringen Sie es von Hand auf die Knoten</translation>
         </message>
         <message>
-            <source>%1 coordinates this cluster since %2%3</source>
+            <source>%1 has coordinated this cluster for %2%3</source>
             <translation>%1 koordiniert diesen Cluster seit %2%3</translation>
         </message>
         <message>
@@ -8460,7 +8460,7 @@ Ausgeliefert von %2</translation>
             <translation>etcd nennt sich selbst nicht gesund</translation>
         </message>
         <message>
-            <source>its etcd could not be asked itself</source>
+            <source>its etcd could not be asked directly</source>
             <translation>sein etcd konnte nicht selbst gefragt werden</translation>
         </message>
         <message>
@@ -8528,7 +8528,7 @@ Ausgeliefert von %2</translation>
             <translation>ConfigMap %1/%2</translation>
         </message>
         <message>
-            <source>The access data of this cluster are not kept here</source>
+            <source>This cluster's credentials are not stored here</source>
             <translation>Die Zugangsdaten dieses Clusters liegen hier nicht vor</translation>
         </message>
         <message>
@@ -8560,7 +8560,7 @@ Ausgeliefert von %2</translation>
             <translation>Eine Zeile des Watch ist keine Änderung</translation>
         </message>
         <message>
-            <source>The changes come in lines, or faster, than can be taken</source>
+            <source>The changes are too long, or arrive too fast, to process</source>
             <translation>Die Änderungen kommen in Zeilen oder schneller, als sie aufgenommen werden können</translation>
         </message>
         <message>
@@ -8588,7 +8588,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 von %2 Instanzen sind neu</translation>
         </message>
         <message>
-            <source>%1 old instances still end</source>
+            <source>%1 old instances terminating</source>
             <translation>%1 alte Instanzen enden noch</translation>
         </message>
         <message>
@@ -8732,7 +8732,7 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie einen Ordner</translation>
         </message>
         <message>
-            <source>&quot;%1&quot; is not something that a node is told to do</source>
+            <source>&quot;%1&quot; is not something a node can be asked to do</source>
             <translation>„%1“ ist nichts, was einem Knoten aufgetragen wird</translation>
         </message>
         <message>
@@ -8768,11 +8768,11 @@ Ausgeliefert von %2</translation>
             <translation>standalone, primary oder replica</translation>
         </message>
         <message>
-            <source>Mend that, then test again</source>
+            <source>Fix that, then test again</source>
             <translation>Beheben Sie das und testen Sie dann erneut</translation>
         </message>
         <message>
-            <source>%1 of %2 instances go on with old properties until it is redeployed</source>
+            <source>%1 of %2 instances keep the old properties until it is redeployed</source>
             <translation>%1 von %2 Instanzen laufen mit alten Eigenschaften weiter, bis neu ausgerollt wird</translation>
         </message>
         <message>
@@ -9698,19 +9698,19 @@ Ausgeliefert von %2</translation>
             <translation>Kein Knoten führt eine Sicherung auf</translation>
         </message>
         <message>
-            <source>No complete backup lies on this computer; if the nodes are lost, theirs are too</source>
+            <source>There is no complete backup on this computer; if the nodes are lost, so are theirs</source>
             <translation>Keine vollständige Sicherung liegt auf diesem Rechner; gehen die Knoten verloren, sind auch ihre verloren</translation>
         </message>
         <message>
-            <source>The newest complete backup here is of %1, %2 old</source>
+            <source>The newest complete backup here is from %1, %2 old</source>
             <translation>Die neueste vollständige Sicherung hier ist von %1, %2 alt</translation>
         </message>
         <message>
-            <source>It is for another system than %1</source>
+            <source>It is for a system other than %1</source>
             <translation>Sie ist für ein anderes System als %1</translation>
         </message>
         <message>
-            <source>It has expired on %1</source>
+            <source>It expired on %1</source>
             <translation>Sie ist am %1 abgelaufen</translation>
         </message>
         <message>
@@ -9730,7 +9730,7 @@ Ausgeliefert von %2</translation>
             <translation>Neuer als %1; entfernen Sie jene danach, bleibt sie liegen, kann sie Benutzer abschneiden</translation>
         </message>
         <message>
-            <source>; only its name can be read here, so until when it holds is not known</source>
+            <source>; only its name can be read here, so its expiry date is unknown</source>
             <translation>; nur ihr Name ist hier lesbar, deshalb ist nicht bekannt, bis wann sie gilt</translation>
         </message>
         <message>
@@ -9750,7 +9750,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 hat es nicht</translation>
         </message>
         <message>
-            <source>It is starting, and answers in some minutes</source>
+            <source>It is starting and will answer in a few minutes</source>
             <translation>Es startet und antwortet in einigen Minuten</translation>
         </message>
         <message>
@@ -9830,7 +9830,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 kennt %2 noch nicht</translation>
         </message>
         <message>
-            <source>The way from %1 to %2 was never tested</source>
+            <source>The link from %1 to %2 was never tested</source>
             <translation>Der Weg von %1 nach %2 wurde nie getestet</translation>
         </message>
         <message>
@@ -9842,7 +9842,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 auf %2 hinzufügen</translation>
         </message>
         <message>
-            <source>Test the way from %1 to %2</source>
+            <source>Test the link from %1 to %2</source>
             <translation>Weg von %1 nach %2 testen</translation>
         </message>
         <message>
@@ -10856,7 +10856,7 @@ Ausgeliefert von %2</translation>
             <translation>Echte Abweisung</translation>
         </message>
         <message>
-            <source>There are data of %1 whole weeks; a forecast needs eight</source>
+            <source>The data covers %1 full weeks; a forecast needs eight</source>
             <translation>Es gibt Daten aus %1 ganzen Wochen; eine Vorhersage braucht acht</translation>
         </message>
         <message>
@@ -10868,11 +10868,11 @@ Ausgeliefert von %2</translation>
             <translation>Die wöchentlichen Spitzen zeigen kein stetiges Wachstum, aus dem sich eine Vorhersage ableiten ließe</translation>
         </message>
         <message>
-            <source>At the present growth %1 licences are enough for longer than the data reach back</source>
+            <source>At current growth, %1 licences will last longer than the period the data covers</source>
             <translation>Beim jetzigen Wachstum reichen %1 Lizenzen länger, als die Daten zurückreichen</translation>
         </message>
         <message>
-            <source>At the present growth %1 licences are too few from about %2 (between %3 and %4)</source>
+            <source>At current growth, %1 licences will fall short around %2 (between %3 and %4)</source>
             <translation>Beim jetzigen Wachstum reichen %1 Lizenzen etwa ab %2 nicht mehr (zwischen %3 und %4)</translation>
         </message>
         <message>
@@ -10908,7 +10908,7 @@ Ausgeliefert von %2</translation>
             <translation>Spitze %1, am %2</translation>
         </message>
         <message>
-            <source>How many licences there are is not known: quoratectl meter pools POOL --licences N</source>
+            <source>The number of licences is unknown: quoratectl meter pools POOL --licences N</source>
             <translation>Wie viele Lizenzen es gibt, ist nicht bekannt: quoratectl meter pools POOL --licences N</translation>
         </message>
         <message>
@@ -10932,7 +10932,7 @@ Ausgeliefert von %2</translation>
             <translation>Fehlt: %1</translation>
         </message>
         <message>
-            <source>Files that the manifest does not know: %1</source>
+            <source>Files not listed in the manifest: %1</source>
             <translation>Dateien, die das Manifest nicht kennt: %1</translation>
         </message>
         <message>
@@ -10948,7 +10948,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Zertifikat ist nicht das, welches das Manifest nennt</translation>
         </message>
         <message>
-            <source>The signature does not fit the manifest: one of them was changed</source>
+            <source>The signature does not match the manifest: one of them was changed</source>
             <translation>Die Signatur passt nicht zum Manifest: Eines von beiden wurde geändert</translation>
         </message>
         <message>
@@ -10988,7 +10988,7 @@ Ausgeliefert von %2</translation>
             <translation>Der Plan hat den Hash, den das Manifest nennt</translation>
         </message>
         <message>
-            <source>Without plan and journal the run cannot be followed again</source>
+            <source>The run cannot be replayed without the plan and journal</source>
             <translation>Ohne Plan und Journal lässt sich der Lauf nicht nachvollziehen</translation>
         </message>
         <message>
@@ -10996,7 +10996,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Journal endet mit „%1“; das Manifest sagt „%2“</translation>
         </message>
         <message>
-            <source>Followed again record by record, the plan ends with &quot;%1&quot;</source>
+            <source>Replayed record by record, the plan ends with &quot;%1&quot;</source>
             <translation>Eintrag für Eintrag nachvollzogen, endet der Plan mit „%1“</translation>
         </message>
         <message>
@@ -11008,15 +11008,15 @@ Ausgeliefert von %2</translation>
             <translation>report.json unterscheidet sich vom Journal in: %1</translation>
         </message>
         <message>
-            <source>report.html is what the journal gives</source>
+            <source>report.html matches the journal</source>
             <translation>report.html ist, was das Journal ergibt</translation>
         </message>
         <message>
-            <source>report.html is not what the journal gives: it was changed</source>
+            <source>report.html does not match the journal: it was changed</source>
             <translation>report.html ist nicht, was das Journal ergibt: Es wurde geändert</translation>
         </message>
         <message>
-            <source>report.html is as its signer, who is known here, left it</source>
+            <source>report.html is unchanged since a known signer signed it</source>
             <translation>report.html ist so, wie sein hier bekannter Unterzeichner es hinterließ</translation>
         </message>
         <message>
@@ -11076,7 +11076,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Archiv</translation>
         </message>
         <message>
-            <source>The archive has an entry &quot;%1&quot; that no evidence has: only plain files without folders are in one</source>
+            <source>The archive has an unexpected entry &quot;%1&quot;: evidence contains only regular files, no folders</source>
             <translation>Das Archiv hat einen Eintrag „%1“, den kein Nachweis hat: In einem solchen sind nur einfache Dateien ohne Ordner</translation>
         </message>
         <message>
@@ -11817,7 +11817,7 @@ Ausgeliefert von %2</translation>
     <context>
         <name>core/service</name>
         <message>
-            <source>Others than its owner can read %1</source>
+            <source>Non-owners can read %1</source>
             <translation>Andere als der Besitzer können %1 lesen</translation>
         </message>
         <message>
@@ -11829,7 +11829,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 sagt nicht, dass es für die Zertifizierungsstelle dieses Clusters ist</translation>
         </message>
         <message>
-            <source>Type the password, or make the practice cluster anew</source>
+            <source>Type the password, or recreate the practice cluster</source>
             <translation>Geben Sie das Passwort ein oder erstellen Sie den Übungscluster neu</translation>
         </message>
         <message>
@@ -11841,7 +11841,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 nimmt noch Arbeit an: Räumen Sie ihn zuerst, sonst wird abgeschnitten, was dort läuft.</translation>
         </message>
         <message>
-            <source>%1 %2 When Quorate ends meanwhile, or you stop waiting, nothing has to be undone.</source>
+            <source>%1 %2 If Quorate exits meanwhile, or you stop waiting, there is nothing to undo.</source>
             <translation>%1 %2 Wenn Quorate inzwischen endet oder Sie nicht mehr warten, muss nichts zurückgenommen werden.</translation>
         </message>
         <message>
@@ -11885,7 +11885,7 @@ Ausgeliefert von %2</translation>
             <translation>Geben Sie ein Programm und seine Argumente an</translation>
         </message>
         <message>
-            <source>A trial of Quorate's alerts</source>
+            <source>A test of Quorate's alerts</source>
             <translation>Eine Probe der Benachrichtigungen von Quorate</translation>
         </message>
         <message>
@@ -11905,7 +11905,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 wurde unterbrochen</translation>
         </message>
         <message>
-            <source>%1 waits for you</source>
+            <source>%1 is waiting for you</source>
             <translation>%1 wartet auf Sie</translation>
         </message>
         <message>
@@ -11949,7 +11949,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 wurde unterbrochen</translation>
         </message>
         <message>
-            <source>Choose it again to go on: what was done is not done again</source>
+            <source>Choose it again to continue: finished work is not repeated</source>
             <translation>Wählen Sie es noch einmal, um fortzufahren: Was getan ist, wird nicht noch einmal getan</translation>
         </message>
         <message>
@@ -11961,7 +11961,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 nimmt keine Arbeit an</translation>
         </message>
         <message>
-            <source>A run has ended and left it so</source>
+            <source>A run ended and left it that way</source>
             <translation>Ein Lauf ist beendet und hat ihn so zurückgelassen</translation>
         </message>
         <message>
@@ -12037,7 +12037,7 @@ Ausgeliefert von %2</translation>
             <translation>Wenden Sie seine Dateien noch einmal an</translation>
         </message>
         <message>
-            <source>Keep a copy of the certificate and key in use, for the way back</source>
+            <source>Keep a copy of the current certificate and key for rollback</source>
             <translation>Heben Sie eine Kopie des jetzigen Zertifikats und Schlüssels auf, für den Weg zurück</translation>
         </message>
         <message>
@@ -12049,7 +12049,7 @@ Ausgeliefert von %2</translation>
             <translation>Wenn jeder Endpunkt das neue Zertifikat ausliefert, löschen Sie diesen Ordner: Der Schlüssel darin ist nicht verschlüsselt</translation>
         </message>
         <message>
-            <source>The folder %1 cannot be kept from others</source>
+            <source>The folder %1 cannot be made private</source>
             <translation>Der Ordner %1 lässt sich nicht vor anderen schützen</translation>
         </message>
         <message>
@@ -12061,19 +12061,19 @@ Ausgeliefert von %2</translation>
             <translation>%1, ausgeliefert von %2.</translation>
         </message>
         <message>
-            <source>A certificate has ended</source>
+            <source>A certificate has expired</source>
             <translation>Ein Zertifikat ist abgelaufen</translation>
         </message>
         <message>
-            <source>A certificate ends today</source>
+            <source>A certificate expires today</source>
             <translation>Ein Zertifikat läuft heute ab</translation>
         </message>
         <message>
-            <source>A certificate ends tomorrow</source>
+            <source>A certificate expires tomorrow</source>
             <translation>Ein Zertifikat läuft morgen ab</translation>
         </message>
         <message>
-            <source>A certificate ends in %1 days</source>
+            <source>A certificate expires in %1 days</source>
             <translation>Ein Zertifikat läuft in %1 Tagen ab</translation>
         </message>
         <message>
@@ -12085,11 +12085,11 @@ Ausgeliefert von %2</translation>
             <translation>ist abgelaufen</translation>
         </message>
         <message>
-            <source>ends within a day</source>
+            <source>expires within a day</source>
             <translation>läuft innerhalb eines Tages ab</translation>
         </message>
         <message>
-            <source>ends within %1 days</source>
+            <source>expires within %1 days</source>
             <translation>läuft innerhalb von %1 Tagen ab</translation>
         </message>
         <message>
@@ -12097,7 +12097,7 @@ Ausgeliefert von %2</translation>
             <translation>Das Zertifikat von %1 %2</translation>
         </message>
         <message>
-            <source>%1 certificates end soon, the first of them %2: %3</source>
+            <source>%1 certificates expire soon, the first of them %2: %3</source>
             <translation>%1 Zertifikate laufen bald ab, das erste davon %2: %3</translation>
         </message>
         <message>
@@ -12161,7 +12161,7 @@ Ausgeliefert von %2</translation>
             <translation>Es wird gefragt, ob es getan ist: Es wurde schon einmal begonnen und unterbrochen</translation>
         </message>
         <message>
-            <source>Asking every node how the cluster stands</source>
+            <source>Asking every node for the cluster's state</source>
             <translation>Jeder Knoten wird gefragt, wie es dem Cluster geht</translation>
         </message>
         <message>
@@ -12201,7 +12201,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 hat die Anfrage nie erhalten</translation>
         </message>
         <message>
-            <source>Check the way to the node and try again</source>
+            <source>Check the route to the node and try again</source>
             <translation>Prüfen Sie den Weg zum Knoten und versuchen Sie es erneut</translation>
         </message>
         <message>
@@ -12233,7 +12233,7 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ geht bei diesem Cluster nicht von hier aus</translation>
         </message>
         <message>
-            <source> It was begun at %1 and has not been seen to end: first it is asked whether it was done.</source>
+            <source> It started at %1 and was not seen to finish: Quorate first checks whether it was done.</source>
             <translation> Es wurde um %1 begonnen, und sein Ende wurde nicht gesehen: Zuerst wird gefragt, ob es getan ist.</translation>
         </message>
         <message>
@@ -12281,7 +12281,7 @@ Ausgeliefert von %2</translation>
             <translation>Warten Sie, bis er zurück ist</translation>
         </message>
         <message>
-            <source>This cluster is just being changed from here</source>
+            <source>This cluster is being changed from here now</source>
             <translation>Dieser Cluster wird gerade von hier aus geändert</translation>
         </message>
         <message>
@@ -12313,11 +12313,11 @@ Ausgeliefert von %2</translation>
             <translation>„Nur lesen“ aus</translation>
         </message>
         <message>
-            <source>The environment is %1, before %2</source>
+            <source>The environment is %1 (was %2)</source>
             <translation>Die Umgebung ist %1, vorher %2</translation>
         </message>
         <message>
-            <source>The cluster has other nodes than before: %1</source>
+            <source>The cluster's nodes have changed: %1</source>
             <translation>Der Cluster hat andere Knoten als vorher: %1</translation>
         </message>
         <message>
@@ -12333,7 +12333,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 entfernt</translation>
         </message>
         <message>
-            <source>The lease of this cluster has but one place</source>
+            <source>This cluster's lease has a fixed location</source>
             <translation>Die Sperre dieses Clusters hat nur einen Ort</translation>
         </message>
         <message>
@@ -12353,7 +12353,7 @@ Ausgeliefert von %2</translation>
             <translation>Warten Sie, bis sie zurückgegeben ist</translation>
         </message>
         <message>
-            <source>The maintenance lease is kept in the namespace %1, before in %2</source>
+            <source>The maintenance lease is now kept in the namespace %1 (was %2)</source>
             <translation>Die Wartungssperre liegt im Namespace %1, vorher in %2</translation>
         </message>
         <message>
@@ -12361,7 +12361,7 @@ Ausgeliefert von %2</translation>
             <translation>Die Clusterdatei nennt keine Knoten</translation>
         </message>
         <message>
-            <source>A node shows another certificate each time it is asked</source>
+            <source>A node shows a different certificate on every request</source>
             <translation>Ein Knoten zeigt bei jeder Frage ein anderes Zertifikat</translation>
         </message>
         <message>
@@ -12377,7 +12377,7 @@ Ausgeliefert von %2</translation>
             <translation>Der Knoten nennt keine Mitglieder seines Clusters</translation>
         </message>
         <message>
-            <source>%1 lets nobody in by user and password</source>
+            <source>%1 does not allow password sign-in</source>
             <translation>%1 lässt niemanden mit Benutzername und Passwort hinein</translation>
         </message>
         <message>
@@ -12433,7 +12433,7 @@ Ausgeliefert von %2</translation>
             <translation>Nichts wurde gesendet. Verwenden Sie ein Zertifikat ohne dies</translation>
         </message>
         <message>
-            <source>The pair in use cannot be kept for the way back: %1</source>
+            <source>The current pair cannot be saved for rollback: %1</source>
             <translation>Das bisherige Paar lässt sich nicht für den Rückweg aufbewahren: %1</translation>
         </message>
         <message>
@@ -12473,7 +12473,7 @@ Ausgeliefert von %2</translation>
             <translation>Nennen Sie den gemeinten mit seiner ID, dem ersten Wort jeder Zeile</translation>
         </message>
         <message>
-            <source>Mend that first, then begin again: what was done already is left out</source>
+            <source>Fix that first, then start again: anything already done is skipped</source>
             <translation>Beheben Sie das zuerst und beginnen Sie dann neu: Was schon erledigt ist, wird ausgelassen</translation>
         </message>
         <message>
@@ -12489,7 +12489,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 entfernen</translation>
         </message>
         <message>
-            <source>Replace %1 by %2</source>
+            <source>Replace %1 with %2</source>
             <translation>%1 durch %2 ersetzen</translation>
         </message>
         <message>
@@ -12517,7 +12517,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 gab innerhalb von %2 s keine Antwort</translation>
         </message>
         <message>
-            <source>Check the node and the way to it</source>
+            <source>Check the node and the route to it</source>
             <translation>Prüfen Sie den Knoten und den Weg zu ihm</translation>
         </message>
         <message>
@@ -12541,7 +12541,7 @@ Ausgeliefert von %2</translation>
             <translation>Wo dieser Cluster war, antwortet ein anderer</translation>
         </message>
         <message>
-            <source>Connect it anew: it is kept beside this one, with settings of its own</source>
+            <source>Connect it again: it is kept alongside this one, with its own settings</source>
             <translation>Verbinden Sie ihn neu: Er wird neben diesem geführt, mit eigenen Einstellungen</translation>
         </message>
         <message>
@@ -12589,11 +12589,11 @@ Ausgeliefert von %2</translation>
             <translation>dann werden seine neuen Instanzen beobachtet, bis alle verfügbar sind</translation>
         </message>
         <message>
-            <source>%1 is started anew on one node after the other. Who works with it on that node is cut off and has to connect again.</source>
+            <source>%1 is restarted one node at a time. Anyone using it on that node is cut off and has to reconnect.</source>
             <translation>%1 wird auf einem Knoten nach dem anderen neu gestartet. Wer auf dem Knoten damit arbeitet, wird abgeschnitten und muss sich neu verbinden.</translation>
         </message>
         <message>
-            <source>Every instance of %1 is started anew, a few at a time, as the workload itself says. Its users may have to connect again.</source>
+            <source>Every instance of %1 is restarted, a few at a time, as the workload specifies. Its users may have to reconnect.</source>
             <translation>Jede Instanz von %1 wird neu gestartet, einige auf einmal, wie es der Workload selbst vorgibt. Seine Benutzer müssen sich vielleicht neu verbinden.</translation>
         </message>
         <message>
@@ -12605,7 +12605,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 Aktivierungsdateien installieren</translation>
         </message>
         <message>
-            <source>Nobody is cut off. The products take some minutes to answer after installing; browsers must load the console anew.</source>
+            <source>Nobody is cut off. The products take a few minutes to respond after installation; browsers must reload the console.</source>
             <translation>Niemand wird abgeschnitten. Die Produkte brauchen nach dem Installieren einige Minuten, bis sie antworten; Browser müssen die Konsole neu laden.</translation>
         </message>
         <message>
@@ -12625,7 +12625,7 @@ Ausgeliefert von %2</translation>
             <translation>Knoten angleichen</translation>
         </message>
         <message>
-            <source>Missing activation files are copied from other nodes, and obsolete ones are removed. Nobody is cut off; new products take some minutes to answer. Whom one node trusts, all will trust: compare the fingerprints first.</source>
+            <source>Missing activation files are copied from other nodes, and obsolete ones are removed. Nobody is cut off; new products take a few minutes to respond. All nodes will trust what any one trusts: compare the fingerprints first.</source>
             <translation>Fehlende Aktivierungsdateien werden von anderen Knoten kopiert, veraltete entfernt. Niemand wird abgeschnitten; neue Produkte brauchen einige Minuten, bis sie antworten. Wem ein Knoten vertraut, dem vertrauen dann alle: Vergleichen Sie zuerst die Fingerabdrücke.</translation>
         </message>
         <message>
@@ -12633,7 +12633,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 von %2 ändern</translation>
         </message>
         <message>
-            <source>The service goes on with the old values until it is redeployed.</source>
+            <source>The service keeps the old values until it is redeployed.</source>
             <translation>Der Dienst läuft mit den alten Werten weiter, bis er neu ausgerollt wird.</translation>
         </message>
         <message>
@@ -12733,7 +12733,7 @@ Ausgeliefert von %2</translation>
             <translation>Lauf %1 ist noch nicht beendet</translation>
         </message>
         <message>
-            <source>Go on with it or cancel it: it undoes what it has open</source>
+            <source>Resume or cancel it: it undoes whatever it left open</source>
             <translation>Setzen Sie ihn fort oder brechen Sie ihn ab: Er nimmt zurück, was er offen hat</translation>
         </message>
         <message>
@@ -12749,7 +12749,7 @@ Ausgeliefert von %2</translation>
             <translation>Diese Programmfassung schreibt keine Berichte</translation>
         </message>
         <message>
-            <source>Run %1 cannot be read here, and another program carries it out</source>
+            <source>Run %1 cannot be read here, and another program is running it</source>
             <translation>Lauf %1 ist hier nicht lesbar, und ein anderes Programm führt ihn aus</translation>
         </message>
         <message>
@@ -12773,19 +12773,19 @@ Ausgeliefert von %2</translation>
             <translation>der Schritt wurde als erledigt bestätigt</translation>
         </message>
         <message>
-            <source>the step was said not to be done</source>
+            <source>the step was reported as not done</source>
             <translation>der Schritt wurde als nicht erledigt angegeben</translation>
         </message>
         <message>
-            <source>it was asked of who carried the run out before</source>
+            <source>it was sent to the run's previous coordinator</source>
             <translation>darum wurde gebeten, wer den Lauf vorher ausführte</translation>
         </message>
         <message>
-            <source>it was asked %1 before</source>
+            <source>it was requested %1 ago</source>
             <translation>darum wurde vor %1 gebeten</translation>
         </message>
         <message>
-            <source>Run %1 is just being left</source>
+            <source>Run %1 is being released</source>
             <translation>Lauf %1 wird gerade abgegeben</translation>
         </message>
         <message>
@@ -12829,7 +12829,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 (Lauf %2): %3</translation>
         </message>
         <message>
-            <source>Run %1 does not wait for a person here</source>
+            <source>Run %1 is not waiting for a person here</source>
             <translation>Lauf %1 wartet hier nicht auf eine Person</translation>
         </message>
         <message>
@@ -12837,7 +12837,7 @@ Ausgeliefert von %2</translation>
             <translation>Lauf %1 hält an: Sein Cluster wird jetzt nur gelesen</translation>
         </message>
         <message>
-            <source>the run was just being left</source>
+            <source>the run was being released</source>
             <translation>der Lauf wurde gerade abgegeben</translation>
         </message>
         <message>
@@ -13041,7 +13041,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 als %2</translation>
         </message>
         <message>
-            <source>%1 is known here, and this file trusts others than before: %2</source>
+            <source>%1 is known here, and this file changes who is trusted: %2</source>
             <translation>%1 ist hier bekannt, und diese Datei vertraut anderen als bisher: %2</translation>
         </message>
         <message>
@@ -13089,7 +13089,7 @@ Ausgeliefert von %2</translation>
             <translation>Schreiben Sie sie wie https://web.example.com, ohne Pfad</translation>
         </message>
         <message>
-            <source>%1 does not answer: %2. Set it up first, or users are sent where nobody is.</source>
+            <source>%1 is not answering: %2. Set it up first, or users will hit a dead end.</source>
             <translation>%1 antwortet nicht: %2. Richten Sie ihn zuerst ein, sonst werden Benutzer dorthin geschickt, wo niemand ist.</translation>
         </message>
         <message>
@@ -13105,7 +13105,7 @@ Ausgeliefert von %2</translation>
             <translation>Der DNS-Name des Clusters ist %1. Hinter einem Webserver muss er %2 sein: Ändern Sie ihn auf der Appliance.</translation>
         </message>
         <message>
-            <source>Let users come without a web server in front</source>
+            <source>Let users connect without a web server in front</source>
             <translation>Benutzer ohne vorgelagerten Webserver kommen lassen</translation>
         </message>
         <message>
@@ -13175,7 +13175,7 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie mit --home einen anderen Ordner</translation>
         </message>
         <message>
-            <source>The store %1 names a schema that never was (%2)</source>
+            <source>The store %1 has a nonexistent schema (%2)</source>
             <translation>Der Speicher %1 nennt ein Schema, das es nie gab (%2)</translation>
         </message>
         <message>
@@ -13350,7 +13350,7 @@ Ausgeliefert von %2</translation>
             <translation>wo die Wartungssperre liegt (Vorgabe: der Namespace des Kontexts, oder wie bisher)</translation>
         </message>
         <message>
-            <source>drain: also pods that nobody starts again elsewhere</source>
+            <source>drain: also pods that won't be recreated elsewhere</source>
             <translation>drain: auch Pods, die niemand an anderer Stelle neu startet</translation>
         </message>
         <message>
@@ -13358,7 +13358,7 @@ Ausgeliefert von %2</translation>
             <translation>drain: auch Pods, deren Daten auf dem Knoten (emptyDir) verloren gehen</translation>
         </message>
         <message>
-            <source>drain: what each pod gets to end (default: what it asks for)</source>
+            <source>drain: time each pod gets to stop (default: what it asks for)</source>
             <translation>drain: wie lange jeder Pod zum Beenden bekommt (Vorgabe: was er verlangt)</translation>
         </message>
         <message>
@@ -13378,7 +13378,7 @@ Ausgeliefert von %2</translation>
             <translation>Version anzeigen</translation>
         </message>
         <message>
-            <source>go on showing changes until interrupted</source>
+            <source>keep showing changes until interrupted</source>
             <translation>Änderungen anzeigen, bis Sie unterbrechen</translation>
         </message>
         <message>
@@ -13430,7 +13430,7 @@ Ausgeliefert von %2</translation>
             <translation>der simulierten Störungen (Vorgabe 1)</translation>
         </message>
         <message>
-            <source>go on in spite of this warning (may be repeated)</source>
+            <source>continue despite this warning (may be repeated)</source>
             <translation>trotz dieser Warnung fortfahren (auch mehrmals)</translation>
         </message>
         <message>
@@ -13446,11 +13446,11 @@ Ausgeliefert von %2</translation>
             <translation>auch ihren Zertifizierungsstellen vertrauen (auch mehrmals)</translation>
         </message>
         <message>
-            <source>judge as of then (default: now)</source>
+            <source>check as of this time (default: now)</source>
             <translation>zu diesem Zeitpunkt beurteilen (Vorgabe: jetzt)</translation>
         </message>
         <message>
-            <source>exit with 1 when a certificate ends within N days</source>
+            <source>exit with 1 if a certificate expires within N days</source>
             <translation>mit 1 enden, wenn ein Zertifikat innerhalb von N Tagen abläuft</translation>
         </message>
         <message>
@@ -13462,7 +13462,7 @@ Ausgeliefert von %2</translation>
             <translation>welches seiner Zertifikate, wenn es mehrere gibt: NAMESPACE/SECRET</translation>
         </message>
         <message>
-            <source>keep the pair in use there for the way back, not in the keychain</source>
+            <source>keep the current pair there for rollback, not in the keychain</source>
             <translation>das bisherige Paar dort für den Rückweg aufbewahren, nicht im Schlüsselbund</translation>
         </message>
         <message>
@@ -13486,11 +13486,11 @@ Ausgeliefert von %2</translation>
             <translation>das Zertifikat jedes Servers dort als HOST.crt schreiben; andere Dateien bleiben, außer mit --yes</translation>
         </message>
         <message>
-            <source>the request for this name, or with the key that begins so, and its key in the keychain</source>
+            <source>the request with this name or key prefix, and its key in the keychain</source>
             <translation>die Anforderung für diesen Namen, oder mit dem Schlüssel, der so beginnt, und ihren Schlüssel im Schlüsselbund</translation>
         </message>
         <message>
-            <source>who asks, as the authority wants it written</source>
+            <source>the requester, in the authority's format</source>
             <translation>wer anfordert, wie die Zertifizierungsstelle es geschrieben haben will</translation>
         </message>
         <message>
@@ -13498,11 +13498,11 @@ Ausgeliefert von %2</translation>
             <translation>diesen ansehen (auch mehrmals); auch postgresql://HOST</translation>
         </message>
         <message>
-            <source>look at the endpoints in it, one a line</source>
+            <source>check the endpoints in it, one per line</source>
             <translation>die Endpunkte darin ansehen, einer je Zeile</translation>
         </message>
         <message>
-            <source>write the ends there as iCalendar; &quot;-&quot; is standard output</source>
+            <source>write expiry dates there as iCalendar; &quot;-&quot; is standard output</source>
             <translation>die Ablaufdaten dort als iCalendar schreiben; „-“ ist die Standardausgabe</translation>
         </message>
         <message>
@@ -13538,7 +13538,7 @@ Ausgeliefert von %2</translation>
             <translation>nur diese: product=CAD, user=anna … (auch mehrmals)</translation>
         </message>
         <message>
-            <source>of days and weeks, and of times that name none: Europe/Berlin (default: the system's)</source>
+            <source>for days, weeks and times without a zone: Europe/Berlin (default: the system's)</source>
             <translation>von Tagen und Wochen und von Zeiten ohne Zeitzone: Europe/Berlin (Vorgabe: die des Systems)</translation>
         </message>
         <message>
@@ -13546,7 +13546,7 @@ Ausgeliefert von %2</translation>
             <translation>nur Sitzungen, die noch nicht beendet sind</translation>
         </message>
         <message>
-            <source>who got in so soon after was not turned away (default 10)</source>
+            <source>not a true denial if the user got in this soon (default 10)</source>
             <translation>wer so bald danach hineinkam, wurde nicht abgewiesen (Vorgabe 10)</translation>
         </message>
         <message>
@@ -13578,7 +13578,7 @@ Ausgeliefert von %2</translation>
             <translation>einer Datei, die sie nicht erkennen lässt: windows-1251</translation>
         </message>
         <message>
-            <source>let the cluster judge it, and keep nothing</source>
+            <source>have the cluster check it; save nothing</source>
             <translation>den Cluster urteilen lassen und nichts behalten</translation>
         </message>
         <message>
@@ -13594,7 +13594,7 @@ Ausgeliefert von %2</translation>
             <translation>diese Eigenschaft entfernen (auch mehrmals)</translation>
         </message>
         <message>
-            <source>start the service anew afterwards, so that it knows them</source>
+            <source>redeploy the service afterwards so that they take effect</source>
             <translation>den Dienst danach neu starten, damit er sie kennt</translation>
         </message>
         <message>
@@ -13606,7 +13606,7 @@ Ausgeliefert von %2</translation>
             <translation>wie viele Sicherungen auf jedem Knoten bleiben (Vorgabe 3)</translation>
         </message>
         <message>
-            <source>of how many minutes (default 15)</source>
+            <source>how many minutes back (default 15)</source>
             <translation>von wie vielen Minuten (Vorgabe 15)</translation>
         </message>
         <message>
@@ -13614,7 +13614,7 @@ Ausgeliefert von %2</translation>
             <translation>Siehe quoratectl --help</translation>
         </message>
         <message>
-            <source>%1 would be written over by what is made from it</source>
+            <source>%1 would be overwritten by its own output</source>
             <translation>%1 würde von dem überschrieben, was daraus entsteht</translation>
         </message>
         <message>
@@ -13646,7 +13646,7 @@ Ausgeliefert von %2</translation>
             <translation>%1 hat keine Option %2</translation>
         </message>
         <message>
-            <source>%1 takes no further words</source>
+            <source>%1 takes no more arguments</source>
             <translation>%1 nimmt keine weiteren Wörter</translation>
         </message>
         <message>
@@ -13730,7 +13730,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Die Standardeingabe ist nicht lesbar</translation>
         </message>
         <message>
-            <source>Standard input is the password already</source>
+            <source>Standard input is in use for the password</source>
             <translation>Die Standardeingabe ist schon das Passwort</translation>
         </message>
         <message>
@@ -13826,7 +13826,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Bestätigen Sie mit --confirm %1</translation>
         </message>
         <message>
-            <source>Nobody can be asked here</source>
+            <source>Cannot prompt for input here</source>
             <translation>Hier lässt sich niemand fragen</translation>
         </message>
         <message>
@@ -13834,7 +13834,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Geben Sie --yes an</translation>
         </message>
         <message>
-            <source>%1? Type yes to go on:</source>
+            <source>%1? Type yes to continue:</source>
             <translation>%1? Geben Sie yes ein, um fortzufahren:</translation>
         </message>
         <message>
@@ -13862,7 +13862,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Sein Lauf schließt den Knoten ab, an dem er arbeitet, und hält dann an.</translation>
         </message>
         <message>
-            <source>&quot;%1&quot; is no environment</source>
+            <source>&quot;%1&quot; is not an environment</source>
             <translation>„%1“ ist keine Umgebung</translation>
         </message>
         <message>
@@ -13870,7 +13870,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Geben Sie production, staging, test oder practice an</translation>
         </message>
         <message>
-            <source>Nobody has said what %1 is for, so it counts as production. To say it: quoratectl --cluster %2 cluster environment NAME</source>
+            <source>No environment is set for %1, so it counts as production. To set one: quoratectl --cluster %2 cluster environment NAME</source>
             <translation>Niemand hat gesagt, wofür %1 da ist, deshalb gilt er als Produktion. So geben Sie es an: quoratectl --cluster %2 cluster environment NAME</translation>
         </message>
         <message>
@@ -13886,11 +13886,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>%1 verbunden (%2)</translation>
         </message>
         <message>
-            <source>Show certificates, and until when they hold; &quot;-&quot; is standard input</source>
+            <source>Show certificates and when they expire; &quot;-&quot; is standard input</source>
             <translation>Zertifikate anzeigen und bis wann sie gelten; „-“ ist die Standardeingabe</translation>
         </message>
         <message>
-            <source>Show what every endpoint serves, what ends first on top</source>
+            <source>Show what every endpoint serves, earliest expiry first</source>
             <translation>Zeigen, was jeder Endpunkt ausliefert; was zuerst abläuft, steht oben</translation>
         </message>
         <message>
@@ -13946,7 +13946,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Jede Änderung dieses Clusters ablehnen oder erlauben</translation>
         </message>
         <message>
-            <source>Show what the cluster is for, or say it: production, staging, test or practice</source>
+            <source>Show or set what the cluster is for: production, staging, test or practice</source>
             <translation>Zeigen, wofür der Cluster da ist, oder es angeben: production, staging, test oder practice</translation>
         </message>
         <message>
@@ -13970,23 +13970,23 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Einen geräumten Knoten wieder arbeiten lassen</translation>
         </message>
         <message>
-            <source>Restart a node; where nothing can, you do it and this watches</source>
+            <source>Restart a node; if Quorate can't, you do it while it watches</source>
             <translation>Einen Knoten neu starten; wo nichts das kann, tun Sie es, und dies beobachtet</translation>
         </message>
         <message>
-            <source>Switch a node off; where nothing can, you do it and this watches</source>
+            <source>Shut a node down; if Quorate can't, you do it while it watches</source>
             <translation>Einen Knoten ausschalten; wo nichts das kann, tun Sie es, und dies beobachtet</translation>
         </message>
         <message>
-            <source>Forget what the services of a node wrote</source>
+            <source>Clear the service logs of a node</source>
             <translation>Vergessen, was die Dienste eines Knotens geschrieben haben</translation>
         </message>
         <message>
-            <source>List the workloads and warnings of a cluster that has some</source>
+            <source>List a cluster's workloads and warnings, if any</source>
             <translation>Die Workloads und Warnungen eines Clusters auflisten, der welche hat</translation>
         </message>
         <message>
-            <source>Start every instance of a workload anew</source>
+            <source>Restart every instance of a workload</source>
             <translation>Jede Instanz eines Workloads neu starten</translation>
         </message>
         <message>
@@ -13998,7 +13998,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Ein Paket auf jeden Knoten bringen</translation>
         </message>
         <message>
-            <source>List the packages that lie on the nodes</source>
+            <source>List the packages on the nodes</source>
             <translation>Die Pakete auflisten, die auf den Knoten liegen</translation>
         </message>
         <message>
@@ -14026,7 +14026,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Einen Lauf zeigen, Schritt für Schritt</translation>
         </message>
         <message>
-            <source>Go on with a run</source>
+            <source>Resume an existing run</source>
             <translation>Einen Lauf fortsetzen</translation>
         </message>
         <message>
@@ -14042,19 +14042,19 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Den fehlgeschlagenen Schritt wiederholen</translation>
         </message>
         <message>
-            <source>Leave the present step out</source>
+            <source>Skip the current step</source>
             <translation>Den jetzigen Schritt auslassen</translation>
         </message>
         <message>
-            <source>Say that the manual step is done</source>
+            <source>Mark the manual step as done</source>
             <translation>Angeben, dass der Schritt von Hand erledigt ist</translation>
         </message>
         <message>
-            <source>Say that the manual step is not done</source>
+            <source>Mark the manual step as not done</source>
             <translation>Angeben, dass der Schritt von Hand nicht erledigt ist</translation>
         </message>
         <message>
-            <source>Say that what a run left open was restored by hand</source>
+            <source>Mark what a run left open as restored by hand</source>
             <translation>Angeben, dass von Hand wiederhergestellt wurde, was ein Lauf offen ließ</translation>
         </message>
         <message>
@@ -14090,19 +14090,19 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Eigenschaften ändern; KEY= ohne Wert leert sie</translation>
         </message>
         <message>
-            <source>Start a service anew, node by node</source>
+            <source>Restart a service, node by node</source>
             <translation>Einen Dienst neu starten, Knoten für Knoten</translation>
         </message>
         <message>
-            <source>Put the cluster behind a web server, or show by which one users come</source>
+            <source>Put the cluster behind a web server, or show which one is in use</source>
             <translation>Den Cluster hinter einen Webserver stellen, oder zeigen, über welchen Benutzer kommen</translation>
         </message>
         <message>
-            <source>Show what a service wrote last</source>
+            <source>Show a service's latest logs</source>
             <translation>Zeigen, was ein Dienst zuletzt schrieb</translation>
         </message>
         <message>
-            <source>List backups: on which node, how old, and which lie here</source>
+            <source>List backups: on which node, how old, and which are local</source>
             <translation>Sicherungen auflisten: auf welchem Knoten, wie alt, und welche hier liegen</translation>
         </message>
         <message>
@@ -14134,7 +14134,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Einen Knoten aufnehmen; er verliert seine eigenen Daten</translation>
         </message>
         <message>
-            <source>Remove a member, also one that is lost</source>
+            <source>Remove a member, even one that is lost</source>
             <translation>Ein Mitglied entfernen, auch ein verlorenes</translation>
         </message>
         <message>
@@ -14142,7 +14142,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Ein Mitglied entfernen, dann einen anderen Knoten aufnehmen</translation>
         </message>
         <message>
-            <source>Take in who used what: CSV, TSV, a FlexNet log or what lmstat prints</source>
+            <source>Import usage data: CSV, TSV, a FlexNet log or lmstat output</source>
             <translation>Übernehmen, wer was genutzt hat: CSV, TSV, ein FlexNet-Protokoll oder die Ausgabe von lmstat</translation>
         </message>
         <message>
@@ -14166,11 +14166,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Spitzen, Nutzung, Abweisungen und eine Vorhersage schreiben</translation>
         </message>
         <message>
-            <source>Say for how many days single sessions are kept; older ones become sums</source>
+            <source>Set how many days individual sessions are kept; older ones become sums</source>
             <translation>Angeben, wie viele Tage einzelne Sitzungen aufgehoben werden; aus älteren werden Summen</translation>
         </message>
         <message>
-            <source>Show how many licences pools have, or say it</source>
+            <source>Show or set how many licences pools have</source>
             <translation>Zeigen, wie viele Lizenzen Pools haben, oder es angeben</translation>
         </message>
         <message>
@@ -14266,7 +14266,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>  %1 von %2 Endpunkten liefern das neue aus</translation>
         </message>
         <message>
-            <source> Type yes to go on:</source>
+            <source> Type yes to continue:</source>
             <translation> Geben Sie yes ein, um fortzufahren:</translation>
         </message>
         <message>
@@ -14278,7 +14278,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Zum früheren Zertifikat zurückkehren?</translation>
         </message>
         <message>
-            <source>The program that carries out run %1 did not take the command; it was taken back</source>
+            <source>The program executing run %1 did not pick up the command; it was withdrawn</source>
             <translation>Das Programm, das Lauf %1 ausführt, hat den Befehl nicht angenommen; er wurde zurückgenommen</translation>
         </message>
         <message>
@@ -14294,23 +14294,23 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>quoratectl run show zeigt, was möglich ist</translation>
         </message>
         <message>
-            <source>Go on with: quoratectl run resume %1</source>
+            <source>To continue: quoratectl run resume %1</source>
             <translation>Weiter geht es mit: quoratectl run resume %1</translation>
         </message>
         <message>
-            <source>Left run %1 where it is. Go on with: quoratectl run resume %1</source>
+            <source>Left run %1 where it is. To continue: quoratectl run resume %1</source>
             <translation>Lauf %1 bleibt, wo er ist. Weiter geht es mit: quoratectl run resume %1</translation>
         </message>
         <message>
-            <source>Pausing: the step at work is finished and its node brought back first. Ctrl-C again leaves at once; the run can be resumed.</source>
+            <source>Pausing once the current step has finished and its node is back. Press Ctrl-C again to exit now; the run can be resumed.</source>
             <translation>Hält an: Der laufende Schritt wird beendet und sein Knoten zuerst zurückgebracht. Noch einmal Strg-C bricht sofort ab; der Lauf lässt sich fortsetzen.</translation>
         </message>
         <message>
-            <source>It cannot pause now (%1). Ctrl-C again leaves at once; the run can be resumed.</source>
+            <source>It cannot pause now (%1). Press Ctrl-C again to exit now; the run can be resumed.</source>
             <translation>Er kann jetzt nicht anhalten (%1). Noch einmal Strg-C bricht sofort ab; der Lauf lässt sich fortsetzen.</translation>
         </message>
         <message>
-            <source>The program that carries out run %1 has taken it: %2</source>
+            <source>The program executing run %1 has accepted it: %2</source>
             <translation>Das Programm, das Lauf %1 ausführt, hat es angenommen: %2</translation>
         </message>
         <message>
@@ -14418,7 +14418,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Sitzungen haben kein „%1“</translation>
         </message>
         <message>
-            <source>%1 %2 is no time</source>
+            <source>%1 %2 is not a time</source>
             <translation>%1 %2 ist keine Zeit</translation>
         </message>
         <message>
@@ -14430,7 +14430,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Wählen Sie eines von --json, --csv und --pdf</translation>
         </message>
         <message>
-            <source>A PDF is nothing for a terminal</source>
+            <source>A terminal cannot display a PDF</source>
             <translation>Ein PDF ist nichts für ein Terminal</translation>
         </message>
         <message>
@@ -14478,7 +14478,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>  %1: %2 von %3, %4/s</translation>
         </message>
         <message>
-            <source>%1 lies on %2 nodes, verified there</source>
+            <source>%1 is on %2 nodes and verified there</source>
             <translation>%1 liegt auf %2 Knoten, dort geprüft</translation>
         </message>
         <message>
@@ -14610,7 +14610,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Nennen Sie nach --key-file eine Datei</translation>
         </message>
         <message>
-            <source>No request for %1 waits</source>
+            <source>No pending request for %1</source>
             <translation>Keine Anforderung für %1 wartet</translation>
         </message>
         <message>
@@ -14618,7 +14618,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Siehe: cert requests</translation>
         </message>
         <message>
-            <source>%1 requests for %2 wait</source>
+            <source>%1 requests for %2 pending</source>
             <translation>%1 Anforderungen für %2 warten</translation>
         </message>
         <message>
@@ -14626,7 +14626,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Sagen Sie durch den Schlüssel, welche: --forget %1</translation>
         </message>
         <message>
-            <source>The request for %1 of %2 is forgotten</source>
+            <source>Removed the request for %1 made on %2</source>
             <translation>Die Anforderung für %1 vom %2 ist vergessen</translation>
         </message>
         <message>
@@ -14638,11 +14638,11 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Geben Sie sie an oder den Cluster, der sie braucht: --for CLUSTER</translation>
         </message>
         <message>
-            <source>Which names this certificate needs is not known</source>
+            <source>The names this certificate needs are unknown</source>
             <translation>Welche Namen dieses Zertifikat braucht, ist nicht bekannt</translation>
         </message>
         <message>
-            <source>Write them behind the command</source>
+            <source>List them after the command</source>
             <translation>Geben Sie sie hinter dem Befehl an</translation>
         </message>
         <message>
@@ -14654,7 +14654,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Nennen Sie einen davon oder mit --cluster seinen Cluster</translation>
         </message>
         <message>
-            <source>Run %1 is of another cluster, %2</source>
+            <source>Run %1 belongs to another cluster, %2</source>
             <translation>Lauf %1 gehört zu einem anderen Cluster, %2</translation>
         </message>
         <message>
@@ -14714,7 +14714,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>„%1“ ist jetzt nicht möglich: %2</translation>
         </message>
         <message>
-            <source>quoratectl run show shows what is</source>
+            <source>quoratectl run show lists the options</source>
             <translation>quoratectl run show zeigt, was möglich ist</translation>
         </message>
         <message>
@@ -14758,7 +14758,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Die Standardeingabe enthält kein Passwort</translation>
         </message>
         <message>
-            <source>Write it there, ended by a line end</source>
+            <source>Write it there, followed by a newline</source>
             <translation>Schreiben Sie es dorthin, mit einem Zeilenende</translation>
         </message>
         <message>
@@ -14778,7 +14778,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Geben Sie es mit --user NAME --password-stdin an</translation>
         </message>
         <message>
-            <source>The file names another %1 than before:</source>
+            <source>The file now names a different %1:</source>
             <translation>Die Datei nennt einen anderen Eintrag als bisher, %1:</translation>
         </message>
         <message>
@@ -14802,7 +14802,7 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>%1 gehört zu %2</translation>
         </message>
         <message>
-            <source>Of a cluster that is connected, quoratectl cluster lease-namespace NAME changes the namespace</source>
+            <source>For a connected cluster, change the namespace with quoratectl cluster lease-namespace NAME</source>
             <translation>Bei einem verbundenen Cluster ändert quoratectl cluster lease-namespace NAME den Namespace</translation>
         </message>
         <message>
@@ -14830,15 +14830,15 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>%1 liefert %2 aus, ausgestellt von %3, bis %4, SHA-256 %5</translation>
         </message>
         <message>
-            <source>Choose another folder, or say --yes to replace it</source>
+            <source>Choose another folder, or use --yes to replace it</source>
             <translation>Wählen Sie einen anderen Ordner, oder sagen Sie --yes, um sie zu ersetzen</translation>
         </message>
         <message>
-            <source>Users come directly to the cluster.</source>
+            <source>Users connect directly to the cluster.</source>
             <translation>Benutzer kommen direkt zum Cluster.</translation>
         </message>
         <message>
-            <source>Users come by %1.</source>
+            <source>Users connect via %1.</source>
             <translation>Benutzer kommen über %1.</translation>
         </message>
     </context>

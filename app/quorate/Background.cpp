@@ -69,7 +69,7 @@ void Background::goOn()
         notify(what, tr("Click the icon, or start Quorate again, to see it."));
     } else if (QGuiApplication::platformName() != QLatin1String("offscreen")) {
         m_window.showMinimized(); // there is no tray icon to restore a hidden window
-        notify(what, tr("The window is only made small. Start Quorate again to see it."));
+        notify(what, tr("The window is only minimised. Start Quorate again to see it."));
     }
 }
 
@@ -137,7 +137,7 @@ void Background::sayWhat()
 {
     m_tray.setToolTip(m_window.work().isRunUnderWay()   ? tr("Quorate: a run is under way")
                       : m_window.work().isActUnderWay() ? tr("Quorate: an action is under way")
-                                                        : tr("Quorate: a run waits for you"));
+                                                        : tr("Quorate: a run is waiting for you"));
 }
 
 } // namespace quorate::app

@@ -82,14 +82,14 @@ std::vector<OptionSpec> ownOptions()
         {"--accept-certificate", "SHA256", "trust this certificate from now on (may be repeated)"},
         {"--lease-namespace", "NAME",
          "where the maintenance lease is kept (default: the context's namespace, or as it was)"},
-        {"--unmanaged-too", "", "drain: also pods that nobody starts again elsewhere"},
+        {"--unmanaged-too", "", "drain: also pods that won't be recreated elsewhere"},
         {"--local-data-too", "", "drain: also pods whose data on the node (emptyDir) is lost"},
-        {"--grace", "SECONDS", "drain: what each pod gets to end (default: what it asks for)"},
+        {"--grace", "SECONDS", "drain: time each pod gets to stop (default: what it asks for)"},
         {"--limit", "SECONDS", "drain: how long all of it may take (default 10 minutes)"},
         {"--environment", "NAME", "what it is for: production, staging, test or practice"},
         {"--help", "", "show help"},
         {"--version", "", "show the version"},
-        {"--watch", "", "go on showing changes until interrupted"},
+        {"--watch", "", "keep showing changes until interrupted"},
         {"--yes", "", "do it without asking"},
         {"--confirm", "NAME", "the node's or cluster's name, for destructive acts on production"},
         {"--procedure", "ID", "how to upgrade (see: procedures)"},
@@ -102,7 +102,7 @@ std::vector<OptionSpec> ownOptions()
         {"-o", "FILE", "write it to this file; \"-\" is standard output"},
         {"--runs", "N", "simulated runs (default 200)"},
         {"--seed", "S", "of the simulated faults (default 1)"},
-        {"--accept", "WARNING-ID", "go on in spite of this warning (may be repeated)"},
+        {"--accept", "WARNING-ID", "continue despite this warning (may be repeated)"},
         {"--step", "STEP", "only if the run is at this step, as run show numbers it"},
     };
 }
@@ -113,11 +113,11 @@ std::vector<OptionSpec> furtherOptions()
     return {
         {"--host", "NAME", "the name or address that clients connect to"},
         {"--ca", "FILE", "trust its authorities too (may be repeated)"},
-        {"--at", "TIME", "judge as of then (default: now)"},
-        {"--days", "N", "exit with 1 when a certificate ends within N days"},
+        {"--at", "TIME", "check as of this time (default: now)"},
+        {"--days", "N", "exit with 1 if a certificate expires within N days"},
         {"--for", "CLUSTER", "the same as --cluster"},
         {"--pair", "NAME", "which of its certificates, where there are several: NAMESPACE/SECRET"},
-        {"--keep-pair", "DIR", "keep the pair in use there for the way back, not in the keychain"},
+        {"--keep-pair", "DIR", "keep the current pair there for rollback, not in the keychain"},
         {"--key", "KIND", "ec (default), ec-p384, rsa, rsa-3072 or rsa-4096"},
         {"--key-file", "FILE", "write the key there, encrypted, not into the keychain"},
         {"--key-password", "FILE", "the first line opens the key; only its owner may read it"},
@@ -126,11 +126,11 @@ std::vector<OptionSpec> furtherOptions()
          "write each server's certificate there as HOST.crt; other files stay unless you say "
          "--yes"},
         {"--forget", "NAME|SHA256",
-         "the request for this name, or with the key that begins so, and its key in the keychain"},
-        {"--organisation", "NAME", "who asks, as the authority wants it written"},
+         "the request with this name or key prefix, and its key in the keychain"},
+        {"--organisation", "NAME", "the requester, in the authority's format"},
         {"--endpoint", "HOST:PORT", "look at this one (may be repeated); also postgresql://HOST"},
-        {"--list", "FILE", "look at the endpoints in it, one a line"},
-        {"--calendar", "FILE", "write the ends there as iCalendar; \"-\" is standard output"},
+        {"--list", "FILE", "check the endpoints in it, one per line"},
+        {"--calendar", "FILE", "write expiry dates there as iCalendar; \"-\" is standard output"},
         {"--table", "FILE", "write the table there as CSV; \"-\" is standard output"},
         {"--report", "DIR", "write the report of the run there when it has ended"},
         {"--csv", "", "print CSV"},
@@ -140,9 +140,9 @@ std::vector<OptionSpec> furtherOptions()
         {"--to", "TIME", "and before then; a day counts as a whole"},
         {"--where", "FIELD=VALUE", "only these: product=CAD, user=anna … (may be repeated)"},
         {"--zone", "NAME",
-         "of days and weeks, and of times that name none: Europe/Berlin (default: the system's)"},
+         "for days, weeks and times without a zone: Europe/Berlin (default: the system's)"},
         {"--open", "", "only sessions that have not ended"},
-        {"--within", "MINUTES", "who got in so soon after was not turned away (default 10)"},
+        {"--within", "MINUTES", "not a true denial if the user got in this soon (default 10)"},
         {"--licences", "N", "how many there are; of report: what if there were N"},
         {"--pseudonyms", "", "show no names of users, machines and addresses"},
         {"--database", "URL", "usage data that a team shares: postgresql://user@host/database"},
@@ -152,14 +152,14 @@ std::vector<OptionSpec> furtherOptions()
         {"--dates", "ORDER", "of dates like 01/02/2024: dmy, mdy or ymd"},
         {"--date", "DAY", "of the first line of a licence log that names no date"},
         {"--encoding", "NAME", "of a file that does not show it: windows-1251"},
-        {"--dry-run", "", "let the cluster judge it, and keep nothing"},
+        {"--dry-run", "", "have the cluster check it; save nothing"},
         {"--mend", "", "carry out what makes them alike"},
         {"--set", "NAME", "which properties, where a service has several sets of them"},
         {"--unset", "KEY", "remove this property (may be repeated)"},
-        {"--redeploy", "", "start the service anew afterwards, so that it knows them"},
+        {"--redeploy", "", "redeploy the service afterwards so that they take effect"},
         {"--passphrase-file", "FILE", "holds the passphrase; only its owner may read it"},
         {"--keep", "N", "how many backups stay on each node (default 3)"},
-        {"--minutes", "N", "of how many minutes (default 15)"},
+        {"--minutes", "N", "how many minutes back (default 15)"},
     };
 }
 
@@ -236,9 +236,8 @@ Result<void> Arguments::checkFiles() const
             return !word.isEmpty() && QFileInfo::exists(word) && realPath(word) == realPath(file);
         };
         if (std::ranges::any_of(read, isFile)) {
-            return fail(
-                usage(QStringLiteral("%1 would be written over by what is made from it").arg(file),
-                      QStringLiteral("Give another name after %1").arg(option)));
+            return fail(usage(QStringLiteral("%1 would be overwritten by its own output").arg(file),
+                              QStringLiteral("Give another name after %1").arg(option)));
         }
         if (written.contains(realPath(file))) {
             return fail(usage(QStringLiteral("%1 would be written twice").arg(file),
@@ -305,7 +304,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     const bool isTooMuch = given > most && !wanted.contains(QLatin1String("..."));
     if (!result.has("--help") && (given < least || isTooMuch)) {
         return fail(usage(most == 0
-                              ? QStringLiteral("%1 takes no further words").arg(result.command())
+                              ? QStringLiteral("%1 takes no more arguments").arg(result.command())
                               : QStringLiteral("%1 needs %2").arg(result.command(), wanted)));
     }
     return result.checkFiles().map([&result] { return result; });

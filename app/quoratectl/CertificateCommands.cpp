@@ -68,7 +68,7 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     if (paths != QStringList{QStringLiteral("-")}) {
         return certificate::readFiles(paths, word);
     }
-    return *password ? fail(usage(QStringLiteral("Standard input is the password already"),
+    return *password ? fail(usage(QStringLiteral("Standard input is in use for the password"),
                                   QStringLiteral("Write the certificates to a file first")))
                      : readPasted(word);
 }

@@ -37,11 +37,11 @@ bool mayChange(Session& session, const service::Change& change, bool needsName, 
     }
     if (!isTerminal()) {
         session.endWith(
-            usage(QStringLiteral("Nobody can be asked here"), QStringLiteral("Say --yes")));
+            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
         return false;
     }
     QTextStream in(stdin);
-    print(QStringLiteral("%1? Type yes to go on:").arg(change.title));
+    print(QStringLiteral("%1? Type yes to continue:").arg(change.title));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }

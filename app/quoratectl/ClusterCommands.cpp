@@ -95,7 +95,7 @@ Result<std::optional<Environment>> environmentIn(const QString& word)
     if (word.isEmpty() || (environment && *environment != Environment::Untagged)) {
         return environment;
     }
-    return fail(usage(QStringLiteral("\"%1\" is no environment").arg(word),
+    return fail(usage(QStringLiteral("\"%1\" is not an environment").arg(word),
                       QStringLiteral("Say production, staging, test or practice")));
 }
 
@@ -104,8 +104,8 @@ QString environmentHint(const ClusterIdentity& identity)
 {
     return identity.environment != Environment::Untagged
                ? QString()
-               : QStringLiteral("Nobody has said what %1 is for, so it counts as production. To "
-                                "say it: quoratectl --cluster %2 cluster environment NAME")
+               : QStringLiteral("No environment is set for %1, so it counts as production. To set "
+                                "one: quoratectl --cluster %2 cluster environment NAME")
                      .arg(identity.name, identity.id.value);
 }
 

@@ -193,11 +193,11 @@ void follow(Session& session, Async<ExchangeProgress> progress)
     }
     if (!isTerminal()) {
         session.endWith(
-            usage(QStringLiteral("Nobody can be asked here"), QStringLiteral("Say --yes")));
+            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
         return false;
     }
     QTextStream in(stdin);
-    print(question + QStringLiteral(" Type yes to go on:"));
+    print(question + QStringLiteral(" Type yes to continue:"));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }

@@ -24,11 +24,11 @@ struct Shown {
 
 Error notTakenUp(const RunId& id)
 {
-    return makeError(ErrorKind::Timeout, QStringLiteral("not-taken-up"),
-                     QStringLiteral("The program that carries out run %1 did not take the command; "
-                                    "it was taken back")
-                         .arg(id.value),
-                     QStringLiteral("Use that program, or end it and repeat the command"));
+    return makeError(
+        ErrorKind::Timeout, QStringLiteral("not-taken-up"),
+        QStringLiteral("The program executing run %1 did not pick up the command; it was withdrawn")
+            .arg(id.value),
+        QStringLiteral("Use that program, or end it and repeat the command"));
 }
 
 /// The command is no longer pending, but it had no effect.
@@ -202,7 +202,7 @@ private:
                 print(view.attention->next);
             }
             if (!run::isEnded(view.phase)) {
-                print(QStringLiteral("Go on with: quoratectl run resume %1").arg(view.id.value));
+                print(QStringLiteral("To continue: quoratectl run resume %1").arg(view.id.value));
             }
         }
         m_session.end(code);
@@ -213,7 +213,7 @@ private:
         const service::RunViewPtr view = m_session.services().runs().view(m_id);
         if (m_interrupted || !view) {
             printError(
-                QStringLiteral("Left run %1 where it is. Go on with: quoratectl run resume %1")
+                QStringLiteral("Left run %1 where it is. To continue: quoratectl run resume %1")
                     .arg(m_id.value));
             if (json() && view) {
                 QJsonObject line = summaryOf(*view);
@@ -227,12 +227,10 @@ private:
         m_interrupted = true;
         auto asked = m_session.services().runs().command(m_id, run::RunCommand::Pause);
         printError(
-            asked ? QStringLiteral(
-                "Pausing: the step at work is finished and its node brought back first. "
-                "Ctrl-C again leaves at once; the run can be resumed.")
-                  : QStringLiteral(
-                        "It cannot pause now (%1). Ctrl-C again leaves at once; the run can be "
-                        "resumed.")
+            asked ? QStringLiteral("Pausing once the current step has finished and its node is "
+                                   "back. Press Ctrl-C again to exit now; the run can be resumed.")
+                  : QStringLiteral("It cannot pause now (%1). Press Ctrl-C again to exit now; the "
+                                   "run can be resumed.")
                         .arg(asked.error().message));
     }
 
@@ -279,7 +277,7 @@ private:
             line[QStringLiteral("result")] = QStringLiteral("taken");
             printJson(line);
         } else {
-            print(QStringLiteral("The program that carries out run %1 has taken it: %2")
+            print(QStringLiteral("The program executing run %1 has accepted it: %2")
                       .arg(m_id.value, view->sentence));
         }
         m_session.end(kDone);

@@ -222,9 +222,9 @@ Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char*
     metering::TimeReader reader(zone, metering::YearFirst);
     const auto time = reader.read(text);
     if (!written || !time || !written->isSure) {
-        return fail(usage(
-            QStringLiteral("%1 %2 is no time").arg(QLatin1String(option), arguments.value(option)),
-            QStringLiteral("Write it like 2024-03-31 or 2024-03-31T18:00")));
+        return fail(usage(QStringLiteral("%1 %2 is not a time")
+                              .arg(QLatin1String(option), arguments.value(option)),
+                          QStringLiteral("Write it like 2024-03-31 or 2024-03-31T18:00")));
     }
     const bool isDay = written->clock < 0 && !written->utc && !written->local;
     return edge == Edge::End && isDay ? zone.bounds(metering::Period::Day, *time, *time)[1] : *time;
@@ -242,7 +242,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
     }
     if (arguments.has("--pdf")) {
         if (arguments.outputFile().isEmpty() && isTerminal()) {
-            return fail(usage(QStringLiteral("A PDF is nothing for a terminal"),
+            return fail(usage(QStringLiteral("A terminal cannot display a PDF"),
                               QStringLiteral("Name a file with -o")));
         }
         sink.bytes(report::toPdf(cover, sheets, zone));

@@ -47,11 +47,11 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
     }
     if (!isTerminal()) {
         session.endWith(
-            usage(QStringLiteral("Nobody can be asked here"), QStringLiteral("Say --yes")));
+            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
         return false;
     }
     QTextStream in(stdin);
-    print(QStringLiteral("%1? Type yes to go on:").arg(preview.title));
+    print(QStringLiteral("%1? Type yes to continue:").arg(preview.title));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }

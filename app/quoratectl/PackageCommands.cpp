@@ -51,7 +51,7 @@ void showStaged(Session& session, const Package& package, const std::vector<Stag
         }
         printJson({{QStringLiteral("package"), toJson(package)}, {QStringLiteral("staged"), list}});
     } else {
-        print(QStringLiteral("%1 lies on %2 nodes, verified there")
+        print(QStringLiteral("%1 is on %2 nodes and verified there")
                   .arg(package.id().value)
                   .arg(staged.size()));
     }

@@ -120,7 +120,7 @@ void tryChange(Session& session, service::ClusterService& cluster, const product
                            {QStringLiteral("properties"), setJson(after)}});
             } else {
                 printLines(product::diffText(changes));
-                print(QStringLiteral("The cluster would take it. Nothing was changed."));
+                print(QStringLiteral("The cluster would accept it. Nothing was changed."));
             }
             session.end(kDone);
         });

@@ -107,7 +107,7 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
     });
     if (found.empty()) {
         session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("no-request"),
-                                  QStringLiteral("No request for %1 waits").arg(which),
+                                  QStringLiteral("No pending request for %1").arg(which),
                                   QStringLiteral("See: cert requests")));
         return;
     }
@@ -118,7 +118,7 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
         }
         session.endWith(
             makeError(ErrorKind::Conflict, QStringLiteral("several-requests"),
-                      QStringLiteral("%1 requests for %2 wait").arg(found.size()).arg(which),
+                      QStringLiteral("%1 requests for %2 pending").arg(found.size()).arg(which),
                       QStringLiteral("Say which by its key: --forget %1")
                           .arg(keys.join(QStringLiteral(" or ")))));
         return;
@@ -126,7 +126,7 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
     session.whenReady<bool>(session.services().requests().forget(found.front().keyPrint),
                             [&session, record = found.front()](bool) {
                                 if (!session.arguments().json()) {
-                                    print(QStringLiteral("The request for %1 of %2 is forgotten")
+                                    print(QStringLiteral("Removed the request for %1 made on %2")
                                               .arg(record.name, timeText(record)));
                                 }
                                 session.end(kDone);
@@ -154,9 +154,9 @@ void requestCertificate(Session& session)
             [&session](const Pairs& pairs) {
                 const QStringList names = namesOf(pairs, session.arguments().value("--pair"));
                 if (names.isEmpty()) {
-                    session.endWith(usage(QStringLiteral("Which names this certificate needs is "
-                                                         "not known"),
-                                          QStringLiteral("Write them behind the command")));
+                    session.endWith(
+                        usage(QStringLiteral("The names this certificate needs are unknown"),
+                              QStringLiteral("List them after the command")));
                 } else {
                     makeRequest(session, names);
                 }

@@ -56,10 +56,10 @@ Result<service::RunViewPtr> chosenRun(Session& session)
         return service::RunViewPtr();
     }
     if (isElsewhere(*named)) {
-        return fail(
-            ErrorKind::Precondition, QStringLiteral("other-cluster"),
-            QStringLiteral("Run %1 is of another cluster, %2").arg(name, (*named)->cluster.name),
-            QStringLiteral("Name its own cluster, or none"));
+        return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
+                    QStringLiteral("Run %1 belongs to another cluster, %2")
+                        .arg(name, (*named)->cluster.name),
+                    QStringLiteral("Name its own cluster, or none"));
     }
     return *named;
 }
@@ -318,7 +318,7 @@ void giveCommand(Session& session, run::RunCommand command)
         session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
                                   QStringLiteral("\"%1\" is not possible now: %2")
                                       .arg(run::toString(command), view->sentence),
-                                  QStringLiteral("quoratectl run show shows what is")));
+                                  QStringLiteral("quoratectl run show lists the options")));
         return;
     }
     if (const auto other = otherStep(session.arguments(), *view)) {

@@ -217,7 +217,7 @@ Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments)
     }
     if (line.isEmpty()) {
         return fail(usage(QStringLiteral("Standard input holds no password"),
-                          QStringLiteral("Write it there, ended by a line end")));
+                          QStringLiteral("Write it there, followed by a newline")));
     }
     auto secret = std::make_shared<Secret>(line);
     wipeBytes(line);
@@ -286,7 +286,7 @@ void Session::sayCertificates(const service::ConnectOutcome& outcome)
     const bool ofFile = outcome.reason && outcome.reason->code == QLatin1String("trust-widened");
     for (std::size_t index = 0; index < outcome.certificates.size(); ++index) {
         const net::CertificateInfo& info = outcome.certificates[index];
-        printError((ofFile ? QStringLiteral("The file names another %1 than before:")
+        printError((ofFile ? QStringLiteral("The file now names a different %1:")
                            : QStringLiteral("%1 shows a certificate that nobody has accepted:"))
                        .arg(outcome.hostPorts[index]));
         printError(QStringLiteral("  subject  ") + info.subject);
@@ -338,8 +338,8 @@ std::optional<Error> Session::strayOption() const
         if (m_arguments.options().contains(option)) {
             return makeError(ErrorKind::Validation, QStringLiteral("usage"),
                              QStringLiteral("%1 goes with %2").arg(option, accessOptions()),
-                             QStringLiteral("Of a cluster that is connected, quoratectl cluster "
-                                            "lease-namespace NAME changes the namespace"));
+                             QStringLiteral("For a connected cluster, change the namespace with "
+                                            "quoratectl cluster lease-namespace NAME"));
         }
     }
     return std::nullopt;

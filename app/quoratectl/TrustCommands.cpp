@@ -118,7 +118,7 @@ void show(const Arguments& arguments, TrustMembers members, TimePoint now)
         done = service::saveCertificates(arguments.value("--save"), members, arguments.has("--yes"))
                    .map([](const QStringList&) {});
         if (!done && done.error().kind == ErrorKind::Conflict) {
-            done.error().cure = QStringLiteral("Choose another folder, or say --yes to replace it");
+            done.error().cure = QStringLiteral("Choose another folder, or use --yes to replace it");
         }
     }
     if (!done) {

@@ -15,8 +15,8 @@ void showCurrent(Session& session, service::ClusterService& cluster)
         if (session.arguments().json()) {
             printJson({{QStringLiteral("address"), url}});
         } else {
-            print(url.isEmpty() ? QStringLiteral("Users come directly to the cluster.")
-                                : QStringLiteral("Users come by %1.").arg(url));
+            print(url.isEmpty() ? QStringLiteral("Users connect directly to the cluster.")
+                                : QStringLiteral("Users connect via %1.").arg(url));
         }
         session.end(kDone);
     });

@@ -12,7 +12,7 @@ namespace quorate::sandbox {
 
 namespace {
 
-/// How long each node takes to switch certificates: "applying takes minutes" (docs/domain.md).
+/// How long each node takes to switch certificates (docs/domain.md).
 constexpr Millis kStep = Seconds(30);
 constexpr int kChainMax = 10;
 const QString kGenerated = QStringLiteral("generated");

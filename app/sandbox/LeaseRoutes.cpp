@@ -9,7 +9,7 @@ namespace quorate::sandbox {
 
 namespace {
 
-/// In seconds; the vendor's concurrency lock (docs/domain.md, Replication).
+/// In seconds; the vendor's concurrency lock (docs/limits.md).
 constexpr int kTtlDefault = 180;
 constexpr int kTtlMax = 3600;
 constexpr int kTextMax = 1000;

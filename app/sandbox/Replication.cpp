@@ -10,7 +10,7 @@ namespace {
 
 const QString kReplication = QStringLiteral("replication");
 const QString kFormer = QStringLiteral("former"); ///< role and peers from before a split
-constexpr int kLockSeconds = 180;                 ///< docs/domain.md, Replication
+constexpr int kLockSeconds = 180;                 ///< docs/limits.md
 constexpr int kPassphraseMin = 8;
 
 QString roleIn(const QJsonObject& own)

@@ -61,10 +61,10 @@ inline constexpr Millis kCheck = Seconds(20);
 inline constexpr Millis kScale = std::chrono::minutes(5);
 inline constexpr Millis kBackup = std::chrono::minutes(1);
 inline constexpr Millis kService = Seconds(5);
-/// "Products take minutes to answer after installing" (docs/domain.md).
+/// Products take minutes to answer after installing (docs/domain.md).
 inline constexpr Millis kActivate = std::chrono::minutes(3);
 inline constexpr Millis kRedeploy = std::chrono::minutes(1);
-inline constexpr Millis kJoin = std::chrono::minutes(10); ///< "5-15 minutes" (docs/domain.md)
+inline constexpr Millis kJoin = std::chrono::minutes(10); ///< 5-15 minutes (docs/domain.md)
 } // namespace vendor
 
 } // namespace quorate::sandbox

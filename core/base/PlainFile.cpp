@@ -31,7 +31,7 @@ Result<void> openPlainFile(QFile& file, const char* code, QIODevice::OpenMode ho
 {
     const QFileInfo info(file.fileName());
     if (info.exists() && !info.isFile()) {
-        return fail(unreadable(file, code, QStringLiteral("it is no plain file")));
+        return fail(unreadable(file, code, QStringLiteral("it is not a regular file")));
     }
     if (!file.open(QIODevice::ReadOnly | how)) {
         return fail(unreadable(file, code, file.errorString()));
@@ -63,7 +63,7 @@ Result<void> mayWrite(const QString& path, const char* code)
     const QFileInfo info(path);
     if (info.exists() && !info.isFile()) {
         return fail(
-            unwritten(path, code, QStringLiteral("there is something that is no plain file")));
+            unwritten(path, code, QStringLiteral("something other than a regular file is there")));
     }
     return {};
 }
@@ -92,7 +92,7 @@ Result<void> mayTakeName(const QString& path, const QByteArray& bytes)
     }
     return isSame ? Result<void>()
                   : fail(ErrorKind::Conflict, QStringLiteral("file-taken"),
-                         QStringLiteral("%1 is there already, and holds something else").arg(path),
+                         QStringLiteral("%1 already exists with different contents").arg(path),
                          QStringLiteral("Choose another place, or move it away first"));
 }
 

@@ -39,8 +39,8 @@ Problem otherThan(const BoardRow& row, const BoardRow& usual, qsizetype others)
     return {
         QStringLiteral("differs"),
         sameLeaf || !row.place.isShared
-            ? QStringLiteral("Another chain is served here than by %1").arg(where.trimmed())
-            : QStringLiteral("Another certificate is served here than by %1").arg(where.trimmed()),
+            ? QStringLiteral("The chain served here differs from %1").arg(where.trimmed())
+            : QStringLiteral("The certificate served here differs from %1").arg(where.trimmed()),
         QStringLiteral("Install the same on all of them"), false};
 }
 

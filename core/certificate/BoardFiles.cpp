@@ -113,7 +113,7 @@ QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now)
     add(QStringLiteral("PRODID:-//Quorate//Certificates//EN"));
     for (const Ending& ending : endingsOf(rows)) {
         const Certificate& certificate = *ending.certificate;
-        const QString summary = QStringLiteral("Certificate of %1 ends").arg(certificate.name);
+        const QString summary = QStringLiteral("Certificate of %1 expires").arg(certificate.name);
         add(QStringLiteral("BEGIN:VEVENT"));
         add(QStringLiteral("UID:%1@quorate").arg(QString::fromLatin1(certificate.sha256.toHex())));
         add(QStringLiteral("DTSTAMP:") + calendarTime(now));

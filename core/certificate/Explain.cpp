@@ -33,13 +33,13 @@ Problem missingIssuer(const Certificate& last)
     const QString text = QStringLiteral("%1 was issued by %2, whose certificate is missing")
                              .arg(last.name, last.issuerName);
     if (last.isAuthority) {
-        return refusal("unknown-authority", text,
-                       QStringLiteral("Add it behind the others%1, or trust it if it is your own "
-                                      "root")
-                           .arg(where));
+        return refusal(
+            "unknown-authority", text,
+            QStringLiteral("Add it after the others%1, or trust it if it is your own root")
+                .arg(where));
     }
     return refusal("missing-intermediate", text,
-                   QStringLiteral("Add it behind the server's certificate%1").arg(where));
+                   QStringLiteral("Add it after the server's certificate%1").arg(where));
 }
 
 Problem wrongHost(const Certificate& leaf, const Question& question)
@@ -78,9 +78,9 @@ Problem problemOf(const Objection& objection, const Question& question)
         return refusal("expired",
                        QStringLiteral("The certificate of %1 expired on %2")
                            .arg(name, dayOf(certificate.notAfter)),
-                       objection.depth == 0 ? QStringLiteral("Renew it")
-                                            : QStringLiteral("Put the authority's present one in "
-                                                             "its place"));
+                       objection.depth == 0
+                           ? QStringLiteral("Renew it")
+                           : QStringLiteral("Replace it with the authority's current one"));
     case X509_V_ERR_CERT_NOT_YET_VALID:
         return refusal("not-yet-valid",
                        QStringLiteral("The certificate of %1 is valid only from %2")
@@ -117,7 +117,7 @@ Problem problemOf(const Objection& objection, const Question& question)
         return refusal("not-verifiable",
                        QStringLiteral("%1: %2").arg(
                            name, QLatin1String(X509_verify_cert_error_string(objection.error))),
-                       QStringLiteral("Have it issued anew without this"));
+                       QStringLiteral("Have it reissued without this"));
     }
 }
 
@@ -138,7 +138,7 @@ void adviseOnStrength(const Certificate& certificate, std::vector<Problem>& out)
         out.push_back(advice("weak-signature",
                              QStringLiteral("The signature of %1 is weak: %2")
                                  .arg(certificate.name, certificate.signature),
-                             QStringLiteral("Have it issued anew with SHA-256")));
+                             QStringLiteral("Have it reissued with SHA-256")));
     }
 }
 
@@ -147,9 +147,9 @@ void adviseOnServer(const Certificate& leaf, const Bundle& bundle, std::vector<P
     const bool hasKey = std::ranges::any_of(
         bundle.keys, [&leaf](const PrivateKey& key) { return key.belongsTo(leaf); });
     if (!bundle.keys.empty() && !hasKey) {
-        out.push_back(advice(
-            "key-mismatch", QStringLiteral("The private key is not that of %1").arg(leaf.name),
-            QStringLiteral("Take the key that its signing request was made with")));
+        out.push_back(advice("key-mismatch",
+                             QStringLiteral("The private key does not match %1").arg(leaf.name),
+                             QStringLiteral("Use the key its signing request was made with")));
     }
     if (leaf.isAuthority) {
         out.push_back(
@@ -171,11 +171,11 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
 {
     for (std::size_t at = 1; at < path.size(); ++at) {
         if (path[at].notAfter < path.front().notAfter) {
-            out.push_back(advice("authority-ends-earlier",
-                                 QStringLiteral("The authority %1 ends on %2, before the server's "
-                                                "certificate")
-                                     .arg(path[at].name, dayOf(path[at].notAfter)),
-                                 QStringLiteral("Renew both by then")));
+            out.push_back(advice(
+                "authority-ends-earlier",
+                QStringLiteral("The authority %1 expires on %2, before the server's certificate")
+                    .arg(path[at].name, dayOf(path[at].notAfter)),
+                QStringLiteral("Renew both by then")));
         }
     }
     std::size_t next = 0; // counts the path's certificates that appear in order
@@ -190,7 +190,7 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
         out.push_back(advice(
             "wrong-order",
             QStringLiteral("The certificates are not in the order in which a server sends them"),
-            QStringLiteral("Put the server's first, and behind each its issuer")));
+            QStringLiteral("Put the server's first, then each issuer in order")));
     }
 }
 

@@ -37,7 +37,7 @@ bool isJavaStore(const QByteArray& bytes)
     return bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce");
 }
 
-const QString kCopyAgain = QStringLiteral("Copy the whole text again from where it came");
+const QString kCopyAgain = QStringLiteral("Copy the whole text again from its source");
 
 using Pkcs7Ptr = Owned<PKCS7, PKCS7_free>;
 using Pkcs12Ptr = Owned<PKCS12, PKCS12_free>;
@@ -264,7 +264,7 @@ void Reader::addLocked(const QString& what)
                    QStringLiteral("Give its password"));
     } else {
         addProblem("wrong-password", QStringLiteral("The password does not open the %1").arg(what),
-                   QStringLiteral("Give the one that it was encrypted with"));
+                   QStringLiteral("Enter the one it was encrypted with"));
     }
 }
 
@@ -288,13 +288,13 @@ Bundle Reader::take()
             {QStringLiteral("old-encryption"),
              QStringLiteral("It is encrypted with a cipher that is broken and that new programs "
                             "refuse"),
-             QStringLiteral("Export it again with a present one, such as AES-256")});
+             QStringLiteral("Export it again with a modern one, such as AES-256")});
     }
     const bool isNothing = m_bundle.certificates.empty() && m_bundle.keys.empty();
     if (isNothing && m_bundle.problems.empty()) {
         addProblem("no-certificate",
                    QStringLiteral("There is neither a certificate nor a key in it"),
-                   QStringLiteral("Take a file in PEM, DER, PKCS#7 or PKCS#12 form"));
+                   QStringLiteral("Use a file in PEM, DER, PKCS#7 or PKCS#12 format"));
     }
     for (Problem& problem : m_bundle.problems) {
         problem.isError = isNothing;
@@ -308,7 +308,7 @@ bool Reader::spend(qint64 rounds)
 {
     if (rounds < 0 || m_rounds + rounds > ReadLimits::kRoundsMax) {
         addProblem("too-many-rounds",
-                   QStringLiteral("Its password is worked on in more than %1 rounds")
+                   QStringLiteral("Its password is hashed with more than %1 rounds")
                        .arg(ReadLimits::kRoundsMax),
                    QStringLiteral("Export it again with fewer"));
         return false;
@@ -462,7 +462,7 @@ Bundle readBundle(const QByteArray& bytes, const Secret& password)
     if (bytes.size() > ReadLimits::kBytesMax) {
         Bundle out;
         out.problems.push_back({QStringLiteral("too-large"),
-                                QStringLiteral("It has more than %1 MB, which no certificate has")
+                                QStringLiteral("It is over %1 MB, too large for a certificate")
                                     .arg(ReadLimits::kBytesMax / 1024 / 1024),
                                 QStringLiteral("Look for the right file"), true});
         return out;

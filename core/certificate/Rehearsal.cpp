@@ -50,13 +50,13 @@ Forecast forecastOf(const BoardRow& place, const Bundle& candidate,
     out.outlook = Outlook::Doubtful;
     if (authorityOf(place.chain) == authority && !place.chain.empty()) {
         out.outlook = Outlook::Good;
-        out.text = QStringLiteral("trusted by the same as now: who trusts %1").arg(authority);
+        out.text = QStringLiteral("trusted as it is now: by clients that trust %1").arg(authority);
     } else if (place.isTrusted) {
         out.outlook = Outlook::Bad;
         out.text =
-            QStringLiteral("all who trust it now stop, but those who trust %1").arg(authority);
+            QStringLiteral("clients will stop trusting it unless they trust %1").arg(authority);
     } else {
-        out.text = QStringLiteral("only who trusts %1 will").arg(authority);
+        out.text = QStringLiteral("requires trust in %1").arg(authority);
     }
     return out;
 }
@@ -107,7 +107,7 @@ void checkLife(const Certificate& leaf, const RehearsalInput& input, Rehearsal& 
         return !place.chain.empty() && place.chain.front().notAfter > leaf.notAfter;
     });
     if (longer != input.places.end()) {
-        out.warnings.append(QStringLiteral("It ends on %1, earlier than what %2 serves now (%3)")
+        out.warnings.append(QStringLiteral("It expires on %1, earlier than what %2 serves now (%3)")
                                 .arg(day(leaf.notAfter), longer->place.endpoint,
                                      day(longer->chain.front().notAfter)));
     }

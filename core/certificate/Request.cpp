@@ -67,9 +67,10 @@ bool endsInNumber(const QString& name)
         const QByteArray ascii = QUrl::toAce(isWildcard ? name.mid(2) : name);
         if (ascii.isEmpty() || ascii.contains(',') || ascii.contains(':') || ascii.contains('@')
             || endsInNumber(name)) {
-            return fail(ErrorKind::Validation, QStringLiteral("bad-name"),
-                        QStringLiteral("\"%1\" cannot stand in a certificate").arg(name.left(200)),
-                        QStringLiteral("Write a DNS name, or an address like 10.0.0.1 or fd00::1"));
+            return fail(
+                ErrorKind::Validation, QStringLiteral("bad-name"),
+                QStringLiteral("\"%1\" is not allowed in a certificate").arg(name.left(200)),
+                QStringLiteral("Write a DNS name, or an address like 10.0.0.1 or fd00::1"));
         }
         parts.append((isWildcard ? "DNS:*." : "DNS:") + ascii);
     }
@@ -143,7 +144,7 @@ Result<SigningRequest> makeRequest(const RequestWish& wish)
         || PEM_write_bio_X509_REQ(out.get(), request.get()) != 1) {
         ERR_clear_error();
         return fail(ErrorKind::Internal, QStringLiteral("no-request"),
-                    QStringLiteral("OpenSSL does not make the request"));
+                    QStringLiteral("OpenSSL could not create the request"));
     }
     SigningRequest made{.pem = bytesOf(out.get()), .key = {}};
     made.key.pkcs8 = Secret(QByteArray(reinterpret_cast<const char*>(der), size));

@@ -147,9 +147,8 @@ constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
      .title = "Redeploy {kind} {namespace}/{name}",
      .scope = Scope::Cluster,
      .limit = kLongLimit, // instances stop one after another
-     .consequence = "Every instance of {namespace}/{name} is started anew, a few at a time, as the "
-                    "workload itself "
-                    "says. Its users may have to connect again.",
+     .consequence = "Every instance of {namespace}/{name} is restarted, a few at a time, as the "
+                    "workload specifies. Its users may have to reconnect.",
      .instructions = "Redeploy the {kind} {namespace}/{name} and wait until it is complete.",
      .question = "Are all instances of {name} new and ready?"},
     {.name = "split-replication",
@@ -171,8 +170,8 @@ constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
      .scope = Scope::Node,
      .isRepeatable = true,
      .isDestructive = true,
-     .consequence = "What the services of {node} wrote until now is gone, and cannot be brought "
-                    "back: save it first. Nobody is cut off.",
+     .consequence = "Everything the services on {node} have logged so far will be permanently "
+                    "deleted: save it first. Nobody is cut off.",
      .instructions = "Save the logs of {node}, then clear them in its administration console.",
      .question = "Are the logs of {node} cleared?"},
 }};

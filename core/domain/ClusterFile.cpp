@@ -116,7 +116,7 @@ std::optional<Error> readPractice(JsonReader& in, ClusterFile& file, const QStri
     }
     if (!(settings.speed >= 1 && settings.speed <= kSpeedMax)) {
         return invalid(QStringLiteral("bad-speed"),
-                       QStringLiteral("practice.speed must lie between 1 and %1").arg(kSpeedMax));
+                       QStringLiteral("practice.speed must be between 1 and %1").arg(kSpeedMax));
     }
     if (!credentials.isEmpty()) {
         settings.credentialsFile = QDir(folder).absoluteFilePath(credentials);

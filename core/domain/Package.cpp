@@ -31,7 +31,7 @@ Result<VersionRange> VersionRange::parse(const QString& text)
     }
     if (*from >= *below) {
         return fail(ErrorKind::Validation, QStringLiteral("empty-version-range"),
-                    QStringLiteral("No version lies in \"%1\"").arg(text.left(60)),
+                    QStringLiteral("No version falls within \"%1\"").arg(text.left(60)),
                     QStringLiteral("Put the lower version first"));
     }
     return VersionRange{*from, *below};

@@ -65,7 +65,7 @@ public:
         if (m_into.reading().rows > 0 && !m_firstDay) {
             return fail(ErrorKind::Validation, QStringLiteral("no-date"),
                         QStringLiteral("The log names no date, only times of day"),
-                        QStringLiteral("Say the date of its first line: --date 2024-03-15"));
+                        QStringLiteral("Give the date of its first line: --date 2024-03-15"));
         }
         const Zone& zone = m_options.zone;
         qint64 before = 0;
@@ -96,14 +96,14 @@ public:
         }
         if (!m_strays.empty()) {
             m_into.addNote(
-                QStringLiteral("%1 licences were given back that were taken before the log "
-                               "begins")
+                QStringLiteral(
+                    "%1 licences were returned that were checked out before the log starts")
                     .arg(m_strays.size()));
         }
         if (m_cut > 0) {
             m_into.addNote(
-                QStringLiteral("%1 sessions were cut off when the licence server started "
-                               "anew; they end there")
+                QStringLiteral(
+                    "%1 sessions were cut off when the licence server restarted; they end there")
                     .arg(m_cut));
         }
         m_into.addNote(

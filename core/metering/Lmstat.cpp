@@ -50,7 +50,7 @@ public:
             add(session, line);
         } else if (text.contains(QLatin1String(", start "))) {
             ++m_into.reading().rows;
-            m_into.addTrouble(line, QStringLiteral("It is no line of lmstat that can be read"));
+            m_into.addTrouble(line, QStringLiteral("It is not a readable lmstat line"));
         }
     }
 

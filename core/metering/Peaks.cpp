@@ -271,7 +271,7 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
         return fail(
             ErrorKind::Validation, QStringLiteral("too-many-groups"),
             QStringLiteral("There are more than %1 groups").arg(kGroupsMax),
-            QStringLiteral("Group by something that fewer sessions differ in, or choose less"));
+            QStringLiteral("Group by something with fewer distinct values, or select less data"));
     }
     return groups;
 }

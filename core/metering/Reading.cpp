@@ -108,11 +108,10 @@ void Collector::noteTimes(const TimeReader& times, const Zone& zone)
             QStringLiteral("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
     }
     if (times.twice() > 0) {
-        addNote(
-            QStringLiteral("%1 times are of the hour that the clocks of %2 show twice; the first "
-                           "was taken")
-                .arg(times.twice())
-                .arg(zone.name()));
+        addNote(QStringLiteral("%1 times fall in the hour that repeats when clocks go back in %2; "
+                               "the first was used")
+                    .arg(times.twice())
+                    .arg(zone.name()));
     }
     if (times.clockless() > 0) {
         addNote(QStringLiteral("%1 dates have no time of day; they were read as midnight")

@@ -147,7 +147,7 @@ private:
         if (cells.size() >= wanted && !isTooLong) {
             return {};
         }
-        return QStringLiteral("It has %1 columns and the head %2").arg(cells.size()).arg(wanted);
+        return QStringLiteral("It has %1 columns, the header has %2").arg(cells.size()).arg(wanted);
     }
 
     [[nodiscard]] QString readTimes(const std::vector<std::string_view>& cells, Session& session)
@@ -155,10 +155,10 @@ private:
         const std::string_view start = cells[std::size_t(m_head.startColumn())];
         const auto from = m_times.read(start);
         if (!from) {
-            return QStringLiteral("%1 is no time that can be read").arg(quoted(start));
+            return QStringLiteral("%1 is not a readable time").arg(quoted(start));
         }
         if (*from < kTimeFirst || *from >= kTimeEnd) {
-            return QStringLiteral("%1 is no time from 1980 to 2099").arg(quoted(start));
+            return QStringLiteral("%1 is not a time from 1980 to 2099").arg(quoted(start));
         }
         session.start = *from;
         if (!m_head.isOfSessions()) {
@@ -176,7 +176,7 @@ private:
             until = *from + *length;
         }
         if (!until) {
-            return QStringLiteral("%1 is no %2 that can be read")
+            return QStringLiteral("%1 is not a readable %2")
                 .arg(quoted(end),
                      m_head.end >= 0 ? QStringLiteral("time") : QStringLiteral("duration"));
         }
@@ -235,7 +235,7 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
             left &= time->orders;
             if ((left & (left - 1)) == 0) {
                 if (open) {
-                    into.addNote(QStringLiteral("Dates were read as %1, for line %2 has %3")
+                    into.addNote(QStringLiteral("Dates were read as %1, since line %2 has %3")
                                      .arg(orderWords(left))
                                      .arg(rows->line())
                                      .arg(quoted(cell)));
@@ -256,7 +256,7 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
                        "date of the file shows which")
             .arg(open->text)
             .arg(open->line),
-        QStringLiteral("Say --dates dmy (day first), mdy (month first) or ymd (year first)"));
+        QStringLiteral("Use --dates dmy (day first), mdy (month first) or ymd (year first)"));
 }
 
 } // namespace
@@ -285,8 +285,8 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
         }
         if (!words.isEmpty()) {
             collector.addNote(
-                QStringLiteral("Columns were taken as for the last file with this head: "
-                               "%1 (--column)")
+                QStringLiteral(
+                    "Columns were mapped as in the last file with this header: %1 (--column)")
                     .arg(words.join(QStringLiteral(", "))));
         }
     }

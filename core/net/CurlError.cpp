@@ -98,7 +98,7 @@ Error explain(const FailedTransfer& failed)
         return makeError(ErrorKind::Protocol, QStringLiteral("not-http"),
                          QStringLiteral("The answer is not HTTP"));
     case CURLE_OUT_OF_MEMORY: // also reported for a header line over libcurl's own limit
-        return tooLargeError(QStringLiteral("The head of the answer"),
+        return tooLargeError(QStringLiteral("The header of the answer"),
                              failed.limits.headerBytesMax);
     case CURLE_GOT_NOTHING:
     case CURLE_PARTIAL_FILE:

@@ -29,7 +29,6 @@ public:
     [[nodiscard]] bool wouldMove(qint64 offset) const;
     /// Whether `offset` is in the oldest buffer, which the next advance evicts.
     [[nodiscard]] bool isOldest(qint64 offset) const;
-    [[nodiscard]] bool isBehind(qint64 offset) const { return offset < m_begin; }
     [[nodiscard]] qint64 size() const { return m_size; }
     [[nodiscard]] qint64 bytesRead() const { return m_bytesRead; }
 

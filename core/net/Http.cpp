@@ -115,10 +115,10 @@ QString endpointOf(const QUrl& url)
 
 Error stoodStillError()
 {
-    Error error = makeError(ErrorKind::Cancelled, QStringLiteral("stood-still"),
-                            QStringLiteral("This computer slept, or this program stood still, "
-                                           "before the answer came"),
-                            QStringLiteral("Try again"));
+    Error error = makeError(
+        ErrorKind::Cancelled, QStringLiteral("stood-still"),
+        QStringLiteral("This computer was asleep, or this program stalled, before the answer came"),
+        QStringLiteral("Try again"));
     error.retryable = true;
     return error;
 }
@@ -130,7 +130,7 @@ Error errorForStatus(const HttpResponse& response)
                   QStringLiteral("The server answered with status %1").arg(response.status));
     if (response.status < 400) {
         error.code = QStringLiteral("redirect-refused");
-        error.message = QStringLiteral("The server wants to send us elsewhere, which is refused");
+        error.message = QStringLiteral("The server sent a redirect, which is not allowed");
         error.cure = QStringLiteral("Enter the node's own address");
     } else if (response.header("Content-Type").contains("json")) {
         readProblem(response.body, error);

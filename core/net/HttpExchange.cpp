@@ -170,7 +170,7 @@ bool HttpExchange::takeHeaderLine(const QByteArray& line)
     restartIdle();
     m_headBytes += line.size();
     if (m_headBytes > m_request.limits.headerBytesMax) {
-        return refuse(tooLargeError(QStringLiteral("The head of the answer"),
+        return refuse(tooLargeError(QStringLiteral("The header of the answer"),
                                     m_request.limits.headerBytesMax));
     }
     if (m_response.status > 0) {
@@ -315,7 +315,7 @@ void HttpExchange::prepare(const QNetworkProxy& proxy)
         m_headers.add("Idempotency-Key", m_request.idempotencyKey.toUtf8());
     }
     if (m_request.bearer) {
-        m_headers.add("Authorization", "Bearer " + m_request.bearer->reveal());
+        m_headers.append("Authorization: Bearer " + m_request.bearer->reveal()); // wipes its copy
     }
     for (const auto& [name, value] : m_request.headers) {
         m_headers.add(name, value);

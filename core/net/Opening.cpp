@@ -71,7 +71,7 @@ QByteArray OpeningTalk::take(const QByteArray& received)
 {
     m_received += received;
     if (m_received.size() > kBytesMax) {
-        refuse(QStringLiteral("The server talks on and does not begin TLS"));
+        refuse(QStringLiteral("The server keeps sending and won't start TLS"));
         return {};
     }
     switch (m_opening) {

@@ -101,7 +101,7 @@ void UploadTransfer::begin()
                            QStringLiteral("No transfer could be made")));
     } else if (!m_outcome.url.isEmpty() && !sameServer(m_outcome.url, m_target.createUrl)) {
         failWith(makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
-                           QStringLiteral("The upload is said to be on another server")));
+                           QStringLiteral("The upload location points to another server")));
     } else if (m_outcome.url.isEmpty()) {
         create();
     } else {
@@ -171,7 +171,7 @@ void UploadTransfer::ask()
 void UploadTransfer::sendRest()
 {
     m_hasSent = true;
-    m_start = m_furthest;
+    m_start = m_offset;
     m_position = m_start;
     m_toldWhole = m_start == m_pack.options.sizeBytes;
     prepare(m_outcome.url, {"Upload-Offset: " + QByteArray::number(m_start),
@@ -237,13 +237,15 @@ void UploadTransfer::onAnswer(int status)
         const QByteArray location = response(status).header("Location");
         const QUrl url = m_target.createUrl.resolved(QUrl(QString::fromLatin1(location)));
         if (location.isEmpty() || !sameServer(url, m_target.createUrl)) {
-            failWith(makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
-                               QStringLiteral("The server made an upload but names no place on "
-                                              "itself for it")));
+            failWith(
+                makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
+                          QStringLiteral(
+                              "The server created an upload but gave no location on that server")));
             return;
         }
         m_outcome.url = url;
         m_created = true;
+        m_offset = 0;
         m_furthest = 0;
         ask(); // a retried creation may return an upload that already has data
         return;
@@ -262,9 +264,10 @@ void UploadTransfer::onOffset()
         return;
     }
     if (offset > m_furthest) {
+        m_furthest = offset;
         m_attempt = 0;
     }
-    m_furthest = offset;
+    m_offset = offset;
     m_outcome.packageId = answer.header("Quorate-Package").left(200);
     // If the connection broke right after the last byte, the server has all the data but has not
     // finalised the upload.
@@ -357,7 +360,7 @@ void UploadTransfer::tick()
                                     QStringLiteral("The server has not finished checking the file"),
                                     limit)
                        : limitError(QStringLiteral("upload-stalled"),
-                                    QStringLiteral("No byte was taken"), limit));
+                                    QStringLiteral("No bytes were accepted"), limit));
 }
 
 Error UploadTransfer::limitError(const QString& code, const QString& what, Millis limit) const
@@ -391,7 +394,7 @@ UploadProgress UploadTransfer::progress()
     out.id = m_target.id;
     out.bytesTotal = m_pack.options.sizeBytes;
     const bool sending = m_state == State::Sending;
-    out.bytesDone = sending ? std::min(m_start + sentNow(), out.bytesTotal) : m_furthest;
+    out.bytesDone = sending ? std::min(m_start + sentNow(), out.bytesTotal) : m_offset;
     out.phase = !sending                         ? UploadProgress::Phase::Waiting
                 : out.bytesDone < out.bytesTotal ? UploadProgress::Phase::Sending
                                                  : UploadProgress::Phase::Verifying;

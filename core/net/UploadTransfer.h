@@ -104,7 +104,8 @@ private:
     char m_errorText[256] = {}; // CURL_ERROR_SIZE
     qint64 m_start = 0;         ///< offset of the current PATCH
     qint64 m_position = 0;      ///< next byte of the file for libcurl
-    qint64 m_furthest = 0;      ///< the offset that the server last confirmed
+    qint64 m_offset = 0;        ///< the offset that the server last confirmed
+    qint64 m_furthest = 0;      ///< the highest one; only passing it resets the retry count
     bool m_paused = false;
     bool m_fileFailed = false;
     bool m_created = false;

@@ -92,7 +92,7 @@ Result<TlsEndpoint> parseEndpoint(const QString& text)
     const auto refuse = [&text] {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-endpoint"),
-            QStringLiteral("\"%1\" is no endpoint").arg(text.left(200)),
+            QStringLiteral("\"%1\" is not an endpoint").arg(text.left(200)),
             QStringLiteral("Write HOST:PORT, or postgresql://HOST, smtp://HOST, ldap://HOST"));
     };
     const bool hasScheme = text.contains(QLatin1String("://"));

@@ -15,9 +15,10 @@ constexpr qint64 kPayloadMax = 1'000'000'000'000; ///< 1 TB; our own limit
 
 Error manifestError(const Error& cause)
 {
-    return makeError(ErrorKind::Validation, QStringLiteral("package-manifest"),
-                     QStringLiteral("The package's manifest is wrong: %1").arg(cause.message),
-                     QStringLiteral("Fetch the package again; if it stays so, ask its publisher"));
+    return makeError(
+        ErrorKind::Validation, QStringLiteral("package-manifest"),
+        QStringLiteral("The package's manifest is wrong: %1").arg(cause.message),
+        QStringLiteral("Fetch the package again; if this persists, ask its publisher"));
 }
 
 struct ReadManifest {

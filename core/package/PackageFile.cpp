@@ -59,7 +59,7 @@ Result<void> checkLength(const detail::Head& head, qint64 bytes)
                 QStringLiteral(
                     "The package's manifest is wrong: payloadSizeBytes: the file has %1 bytes more")
                     .arg(bytes - *head.fileBytes),
-                QStringLiteral("Fetch the package again; if it stays so, ask its publisher"));
+                QStringLiteral("Fetch the package again; if this persists, ask its publisher"));
 }
 
 } // namespace
@@ -276,7 +276,7 @@ Result<void> confirmUnchanged(const QString& path, const PackageFacts& facts,
         return fail(sha256.error());
     }
     if (*sha256 != facts.sha256) {
-        return changed(QStringLiteral("its SHA-256 is another one"));
+        return changed(QStringLiteral("its SHA-256 is different"));
     }
     return {};
 }

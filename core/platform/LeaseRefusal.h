@@ -12,10 +12,9 @@ namespace quorate::platform {
         ErrorKind::Forbidden, QStringLiteral("lease-not-permitted"),
         QStringLiteral("The maintenance lease cannot be written in the namespace \"%1\": %2")
             .arg(nameSpace, why),
-        QStringLiteral(
-            "Have the rights to get, create and update leases there given to this user, or "
-            "choose another namespace, the same on every console: quoratectl cluster "
-            "lease-namespace NAME, or in the window when connecting it again"));
+        QStringLiteral("Grant this user the rights to get, create and update leases there, or "
+                       "choose another namespace (the same on every console): quoratectl cluster "
+                       "lease-namespace NAME, or in the window when you reconnect"));
 }
 
 /// Why this user may not hold the lease; nullopt if allowed, or if the platform has no lease. No

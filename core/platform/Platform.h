@@ -49,8 +49,9 @@ struct Capabilities {
     [[nodiscard]] bool can(const Act& value) const { return acts.contains(actName(value)); }
 };
 
-/// The right to coordinate changes to a cluster. Lasts 180 s by default and is renewed
-/// (docs/limits.md).
+inline constexpr Millis kLeaseLife = Seconds(180); ///< unless it is renewed (docs/limits.md)
+
+/// The right to coordinate changes to a cluster.
 struct Lease {
     QString owner;        ///< "ops1@workstation, run 7f3a"
     TimePoint acquiredAt; ///< both times use the local clock, not the cluster's

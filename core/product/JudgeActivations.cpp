@@ -27,12 +27,11 @@ public:
         if (out.file->system && *out.file->system != m_system) {
             return refuse(
                 std::move(out),
-                QStringLiteral("It is for another system than %1").arg(displayName(m_system)));
+                QStringLiteral("It is for a system other than %1").arg(displayName(m_system)));
         }
         if (what.validUntil && *what.validUntil <= m_now) {
-            return refuse(
-                std::move(out),
-                QStringLiteral("It has expired on %1").arg(toIso(*what.validUntil).left(10)));
+            return refuse(std::move(out),
+                          QStringLiteral("It expired on %1").arg(toIso(*what.validUntil).left(10)));
         }
         const bool twice = std::ranges::any_of(before, [&](const JudgedActivation& other) {
             return other.file && other.file->what.product == what.product
@@ -82,8 +81,8 @@ private:
                             : QStringLiteral("New");
         if (out.file->opaque) {
             out.severity = Severity::Warning;
-            out.text += QStringLiteral("; only its name can be read here, so until when it holds "
-                                       "is not known");
+            out.text +=
+                QStringLiteral("; only its name can be read here, so its expiry date is unknown");
         }
         return out;
     }

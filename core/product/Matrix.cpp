@@ -85,11 +85,11 @@ Cell activationCell(const NodeProducts& node, const QString& product, TimePoint 
     }
     Cell cell{.text = newest->version.toString()};
     if (!newest->answers) {
-        cell.note = QStringLiteral("It is starting, and answers in some minutes");
+        cell.note = QStringLiteral("It is starting and will answer in a few minutes");
     }
     if (newest->validUntil && *newest->validUntil <= now) {
         cell.warns = true;
-        cell.note = QStringLiteral("It has expired on %1").arg(toIso(*newest->validUntil).left(10));
+        cell.note = QStringLiteral("It expired on %1").arg(toIso(*newest->validUntil).left(10));
     }
     for (const Activation& other : node.activations) {
         if (other.product == product && isObsolete(other, node)) {
@@ -208,29 +208,6 @@ Matrix productMatrix(const ClusterSnapshot& snapshot, const std::vector<NodeProd
     addPackages(matrix, snapshot);
     addTrusted(matrix, products);
     finish(matrix);
-    return matrix;
-}
-
-Matrix workloadMatrix(const ClusterSnapshot& snapshot, const Inventory& inventory)
-{
-    Matrix matrix = emptyMatrix(snapshot);
-    for (const Workload& workload : inventory.workloads) {
-        MatrixRow row{
-            .id = QStringLiteral("%1 %2/%3").arg(workload.kind, workload.nameSpace, workload.name),
-            .title = workload.name,
-            .kind = workload.kind};
-        for (const QString& name : matrix.names) {
-            row.cells.push_back(
-                {.text = workload.nodes.contains(name) ? QStringLiteral("runs") : kNone});
-        }
-        const bool everywhere = workload.kind == QLatin1String("daemonset")
-                                || workload.kind == QLatin1String("service");
-        if (everywhere) {
-            markDifferences(row);
-        }
-        matrix.rows.push_back(std::move(row));
-    }
-    std::ranges::stable_sort(matrix.rows, {}, [](const MatrixRow& row) { return !row.differs; });
     return matrix;
 }
 

@@ -39,8 +39,5 @@ struct Matrix {
 /// Version, products and staged packages of the nodes that have an address.
 [[nodiscard]] Matrix productMatrix(const ClusterSnapshot& snapshot,
                                    const std::vector<NodeProducts>& products, TimePoint now);
-/// Where each workload's instances run. Only workloads that belong on every node (a daemon set, an
-/// appliance service) can be marked as different.
-[[nodiscard]] Matrix workloadMatrix(const ClusterSnapshot& snapshot, const Inventory& inventory);
 
 } // namespace quorate::product

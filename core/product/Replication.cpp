@@ -33,7 +33,7 @@ void judgeTest(std::vector<ReplicationFinding>& out, const ReplicationState& fro
     } else if (peer->outcome.isEmpty()) {
         out.push_back(
             {Severity::Warning,
-             QStringLiteral("The way from %1 to %2 was never tested").arg(from.name, to.name)});
+             QStringLiteral("The link from %1 to %2 was never tested").arg(from.name, to.name)});
     } else if (peer->outcome != QLatin1String("passed")) {
         out.push_back({Severity::Error,
                        QStringLiteral("From %1 to %2: %3").arg(from.name, to.name, peer->text)});
@@ -56,7 +56,7 @@ ReplicationStep stepOf(ReplicationStep::Kind kind, const ReplicationState& on,
         step.text = QStringLiteral("Add %1 on %2").arg(other.name, on.name);
         break;
     case ReplicationStep::Kind::TestPeer:
-        step.text = QStringLiteral("Test the way from %1 to %2").arg(on.name, other.name);
+        step.text = QStringLiteral("Test the link from %1 to %2").arg(on.name, other.name);
         break;
     case ReplicationStep::Kind::CopyData:
         step.text = QStringLiteral("Copy the package data of %1 to %2").arg(other.name, on.name);

@@ -146,8 +146,6 @@ struct GateRequest {
     /// Other nodes that still have to leave in this plan, for the leader-last rule. If there are
     /// none, an act on the leader is allowed (with a note about the election).
     std::vector<NodeId> stillToLeave{};
-    /// Nodes that this run took out itself (an install after its own drain): not "somebody else".
-    std::vector<NodeId> heldByUs{};
     /// The operator explicitly accepted an outage. Only applies to a single-node cluster.
     bool outageAccepted = false;
     /// False: omit the texts of the reasons and the refusal. For frequent callers that simply

@@ -36,21 +36,19 @@ QString forecastText(const UsageFacts& facts, const Zone& zone)
     }
     switch (facts.forecast.kind) {
     case Forecast::Kind::TooShort:
-        return QStringLiteral("There are data of %1 whole weeks; a forecast needs eight")
+        return QStringLiteral("The data covers %1 full weeks; a forecast needs eight")
             .arg(facts.forecast.weeks);
     case Forecast::Kind::Reached:
         return QStringLiteral("All licences are in use at peak times already");
     case Forecast::Kind::Uncertain:
         return QStringLiteral("The weekly peaks show no steady growth to make a forecast from");
     case Forecast::Kind::Far:
-        return QStringLiteral(
-                   "At the present growth %1 licences are enough for longer than the data "
-                   "reach back")
+        return QStringLiteral("At current growth, %1 licences will last longer than the period the "
+                              "data covers")
             .arg(facts.availableNow);
     case Forecast::Kind::At:
         return QStringLiteral(
-                   "At the present growth %1 licences are too few from about %2 (between %3 "
-                   "and %4)")
+                   "At current growth, %1 licences will fall short around %2 (between %3 and %4)")
             .arg(facts.availableNow)
             .arg(dayIn(facts.forecast.at, zone), dayIn(facts.forecast.earliest, zone),
                  dayIn(facts.forecast.latest, zone));
@@ -206,8 +204,8 @@ Result<Cover> summary(const UsageReport& report, const Usage& denials, quint32 l
     cover.lines.append(
         facts->available > 0
             ? forecastText(*facts, report.zone)
-            : QStringLiteral("How many licences there are is not known: quoratectl meter "
-                             "pools POOL --licences N"));
+            : QStringLiteral(
+                "The number of licences is unknown: quoratectl meter pools POOL --licences N"));
     if (facts->deleted.until != 0) {
         cover.lines.append(deletedText(facts->deleted, report.zone));
     }

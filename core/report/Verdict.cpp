@@ -131,7 +131,7 @@ void Verifier::judgeNames()
         reject(QStringLiteral("files"),
                QStringLiteral("Missing: %1").arg(missing.join(QStringLiteral(", "))));
     } else if (!extra.isEmpty()) {
-        reject(QStringLiteral("files"), QStringLiteral("Files that the manifest does not know: %1")
+        reject(QStringLiteral("files"), QStringLiteral("Files not listed in the manifest: %1")
                                             .arg(extra.join(QStringLiteral(", "))));
     } else {
         pass(QStringLiteral("files"), QStringLiteral("All files are there, and no other"));
@@ -158,8 +158,8 @@ void Verifier::judgeSignature()
     if (identity->sha256 != m_manifest.signerSha256) {
         reject(id, QStringLiteral("The certificate is not the one that the manifest names"));
     } else if (!isSignedBy(certificate, contentOr(kManifestName), contentOr(kSignatureName))) {
-        reject(id, QStringLiteral("The signature does not fit the manifest: one of them was "
-                                  "changed"));
+        reject(id, QStringLiteral(
+                       "The signature does not match the manifest: one of them was changed"));
     } else {
         pass(id, QStringLiteral("The manifest is signed by %1").arg(identity->subject));
         judgeSigner();
@@ -250,7 +250,7 @@ void Verifier::judgeRun()
     const QString id = QStringLiteral("replay");
     if (!m_journal || !m_plan) {
         add(id, CheckState::NotPossible,
-            QStringLiteral("Without plan and journal the run cannot be followed again"));
+            QStringLiteral("The run cannot be replayed without the plan and journal"));
         return;
     }
     const auto run = replayRun(*m_plan, m_manifest.run, *m_journal, m_manifest.madeAt);
@@ -263,8 +263,8 @@ void Verifier::judgeRun()
         reject(id, QStringLiteral("The journal ends with \"%1\"; the manifest says \"%2\"")
                        .arg(result, m_manifest.result));
     } else {
-        pass(id, QStringLiteral("Followed again record by record, the plan ends with \"%1\"")
-                     .arg(result));
+        pass(id,
+             QStringLiteral("Replayed record by record, the plan ends with \"%1\"").arg(result));
     }
     const Result<QJsonObject> said = parseJsonObject(contentOr(kReportName));
     const QString wrong =
@@ -284,11 +284,11 @@ void Verifier::judgePage(const Replayed& run)
     const QString id = QStringLiteral("page");
     const QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
     if (page.toUtf8() == contentOr(kPageName)) {
-        pass(id, QStringLiteral("report.html is what the journal gives"));
+        pass(id, QStringLiteral("report.html matches the journal"));
     } else if (m_manifest.program == m_reader.program) {
-        reject(id, QStringLiteral("report.html is not what the journal gives: it was changed"));
+        reject(id, QStringLiteral("report.html does not match the journal: it was changed"));
     } else if (m_verdict.isSigned && isSignerKnown()) {
-        pass(id, QStringLiteral("report.html is as its signer, who is known here, left it"));
+        pass(id, QStringLiteral("report.html is unchanged since a known signer signed it"));
     } else {
         add(id, CheckState::NotPossible,
             QStringLiteral("report.html cannot be checked: it is said to be made by another "

@@ -123,8 +123,8 @@ Result<QString> nameOf(archive_entry* entry, const std::vector<ZipEntry>& before
                         && archive_entry_symlink(entry) == nullptr;
     if (!isFile || !isPlainName(name)) {
         return fail(unusable(QStringLiteral("evidence-unsafe-name"),
-                             QStringLiteral("The archive has an entry \"%1\" that no evidence has: "
-                                            "only plain files without folders are in one")
+                             QStringLiteral("The archive has an unexpected entry \"%1\": evidence "
+                                            "contains only regular files, no folders")
                                  .arg(name.left(80))));
     }
     if (std::ranges::find(before, name, &ZipEntry::name) != before.end()) {

@@ -4,8 +4,9 @@
 #include "core/procedure/Planner.h"
 #include "core/run/Replay.h"
 
-#include <QCryptographicHash>
 #include <QJsonDocument>
+
+#include <openssl/sha.h>
 
 namespace quorate::run {
 namespace {
@@ -72,18 +73,19 @@ QByteArray hashOf(const JournalRecord& record)
 {
     // Fields are length-prefixed, so moving text from one field to the next changes the hash. Qt
     // sorts an object's keys, so compact JSON is canonical.
-    QCryptographicHash hash(QCryptographicHash::Sha256);
-    const auto add = [&hash](const QByteArray& field) {
-        hash.addData(QByteArray::number(field.size()));
-        hash.addData(QByteArrayView(":"));
-        hash.addData(field);
+    QByteArray fields;
+    const auto add = [&fields](const QByteArray& field) {
+        fields.append(QByteArray::number(field.size())).append(':').append(field);
     };
     add(QByteArray::number(record.sequence));
     add(toIso(record.at).toUtf8());
     add(record.kind.toUtf8());
     add(QJsonDocument(record.payload).toJson(QJsonDocument::Compact));
     add(record.previousHash);
-    return hash.result();
+    QByteArray hash(kHashBytes, '\0'); // OpenSSL's is several times as fast as Qt's
+    SHA256(reinterpret_cast<const unsigned char*>(fields.constData()), std::size_t(fields.size()),
+           reinterpret_cast<unsigned char*>(hash.data()));
+    return hash;
 }
 
 Result<void> verifyChain(const std::vector<JournalRecord>& records)

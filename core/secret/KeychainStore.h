@@ -21,7 +21,7 @@ namespace quorate::secret {
 class KeychainStore final : public SecretStore {
 public:
     static constexpr Millis kLimit{60'000};
-    static constexpr Millis kNamedAfter{2000}; ///< delay before `onWaiting` (issue 11)
+    static constexpr Millis kNamedAfter{2000}; ///< delay before `onWaiting`
     /// Tests pass their own service name and timeout.
     explicit KeychainStore(QObject* parent, QString service = QStringLiteral("Quorate"),
                            Millis limit = kLimit, std::function<void()> onWaiting = {});

@@ -64,7 +64,7 @@ Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
     if (in.permissions()
         & kNotOwner) { // checked on the open file, so it cannot be swapped in between
         return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
-                    QStringLiteral("Others than its owner can read %1").arg(path),
+                    QStringLiteral("Non-owners can read %1").arg(path),
                     QStringLiteral("Take their rights away: chmod 600 on that file"));
     }
     QByteArray text = in.read(kFileBytesMax);
@@ -86,7 +86,7 @@ Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
         return fail(ErrorKind::Precondition, QString::fromLatin1(kForeign),
                     QStringLiteral("%1 does not say that it is for the authority of this cluster")
                         .arg(path),
-                    QStringLiteral("Type the password, or make the practice cluster anew"));
+                    QStringLiteral("Type the password, or recreate the practice cluster"));
     }
     if (fields.error()) {
         return fail(fields.error()->withContext(path));

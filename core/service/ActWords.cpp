@@ -45,7 +45,7 @@ QString byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordon
             ? QStringLiteral("%1 takes no new work; if it is not drained yet, do that first.")
             : QStringLiteral("%1 still takes work: drain it first, or what runs there is cut off.");
     return QStringLiteral(
-               "%1 %2 When Quorate ends meanwhile, or you stop waiting, nothing has to be undone.")
+               "%1 %2 If Quorate exits meanwhile, or you stop waiting, there is nothing to undo.")
         .arg(actText(infoOf(act).consequenceByHand, act, nodeName), drain.arg(nodeName));
 }
 

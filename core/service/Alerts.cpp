@@ -133,7 +133,7 @@ Async<bool> Alerts::tryOut(const AlertSettings& settings)
     Need need;
     need.id = kTrial;
     need.severity = Severity::Info;
-    need.title = QStringLiteral("A trial of Quorate's alerts");
+    need.title = QStringLiteral("A test of Quorate's alerts");
     need.text = QStringLiteral("Nothing has happened.");
     need.since = m_clock->now();
     Q_EMIT wanted(need, settings);

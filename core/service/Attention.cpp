@@ -74,7 +74,7 @@ public:
             const QString what = shortTitle(view->title);
             Need& need = add(Need::Kind::Run, QStringLiteral("run/") + active->value,
                              interrupted ? QStringLiteral("%1 was interrupted").arg(what)
-                                         : QStringLiteral("%1 waits for you").arg(what),
+                                         : QStringLiteral("%1 is waiting for you").arg(what),
                              view->attention->title);
             need.action = QStringLiteral("Open the run");
             need.target = QStringLiteral("run:") + active->value;
@@ -137,7 +137,7 @@ public:
             Need& need =
                 add(Need::Kind::Run, QStringLiteral("act/") + open.node.value,
                     QStringLiteral("%1 was cut short").arg(titleOf(name, open.act)),
-                    QStringLiteral("Choose it again to go on: what was done is not done again"));
+                    QStringLiteral("Choose it again to continue: finished work is not repeated"));
             need.action = QStringLiteral("Look at the nodes");
             need.target = QStringLiteral("nodes");
             need.since = open.at;
@@ -188,7 +188,7 @@ public:
             }
             Need& need = add(Need::Kind::Node, QStringLiteral("left/") + node.id.value,
                              QStringLiteral("%1 takes no work").arg(node.name),
-                             QStringLiteral("A run has ended and left it so"));
+                             QStringLiteral("A run ended and left it that way"));
             need.action = QStringLiteral("Resume it…");
             need.target = QStringLiteral("resume:") + node.id.value;
             need.since = isLeft ? (*last)->endedAt : std::nullopt;

@@ -114,7 +114,7 @@ Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder
         return fail(whole.error());
     }
     QStringList steps{
-        QStringLiteral("Keep a copy of the certificate and key in use, for the way back"),
+        QStringLiteral("Keep a copy of the current certificate and key for rollback"),
         QStringLiteral("The new ones are in %1, which only you can open").arg(folder)};
     steps += stepsByHand(file);
     steps.append(QStringLiteral("When every endpoint serves the new certificate, delete that "
@@ -142,7 +142,7 @@ Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
     const QString key = dir.filePath(QLatin1String(kKeyFile));
     if (!dir.mkpath(QStringLiteral(".")) || !QFile::setPermissions(folder, kOwner)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                    QStringLiteral("The folder %1 cannot be kept from others").arg(folder),
+                    QStringLiteral("The folder %1 cannot be made private").arg(folder),
                     QStringLiteral("Choose a folder of your own"));
     }
     return writePrivateFile(certificate, chainPem)

@@ -61,10 +61,10 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
         need.clusterName = row.place.cluster;
         need.severity = *reached == 0 ? Severity::Error : Severity::Warning;
         const int days = certificate::daysUntil(row.endsAt, now);
-        need.title = *reached == 0 ? QStringLiteral("A certificate has ended")
-                     : days == 0   ? QStringLiteral("A certificate ends today")
-                     : days == 1   ? QStringLiteral("A certificate ends tomorrow")
-                                   : QStringLiteral("A certificate ends in %1 days").arg(days);
+        need.title = *reached == 0 ? QStringLiteral("A certificate has expired")
+                     : days == 0   ? QStringLiteral("A certificate expires today")
+                     : days == 1   ? QStringLiteral("A certificate expires tomorrow")
+                                   : QStringLiteral("A certificate expires in %1 days").arg(days);
         need.text = row.endsFirst.isEmpty()
                         ? QStringLiteral("%1, served by %2.").arg(own.name, row.place.endpoint)
                         : QStringLiteral("%1, the authority of %2.").arg(row.endsFirst, own.name);

@@ -19,8 +19,8 @@ constexpr int kNamedMax = 3;
 QString endText(int days)
 {
     return days <= 0   ? QStringLiteral("has ended")
-           : days == 1 ? QStringLiteral("ends within a day")
-                       : QStringLiteral("ends within %1 days").arg(days);
+           : days == 1 ? QStringLiteral("expires within a day")
+                       : QStringLiteral("expires within %1 days").arg(days);
 }
 
 } // namespace
@@ -150,7 +150,7 @@ void CertificateServiceImpl::remind()
     const QString first = fresh.mid(0, kNamedMax).join(QStringLiteral(", "));
     Q_EMIT reminded(fresh.size() == 1
                         ? QStringLiteral("The certificate of %1 %2").arg(first, endText(most))
-                        : QStringLiteral("%1 certificates end soon, the first of them %2: %3")
+                        : QStringLiteral("%1 certificates expire soon, the first of them %2: %3")
                               .arg(fresh.size())
                               .arg(endText(most), fresh.size() > kNamedMax
                                                       ? first + QStringLiteral(", …")

@@ -155,7 +155,7 @@ void ChangeRun::takeUp(const store::OpenAct& open)
 
 void ChangeRun::askGate()
 {
-    say(QStringLiteral("Asking every node how the cluster stands"), 0);
+    say(QStringLiteral("Asking every node for the cluster's state"), 0);
     deliver(m_environment.askGate(step()), this, [this](Result<std::optional<Error>> refusal) {
         if (m_progress.ended) {
             return;
@@ -354,7 +354,7 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
     } else {
         finish(fail(ErrorKind::Transport, QStringLiteral("not-sent"),
                     QStringLiteral("%1 never received the request").arg(words().whom()),
-                    QStringLiteral("Check the way to the node and try again")));
+                    QStringLiteral("Check the route to the node and try again")));
     }
 }
 

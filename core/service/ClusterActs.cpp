@@ -105,8 +105,8 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
         return each.node == node && each.act == act;
     });
     if (open != m_cutShort.end()) {
-        preview.consequence += QStringLiteral(" It was begun at %1 and has not been seen to end: "
-                                              "first it is asked whether it was done.")
+        preview.consequence += QStringLiteral(" It started at %1 and was not seen to finish: "
+                                              "Quorate first checks whether it was done.")
                                    .arg(toIso(open->at));
     } else if (const auto sent = isRepeatable(act)
                                      ? std::nullopt
@@ -254,7 +254,7 @@ std::optional<Error> ClusterActs::changeRefusal() const
     }
     if (isAtWork()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
-                         QStringLiteral("This cluster is just being changed from here"),
+                         QStringLiteral("This cluster is being changed from here now"),
                          QStringLiteral("Wait until that has ended"));
     }
     if (m_link.knowsRights()) {

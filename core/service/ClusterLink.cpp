@@ -212,7 +212,7 @@ Result<void> ClusterLink::setEnvironment(Environment environment)
     if (kept && before != environment) {
         kept = m_context.store.log().addActivity(m_context.actor(), m_profile.id,
                                                  QStringLiteral("setting"),
-                                                 QStringLiteral("The environment is %1, before %2")
+                                                 QStringLiteral("The environment is %1 (was %2)")
                                                      .arg(toString(environment), toString(before)));
     }
     adoptSettings();
@@ -320,7 +320,7 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
     if (kept) {
         kept = m_context.store.log().addActivity(
             m_context.actor(), m_profile.id, QStringLiteral("connect"),
-            QStringLiteral("The cluster has other nodes than before: %1")
+            QStringLiteral("The cluster's nodes have changed: %1")
                 .arg(names.join(QStringLiteral(", "))));
     }
     if (!kept) { // the nodes will be rediscovered next time

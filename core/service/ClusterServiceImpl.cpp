@@ -306,7 +306,7 @@ Async<bool> ClusterServiceImpl::setLeaseNamespace(QString nameSpace)
     const auto check = platform::accessOf(m_link.profile().file.platform).checkLeaseNamespace;
     if (check == nullptr) {
         return ready<bool>(fail(ErrorKind::Validation, QStringLiteral("no-namespaces"),
-                                QStringLiteral("The lease of this cluster has but one place"),
+                                QStringLiteral("This cluster's lease has a fixed location"),
                                 QStringLiteral("There is nothing to choose")));
     }
     if (auto checked = check(nameSpace); !checked) {
@@ -329,44 +329,44 @@ Async<bool> ClusterServiceImpl::moveLease(const QString& nameSpace)
 {
     const QString present = m_link.platform().capabilities().leaseNamespace;
     Resolver<bool> out;
-    deliver(m_link.platform().readLease({}), this,
-            [this, out, present, nameSpace](const Result<std::optional<platform::Lease>>& held) {
-                // A user who may not read the lease there has never held it.
-                if (!held && held.error().kind != ErrorKind::Forbidden) {
-                    out.resolve(fail(held.error().withContext(
-                        QStringLiteral("who holds the lease in the namespace \"%1\" is not known")
-                            .arg(present))));
-                    return;
-                }
-                if (held && *held) {
-                    out.resolve(fail(
-                        ErrorKind::Precondition, QStringLiteral("lease-held"),
-                        QStringLiteral("%1 holds the lease in the namespace \"%2\", and would not "
-                                       "be seen from another one")
-                            .arg((*held)->owner, present),
-                        QStringLiteral("Wait until it is given back")));
-                    return;
-                }
-                if (auto refusal = m_link.leaseMoveRefusal()) { // recheck: the read took time
-                    out.resolve(fail(*std::move(refusal)));
-                    return;
-                }
-                auto kept =
-                    m_context.store.clusters().setLeaseNamespace(m_link.profile().id, nameSpace);
-                if (kept) {
-                    kept = m_context.store.log().addActivity(
-                        m_context.actor(), m_link.profile().id, QStringLiteral("setting"),
-                        QStringLiteral(
-                            "The maintenance lease is kept in the namespace %1, before in %2")
-                            .arg(nameSpace, present));
-                }
-                if (!kept) {
-                    out.resolve(fail(std::move(kept).error()));
-                    return;
-                }
-                m_link.adoptLeaseNamespace();
-                out.resolve(true);
-            });
+    deliver(
+        m_link.platform().readLease({}), this,
+        [this, out, present, nameSpace](const Result<std::optional<platform::Lease>>& held) {
+            // A user who may not read the lease there has never held it.
+            if (!held && held.error().kind != ErrorKind::Forbidden) {
+                out.resolve(fail(held.error().withContext(
+                    QStringLiteral("who holds the lease in the namespace \"%1\" is not known")
+                        .arg(present))));
+                return;
+            }
+            if (held && *held) {
+                out.resolve(
+                    fail(ErrorKind::Precondition, QStringLiteral("lease-held"),
+                         QStringLiteral("%1 holds the lease in the namespace \"%2\", and would not "
+                                        "be seen from another one")
+                             .arg((*held)->owner, present),
+                         QStringLiteral("Wait until it is given back")));
+                return;
+            }
+            if (auto refusal = m_link.leaseMoveRefusal()) { // recheck: the read took time
+                out.resolve(fail(*std::move(refusal)));
+                return;
+            }
+            auto kept =
+                m_context.store.clusters().setLeaseNamespace(m_link.profile().id, nameSpace);
+            if (kept) {
+                kept = m_context.store.log().addActivity(
+                    m_context.actor(), m_link.profile().id, QStringLiteral("setting"),
+                    QStringLiteral("The maintenance lease is now kept in the namespace %1 (was %2)")
+                        .arg(nameSpace, present));
+            }
+            if (!kept) {
+                out.resolve(fail(std::move(kept).error()));
+                return;
+            }
+            m_link.adoptLeaseNamespace();
+            out.resolve(true);
+        });
     return out.future();
 }
 

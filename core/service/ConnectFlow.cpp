@@ -139,7 +139,7 @@ void ConnectFlow::reachAll()
 {
     if (++m_rounds > kRoundsMax) {
         finish(fail(ErrorKind::Tls, QStringLiteral("certificate-unstable"),
-                    QStringLiteral("A node shows another certificate each time it is asked"),
+                    QStringLiteral("A node shows a different certificate on every request"),
                     QStringLiteral("Check what stands between this computer and the node")));
         return;
     }
@@ -343,10 +343,9 @@ void ConnectFlow::signIn()
 {
     m_platform = m_context.makePlatform(platformRequest());
     if (!m_platform) {
-        finish(fail(
-            ErrorKind::Unauthorized, QStringLiteral("needs-access-data"),
-            QStringLiteral("%1 lets nobody in by user and password").arg(m_connected.file.name),
-            QStringLiteral("Connect with its kubeconfig again")));
+        finish(fail(ErrorKind::Unauthorized, QStringLiteral("needs-access-data"),
+                    QStringLiteral("%1 does not allow password sign-in").arg(m_connected.file.name),
+                    QStringLiteral("Connect with its kubeconfig again")));
         return;
     }
     m_connected.account.etcd = etcd();

@@ -321,9 +321,9 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
                 self->m_context.secrets.write(formerKeyOf(cluster, pair), former->clone()),
                 [out](Result<bool> kept) {
                     if (!kept) {
-                        kept.error().message = QStringLiteral("The pair in use cannot be kept for "
-                                                              "the way back: %1")
-                                                   .arg(kept.error().message);
+                        kept.error().message =
+                            QStringLiteral("The current pair cannot be saved for rollback: %1")
+                                .arg(kept.error().message);
                         kept.error().cure =
                             QStringLiteral("Nothing was sent. Name a folder to keep "
                                            "it in");

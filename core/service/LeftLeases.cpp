@@ -10,9 +10,6 @@ namespace quorate::service {
 
 namespace {
 
-/// The longest that a lease can linger. Source: docs/limits.md.
-constexpr Millis kLeaseLife = Seconds(180);
-
 /// Releases the lease if `owner` holds it, and resolves to whether it did. Fails if that is
 /// unknown.
 Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
@@ -37,11 +34,11 @@ Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
 
 } // namespace
 
-/// A lease cannot outlast its run by more than kLeaseLife.
+/// A lease cannot outlast its run by more than platform::kLeaseLife.
 bool LeftLeases::mayHaveLeftLease(const Entry& entry) const
 {
     const bool ended = entry.row.ended && entry.view && entry.view->endedAt;
-    return ended && m_context.clock->now() - *entry.view->endedAt < kLeaseLife
+    return ended && m_context.clock->now() - *entry.view->endedAt < platform::kLeaseLife
            && !m_released.contains(entry.row.id) && !m_askedForLease.contains(entry.row.id)
            && !m_book.isOurs(entry.row.id) && !m_book.isDrivenElsewhere(entry.row.id);
 }

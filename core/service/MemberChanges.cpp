@@ -20,9 +20,9 @@ std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const Member
         if (refusal.isEmpty()) {
             return std::nullopt;
         }
-        return makeError(ErrorKind::Precondition, QStringLiteral("members-refused"), refusal,
-                         QStringLiteral("Mend that first, then begin again: what was done already "
-                                        "is left out"));
+        return makeError(
+            ErrorKind::Precondition, QStringLiteral("members-refused"), refusal,
+            QStringLiteral("Fix that first, then start again: anything already done is skipped"));
     };
 }
 
@@ -91,7 +91,7 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
     }
     if (wish.newcomer) {
         change.title = wish.leaving
-                           ? QStringLiteral("Replace %1 by %2").arg(name, wish.newcomer->name)
+                           ? QStringLiteral("Replace %1 with %2").arg(name, wish.newcomer->name)
                            : QStringLiteral("Join %1").arg(wish.newcomer->name);
         change.steps.push_back(joinStep(*wish.newcomer, cluster));
     }

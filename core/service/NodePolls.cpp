@@ -27,7 +27,7 @@ Error noAnswerError(const NodeRecord& record, Millis limit)
                             QStringLiteral("%1 gave no answer within %2 s")
                                 .arg(record.name)
                                 .arg(double(limit.count()) / 1000.0),
-                            QStringLiteral("Check the node and the way to it"));
+                            QStringLiteral("Check the node and the route to it"));
     error.endpoint = record.address;
     return error;
 }

@@ -26,8 +26,8 @@ public:
     struct Limits {
         Millis foreground = Seconds(2);  ///< docs/limits.md, k9s
         Millis background = Seconds(10); ///< docs/limits.md, IBM COSS
-        /// Response timeout. Together with the poll interval, it meets "shown within 3 s" even for
-        /// a node that hangs. Our own choice.
+        /// Response timeout. A node that hangs is noticed after this plus the poll interval. Our
+        /// own choice.
         Millis answer{2500};
     };
 

@@ -88,11 +88,11 @@ Result<bool> PlatformHandle::compareCluster()
         m_clusterId = answers;
     }
     if (!answers.isEmpty() && answers != m_clusterId) {
-        m_refusal =
-            makeError(ErrorKind::Tls, QStringLiteral("another-cluster"),
-                      QStringLiteral("Another cluster answers where this one was"),
-                      QStringLiteral(
-                          "Connect it anew: it is kept beside this one, with settings of its own"));
+        m_refusal = makeError(
+            ErrorKind::Tls, QStringLiteral("another-cluster"),
+            QStringLiteral("Another cluster answers where this one was"),
+            QStringLiteral(
+                "Connect it again: it is kept alongside this one, with its own settings"));
     }
     return m_refusal ? Result<bool>(fail(*m_refusal)) : Result<bool>(true);
 }

@@ -217,11 +217,11 @@ void addRedeploys(Change& change, const product::ServiceId& service, const Clust
 QString redeployConsequence(const product::ServiceId& service)
 {
     return service.kind == QLatin1String("service")
-               ? QStringLiteral("%1 is started anew on one node after the other. Who works with it "
-                                "on that node is cut off and has to connect again.")
+               ? QStringLiteral("%1 is restarted one node at a time. Anyone using it on that node "
+                                "is cut off and has to reconnect.")
                      .arg(service.name)
-               : QStringLiteral("Every instance of %1 is started anew, a few at a time, as the "
-                                "workload itself says. Its users may have to connect again.")
+               : QStringLiteral("Every instance of %1 is restarted, a few at a time, as the "
+                                "workload specifies. Its users may have to reconnect.")
                      .arg(service.text());
 }
 
@@ -283,8 +283,8 @@ Change installActivations(const product::ActivationChoice& choice, const Cluster
     change.title = files == 1 ? QStringLiteral("Install an activation file")
                               : QStringLiteral("Install %1 activation files").arg(files);
     change.consequence =
-        QStringLiteral("Nobody is cut off. The products take some minutes to answer "
-                       "after installing; browsers must load the console anew.");
+        QStringLiteral("Nobody is cut off. The products take a few minutes to respond after "
+                       "installation; browsers must reload the console.");
     for (const NodeRecord& node : status.snapshot->nodes) {
         std::vector<product::ActivationFile> wanted;
         for (const product::JudgedActivation& judged : choice.files) {
@@ -338,11 +338,10 @@ Change mendParity(const product::Parity& parity, const std::vector<NodeProducts>
 {
     Change change;
     change.title = QStringLiteral("Make the nodes alike");
-    change.consequence =
-        QStringLiteral("Missing activation files are copied from other nodes, and "
-                       "obsolete ones are removed. Nobody is cut off; new products "
-                       "take some minutes to answer. Whom one node trusts, all will trust: "
-                       "compare the fingerprints first.");
+    change.consequence = QStringLiteral(
+        "Missing activation files are copied from other nodes, and obsolete ones are removed. "
+        "Nobody is cut off; new products take a few minutes to respond. All nodes will trust what "
+        "any one trusts: compare the fingerprints first.");
     for (const product::Mend& mend : parity.mends) {
         if (mend.kind == product::Mend::Kind::Copy) {
             change.steps.push_back(copyStep(mend));
@@ -380,7 +379,7 @@ Change changeProperties(const product::ServiceId& service, const product::Proper
     change.consequence =
         redeploy || set.redeploysItself
             ? redeployConsequence(service)
-            : QStringLiteral("The service goes on with the old values until it is redeployed.");
+            : QStringLiteral("The service keeps the old values until it is redeployed.");
     ChangeStep step;
     step.title = QStringLiteral("%1: %2").arg(
         change.title, product::diffText(changes).replace(QLatin1Char('\n'), QLatin1String("; ")));

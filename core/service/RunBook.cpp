@@ -239,7 +239,7 @@ Result<void> RunBook::confirmRestored(const RunId& id)
     if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
                     QStringLiteral("Run %1 has not ended").arg(id.value),
-                    QStringLiteral("Go on with it or cancel it: it undoes what it has open"));
+                    QStringLiteral("Resume or cancel it: it undoes whatever it left open"));
     }
     const ClusterId cluster = entry->row.cluster;    // a copy: slots may trigger a reload
     if (auto known = readRestored(*entry); !known) { // another process may have confirmed it

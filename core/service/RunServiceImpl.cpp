@@ -20,11 +20,10 @@ constexpr Millis kElsewhereInterval = Seconds(2); ///< same as the node poll int
 
 Error unreadableElsewhere(const RunId& id)
 {
-    return makeError(
-        ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
-        QStringLiteral("Run %1 cannot be read here, and another program carries it out")
-            .arg(id.value),
-        QStringLiteral("Use that one, or end it first"));
+    return makeError(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
+                     QStringLiteral("Run %1 cannot be read here, and another program is running it")
+                         .arg(id.value),
+                     QStringLiteral("Use that one, or end it first"));
 }
 
 constexpr int kRunIdDigits =
@@ -47,7 +46,8 @@ QString doneText(run::RunCommand command)
     case run::RunCommand::RetryStep: return QStringLiteral("the step is tried again");
     case run::RunCommand::SkipStep: return QStringLiteral("the step was skipped");
     case run::RunCommand::ConfirmDone: return QStringLiteral("the step was confirmed as done");
-    case run::RunCommand::ConfirmNotDone: return QStringLiteral("the step was said not to be done");
+    case run::RunCommand::ConfirmNotDone:
+        return QStringLiteral("the step was reported as not done");
     }
     return {};
 }
@@ -57,10 +57,10 @@ QString doneText(run::RunCommand command)
 QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
 {
     if (wish.number <= wishesBefore) {
-        return QStringLiteral("it was asked of who carried the run out before");
+        return QStringLiteral("it was sent to the run's previous coordinator");
     }
     if (std::chrono::abs(wish.age) >= kTakenUpLimit) {
-        return QStringLiteral("it was asked %1 before")
+        return QStringLiteral("it was requested %1 ago")
             .arg(toDurationText(std::chrono::abs(wish.age)));
     }
     return {};
@@ -114,7 +114,7 @@ Result<void> RunServiceImpl::command(const RunId& id, run::RunCommand command)
     if (driven != m_driven.end()) {
         return driven->second.leaving
                    ? fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                          QStringLiteral("Run %1 is just being left").arg(id.value),
+                          QStringLiteral("Run %1 is being released").arg(id.value),
                           QStringLiteral("Ask again in a moment"))
                    : driven->second.runner->command(command, m_context.actor());
     }
@@ -349,7 +349,7 @@ Async<bool> RunServiceImpl::leave(RunId id)
         || driven->second.runner->view().phase != run::RunPhase::Paused) {
         return ready<bool>(
             fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
-                 QStringLiteral("Run %1 does not wait for a person here").arg(id.value)));
+                 QStringLiteral("Run %1 is not waiting for a person here").arg(id.value)));
     }
     driven->second.leaving = true;
     const Resolver<bool> out;
@@ -442,7 +442,7 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
 void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
 {
     const auto driven = m_driven.find(id);
-    QString refusal = QStringLiteral("the run was just being left");
+    QString refusal = QStringLiteral("the run was being released");
     if (driven != m_driven.end() && !driven->second.leaving) {
         const run::RunView view = driven->second.runner->view();
         const auto offer =

@@ -53,7 +53,7 @@ Error trustChangeError(const TrustChange& change, const QString& clusterName)
     }
     return makeError(
         ErrorKind::Tls, QStringLiteral("trust-widened"),
-        QStringLiteral("%1 is known here, and this file trusts others than before: %2")
+        QStringLiteral("%1 is known here, and this file changes who is trusted: %2")
             .arg(clusterName, parts.join(QStringLiteral("; "))),
         QStringLiteral("Accept them only when whoever runs the cluster confirms the fingerprints"));
 }

@@ -104,9 +104,10 @@ void judgeCertificates(Front& front, const certificate::TrustMember& server,
     const QString host = QUrl(front.address).host();
     const auto own = certificate::readBundle(pair.chainPem).certificates;
     if (server.error) {
-        front.warnings.append(QStringLiteral("%1 does not answer: %2. Set it up first, or users "
-                                             "are sent where nobody is.")
-                                  .arg(host, server.error->message));
+        front.warnings.append(
+            QStringLiteral(
+                "%1 is not answering: %2. Set it up first, or users will hit a dead end.")
+                .arg(host, server.error->message));
     } else if (!own.empty() && !server.shown.empty()) {
         if (own.front().sha256 == server.shown.front().sha256) {
             front.fine.append(
@@ -200,7 +201,7 @@ Change changeWebServer(const WebServerFront& front, const ClusterStatus& status)
         std::ranges::move(one.steps, std::back_inserter(change.steps));
     }
     change.title = front.address.isEmpty()
-                       ? QStringLiteral("Let users come without a web server in front")
+                       ? QStringLiteral("Let users connect without a web server in front")
                        : QStringLiteral("Put the cluster behind %1").arg(front.address);
     return change;
 }

@@ -467,6 +467,7 @@ Outcome Driver::outcome()
     out.duration = m_now - m_start;
     out.marginLowest = m_cluster.marginLowest();
     out.records = m_recorded;
+    out.votersSeen = m_state.votersSeen;
     out.resumeDiffers = m_differs;
     out.violations = m_cluster.violations();
     out.violations.insert(out.violations.end(), m_violations.begin(), m_violations.end());

@@ -35,6 +35,7 @@ struct Outcome {
     Millis duration{0};
     int marginLowest = 0;
     int records = 0;
+    std::vector<run::VotersPoint> votersSeen;
     bool resumeDiffers = false;      ///< a replayed state differed from the live state
     std::vector<QString> violations; ///< names, in order of occurrence
     QString essence;

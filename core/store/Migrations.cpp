@@ -180,7 +180,7 @@ Result<void> migrate(QSqlDatabase& database)
     }
     if (*present < 0) {
         return fail(ErrorKind::Storage, QStringLiteral("store-damaged"),
-                    QStringLiteral("The store %1 names a schema that never was (%2)")
+                    QStringLiteral("The store %1 has a nonexistent schema (%2)")
                         .arg(database.databaseName())
                         .arg(*present),
                     QStringLiteral("Restore it from a backup, or use another folder with --home"));

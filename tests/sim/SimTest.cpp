@@ -92,7 +92,9 @@ TEST(Simulator, WhatCannotHaveChangedNeedNotBeAsked)
             const Outcome always = Driver(plan, kAll, scenario).run();
             ASSERT_TRUE(seldom.phase == always.phase && seldom.attention == always.attention
                         && seldom.essence == always.essence && seldom.duration == always.duration
-                        && seldom.marginLowest == always.marginLowest)
+                        && seldom.marginLowest == always.marginLowest
+                        && std::ranges::equal(seldom.votersSeen, always.votersSeen, {},
+                                              &run::VotersPoint::ready, &run::VotersPoint::ready))
                 << text(traced(plan, scenario)) << "\n\n"
                 << text(traced(plan, [&] {
                        scenario.asksAlways = false;

@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
+#include <QRegularExpression>
 
 namespace quorate::tidy {
 namespace {
@@ -102,6 +103,25 @@ TEST(Tree, EverySourceIsBuilt)
     for (const Finding& finding : checkBuilt(sources, textsOf(lists))) {
         ADD_FAILURE() << finding.toText().toStdString();
     }
+}
+
+/// A class that outgrows its file becomes several classes, not several files.
+TEST(Tree, EachClassHasOneSourceFile)
+{
+    static const QRegularExpression member(
+        QStringLiteral(R"(^(?:[^\s/(=][^\n(=]* )?([A-Z]\w+)::~?\w+\()"),
+        QRegularExpression::MultilineOption);
+    std::map<QString, QString> homes;
+    for (const char* area : {"app", "core", "ui"}) {
+        for (const auto& [path, text] :
+             textsOf(filesOf(QString::fromLatin1(area), {QStringLiteral("*.cpp")}))) {
+            for (const auto& match : member.globalMatch(text)) {
+                const QString name = path.section(u'/', 0, -2) + u'/' + match.captured(1);
+                EXPECT_EQ(homes.try_emplace(name, path).first->second, path) << name.toStdString();
+            }
+        }
+    }
+    EXPECT_GT(homes.size(), 100U);
 }
 
 TEST(Tree, DocumentsLinkWhatIsThereAndShowEveryImage)

@@ -155,7 +155,7 @@ QWidget* BoardPage::makeTable()
     m_table->rememberLayout(m_context.settings, QStringLiteral("certificates"));
     m_table->sortByColumn(0, Qt::AscendingOrder);
     m_table->setEmptyText(tr("No certificate is known yet."),
-                          tr("Quorate makes a handshake with every endpoint of your clusters."),
+                          tr("Quorate does a TLS handshake with each endpoint of your clusters."),
                           tr("Look now"));
     card->add(m_table, 1);
     connect(m_table, &TableView::selectedIdsChanged, this, &BoardPage::showChosen);
@@ -257,7 +257,7 @@ void BoardPage::editEndpoints()
 void BoardPage::save(bool asCalendar)
 {
     m_context.dialogs.askSaveFile(
-        {.title = asCalendar ? tr("Save the ends as a calendar") : tr("Save the table"),
+        {.title = asCalendar ? tr("Save expiry dates as a calendar") : tr("Save the table"),
          .fileName =
              asCalendar ? QStringLiteral("certificates.ics") : QStringLiteral("certificates.csv"),
          .filters = {asCalendar ? tr("Calendars (*.ics)") : tr("Tables (*.csv)")}},

@@ -34,7 +34,7 @@ QString remark(const BoardLine& line)
         return row.error->message;
     }
     if (!row.endsFirst.isEmpty() && row.urgency != Urgency::Fine) {
-        return tr("its authority %1 ends first").arg(row.endsFirst);
+        return tr("its authority %1 expires first").arg(row.endsFirst);
     }
     return row.problems.empty() ? QString() : row.problems.front().text;
 }
@@ -185,7 +185,7 @@ BoardSummary summaryOf(const service::Board& board)
     }
     if (soon > 0) {
         parts.append(
-            tr("%1 ending within %2 days").arg(soon).arg(certificate::kReminderDays.front()));
+            tr("%1 expiring within %2 days").arg(soon).arg(certificate::kReminderDays.front()));
     }
     if (unknown > 0) {
         parts.append(tr("%1 without an answer").arg(unknown));

@@ -147,7 +147,7 @@ QWidget* ExchangePage::makeRehearsal()
     m_table->setAccessibleName(tr("Endpoints"));
     m_table->setTable(m_model);
     m_table->setEmptyText(
-        tr("No certificate was chosen yet."),
+        tr("No certificate chosen yet."),
         tr("Drop its files here: certificate, intermediates and key, in any form. Or paste them, "
            "or the HOST:PORT that serves it."),
         tr("Choose file…"));
@@ -284,7 +284,7 @@ QString ExchangePage::footerText() const
     return preview->isByHand
                ? tr("This product takes a certificate only by hand. Quorate writes the files, says "
                     "where they belong, and watches until every endpoint serves them.")
-               : tr("Applying takes a few minutes. The pair in use is kept for the way back.");
+               : tr("Applying takes a few minutes. The current pair is kept for rollback.");
 }
 
 void ExchangePage::showFooter()

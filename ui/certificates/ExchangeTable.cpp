@@ -60,7 +60,7 @@ std::vector<ExchangeLine> progressLines(const service::ExchangeProgress& progres
             line.glyph = Glyph::Check;
             line.tone = Tone::Ok;
             line.text = site.newSince
-                            ? tr("serves it since %1").arg(clockSecondsText(*site.newSince))
+                            ? tr("serving it since %1").arg(clockSecondsText(*site.newSince))
                             : tr("serves it");
             break;
         case SiteProgress::State::Former:

@@ -73,10 +73,10 @@ void RequestDialog::addFields()
     form->setSpacing(m_context.theme.px(8));
     m_names = new QPlainTextEdit(this);
     m_names->setObjectName(QStringLiteral("requestNamesEdit"));
-    m_names->setAccessibleName(tr("Names, one a line"));
+    m_names->setAccessibleName(tr("Names, one per line"));
     m_names->setFixedHeight(m_context.theme.px(kNamesHeight));
     m_names->setTabChangesFocus(true);
-    form->addRow(tr("Names, one a line"), m_names);
+    form->addRow(tr("Names, one per line"), m_names);
     m_organisation = new QLineEdit(this);
     m_organisation->setAccessibleName(tr("Organisation"));
     form->addRow(tr("Organisation"), m_organisation);
@@ -135,8 +135,8 @@ void RequestDialog::check()
     const bool isOpen =
         inFile && (m_passphrase->text().isEmpty() || m_passphrase->text() != m_again->text());
     m_make->setEnabled(!names().isEmpty() && !isOpen && m_context.requests != nullptr);
-    m_make->setToolTip(names().isEmpty() ? tr("Write at least one name")
-                       : isOpen          ? tr("Write the same passphrase twice")
+    m_make->setToolTip(names().isEmpty() ? tr("Enter at least one name")
+                       : isOpen          ? tr("Enter the same passphrase twice")
                                          : QString());
 }
 

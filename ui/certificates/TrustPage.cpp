@@ -241,14 +241,13 @@ void TrustPage::showWork(const std::vector<TrustCell>& cells)
     for (const TrustMember& member : m_members) {
         shown.push_back(shownItem(member));
         if (!member.trusted) {
-            items.push_back(
-                {.id = member.name,
-                 .glyph = Glyph::Ring,
-                 .tone = Tone::Unknown,
-                 .text = tr("%1 tells nobody whom it trusts. Choose the files of its certificates "
-                            "folder, or what you exported from its list")
-                             .arg(member.name),
-                 .action = tr("Choose…")});
+            items.push_back({.id = member.name,
+                             .glyph = Glyph::Ring,
+                             .tone = Tone::Unknown,
+                             .text = tr("%1 does not report whom it trusts. Choose the files in "
+                                        "its certificates folder, or an export of its list")
+                                         .arg(member.name),
+                             .action = tr("Choose…")});
         }
     }
     m_work->setItems(items);
@@ -267,7 +266,7 @@ void TrustPage::showWork(const std::vector<TrustCell>& cells)
                       : Tone::Ok,
         cells.empty() ? QString()
         : missing > 0 ? tr("%1 of %2 pairs are missing.").arg(missing).arg(cells.size())
-        : unknown > 0 ? tr("Of %1 of %2 pairs nobody can tell yet.").arg(unknown).arg(cells.size())
+        : unknown > 0 ? tr("Still unknown for %1 of %2 pairs.").arg(unknown).arg(cells.size())
                       : tr("All servers trust each other."));
     m_save->setEnabled(std::ranges::any_of(
         m_members, [](const TrustMember& member) { return !member.shown.empty(); }));

@@ -19,7 +19,7 @@ QString evidenceText(const service::EvidenceIdentity& identity)
     if (identity.sha256.isEmpty()) {
         return EvidenceWords::tr("Evidence is not signed here. %1.").arg(identity.reason);
     }
-    return EvidenceWords::tr("Evidence is signed here by \"%1\". Who checks it compares this "
+    return EvidenceWords::tr("Evidence is signed here by \"%1\". To verify it, compare this "
                              "fingerprint (SHA-256):\n%2")
         .arg(identity.subject, net::fingerprintText(identity.sha256));
 }

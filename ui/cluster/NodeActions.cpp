@@ -27,7 +27,7 @@ std::vector<Consent> consentsFor(const Act& act, const ClusterIdentity& identity
     if (!std::holds_alternative<act::Drain>(act) || !factsOf(identity.platform).drainMovesPods) {
         return {};
     }
-    return {{kUnmanaged, NodeActions::tr("Also delete pods that nothing starts again elsewhere")},
+    return {{kUnmanaged, NodeActions::tr("Also delete pods that won't be recreated elsewhere")},
             {kLocalData, NodeActions::tr("Also delete pods whose data on the node is lost")}};
 }
 

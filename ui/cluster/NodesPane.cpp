@@ -207,7 +207,7 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
         }
     }
     m_table->rememberLayout(context.settings, QStringLiteral("nodes"));
-    m_table->setEmptyText(tr("No node fits the filter."), tr("Empty the filter to see all nodes."));
+    m_table->setEmptyText(tr("No node fits the filter."), tr("Clear the filter to see all nodes."));
     tableCard->add(m_table, 1);
     row->add(tableCard, 5);
     row->add(makeDetail(), 3);

@@ -226,7 +226,7 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
     if (dips == 0) {
         return tr("All voters were ready whenever Quorate watched.");
     }
-    return dips == 1 ? tr("Once not all voters were ready, for %1.").arg(durationText(below))
+    return dips == 1 ? tr("Voters were not all ready once, for %1.").arg(durationText(below))
                      : tr("%1 times not all voters were ready, %2 in all.")
                            .arg(dips)
                            .arg(durationText(below));

@@ -28,7 +28,7 @@ KindText kindText(ErrorKind kind)
     case ErrorKind::Transport:
         return {
             ErrorWords::tr("The connection failed"),
-            ErrorWords::tr("The node itself may be well; only this console could not reach it."),
+            ErrorWords::tr("The node itself may be fine; this console just could not reach it."),
             ErrorWords::tr("Check the network between here and the node, then try again.")};
     case ErrorKind::Tls:
         return {ErrorWords::tr("The certificate is not trusted"),
@@ -61,7 +61,7 @@ KindText kindText(ErrorKind kind)
                     "Wait until the work in progress on the cluster has ended, then try again.")};
     case ErrorKind::Server:
         return {ErrorWords::tr("The node reports a failure"),
-                ErrorWords::tr("Other nodes are not touched by it."),
+                ErrorWords::tr("Other nodes are not affected."),
                 ErrorWords::tr("Read the details and the node's log before trying again.")};
     case ErrorKind::Protocol:
         return {
@@ -78,10 +78,10 @@ KindText kindText(ErrorKind kind)
                 ErrorWords::tr("Solve that first, then try again.")};
     case ErrorKind::Storage:
         return {ErrorWords::tr("A file could not be read or written"),
-                ErrorWords::tr("The cluster is not touched by it."),
+                ErrorWords::tr("The cluster is not affected."),
                 ErrorWords::tr("Check free space and rights on this computer.")};
     case ErrorKind::Internal:
-        return {ErrorWords::tr("Quorate has made a mistake"),
+        return {ErrorWords::tr("Internal error in Quorate"),
                 ErrorWords::tr("Nothing more is sent to the cluster until its state is clear."),
                 ErrorWords::tr("Save the details for a report, and start Quorate again.")};
     }

@@ -28,11 +28,6 @@ QString decimalText(double number, int decimals)
     return QLocale().toString(number, 'f', decimals);
 }
 
-QString percentText(double ratio)
-{
-    return FormatWords::tr("%1 %").arg(numberText(std::llround(ratio * 100)));
-}
-
 QString bytesText(qint64 bytes)
 {
     const int decimals = bytes < 1'000'000'000 ? 0 : 1;
@@ -59,11 +54,6 @@ QString durationText(Millis duration)
             .arg(seconds / 60 % 60, 2, 10, QLatin1Char('0'));
     }
     return FormatWords::tr("%1 d").arg(numberText(seconds / 86400));
-}
-
-QString ageText(std::optional<TimePoint> at, TimePoint now)
-{
-    return at ? durationText(now - *at) : FormatWords::tr("never");
 }
 
 QString clockText(TimePoint at) { return localTime(at).toString(QStringLiteral("HH:mm")); }

@@ -96,12 +96,6 @@ void ElidedLabel::setTone(Tone tone)
     update();
 }
 
-void ElidedLabel::setElideMode(Qt::TextElideMode mode)
-{
-    m_mode = mode;
-    update();
-}
-
 QSize ElidedLabel::sizeHint() const
 {
     const QFontMetrics metrics(theme().font(m_style));
@@ -120,7 +114,7 @@ void ElidedLabel::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setFont(theme().font(m_style));
     painter.setPen(theme().color(m_tone));
-    const QString shown = painter.fontMetrics().elidedText(m_text, m_mode, width());
+    const QString shown = painter.fontMetrics().elidedText(m_text, Qt::ElideRight, width());
     setToolTip(shown == m_text ? QString() : m_text);
     painter.drawText(
         rect(), int(Qt::AlignVCenter | (isMirrored() ? Qt::AlignRight : Qt::AlignLeft)), shown);

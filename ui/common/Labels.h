@@ -40,7 +40,6 @@ public:
     [[nodiscard]] QString text() const { return m_text; }
     void setTextStyle(TextStyle style);
     void setTone(Tone tone);
-    void setElideMode(Qt::TextElideMode mode);
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
@@ -51,7 +50,6 @@ private:
     QString m_text;
     TextStyle m_style = TextStyle::Body;
     Tone m_tone = Tone::Plain;
-    Qt::TextElideMode m_mode = Qt::ElideRight;
 };
 
 /// Glyph and word in the colour of a state: "✓ Ready".

@@ -124,14 +124,6 @@ void LaneChart::setCurrent(const Position& position)
     update();
 }
 
-QString LaneChart::currentSegmentId() const { return m_view.currentId; }
-
-void LaneChart::setCurrentSegmentId(const QString& id)
-{
-    m_view.currentId = id;
-    update();
-}
-
 LaneChart::Position LaneChart::positionOf(const QString& id) const
 {
     for (int lane = 0; lane < int(m_view.data.lanes.size()); ++lane) {

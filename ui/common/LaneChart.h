@@ -17,8 +17,6 @@ public:
     void setData(const LaneChartData& data);
     [[nodiscard]] const LaneChartData& data() const { return m_view.data; }
     [[nodiscard]] QString textAlternative() const;
-    [[nodiscard]] QString currentSegmentId() const;
-    void setCurrentSegmentId(const QString& id);
     void zoomToFit();
     void zoomBy(double factor, double anchor = 0.5); ///< anchor: 0 start, 1 end of what is visible
 

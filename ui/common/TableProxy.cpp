@@ -83,12 +83,6 @@ void TableProxy::setFilterText(const QString& text)
     invalidateFilter();
 }
 
-void TableProxy::setAccept(std::function<bool(const QString&)> accept)
-{
-    m_accept = std::move(accept);
-    invalidateFilter();
-}
-
 void TableProxy::setSourceModel(QAbstractItemModel* model)
 {
     // Connect before the base class does, because it filters immediately on a change.
@@ -156,9 +150,6 @@ bool TableProxy::lessThan(const QModelIndex& left, const QModelIndex& right) con
 bool TableProxy::filterAcceptsRow(int row, const QModelIndex& parent) const
 {
     const QAbstractItemModel* source = sourceModel();
-    if (m_accept && !m_accept(source->index(row, 0, parent).data(IdRole).toString())) {
-        return false;
-    }
     return m_words.isEmpty()
            || std::ranges::all_of(
                m_words, [&text = textOf(row)](const QString& word) { return text.contains(word); });

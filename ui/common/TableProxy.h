@@ -20,8 +20,6 @@ public:
     explicit TableProxy(QObject* parent = nullptr);
     void setFilterText(const QString& text);
     [[nodiscard]] QString filterText() const { return m_filterText; }
-    /// A further condition on the row's id; empty: none.
-    void setAccept(std::function<bool(const QString& id)> accept);
     void setSourceModel(QAbstractItemModel* model) override;
 
 protected:
@@ -36,7 +34,6 @@ private:
     /// Caches the text of all columns for each source row, since every keystroke needs it again. An
     /// empty entry has not been computed yet.
     mutable std::vector<QString> m_texts;
-    std::function<bool(const QString&)> m_accept;
     QCollator m_collator;
 };
 

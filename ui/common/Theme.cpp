@@ -261,8 +261,6 @@ void Theme::setMode(ThemeMode mode)
     }
 }
 
-bool Theme::isDark() const { return m_tokens->panel.lightness() < m_tokens->text.lightness(); }
-
 void Theme::setTextScale(std::optional<double> scale)
 {
     if (scale) {

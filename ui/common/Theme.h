@@ -47,7 +47,6 @@ public:
 
     void setMode(ThemeMode mode);
     [[nodiscard]] ThemeMode mode() const { return m_mode; }
-    [[nodiscard]] bool isDark() const;
     [[nodiscard]] bool isHighContrast() const { return m_mode == ThemeMode::HighContrast; }
 
     /// Overrides the desktop's text size (1.0 = 100 %); nullopt follows it again.

@@ -238,12 +238,11 @@ QWidget* ConnectDialog::makeEnvironmentPage()
         m_environment->addButton(button, static_cast<int>(environment));
         column->addWidget(button);
     }
-    auto* hint = new TextLabel(
-        theme, TextStyle::Body,
-        tr("On production the name of a node has to be typed before it is restarted or switched "
-           "off. Until this is said, the cluster counts as production. The Cluster menu changes "
-           "it."),
-        page, Tone::Muted);
+    auto* hint = new TextLabel(theme, TextStyle::Body,
+                               tr("In production you must type a node's name before it is "
+                                  "restarted or shut down. Until you choose, the cluster counts as "
+                                  "production. You can change this in the Cluster menu."),
+                               page, Tone::Muted);
     hint->setWordWrap(true);
     column->addWidget(hint);
     column->addStretch(1);
@@ -381,8 +380,8 @@ void ConnectDialog::showTrust()
             ? tr("The cluster's administrator has confirmed these fingerprints")
             : tr("I compared the fingerprint with the one that the node's console shows"));
     m_title->setText(
-        m_controller->isOfFile() ? tr(
-            "This file trusts other authorities than before. Is that right? Nothing has been sent.")
+        m_controller->isOfFile() ? tr("The authorities this file trusts have changed. Is that "
+                                      "expected? Nothing has been sent.")
         : m_controller->isChange()
             ? tr("This is not the certificate that was trusted before. Was it renewed? "
                  "Nothing has been sent.")

@@ -232,7 +232,8 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     const bool warns = !needs.empty() || weakened + unknown > 0;
     text.tone = lost > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
     text.glyph = lost > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
-    text.head = needs.empty() ? (warns ? tr("Nothing waits for you.") : tr("Nothing needs you."))
+    text.head = needs.empty()
+                    ? (warns ? tr("Nothing is waiting for you.") : tr("Nothing needs you."))
                 : needs.size() == 1 ? tr("One thing needs you.")
                                     : tr("%1 things need you.").arg(needs.size());
     text.rest =

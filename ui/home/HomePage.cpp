@@ -98,7 +98,7 @@ QWidget* HomePage::makeHappened()
     auto* row = new QHBoxLayout;
     m_which = new QComboBox(card);
     m_which->setObjectName(QStringLiteral("happenedCombo"));
-    m_which->setAccessibleName(tr("What to show of it"));
+    m_which->setAccessibleName(tr("Which events to show"));
     m_which->addItems({tr("Planned"), tr("Not planned"), tr("Everything")}); // order of Happened
     m_which->setCurrentIndex(static_cast<int>(Happened::NotPlanned));
     row->addWidget(m_which);

@@ -126,7 +126,7 @@ QWidget* ImportDialog::makeColumns()
     m_dates = new QComboBox(page);
     m_dates->setObjectName(QStringLiteral("importDatesCombo"));
     m_dates->setAccessibleName(tr("Dates"));
-    m_dates->addItem(tr("as they show it"), metering::AnyOrder);
+    m_dates->addItem(tr("detect from the file"), metering::AnyOrder);
     m_dates->addItem(tr("day first"), metering::DayFirst);
     m_dates->addItem(tr("month first"), metering::MonthFirst);
     m_dates->addItem(tr("year first"), metering::YearFirst);

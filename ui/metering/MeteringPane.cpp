@@ -214,11 +214,10 @@ void MeteringPane::showState()
     } else if (state == State::Loading) {
         m_empty->setText(tr("Reading the usage data…"), {});
     } else {
-        m_empty->setText(
-            tr("No usage is known yet."),
-            tr("Import what other programs wrote down: CSV or TSV files, FlexNet logs, or "
-               "what lmstat prints."),
-            tr("Import…"));
+        m_empty->setText(tr("No usage is known yet."),
+                         tr("Import data from other programs: CSV or TSV files, FlexNet logs, or "
+                            "lmstat output."),
+                         tr("Import…"));
     }
     if (const auto& error = m_controller->error()) {
         m_outcome->setError(*error);

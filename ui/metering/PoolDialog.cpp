@@ -101,7 +101,7 @@ QWidget* PoolDialog::makeFields()
         form->addRow(label, field);
         if (isOfCluster && field != m_licences) {
             field->setEnabled(false);
-            field->setToolTip(tr("The cluster says it"));
+            field->setToolTip(tr("Reported by the cluster"));
         }
     }
     return fields;
@@ -124,7 +124,7 @@ void PoolDialog::showMeaning()
                     return;
                 }
                 const QString peak =
-                    tr("The peak was %1; nearly full is from %2 on.")
+                    tr("The peak was %1; nearly full starts at %2.")
                         .arg(numberText(m_use.peak),
                              numberText(qint64(std::ceil(report::kNearlyFull * wanted))));
                 m_meaning->setText(

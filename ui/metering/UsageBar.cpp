@@ -367,10 +367,9 @@ void UsageBar::askKeptDays(int days)
     m_context.dialogs.confirm(
         {.title = tr("Keep single sessions for %1 days").arg(days),
          .action = tr("Delete older ones"),
-         .consequence =
-             tr("Of what is older, now and from now on, only sums for each hour are left: "
-                "peak, hours of use and denials of each pool and product. Sessions, "
-                "denials and the names of their users are deleted. This cannot be undone."),
+         .consequence = tr("Now and in future, older data is reduced to hourly sums: peak, hours "
+                           "of use and denials for each pool and product. Sessions, denials and "
+                           "their user names are deleted. This cannot be undone."),
          .destructive = true},
         [this, days](bool yes) {
             if (yes) {
@@ -448,19 +447,18 @@ void UsageBar::askExport(std::optional<report::UsageTable> table)
 
 void UsageBar::askDatabase()
 {
-    m_context.dialogs.askText(
-        {.title = tr("Shared database"),
-         .label = tr("Address, or nothing for this computer. Data are not moved."),
-         .text = m_context.settings->value(kDatabase).toString(),
-         .action = tr("Use it"),
-         .problem = databaseProblem},
-        [this](const QString& address) {
-            if (!address.isNull()) {
-                m_context.settings->setValue(kDatabase, address.trimmed());
-                m_controller->setPlace(usagePlace(m_context));
-                Q_EMIT placeChanged();
-            }
-        });
+    m_context.dialogs.askText({.title = tr("Shared database"),
+                               .label = tr("Address (blank for this computer). Data is not moved."),
+                               .text = m_context.settings->value(kDatabase).toString(),
+                               .action = tr("Use it"),
+                               .problem = databaseProblem},
+                              [this](const QString& address) {
+                                  if (!address.isNull()) {
+                                      m_context.settings->setValue(kDatabase, address.trimmed());
+                                      m_controller->setPlace(usagePlace(m_context));
+                                      Q_EMIT placeChanged();
+                                  }
+                              });
 }
 
 } // namespace quorate::ui

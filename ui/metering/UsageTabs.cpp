@@ -84,13 +84,13 @@ void UsageTabs::makeTables()
         tr("Denials come with licence logs and with files that have a reason."));
     m_liveModel = makeLiveTableModel(this);
     m_liveTable = table("liveTable", tr("In use now"), m_liveModel);
-    m_liveTable->setEmptyText(tr("Nobody uses anything at this moment."), {});
+    m_liveTable->setEmptyText(tr("Nothing is in use right now."), {});
     m_sessions = new SessionTable(m_context.theme, m_context.clock, m_pages);
     m_pages->addWidget(m_sessions);
     auto* use = sheet(Use, report::UsageTable::Use, "useTable", tr("Usage"));
     auto* hosts = sheet(Hosts, report::UsageTable::Hosts, "hostTable", tr("Host connections"));
     hosts->setEmptyText(tr("No session names its host."),
-                        tr("Clusters tell it, and files that have a column for it."));
+                        tr("This comes from clusters and files with a host column."));
     sheet(Peaks, report::UsageTable::Peaks, "peakTable", tr("Peaks"));
     m_poolModel = makePoolTableModel(this);
     m_pools = table("poolTable", tr("Pools"), m_poolModel);

@@ -27,14 +27,14 @@ QString forecastWords(const report::UsageFacts& facts)
         return sentences({tr("Only what the filter lets through is counted")});
     }
     switch (forecast.kind) {
-    case Kind::TooShort: return tr("A forecast needs data of eight whole weeks.");
+    case Kind::TooShort: return tr("A forecast needs eight full weeks of data.");
     case Kind::Reached:
         return tr("All %1 were in use in the last whole week.").arg(facts.availableNow);
     case Kind::Uncertain: return tr("There is no steady growth to make a forecast from.");
     case Kind::Far:
         return tr("At the present growth %1 are enough for a long time.").arg(facts.availableNow);
     case Kind::At:
-        return tr("At the present growth %1 are too few from about %2 (between %3 and %4).")
+        return tr("At current growth, %1 will fall short around %2 (between %3 and %4).")
             .arg(facts.availableNow)
             .arg(dayText(forecast.at), dayText(forecast.earliest), dayText(forecast.latest));
     }
@@ -70,9 +70,8 @@ UsageHeadline headlineOf(const report::UsageBoard& board)
         parts.append(tr("Peak %1 of %2 licences on %3.")
                          .arg(numberText(facts.peak), numberText(facts.available), when));
     } else {
-        parts.append(
-            tr("Peak %1 on %2. How many licences there are is not known; say it under Pools.")
-                .arg(numberText(facts.peak), when));
+        parts.append(tr("Peak %1 on %2. The number of licences is unknown; set it under Pools.")
+                         .arg(numberText(facts.peak), when));
     }
     if (board.turnedAway > 0) {
         parts.append(
@@ -115,7 +114,7 @@ QString whatIfWords(const report::UsageBoard& board, int licences, const meterin
                                   numberText(board.turnedAway));
     return board.facts.deleted.until == 0 ? text
                                           : text + QLatin1Char(' ')
-                                                + tr("Of the time before %1 it cannot be said.")
+                                                + tr("Unknown for the time before %1.")
                                                       .arg(dayText(board.facts.deleted.until));
 }
 

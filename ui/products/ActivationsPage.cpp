@@ -34,7 +34,7 @@ QString lineOf(const product::JudgedActivation& judged)
     const product::Activation& what = judged.file->what;
     const QString until =
         what.validUntil ? ActivationsPage::tr("until %1").arg(toIso(*what.validUntil).left(10))
-        : judged.file->opaque ? ActivationsPage::tr("nobody can tell here until when")
+        : judged.file->opaque ? ActivationsPage::tr("expiry date unknown here")
                               : ActivationsPage::tr("without an end");
     const QString head =
         ActivationsPage::tr("%1 %2 (%3, %4)")
@@ -186,7 +186,7 @@ void ActivationsPage::refreshActions()
     m_mend->setEnabled(reason.isEmpty() && canMend);
     m_mend->setToolTip(!reason.isEmpty() ? reason
                        : canMend         ? QString()
-                                         : tr("Upgrade or stage packages to mend this"));
+                                         : tr("Upgrade or stage packages to fix this"));
     showAge(*m_age, m_nodes.readAt(), m_context.clock.now());
 }
 

@@ -49,7 +49,7 @@ LogDialog::LogDialog(const UiContext& context, service::ClusterService& cluster,
 {
     const Theme& theme = context.theme;
     setObjectName(QStringLiteral("logDialog"));
-    setWindowTitle(tr("What %1 wrote in the last 15 minutes").arg(whose));
+    setWindowTitle(tr("What %1 logged in the last 15 minutes").arg(whose));
     resize(theme.px(kLogWidth), theme.px(kLogHeight));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(16), theme.px(16), theme.px(16), theme.px(16));

@@ -79,7 +79,7 @@ MemberRow rowOf(const quorum::Candidate& candidate)
             .note = candidate.learns ? MembersPage::tr("A learner: it does not vote yet")
                     : candidate.sameProducts.value_or(true)
                         ? candidate.address
-                        : MembersPage::tr("It has other products or another version"),
+                        : MembersPage::tr("Its products or version are different"),
             .tone = fits ? Tone::Muted : Tone::Warn,
             .glyph = fits ? Glyph::Plus : Glyph::Triangle};
 }

@@ -112,7 +112,7 @@ void PropertyDialog::makeButtons()
     m_redeploy->setObjectName(QStringLiteral("redeployCheck"));
     row->addWidget(m_redeploy);
     m_try = add(tr("Try out"), "tryPropertiesButton");
-    m_try->setToolTip(tr("The cluster judges the change and keeps nothing"));
+    m_try->setToolTip(tr("The cluster checks the change but saves nothing"));
     m_apply = add(tr("Apply…"), "applyPropertiesButton");
     auto* close = add(tr("Close"), "closePropertiesButton");
     static_cast<QVBoxLayout*>(layout())->addLayout(row);
@@ -216,7 +216,7 @@ void PropertyDialog::tryOut()
     deliver(m_editor->tryOut(), this, [this](const Result<bool>& taken) {
         if (taken) {
             m_notice->setNotice(Glyph::Check, Tone::Ok,
-                                tr("The cluster would take it. Nothing was changed."));
+                                tr("The cluster would accept it. Nothing was changed."));
         } else {
             m_notice->setError(taken.error());
         }

@@ -150,7 +150,7 @@ QWidget* ServicesPage::makeEvents()
     m_events->rememberLayout(m_context.settings, QStringLiteral("events"));
     m_events->sortByColumn(0, Qt::DescendingOrder);
     m_events->setEmptyText(tr("No event is known."),
-                           tr("What was done on the cluster of late appears here."));
+                           tr("Recent activity on the cluster appears here."));
     card->add(m_events, 1);
     return card;
 }

@@ -39,15 +39,15 @@ WebServerDialog::WebServerDialog(const UiContext& context, service::ClusterServi
         return label;
     };
     line(TextStyle::Body,
-         tr("Where users come by a web server, such as IIS, the services have to know its address, "
-            "and both have to serve the same certificate."),
+         tr("If users connect through a web server, such as IIS, the services need its address, "
+            "and both must serve the same certificate."),
          "frontExplanation");
     auto* row = new QHBoxLayout;
     row->setSpacing(theme.px(8));
     m_address = new QLineEdit(this);
     m_address->setObjectName(QStringLiteral("frontAddressEdit"));
     m_address->setAccessibleName(tr("Address of the web server"));
-    m_address->setPlaceholderText(tr("https://web.example.com; empty: users come directly"));
+    m_address->setPlaceholderText(tr("https://web.example.com; blank for direct access"));
     row->addWidget(m_address, 1);
     m_check = new QPushButton(tr("Check"), this);
     m_check->setObjectName(QStringLiteral("checkFrontButton"));

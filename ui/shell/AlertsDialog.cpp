@@ -26,11 +26,10 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(20), theme.px(20), theme.px(16));
     column->setSpacing(theme.px(10));
-    auto* what =
-        new TextLabel(theme, TextStyle::Body,
-                      tr("You are told when a cluster loses its majority, when a run waits "
-                         "for you, and when a certificate ends soon."),
-                      this);
+    auto* what = new TextLabel(theme, TextStyle::Body,
+                               tr("You are alerted when a cluster loses its majority, a run is "
+                                  "waiting for you, or a certificate is about to expire."),
+                               this);
     what->setWordWrap(true);
     column->addWidget(what);
     const service::AlertSettings& settings = alerts.settings();
@@ -99,7 +98,7 @@ void AlertsDialog::tryOut()
         m_save->setFocus(Qt::OtherFocusReason); // or Qt moves the focus to "Cancel"
     }
     m_try->setEnabled(false);
-    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Sending an alert that says it is none…"));
+    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Sending a test alert…"));
     const service::AlertSettings settings = chosen();
     deliver(m_alerts.tryOut(settings), this, [this, settings](const Result<bool>& sent) {
         m_try->setEnabled(true);
@@ -112,10 +111,10 @@ void AlertsDialog::tryOut()
         }
         QStringList taken;
         if (!settings.command.isEmpty()) {
-            taken.append(tr("The command ended well."));
+            taken.append(tr("The command succeeded."));
         }
         if (!settings.webhook.isEmpty()) {
-            taken.append(tr("The webhook took it."));
+            taken.append(tr("The webhook accepted it."));
         }
         m_notice->setNotice(Glyph::Check, Tone::Ok,
                             taken.isEmpty() ? tr("Sent.") : taken.join(QLatin1Char(' ')));

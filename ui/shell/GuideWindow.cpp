@@ -117,7 +117,7 @@ void GuideWindow::showList()
     if (m_list->count() > 0) {
         m_list->setCurrentRow(0);
     } else {
-        m_text->setPlainText(tr("No page holds \"%1\".").arg(m_search->text()));
+        m_text->setPlainText(tr("No page contains \"%1\".").arg(m_search->text()));
     }
 }
 

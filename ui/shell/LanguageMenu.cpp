@@ -27,7 +27,7 @@ LanguageMenu::LanguageMenu(const UiContext& context, QWidget* parent)
     auto all = language::languages();
     const auto ofSystem =
         std::ranges::find(all, language::languageOfSystem(), &language::Language::code);
-    all.insert(all.begin(), {QString(), tr("That of the &desktop (%1)").arg(ofSystem->name)});
+    all.insert(all.begin(), {QString(), tr("Same as the &desktop (%1)").arg(ofSystem->name)});
     const QString chosen = m_context.settings->value(kSetting).toString();
     auto* group = new QActionGroup(this);
     for (const auto& [code, name] : all) {

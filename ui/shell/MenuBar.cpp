@@ -221,7 +221,7 @@ void MenuBar::makeViewMenu()
             &QAction::triggered, this, [scale] { scale(kTextScaleStep); });
     connect(add(size, tr("S&maller text"), QStringLiteral("smallerAction"), QKeySequence::ZoomOut),
             &QAction::triggered, this, [scale] { scale(-kTextScaleStep); });
-    connect(add(size, tr("Text as the des&ktop has it"), QStringLiteral("normalTextAction"),
+    connect(add(size, tr("Use the des&ktop text size"), QStringLiteral("normalTextAction"),
                 QKeySequence(tr("Ctrl+0"))),
             &QAction::triggered, this, [this] {
                 m_scaleSoon->stop();

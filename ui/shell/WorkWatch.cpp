@@ -113,7 +113,7 @@ void WorkWatch::quit()
     const bool run = isRunUnderWay();
     const auto acts = actsUnderWay();
     const auto any = [&acts](auto what) { return std::ranges::any_of(acts, what); };
-    QStringList consequence{tr("What was sent to a node goes on there.")};
+    QStringList consequence{tr("Work sent to a node continues there.")};
     if (run) {
         consequence << tr("Quorate asks every node and offers to resume the run when it is started "
                           "again.");
@@ -130,21 +130,21 @@ void WorkWatch::quit()
         consequence << tr("Quorate stops watching what is done by hand on a node.");
     }
     if (any([](const auto& act) { return !act.canStop; })) {
-        consequence << tr("An action that can't be stopped goes on unwatched. For up to 3 minutes "
-                          "no other change is possible.");
+        consequence << tr("An action that can't be stopped continues unmonitored. No other change "
+                          "is possible for up to 3 minutes.");
     }
     if (isStaging()) {
         consequence << tr(
-            "Putting a package on the nodes stops; a later staging goes on from there.");
+            "Copying the package to the nodes stops; staging can resume from there later.");
     }
     const bool act = !acts.empty();
     if (!run && !act) {
         confirmQuit(tr("A package is being put on the nodes"), consequence);
         return;
     }
-    consequence << (run ? act ? tr("Closing the window instead lets both go on.")
-                              : tr("Closing the window instead lets the run go on.")
-                        : tr("Closing the window instead lets the action go on."));
+    consequence << (run ? act ? tr("Close the window instead to keep both going.")
+                              : tr("Close the window instead to keep the run going.")
+                        : tr("Close the window instead to keep the action going."));
     confirmQuit(run ? act ? tr("A run and an action are under way") : tr("A run is under way")
                     : tr("An action is under way"),
                 consequence);

@@ -159,7 +159,7 @@ QWidget* RunPage::makeSide()
     m_restored = new QPushButton(tr("Mark as restored…"), m_nowCard);
     m_restored->setObjectName(QStringLiteral("restoredButton"));
     m_restored->setAccessibleDescription(
-        tr("Say that what the run left open was restored by hand"));
+        tr("Confirm that what the run left open was restored by hand"));
     connect(m_restored, &QPushButton::clicked, this, &RunPage::confirmRestored);
     m_restored->hide();
     m_nowCard->content()->addWidget(m_restored, 0, Qt::AlignLeft);

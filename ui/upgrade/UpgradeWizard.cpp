@@ -133,7 +133,7 @@ void UpgradeWizard::close()
          .decline = tr("Go on staging"),
          .quorumSentence = {},
          .consequence =
-             tr("What was sent stays on the nodes; a later staging goes on from there.")},
+             tr("What was sent stays on the nodes; staging can resume from there later.")},
         [this](bool yes) {
             if (yes) {
                 Q_EMIT closed();

@@ -292,7 +292,7 @@ ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, 
     m_table->setObjectName(QStringLiteral("checkTable"));
     m_table->setAccessibleName(tr("Checks"));
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("The checks are being run."), tr("Every node is asked afresh."));
+    m_table->setEmptyText(tr("The checks are being run."), tr("Asking every node again."));
     card->add(m_table, 1);
     m_column->addWidget(card, 1);
     m_chosen = new TextLabel(theme(), TextStyle::Body, {}, this);
@@ -408,7 +408,7 @@ void StagingPage::refresh()
         : m_controller.isStaging()
             ? tr("The package is being copied to every node. Nothing is installed yet.")
             : tr("This copies the package to every node and installs nothing. You can stop at any "
-                 "time; it goes on from there."));
+                 "time and resume later."));
     refreshRows();
 }
 
@@ -443,7 +443,7 @@ void StagingPage::refreshRows()
         switch (progress.phase) {
         case Phase::Waiting: shown.state = tr("waiting"); break;
         case Phase::Sending: break;
-        case Phase::Verifying: shown.state = tr("the node verifies it"); break;
+        case Phase::Verifying: shown.state = tr("the node is verifying it"); break;
         case Phase::Done:
             shown.state = tr("on the node, verified");
             shown.tone = Tone::Ok;

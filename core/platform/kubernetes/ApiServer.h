@@ -13,9 +13,6 @@ struct Membership {
     TimePoint toldAt{};
 };
 
-/// Whether the kubeconfig's server is a node's own address rather than a load balancer.
-[[nodiscard]] bool namesANode(const KubernetesOptions& options);
-
 /// An older etcd member list is stale: a member may have joined since. The same limit applies to
 /// every response (docs/limits.md).
 constexpr Seconds kMembershipMax{15};

@@ -25,14 +25,12 @@ ByHandWatch::ByHandWatch(QString node, bool isReboot, QString bootId, ByHandTime
 
 QString ByHandWatch::request() const
 {
-    return m_isReboot
-               ? QStringLiteral("Reboot %1 now by its own means (its console, IPMI, ssh). Quorate "
-                                "watches: waiting until it is gone")
-                     .arg(m_node)
-               : QStringLiteral(
-                     "Shut %1 down now by its own means (its console, IPMI, ssh). Quorate "
-                     "watches: waiting until it is gone")
-                     .arg(m_node);
+    return m_isReboot ? QStringLiteral("Reboot %1 yourself now (its console, IPMI, ssh). Quorate "
+                                       "is watching: waiting for it to go down")
+                            .arg(m_node)
+                      : QStringLiteral("Shut %1 down yourself now (its console, IPMI, ssh). "
+                                       "Quorate is watching: waiting for it to go down")
+                            .arg(m_node);
 }
 
 double ByHandWatch::progress() const
@@ -66,7 +64,7 @@ void ByHandWatch::look(const NodeGlimpse& seen, TimePoint now)
             m_text =
                 seen.own == Own::Silent
                     ? QStringLiteral(
-                          "The API server of %1 does not answer; its kubelet is not missed yet")
+                          "The API server of %1 is not answering; its kubelet is not overdue yet")
                           .arg(m_node)
                     : request();
         }
@@ -133,15 +131,13 @@ void ByHandWatch::lookBack(const NodeGlimpse& seen)
     } else if (isOther) {
         end(QStringLiteral("%1 was restarted and is Ready").arg(m_node));
     } else if (seen.bootIdShared || bootId.isEmpty() || m_bootId.isEmpty()) {
-        end(QStringLiteral("%1 was gone and is Ready again (its boot id tells no machine)")
+        end(QStringLiteral("%1 was gone and is Ready again (its boot id is inconclusive)")
                 .arg(m_node));
     } else {
         m_needsBootIds = true;
-        m_text =
-            QStringLiteral(
-                "%1 is back with the boot id that it had: it was out of touch, but not restarted. "
-                "Reboot it now, or stop waiting")
-                .arg(m_node);
+        m_text = QStringLiteral("%1 is back with the same boot id: it lost contact but did not "
+                                "restart. Reboot it now, or stop waiting")
+                     .arg(m_node);
     }
 }
 
@@ -161,16 +157,15 @@ void ByHandWatch::checkLimit(TimePoint now)
     m_error =
         m_gone ? makeError(
             ErrorKind::Timeout, QStringLiteral("not-back"),
-            QStringLiteral("%1 is not back %2 after it went. Last: %3")
+            QStringLiteral("%1 is not back %2 after going down. Last: %3")
                 .arg(m_node, toDurationText(limit), m_text),
             QStringLiteral("Look at its console. Nothing has to be undone; the cluster shows it "
                            "as soon as it is back"))
                : makeError(ErrorKind::Timeout, QStringLiteral("not-gone"),
-                           QStringLiteral("%1 has not gone within %2. Last: %3")
+                           QStringLiteral("%1 did not go down within %2. Last: %3")
                                .arg(m_node, toDurationText(limit), m_text),
-                           QStringLiteral(
-                               "Nothing was sent, so nothing has to be undone: begin anew when you "
-                               "are at the machine"));
+                           QStringLiteral("Nothing was sent, so there is nothing to undo: start "
+                                          "again when you are at the machine"));
     m_text = m_error->message;
 }
 

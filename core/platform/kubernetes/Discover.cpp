@@ -90,9 +90,8 @@ Error noMajority(const AskingPtr& asking)
             "%1 answers, but its etcd has no contact with a majority, so that it cannot list the "
             "nodes of its cluster")
             .arg(asking->server.host()),
-        QStringLiteral(
-            "Bring back the nodes of its control plane first (power, network, etcd). A cluster "
-            "that was connected before is shown also without"));
+        QStringLiteral("Bring its control-plane nodes back first (power, network, etcd). A "
+                       "previously connected cluster is shown even without them"));
 }
 
 Async<KubeListEnd> listNodes(const AskingPtr& asking, std::stop_token stop)

@@ -47,7 +47,7 @@ std::optional<Error> DrainPlan::refusal(const QString& node) const
     }
     QStringList parts;
     if (!unmanaged.isEmpty()) {
-        parts.append(QStringLiteral("nobody starts %1 again elsewhere").arg(someOf(unmanaged)));
+        parts.append(QStringLiteral("nothing recreates %1 elsewhere").arg(someOf(unmanaged)));
     }
     if (!localData.isEmpty()) {
         parts.append(QStringLiteral("%1 would lose data that is kept on the node only")

@@ -324,7 +324,7 @@ Error Drainer::lateError() const
                            "again");
     } else if (!m_status.heldUpBy.isEmpty()) {
         code = "drain-held-up";
-        cure = QStringLiteral("Settle what the pods wait for; then drain it again");
+        cure = QStringLiteral("Fix what is blocking the pods; then drain it again");
     }
     return makeError(ErrorKind::Timeout, QString::fromLatin1(code),
                      QStringLiteral("%1 is not empty after %2: %3")

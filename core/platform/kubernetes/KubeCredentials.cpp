@@ -175,7 +175,7 @@ Result<void> KubeCredentials::readToken()
                 return fail(kubeconfigError(
                     {user.tokenFile, 0, 0},
                     QStringLiteral("the token has a line break or another control character in it"),
-                    QStringLiteral("Let the file hold the token alone, on one line")));
+                    QStringLiteral("Put only the token in the file, on one line")));
             }
         } else if (!token) {
             Error error = bytes.error();

@@ -43,7 +43,7 @@ public:
         /// Called when a plug-in takes longer than `slowAfter`, with a text that names the plug-in
         /// and its timeout. Called with an empty text when the wait is over.
         std::function<void(const QString& what)> onSlow;
-        Millis slowAfter{2000}; ///< issue 11: after this long, say what we are waiting for
+        Millis slowAfter{2000}; ///< after this long, say what we are waiting for
     };
     explicit KubeCredentials(Options options, QObject* parent = nullptr);
     ~KubeCredentials() override;
@@ -58,7 +58,7 @@ public:
     /// plug-in at most once per kRefusalPause.
     [[nodiscard]] bool refuse(const KubeCredential& refused);
 
-    static constexpr Millis kTokenFileAge{60'000}; ///< as in client-go; issue 3: "re-read"
+    static constexpr Millis kTokenFileAge{60'000}; ///< as in client-go
     static constexpr Millis kExpiryMargin{30'000}; ///< renewed this long before it expires
     static constexpr Millis kRefusalPause{10'000};
 

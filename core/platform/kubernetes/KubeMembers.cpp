@@ -77,7 +77,7 @@ Error noEtcdAccess()
     return makeError(
         ErrorKind::Precondition, QStringLiteral("etcd-certificate-needed"),
         QStringLiteral(
-            "Without etcd's client certificate nobody can tell what a change of members costs"),
+            "Without etcd's client certificate, the impact of a membership change is unknown"),
         QStringLiteral("Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca"));
 }
 
@@ -103,8 +103,7 @@ EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
     } else if (well < majority) {
         out.refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("majority-lost"),
-            QStringLiteral("Without %1 only %2 of %3 members of etcd are well, and %4 are "
-                           "needed")
+            QStringLiteral("Without %1 only %2 of %3 etcd members are healthy, and %4 are needed")
                 .arg(node.value)
                 .arg(well)
                 .arg(staying)
@@ -140,8 +139,8 @@ EtcdPromotion decideEtcdPromotion(const std::vector<EtcdMember>& members,
     } else if (!out.votes && well < majority) {
         out.refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("majority-at-stake"),
-            QStringLiteral("Only %1 of %2 members of etcd are well. With %3 there are %4, and %5 "
-                           "are needed should it fail at once")
+            QStringLiteral("Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 "
+                           "are needed if it fails right away")
                 .arg(well)
                 .arg(voters)
                 .arg(node.value)

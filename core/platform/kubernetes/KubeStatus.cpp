@@ -64,7 +64,7 @@ bool isAboutRights(const QString& message)
 QString cureOf(const KubeStatus& status)
 {
     if (status.code == 403 && !isAboutRights(status.message)) {
-        return QStringLiteral("Settle what it names, then try again");
+        return QStringLiteral("Fix what it reports, then try again");
     }
     switch (status.code) {
     case 401: return QStringLiteral("Sign in again, or renew the credentials in the kubeconfig");

@@ -68,7 +68,7 @@ Error withFile(Error error, const EtcdFiles& files)
         }
         if (!liesIn(by.absolutePath(), file.path)) {
             return fail(ErrorKind::Precondition, QStringLiteral("file-elsewhere"),
-                        QStringLiteral("%1 wants to read a file of another folder: %2")
+                        QStringLiteral("%1 wants to read a file in another folder: %2")
                             .arg(file.kubeconfig, file.path),
                         QStringLiteral("If the kubeconfig is your own, name it in KUBECONFIG"));
         }
@@ -87,10 +87,11 @@ Error withFile(Error error, const EtcdFiles& files)
         return std::shared_ptr<Secret>();
     }
     if (files.certificate.isEmpty() || files.key.isEmpty() || files.authority.isEmpty()) {
-        return fail(ErrorKind::Validation, QStringLiteral("etcd-incomplete"),
-                    QStringLiteral("Etcd is asked with a certificate, its key and the authority of "
-                                   "etcd: all three are needed"),
-                    QStringLiteral("Name all three files, or none"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("etcd-incomplete"),
+            QStringLiteral(
+                "Querying etcd needs all three: a certificate, its key and etcd's authority"),
+            QStringLiteral("Name all three files, or none"));
     }
     const auto pems = readEtcdPems(files.certificate, files.key, files.authority);
     if (!pems) {
@@ -130,7 +131,7 @@ Question aboutFiles(const QStringList& files)
 {
     return {
         .title =
-            QStringLiteral("This kubeconfig reads files of this computer. Are they meant for it?"),
+            QStringLiteral("This kubeconfig reads files on this computer. Are they meant for it?"),
         .subject = files.join(QLatin1Char('\n')),
         .hint =
             QStringLiteral("What they hold may be sent to the server that the kubeconfig names."),
@@ -138,9 +139,8 @@ Question aboutFiles(const QStringList& files)
         .approval = {{QString::fromLatin1(kAcceptFile), files}},
         .refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("file-not-accepted"),
-            QStringLiteral(
-                "This kubeconfig reads files of this computer, and may send what they hold to its "
-                "server: %1")
+            QStringLiteral("This kubeconfig reads files on this computer and may send their "
+                           "contents to its server: %1")
                 .arg(files.join(QStringLiteral(", "))),
             QStringLiteral("If they are meant for it, repeat with --accept-file FILE for each"))};
 }
@@ -151,8 +151,8 @@ Question aboutPlugin(const KubeconfigRequest& request)
         .title = QStringLiteral("To sign in, this kubeconfig runs a program. Is it the right one?"),
         .subject = request.pluginCommand,
         .hint = QStringLiteral(
-            "It runs with your rights on this computer, now and each time that its credentials "
-            "have expired. Another program or other arguments are asked about again."),
+            "It runs with your permissions on this computer, now and whenever its credentials "
+            "expire. You will be asked again if the program or its arguments change."),
         .yes = QStringLiteral("Let it run"),
         .approval = {{QString::fromLatin1(kAllowPlugin),
                       {QString::fromLatin1(request.pluginKey.toHex())}}},
@@ -268,13 +268,11 @@ Result<KubeconfigRequest> readKubeconfig(const QStringList& files, const QString
 
 void describeAccess(Registration& out)
 {
-    out.texts = {
-        .source = "A kubeconfig opens a Kubernetes cluster, for reading first.",
-        .which = "Which context of the kubeconfig?",
-        .more = "Etcd (optional)",
-        .moreHint =
-            "With these each node's etcd is asked itself: who is a member, who only learns, who "
-            "leads. They go into this system's keychain."};
+    out.texts = {.source = "A kubeconfig opens a Kubernetes cluster, read-only at first.",
+                 .which = "Which context of the kubeconfig?",
+                 .more = "Etcd (optional)",
+                 .moreHint = "With these, each node's etcd is asked directly for its members, "
+                             "learners and leader. They are stored in this system's keychain."};
     out.options = {
         {.name = kFile,
          .value = "FILE",
@@ -287,10 +285,10 @@ void describeAccess(Registration& out)
         {.name = kAllowPlugin, .help = "let the kubeconfig run the program that it signs in with"},
         {.name = kAcceptFile,
          .value = "FILE",
-         .help = "let the kubeconfig read this file, which lies beside it (may be repeated)"},
+         .help = "let the kubeconfig read this file next to it (may be repeated)"},
         {.name = "--etcd-cert",
          .value = "FILE",
-         .help = "client certificate to ask etcd itself with; needs the next two",
+         .help = "client certificate to query etcd directly; needs the next two",
          .label = "Client certificate"},
         {.name = "--etcd-key",
          .value = "FILE",

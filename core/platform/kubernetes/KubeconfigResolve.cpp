@@ -137,7 +137,7 @@ private:
         if (named.host().isEmpty() != m_cluster.tlsServerName.isEmpty()) {
             return fail(kubeconfigError(
                 m_cluster.place,
-                QStringLiteral("cluster %1: its tls-server-name is no host").arg(m_cluster.name),
+                QStringLiteral("cluster %1: its tls-server-name is not a host").arg(m_cluster.name),
                 QStringLiteral("Write the name that the server's certificate has")));
         }
         if (m_cluster.proxy.isEmpty()) {

@@ -21,7 +21,7 @@ Error heldError(const Lease& lease, TimePoint now)
 {
     return makeError(
         ErrorKind::Conflict, QStringLiteral("lease-held"),
-        QStringLiteral("%1 coordinates this cluster since %2%3")
+        QStringLiteral("%1 has coordinated this cluster for %2%3")
             .arg(lease.owner, toDurationText(now - lease.acquiredAt),
                  lease.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(lease.note)),
         QStringLiteral("Ask the owner, or wait: unless it is renewed the lease ends in %1")

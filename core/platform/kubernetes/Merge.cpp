@@ -379,7 +379,7 @@ private:
             const bool ours = m_answers.etcdTrouble->kind == ErrorKind::Tls;
             out.conditions.push_back(Condition{
                 QStringLiteral("etcd-not-asked"), ours ? Severity::Warning : Severity::Info,
-                because(QStringLiteral("its etcd could not be asked itself"),
+                because(QStringLiteral("its etcd could not be asked directly"),
                         m_answers.etcdTrouble->message)});
         }
         if (!m_answers.etcd) {

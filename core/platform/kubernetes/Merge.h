@@ -61,9 +61,9 @@ NodeTimes timesOf(const QString& version);
 /// In the result, `self` is the server's own status and `cluster` its view of all nodes. Without
 /// quorum, the server's cached peer states are ignored: they may be hours old.
 Observation merge(const ServerAnswers& answers);
-/// `mergeWorker` returns the cluster's view of a worker, which has no API server to query. Errors:
-/// NotFound "unknown-node" if it is not listed, Timeout "no-node-list" if there is no list.
 Error noNodeList(const QString& server);
+/// Returns the cluster's view of a worker, which has no API server to query. Errors:
+/// NotFound "unknown-node" if it is not listed, Timeout "no-node-list" if there is no list.
 [[nodiscard]] Result<Observation> mergeWorker(const ServerAnswers& answers, const QString& worker);
 
 } // namespace quorate::platform::kubernetes

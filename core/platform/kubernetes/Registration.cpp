@@ -22,7 +22,7 @@ constexpr Millis kFetchMax{5000}; ///< connect timeout from docs/limits.md
 {
     if (!sealed) {
         return fail(ErrorKind::Unauthorized, QStringLiteral("kubeconfig-needed"),
-                    QStringLiteral("The access data of this cluster are not kept here"),
+                    QStringLiteral("This cluster's credentials are not stored here"),
                     QStringLiteral("Connect it once more with its kubeconfig file"));
     }
     return openSealed(*sealed);

@@ -43,7 +43,7 @@ Result<void> WatchLines::add(const QByteArray& part)
     m_part += part.mid(from);
     if (m_part.size() > kLineMax || m_bytes > kPendingMax) {
         return fail(ErrorKind::Protocol, QStringLiteral("answer-too-large"),
-                    QStringLiteral("The changes come in lines, or faster, than can be taken"));
+                    QStringLiteral("The changes are too long, or arrive too fast, to process"));
     }
     return {};
 }

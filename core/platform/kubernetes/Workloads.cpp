@@ -198,7 +198,7 @@ Rollout rolloutOf(const WorkloadObject& w)
     }
     if (w.kind == QLatin1String("deployment") && w.current > w.updated) {
         return running(w.updated, w.current,
-                       QStringLiteral("%1 old instances still end").arg(w.current - w.updated));
+                       QStringLiteral("%1 old instances terminating").arg(w.current - w.updated));
     }
     const int up = w.kind == QLatin1String("statefulset") ? w.ready : w.available;
     if (up < w.wanted) {

@@ -13,7 +13,7 @@ QString freshKey() { return QUuid::createUuid().toString(QUuid::WithoutBraces); 
 Error withOwner(Error error, const Lease& lease, TimePoint now)
 {
     error.message =
-        QStringLiteral("%1 coordinates this cluster since %2%3")
+        QStringLiteral("%1 has coordinated this cluster for %2%3")
             .arg(lease.owner, toDurationText(now - lease.acquiredAt),
                  lease.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(lease.note));
     error.cure = QStringLiteral("Ask the owner, or wait: unless it is renewed the lease ends in %1")

@@ -111,7 +111,7 @@ Async<OperationId> performOn(std::shared_ptr<Backups> backups, NodeClientPtr nod
     if (!wanted) {
         return ready<OperationId>(
             fail(ErrorKind::Validation, QStringLiteral("act-not-remote"),
-                 QStringLiteral("\"%1\" is not something that a node is told to do")
+                 QStringLiteral("\"%1\" is not something a node can be asked to do")
                      .arg(actTitle(act))));
     }
     if (auto folder = checkFolder(act); !folder) {

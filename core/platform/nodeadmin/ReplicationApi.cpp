@@ -131,7 +131,7 @@ Async<bool> ReplicationApi::carryOut(ReplicationStep step, ReplicationSettings s
                        }
                        if (isTest && peer.outcome != QLatin1String("passed")) {
                            return fail(ErrorKind::Conflict, peer.outcome, peer.text,
-                                       QStringLiteral("Mend that, then test again"));
+                                       QStringLiteral("Fix that, then test again"));
                        }
                        return true;
                    });

@@ -248,9 +248,6 @@ bool StepStart::mayLeave(QString* sentence)
         && std::ranges::find(m_state.postponed, leaving) == m_state.postponed.end()) {
         request.stillToLeave = stillToLeave(m_plan, m_state, leaving);
     }
-    if (m_state.nodeOut && (*m_state.nodeOut == leaving || !m_flow.guards().oneAtATime)) {
-        request.heldByUs.push_back(*m_state.nodeOut);
-    }
     request.explains = false;
     request.tells = sentence != nullptr;
     quorum::GateVerdict verdict = quorum::decideLeave(m_flow.reading(), request);

@@ -131,18 +131,23 @@ int measureStatus(const QString& folder)
                     QStringLiteral("no lab can run here (`./dev lab` says why)"));
     }
     const QString home = folder + QStringLiteral("/lab-home");
-    const ContestResult result =
-        compete({.ours = oursOf(lab.kubeconfig(), home + QStringLiteral("/quorate"),
-                                QStringLiteral("status")),
-                 .theirs = theirsOf(lab.kubeconfig()),
-                 .home = home,
-                 .rounds = 15,
-                 .ourCode = 1}); // at risk: a kubeconfig alone does not prove who votes
-    if (!result.failure.isEmpty()) {
-        return skip({kStatus}, kStatusTarget, result.failure) + 1;
+    // Our TLS follows the system's choice of key exchange, and kubectl does not.
+    for (const bool plain : {false, true}) {
+        const ContestResult result =
+            compete({.ours = oursOf(lab.kubeconfig(), home + QStringLiteral("/quorate"),
+                                    QStringLiteral("status")),
+                     .theirs = theirsOf(lab.kubeconfig()),
+                     .home = home,
+                     .rounds = 31,
+                     .ourCode = 1, // at risk: a kubeconfig alone does not prove who votes
+                     .plainOpenSsl = plain});
+        if (!result.failure.isEmpty()) {
+            return skip({kStatus}, kStatusTarget, result.failure) + 1;
+        }
+        result.print();
+        reportContest(plain ? QStringLiteral("The same with OpenSSL's built-in settings") : kStatus,
+                      result.ourWall, result.theirWall, kStatusMax, kStatusTarget);
     }
-    result.print();
-    reportContest(kStatus, result.ourWall, result.theirWall, kStatusMax, kStatusTarget);
     return 0;
 }
 

@@ -23,6 +23,9 @@ ChildEnd runOne(const Contest& contest, const QStringList& command, const char* 
     options.environment.insert(QStringLiteral("XDG_DATA_HOME"),
                                contest.home + QStringLiteral("/data"));
     options.environment.remove(QStringLiteral("DBUS_SESSION_BUS_ADDRESS"));
+    if (contest.plainOpenSsl) {
+        options.environment.insert(QStringLiteral("OPENSSL_CONF"), QStringLiteral("/dev/null"));
+    }
     options.output = outputOf(contest, who);
     return runCommand(command, kRunSeconds, options);
 }

@@ -187,7 +187,6 @@ QString runGate(const Directive& d)
     request.drainOnly = d.has(QStringLiteral("drain"));
     request.outageAccepted = d.has(QStringLiteral("outage"));
     request.stillToLeave = nodes(d.list(QStringLiteral("still")));
-    request.heldByUs = nodes(d.list(QStringLiteral("held")));
     const Policy policy{.reserve = d.number(QStringLiteral("reserve"))};
     const ClusterSnapshot snapshot = test::parseSnapshot(d.input);
     checkGateInvariants(snapshot, request, policy);

@@ -24,5 +24,23 @@ TEST(CtlOutput, whatDoesNotArriveIsNoSuccess)
     }
 }
 
+TEST(CtlOutput, aReportOnAFullDiskIsNoSuccess)
+{
+    const test::TempDir home;
+    const QString csv =
+        home.write(text("use.csv"),
+                   "product,user,start,end\ncad,ann,2026-01-05T08:00:00Z,2026-01-05T09:00:00Z\n");
+    const test::ProgramOutcome outcome =
+        test::runProgram(text("/bin/sh"),
+                         {text("-c"),
+                          text(R"("$0" --home "$1" meter import "$2" && )"
+                               R"("$0" --home "$1" meter report --pdf > /dev/full)"),
+                          Ctl::program(), home.path(), csv},
+                         Seconds(30));
+    EXPECT_EQ(outcome.exitCode, 1);
+    EXPECT_TRUE(outcome.errors.contains("written to standard output"))
+        << outcome.errors.toStdString();
+}
+
 } // namespace
 } // namespace quorate::ctltest

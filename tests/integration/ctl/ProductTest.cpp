@@ -154,7 +154,7 @@ TEST_F(CtlProduct, APropertyHoldsForAllNodesAndIsReadAfterTheRedeploy)
         run("service set", {test::text("session-server"), timeout, test::text("--yes")}).exitCode,
         0);
     const auto outdated = [this] {
-        return run("service list").output.contains("go on with old properties");
+        return run("service list").output.contains("keep the old properties");
     };
     EXPECT_TRUE(outdated());
     EXPECT_EQ(run("service redeploy", {test::text("session-server"), test::text("--yes")})

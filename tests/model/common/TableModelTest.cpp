@@ -238,9 +238,6 @@ TEST(TableProxy, EveryWordOfTheFilterMustOccur)
     model.setRows({{10, 9}, {2, 100}, {1, 20}});
     proxy.setFilterText(QStringLiteral("NODE-1 20"));
     EXPECT_EQ(test::dumpModel(proxy).join(QLatin1Char(';')), QStringLiteral("node-1 · 20"));
-    proxy.setFilterText({});
-    proxy.setAccept([](const QString& id) { return id == QStringLiteral("2"); });
-    EXPECT_EQ(test::dumpModel(proxy).join(QLatin1Char(';')), QStringLiteral("node-2 · 100"));
 }
 
 TEST(TableProxy, WhatHasChangedIsFilteredAnew)

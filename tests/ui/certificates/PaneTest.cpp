@@ -91,8 +91,9 @@ TEST_F(CertificatesPaneTest, TheBoardSaysWhatEndsFirst)
     ASSERT_EQ(table->proxy()->rowCount(), 10);
     EXPECT_EQ(table->proxy()->index(0, 0).data().toString(), text("ended"));
     EXPECT_EQ(table->proxy()->index(1, 0).data().toString(), text("6 d"));
-    EXPECT_TRUE(
-        find<NoticeBar>("boardNotice")->text().contains(text("1 ended, 2 ending within 30 days")));
+    EXPECT_TRUE(find<NoticeBar>("boardNotice")
+                    ->text()
+                    .contains(text("1 ended, 2 expiring within 30 days")));
     find<QAbstractButton>("onlyThisClusterCheck")->click();
     EXPECT_EQ(table->proxy()->rowCount(), 5);
 }

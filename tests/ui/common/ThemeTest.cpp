@@ -70,7 +70,7 @@ TEST(Theme, FollowsModeAndTextSizeAndSaysSo)
     int changes = 0;
     QObject::connect(&theme, &Theme::changed, &theme, [&changes] { ++changes; });
     theme.setMode(ThemeMode::Dark);
-    EXPECT_TRUE(theme.isDark());
+    EXPECT_LT(theme.tokens().panel.lightness(), theme.tokens().text.lightness());
     EXPECT_EQ(qApp->palette().color(QPalette::Base), tokensFor(ThemeMode::Dark).panel);
     theme.setMode(ThemeMode::Dark);
     EXPECT_EQ(changes, 1);

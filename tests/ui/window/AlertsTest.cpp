@@ -92,7 +92,7 @@ TEST_F(AlertsTest, WhatDidNotArriveIsSaidOnThePageAndLeadsToTheSettings)
     }
     command->setText(QStringLiteral("true"));
     EXPECT_TRUE(notice->text().isEmpty()) << "it was said of another command";
-    trial(QStringLiteral("The command ended well."));
+    trial(QStringLiteral("The command succeeded."));
     EXPECT_EQ(alerts->settings().command, QStringLiteral("/nowhere/pager")) << "not saved yet";
     dialog->findChild<QCheckBox*>(QStringLiteral("alertSoundCheck"))->setChecked(true);
     EXPECT_TRUE(press("alertSaveButton"));

@@ -9,6 +9,7 @@
 #include "ui/common/Notices.h"
 #include "ui/common/TableView.h"
 #include "ui/home/HomePage.h"
+#include "ui/home/NeedList.h"
 #include "ui/shell/ClusterList.h"
 #include "ui/shell/FileKind.h"
 #include "ui/shell/GuideWindow.h"
@@ -21,6 +22,7 @@
 #include <QListWidget>
 #include <QMimeData>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTest>
 #include <QTextBrowser>
 
@@ -333,6 +335,19 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
     EXPECT_TRUE(text->toPlainText().contains(QStringLiteral("etcd")));
     guide->search(QStringLiteral("xyzzy"));
     EXPECT_EQ(pages->count(), 0);
+}
+
+TEST_F(Home, KeepsTheFocusOnTheSameNeedAsTimePasses)
+{
+    NeedList list(theme);
+    const TimePoint start{};
+    const std::vector<service::Need> needs{{.id = QStringLiteral("a"), .since = start},
+                                           {.id = QStringLiteral("b"), .since = start}};
+    list.setNeeds(needs, start);
+    list.findChild<QPushButton*>(QStringLiteral("need-b"))->setFocus();
+    list.setNeeds(needs, start + std::chrono::minutes(5));
+    ASSERT_NE(list.focusWidget(), nullptr);
+    EXPECT_EQ(list.focusWidget()->objectName(), QStringLiteral("need-b"));
 }
 
 } // namespace

@@ -274,7 +274,7 @@ TEST_F(Kubernetes, APodThatNeedsAConsentIsNamed)
     openShop();
     clusters->at(0).performError =
         makeError(ErrorKind::Conflict, QStringLiteral("consent-needed"),
-                  QStringLiteral("cp-2 cannot be drained without your consent: nobody starts "
+                  QStringLiteral("cp-2 cannot be drained without your consent: nothing recreates "
                                  "shop/once again elsewhere"));
     dialogs.confirmAnswers = {true};
     action("drainAction")->trigger();

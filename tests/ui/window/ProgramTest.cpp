@@ -82,7 +82,7 @@ TEST_F(ProgramTest, ARunThatWaitsKeepsTheProgramAndSaysSo)
     view.phase = run::RunPhase::Paused;
     runs.update(view);
     EXPECT_EQ(finished->count(), 0);
-    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run waits for you"));
+    EXPECT_EQ(background->toolTip(), QStringLiteral("Quorate: a run is waiting for you"));
 }
 
 /// On Kubernetes, where a drain can be stopped.

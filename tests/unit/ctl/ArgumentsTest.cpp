@@ -27,7 +27,7 @@ TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
         << "it is not there";
     folder.write(text("s"), "a.example.org:443\n");
     EXPECT_TRUE(refusalOf(board + QStringList{text("--list"), folder.path(text("./s"))})
-                    .endsWith(text("would be written over by what is made from it")));
+                    .endsWith(text("would be overwritten by its own output")));
 }
 
 TEST(CommandLine, ADashIsStandardOutput)

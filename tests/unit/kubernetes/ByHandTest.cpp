@@ -92,7 +92,7 @@ TEST_F(ByHand, AnotherBootIdAndReadyIsARestart)
     EXPECT_TRUE(says("Reboot node-2 now")) << watch->text().toStdString();
     powerOff();
     pass(Seconds(5));
-    EXPECT_TRUE(says("not missed yet")) << watch->text().toStdString();
+    EXPECT_TRUE(says("not overdue yet")) << watch->text().toStdString();
     pass(Seconds(25));
     EXPECT_TRUE(says("node-2 is gone")) << watch->text().toStdString();
     EXPECT_GT(watch->progress(), 0);

@@ -102,7 +102,7 @@ const Mistake kClusterMistakes[] = {
      "/k/f:7:31: clusters[0].cluster.insecure-skip-tls-verify: must be true or false, without "
      "quotation marks"},
     {"name_is_no_host", cluster(kAnyServer + "\n    tls-server-name: \"a\\nX: y\""),
-     "/k/f:4:3: cluster c: its tls-server-name is no host"},
+     "/k/f:4:3: cluster c: its tls-server-name is not a host"},
     {"proxy_over_tls", cluster(kAnyServer + "\n    proxy-url: https://user:pw@p:3128"),
      "/k/f:7:16: cluster c: A proxy reached by https is not supported"},
     {"proxy_is_no_address", cluster(kAnyServer + "\n    proxy-url: 'p:3128'"),

@@ -107,6 +107,7 @@ TEST(KubeWorkload, AnswersToAnEviction)
         said(429,
              R"({"kind":"Status","reason":"TooManyRequests","details":{"retryAfterSeconds":1}})"),
         EvictionOutcome::Later);
+    EXPECT_EQ(said(502, "Bad Gateway"), EvictionOutcome::Later);
     EXPECT_EQ(said(503, "{}"), EvictionOutcome::Later);
     EXPECT_EQ(said(403, "{}"), EvictionOutcome::Refused);
     EXPECT_EQ(said(403, R"({"kind":"Status","reason":"Forbidden",
@@ -159,7 +160,7 @@ TEST(KubeWorkload, ARolloutIsFollowedToItsEnd)
         deployment(
             R"({"observedGeneration":2,"replicas":4,"updatedReplicas":3,"availableReplicas":3})")
             .text,
-        text("1 old instances still end"));
+        text("1 old instances terminating"));
     EXPECT_EQ(
         deployment(
             R"({"observedGeneration":2,"replicas":3,"updatedReplicas":3,"availableReplicas":2})")

@@ -69,7 +69,7 @@ TEST(LicenceLogs, GiveSessionsAndDenials)
     const Sessions& denied = reading->denials.begin()->second;
     EXPECT_TRUE(reading->names.text(field::Reason, denied.name(field::Reason, 0))
                     .startsWith(text("Licensed number of users already reached")));
-    EXPECT_TRUE(reading->notes.first().contains(text("1 licences were given back")));
+    EXPECT_TRUE(reading->notes.first().contains(text("1 licences were returned")));
 }
 
 TEST(LicenceLogs, EndWhereTheServerStartsAnewAndNeedADate)

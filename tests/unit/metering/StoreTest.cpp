@@ -276,11 +276,10 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
     const auto usage = store->load(UsageStore::Kind::Sessions).value();
     const auto cover = report::summary({usage}, metering::Usage(), 1).value();
     EXPECT_EQ(cover.lines.join(QLatin1Char('\n')),
-              text("2024-03-01 to 2024-03-01, UTC; 2 sessions\n"
-                   "Peak 1 of 2 licences, on 2024-03-01 09:00\n"
-                   "There are data of 0 whole weeks; a forecast needs eight\n"
-                   "1 sessions have no end; they count as in use up to the end of the data\n"
-                   "With 1 licences: 0 denials on 0 days"));
+              text("2024-03-01 to 2024-03-01, UTC; 2 sessions\nPeak 1 of 2 licences, on 2024-03-01 "
+                   "09:00\nThe data covers 0 full weeks; a forecast needs eight\n1 sessions have "
+                   "no end; they count as in use up to the end of the data\nWith 1 licences: 0 "
+                   "denials on 0 days"));
     const auto sheet = report::peaksSheet({usage}, metering::Period::Hour).value();
     const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone());
     EXPECT_TRUE(pdf.startsWith("%PDF-1.4") && pdf.endsWith("%%EOF\n"));

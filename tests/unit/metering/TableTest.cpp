@@ -105,7 +105,7 @@ TEST(Tables, TellOfEachRowThatCannotBeRead)
     std::vector<qint64> lines;
     std::ranges::transform(reading->troubles, std::back_inserter(lines), &Trouble::line);
     EXPECT_EQ(lines, (std::vector<qint64>{2, 3, 4, 5, 6}));
-    EXPECT_EQ(reading->troubles[1].text, text("\"soon\" is no time that can be read"));
+    EXPECT_EQ(reading->troubles[1].text, text("\"soon\" is not a readable time"));
     EXPECT_EQ(reading->troubles[4].text, text("A quote is never closed"));
 }
 

@@ -104,7 +104,8 @@ TEST_F(Judging, DuplicateOlderForeignExpiredAndTwiceAreToldApart)
     };
     EXPECT_TRUE(textOf({text("host 14.1.0")}).contains(text("has it already")));
     EXPECT_TRUE(textOf({text("host 14.0.0")}).contains(text("older than 14.1.0")));
-    EXPECT_TRUE(textOf({text("host 14.2.0")}, SystemKind::Cm).contains(text("another system")));
+    EXPECT_TRUE(
+        textOf({text("host 14.2.0")}, SystemKind::Cm).contains(text("a system other than")));
     EXPECT_TRUE(textOf({text("host 14.2.0"), text("host 14.2.0")}).contains(text("chosen twice")));
     now = fromIso(text("2028-01-01T00:00:00.000Z")).value();
     EXPECT_TRUE(textOf({text("host 14.2.0")}).contains(text("has expired on 2027-03-31")));

@@ -113,5 +113,14 @@ TEST_F(Nodes, AProductHasOneRowHoweverItsTitleIsSpelt)
     EXPECT_EQ(productMatrix(snapshot, products, {}).rows.size(), rows);
 }
 
+TEST_F(Nodes, InAnEvenSplitTheOlderVersionIsTheOddOne)
+{
+    snapshot.nodes.pop_back();
+    products = {node("node-1", {"host 14.9.0"}), node("node-2", {"host 14.10.0"})};
+    const Matrix matrix = productMatrix(snapshot, products, {});
+    EXPECT_TRUE(matrix.rows.at(0).cells[0].differs);
+    EXPECT_FALSE(matrix.rows.at(0).cells[1].differs);
+}
+
 } // namespace
 } // namespace quorate::product

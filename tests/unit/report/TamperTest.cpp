@@ -137,7 +137,7 @@ TEST(Tamper, ChangedFileIsNamed)
 TEST(Tamper, ManifestAndSignatureBelongTogether)
 {
     const QString expected = QStringLiteral(
-        "signature: The signature does not fit the manifest: one of them was changed");
+        "signature: The signature does not match the manifest: one of them was changed");
     EXPECT_TRUE(failuresOf(judgedAfter([](Entries& entries) {
                     contentOf(entries, detail::kManifestName).replace("ops1@desk", "ops2@desk");
                 })).contains(expected));
@@ -287,7 +287,7 @@ TEST(Tamper, ExtraFileIsNamed)
     }));
     ASSERT_EQ(failures.size(), 1);
     EXPECT_EQ(failures.first(),
-              QStringLiteral("files: Files that the manifest does not know: notes.txt"));
+              QStringLiteral("files: Files not listed in the manifest: notes.txt"));
 }
 
 TEST(Tamper, EachMissingFileIsNamed)
@@ -323,7 +323,7 @@ TEST(Tamper, ChangedPageIsRefusedThoughSignedAgain)
         signAgain(entries);
     }));
     EXPECT_EQ(failures, QStringList(QStringLiteral(
-                            "page: report.html is not what the journal gives: it was changed")));
+                            "page: report.html does not match the journal: it was changed")));
 }
 
 /// What the archive says of the program that made it is the forger's to choose.

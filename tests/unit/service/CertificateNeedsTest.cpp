@@ -35,14 +35,15 @@ TEST(CertificateNeeds, AreToldOfOneClusterAndOnlyWhenTheEndIsNear)
     QStringList titles;
     for (const Need& need : needs) {
         titles.append(need.title);
-        EXPECT_EQ(need.severity, need.title == text("A certificate has ended") ? Severity::Error
-                                                                               : Severity::Warning);
+        EXPECT_EQ(need.severity, need.title == text("A certificate has expired")
+                                     ? Severity::Error
+                                     : Severity::Warning);
         EXPECT_EQ(need.target, text("certificates")) << "where the window leads to";
     }
-    EXPECT_EQ(
-        titles,
-        QStringList({text("A certificate has ended"), text("A certificate ends today"),
-                     text("A certificate ends tomorrow"), text("A certificate ends in 20 days")}));
+    EXPECT_EQ(titles,
+              QStringList({text("A certificate has expired"), text("A certificate expires today"),
+                           text("A certificate expires tomorrow"),
+                           text("A certificate expires in 20 days")}));
 }
 
 TEST(CertificateNeeds, IsOneForAllEndpointsAndAnotherAtEachReminder)
