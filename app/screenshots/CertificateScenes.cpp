@@ -55,12 +55,12 @@ Scene exchangeScene(const char* name, int how)
                     const auto made =
                         certificate::makeRequest({.commonName = QStringLiteral("any")});
                     controller.addText(certificate::openKeyPem(made->key).reveal());
-                    QCoreApplication::processEvents(); // tidy: the rehearsal arrives
+                    QCoreApplication::processEvents(); // the rehearsal arrives
                 }
                 if (how >= 3) {
                     controller.apply();
                 }
-                QCoreApplication::processEvents(); // tidy: the last answers arrive
+                QCoreApplication::processEvents(); // the last answers arrive
                 return stage->window.get();
             }};
 }
@@ -72,7 +72,7 @@ Scene trustScene(const char* name, const std::function<service::TrustMembers()>&
                 ui::CertificatesPane* pane = openCertificates(stage, theme);
                 stage->certificates.servers = servers();
                 pane->trust().look();
-                QCoreApplication::processEvents(); // tidy: the answer arrives
+                QCoreApplication::processEvents(); // the answer arrives
                 return stage->window.get();
             }};
 }

@@ -37,7 +37,7 @@ Scene usageScene(const char* name, const UsageWish& wish, int days, const char* 
                 made.until = stage->clock.now();
                 pane->controller().setData(fixtures::usageData(made));
                 while (!pane->controller().isWhole()) {
-                    QCoreApplication::processEvents( // tidy: scenes have no event loop of their own
+                    QCoreApplication::processEvents( // scenes have no event loop of their own
                         QEventLoop::WaitForMoreEvents);
                 }
                 return stage->window.get();
@@ -53,7 +53,7 @@ Scene tabScene(const char* name, int tab, bool isDialog)
                 window->findChild<QTabBar*>(QStringLiteral("usageTabs"))->setCurrentIndex(tab);
                 const auto waitFor = [](const std::function<bool()>& isThere) {
                     while (!isThere()) {
-                        QCoreApplication::processEvents( // tidy: an answer arrives
+                        QCoreApplication::processEvents( // an answer arrives
                             QEventLoop::WaitForMoreEvents);
                     }
                 };
@@ -101,7 +101,7 @@ Scene importScene(const char* name, bool isChosen)
                 dialog->setAttribute(Qt::WA_DontShowOnScreen);
                 dialog->show();
                 while (!dialog->controller().preview()) {
-                    QCoreApplication::processEvents( // tidy: scenes have no event loop of their own
+                    QCoreApplication::processEvents( // scenes have no event loop of their own
                         QEventLoop::WaitForMoreEvents);
                 }
                 return dialog;

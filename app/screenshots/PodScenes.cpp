@@ -34,7 +34,7 @@ void openPods(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool readOnly = f
 void showServices(Stage& stage)
 {
     stage.window->showPane(QStringLiteral("productsPane"));
-    QCoreApplication::processEvents(); // tidy: the inventory arrives
+    QCoreApplication::processEvents(); // the inventory arrives
     stage.window->findChild<ui::TableView*>(QStringLiteral("workloadTable"))
         ->selectId(QStringLiteral("deployment shop/worker"));
 }
@@ -201,10 +201,10 @@ QWidget* maintenance(std::unique_ptr<Stage>& stage, ui::Theme& theme, Page page)
     stage->window->upgradePane().startWizard();
     auto& controller = stage->window->upgradePane().wizard()->controller();
     for (int guard = 0; controller.page() < page && guard < 200; ++guard) {
-        QCoreApplication::processEvents(); // tidy: scenes have no event loop of their own
+        QCoreApplication::processEvents(); // scenes have no event loop of their own
         controller.goOn();
     }
-    QCoreApplication::processEvents(); // tidy: the last answers arrive
+    QCoreApplication::processEvents(); // the last answers arrive
     return stage->window.get();
 }
 

@@ -38,8 +38,8 @@ void showPage(Stage& stage, const char* page)
         }
     }
     stage.clusters.at(0).setStatus(*stage.clusters.at(0).status());
-    QCoreApplication::processEvents(); // tidy: the nodes' data arrives
-    QCoreApplication::processEvents(); // tidy: the columns are resized
+    QCoreApplication::processEvents(); // the nodes' data arrives
+    QCoreApplication::processEvents(); // the columns are resized
 }
 
 /// Three gateways. The last is out of date: it has an older product alongside the newer one and
@@ -185,7 +185,7 @@ QWidget* serviceLog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
                                      stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->open();
-    QCoreApplication::processEvents(); // tidy: the lines arrive
+    QCoreApplication::processEvents(); // the lines arrive
     return dialog;
 }
 
@@ -209,10 +209,10 @@ QWidget* webServer(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         new ui::WebServerDialog(stage->context, stage->clusters.at(0), stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->open();
-    QCoreApplication::processEvents(); // tidy: the current address arrives
+    QCoreApplication::processEvents(); // the current address arrives
     dialog->findChild<QLineEdit*>(QStringLiteral("frontAddressEdit"))->clear();
     dialog->findChild<QPushButton*>(QStringLiteral("checkFrontButton"))->click();
-    QCoreApplication::processEvents(); // tidy: the preview arrives
+    QCoreApplication::processEvents(); // the preview arrives
     return dialog;
 }
 
@@ -239,9 +239,9 @@ QWidget* properties(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         {QStringLiteral("service"), {}, QStringLiteral("session-server")}, stage->window.get());
     dialog->setAttribute(Qt::WA_DontShowOnScreen);
     dialog->open();
-    QCoreApplication::processEvents(); // tidy: the properties arrive
+    QCoreApplication::processEvents(); // the properties arrive
     dialog->editor().edit(QStringLiteral("session.timeout.minutes"), QStringLiteral("45"));
-    QCoreApplication::processEvents(); // tidy: the properties are shown
+    QCoreApplication::processEvents(); // the properties are shown
     return dialog;
 }
 

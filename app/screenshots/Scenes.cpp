@@ -134,7 +134,7 @@ void walkTo(Stage& stage, Page page)
     controller.choosePackage(samplePackage().path);
     QCoreApplication::sendPostedEvents();
     for (int guard = 0; controller.page() < page && guard < 200; ++guard) {
-        QCoreApplication::processEvents(); // tidy: scenes have no event loop of their own
+        QCoreApplication::processEvents(); // scenes have no event loop of their own
         for (const auto& warning : controller.warnings()) {
             controller.accept(warning.id, true);
         }
@@ -146,7 +146,7 @@ void walkTo(Stage& stage, Page page)
         }
         controller.goOn();
     }
-    QCoreApplication::processEvents(); // tidy: the last answers arrive
+    QCoreApplication::processEvents(); // the last answers arrive
 }
 
 std::vector<platform::StagingProgress> stagingScript()
@@ -266,7 +266,7 @@ QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool tru
         outcome.hostPorts = {QStringLiteral("gateway.example.com:9443")};
         stage->clusters.nextOutcome = outcome;
         dialog->controller().useAddress(QStringLiteral("gateway.example.com"));
-        QCoreApplication::processEvents(); // tidy: the answer arrives
+        QCoreApplication::processEvents(); // the answer arrives
     }
     return dialog;
 }
@@ -349,7 +349,7 @@ std::vector<Scene> catalogue()
              stage->runs.add(std::move(waiting));
              showDates(*stage);
              stage->window->showHome();
-             QCoreApplication::processEvents(); // tidy: the answer arrives
+             QCoreApplication::processEvents(); // the answer arrives
              return stage->window.get();
          }});
     scenes.push_back({QStringLiteral("welcome"),
@@ -367,7 +367,7 @@ std::vector<Scene> catalogue()
         {QStringLiteral("about"), [](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
              stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
              stage->window->findChild<QAction*>(QStringLiteral("aboutAction"))->trigger();
-             QCoreApplication::processEvents(); // tidy: the answer arrives
+             QCoreApplication::processEvents(); // the answer arrives
              return stage->window->findChild<QDialog*>();
          }});
     scenes.push_back({QStringLiteral("refusal"),

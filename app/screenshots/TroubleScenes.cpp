@@ -97,7 +97,7 @@ QWidget* changedCertificate(std::unique_ptr<Stage>& stage, ui::Theme& theme)
         outcome.hostPorts.front());
     stage->clusters.nextOutcome = outcome;
     dialog->setKnown(stage->clusters.at(0).clusterFile(), QStringLiteral("ops1"));
-    QCoreApplication::processEvents(); // tidy: the answer arrives
+    QCoreApplication::processEvents(); // the answer arrives
     return dialog;
 }
 

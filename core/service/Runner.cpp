@@ -32,7 +32,7 @@ Error notOffered(run::RunCommand command)
         QStringLiteral("Look at the run again: what is possible depends on where it stands"));
 }
 
-constexpr Millis platform::kLeaseLifeMin = Seconds(1);
+constexpr Millis kLeaseLifeMin = Seconds(1);
 
 } // namespace
 
@@ -468,8 +468,8 @@ void Runner::feedLease(bool renewal, TimePoint askedAt, Result<platform::Lease> 
         // The cluster's clock may differ from ours, so count the lease lifetime from our request,
         // which precedes the grant.
         if (!renewal) {
-            m_leaseLife = std::clamp(Millis(answer->expiresAt - answer->acquiredAt),
-                                     platform::kLeaseLifeMin, platform::kLeaseLife);
+            m_leaseLife = std::clamp(Millis(answer->expiresAt - answer->acquiredAt), kLeaseLifeMin,
+                                     platform::kLeaseLife);
         }
         until = askedAt + m_leaseLife;
     } else {

@@ -11,8 +11,8 @@
 namespace quorate::ui {
 namespace {
 
-/// Enough to cover every single fault on three nodes. A build with all checks enabled simulates
-/// about fifty times slower.
+/// Takes under two seconds for seven nodes (docs/benchmarks.md). A build with sanitizers is far
+/// slower.
 #ifdef NDEBUG
 constexpr int kSimulatedRuns = 2000;
 #else

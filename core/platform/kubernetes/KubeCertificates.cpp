@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/KubeCertificates.h"
 
+#include "core/platform/kubernetes/Discover.h"
 #include "core/platform/kubernetes/TlsSecret.h"
 
 #include <QPointer>
