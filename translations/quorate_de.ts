@@ -2489,10 +2489,6 @@ SHA-256 %4</translation>
             <translation>%1 h %2 min</translation>
         </message>
         <message>
-            <source>never</source>
-            <translation>nie</translation>
-        </message>
-        <message>
             <source> UTC</source>
             <translation> UTC</translation>
         </message>
@@ -2589,22 +2585,6 @@ SHA-256 %4</translation>
             <translation>schließen</translation>
         </message>
         <message>
-            <source>planned</source>
-            <translation>geplant</translation>
-        </message>
-        <message>
-            <source>waits for you</source>
-            <translation>wartet auf Sie</translation>
-        </message>
-        <message>
-            <source>done</source>
-            <translation>erledigt</translation>
-        </message>
-        <message>
-            <source>skipped</source>
-            <translation>übersprungen</translation>
-        </message>
-        <message>
             <source>Course of the run</source>
             <translation>Verlauf des Laufs</translation>
         </message>
@@ -2627,6 +2607,22 @@ SHA-256 %4</translation>
         <message>
             <source>%1 to %2</source>
             <translation>%1 bis %2</translation>
+        </message>
+        <message>
+            <source>planned</source>
+            <translation>geplant</translation>
+        </message>
+        <message>
+            <source>waits for you</source>
+            <translation>wartet auf Sie</translation>
+        </message>
+        <message>
+            <source>done</source>
+            <translation>erledigt</translation>
+        </message>
+        <message>
+            <source>skipped</source>
+            <translation>übersprungen</translation>
         </message>
         <message>
             <source>voters ready</source>
@@ -2877,6 +2873,10 @@ SHA-256 %4</translation>
         <message>
             <source>No backup of this cluster is known here</source>
             <translation>Von diesem Cluster ist hier keine Sicherung bekannt</translation>
+        </message>
+        <message>
+            <source>never</source>
+            <translation>nie</translation>
         </message>
         <message>
             <source>single node, ready</source>
@@ -6914,10 +6914,6 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie die Adresse und den Port</translation>
         </message>
         <message>
-            <source>ddd, dd MMM yyyy HH:mm:ss 'GMT'</source>
-            <translation>ddd, dd MMM yyyy HH:mm:ss 'GMT'</translation>
-        </message>
-        <message>
             <source>This computer was asleep, or this program stalled, before the answer came</source>
             <translation>Dieser Rechner schlief, oder dieses Programm stand still, bevor die Antwort kam</translation>
         </message>
@@ -7956,6 +7952,30 @@ Ausgeliefert von %2</translation>
             <translation>%1 existiert nicht und wurde ausgelassen</translation>
         </message>
         <message>
+            <source>it names no current context</source>
+            <translation>sie nennt keinen aktuellen Kontext</translation>
+        </message>
+        <message>
+            <source>Choose one of its contexts: %1</source>
+            <translation>Wählen Sie einen ihrer Kontexte: %1</translation>
+        </message>
+        <message>
+            <source>there is no context &quot;%1&quot;</source>
+            <translation>den Kontext „%1“ gibt es nicht</translation>
+        </message>
+        <message>
+            <source>context %1: there is no cluster &quot;%2&quot;</source>
+            <translation>Kontext %1: Den Cluster „%2“ gibt es nicht</translation>
+        </message>
+        <message>
+            <source>Name one of: %1</source>
+            <translation>Nennen Sie einen von: %1</translation>
+        </message>
+        <message>
+            <source>context %1: there is no user &quot;%2&quot;</source>
+            <translation>Kontext %1: Den Benutzer „%2“ gibt es nicht</translation>
+        </message>
+        <message>
             <source>The private key %1 does not belong to the certificate %2</source>
             <translation>Der private Schlüssel %1 gehört nicht zum Zertifikat %2</translation>
         </message>
@@ -8302,30 +8322,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Add the field as</source>
             <translation>Fügen Sie das Feld as hinzu</translation>
-        </message>
-        <message>
-            <source>it names no current context</source>
-            <translation>sie nennt keinen aktuellen Kontext</translation>
-        </message>
-        <message>
-            <source>Choose one of its contexts: %1</source>
-            <translation>Wählen Sie einen ihrer Kontexte: %1</translation>
-        </message>
-        <message>
-            <source>there is no context &quot;%1&quot;</source>
-            <translation>den Kontext „%1“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>context %1: there is no cluster &quot;%2&quot;</source>
-            <translation>Kontext %1: Den Cluster „%2“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>Name one of: %1</source>
-            <translation>Nennen Sie einen von: %1</translation>
-        </message>
-        <message>
-            <source>context %1: there is no user &quot;%2&quot;</source>
-            <translation>Kontext %1: Den Benutzer „%2“ gibt es nicht</translation>
         </message>
         <message>
             <source>Kubernetes takes no packages</source>
@@ -11287,182 +11283,6 @@ Ausgeliefert von %2</translation>
             <translation>dem ersten Schritt</translation>
         </message>
         <message>
-            <source>&quot;%1&quot; left out on %2</source>
-            <translation>„%1“ auf %2 ausgelassen</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; left out</source>
-            <translation>„%1“ ausgelassen</translation>
-        </message>
-        <message>
-            <source>%1 not upgraded</source>
-            <translation>%1 nicht aktualisiert</translation>
-        </message>
-        <message>
-            <source>%1, run %2</source>
-            <translation>%1, Lauf %2</translation>
-        </message>
-        <message>
-            <source>confirmed by %1</source>
-            <translation>bestätigt von %1</translation>
-        </message>
-        <message>
-            <source>%1 says that it is not done</source>
-            <translation>%1 sagt, dass es nicht erledigt ist</translation>
-        </message>
-        <message>
-            <source>given up: the run was ended by a person</source>
-            <translation>aufgegeben: Der Lauf wurde von einer Person beendet</translation>
-        </message>
-        <message>
-            <source>failed; the run was cancelled</source>
-            <translation>fehlgeschlagen; der Lauf wurde abgebrochen</translation>
-        </message>
-        <message>
-            <source>the run was cancelled</source>
-            <translation>der Lauf wurde abgebrochen</translation>
-        </message>
-        <message>
-            <source>warnings accepted by %1</source>
-            <translation>Warnungen angenommen von %1</translation>
-        </message>
-        <message>
-            <source>skipped by %1</source>
-            <translation>übersprungen von %1</translation>
-        </message>
-        <message>
-            <source>found done when asked</source>
-            <translation>auf Nachfrage als erledigt vorgefunden</translation>
-        </message>
-        <message>
-            <source>it is still at work</source>
-            <translation>er arbeitet noch daran</translation>
-        </message>
-        <message>
-            <source>The node began it, and says that it failed</source>
-            <translation>Der Knoten hat damit begonnen und sagt, dass es fehlgeschlagen ist</translation>
-        </message>
-        <message>
-            <source>the cluster cannot tell yet whether it was done</source>
-            <translation>der Cluster kann noch nicht sagen, ob es erledigt wurde</translation>
-        </message>
-        <message>
-            <source>It was sent %1 times, and the node never started it</source>
-            <translation>Es wurde %1-mal gesendet, und der Knoten hat nie damit begonnen</translation>
-        </message>
-        <message>
-            <source>not started; the run was cancelled</source>
-            <translation>nicht begonnen; der Lauf wurde abgebrochen</translation>
-        </message>
-        <message>
-            <source>Nobody carries out this run now</source>
-            <translation>Niemand führt diesen Lauf jetzt aus</translation>
-        </message>
-        <message>
-            <source>. Then resume.</source>
-            <translation>. Setzen Sie dann fort.</translation>
-        </message>
-        <message>
-            <source>Paused before &quot;%1&quot;</source>
-            <translation>Angehalten vor „%1“</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; is still to be undone</source>
-            <translation>„%1“ ist noch zurückzunehmen</translation>
-        </message>
-        <message>
-            <source>nothing to undo</source>
-            <translation>nichts zurückzunehmen</translation>
-        </message>
-        <message>
-            <source>%1 has not answered</source>
-            <translation>%1 hat nicht geantwortet</translation>
-        </message>
-        <message>
-            <source>no updates are offered</source>
-            <translation>keine Aktualisierungen werden angeboten</translation>
-        </message>
-        <message>
-            <source>nobody has looked for updates</source>
-            <translation>niemand hat nach Aktualisierungen gesucht</translation>
-        </message>
-        <message>
-            <source>no restart is needed</source>
-            <translation>kein Neustart ist nötig</translation>
-        </message>
-        <message>
-            <source>it is on %1 already</source>
-            <translation>er hat schon %1</translation>
-        </message>
-        <message>
-            <source>it has not restarted</source>
-            <translation>er hat nicht neu gestartet</translation>
-        </message>
-        <message>
-            <source>not every node was asked yet</source>
-            <translation>noch nicht jeder Knoten wurde gefragt</translation>
-        </message>
-        <message>
-            <source>all checks passed</source>
-            <translation>alle Prüfungen bestanden</translation>
-        </message>
-        <message>
-            <source>passed; accepted: %1</source>
-            <translation>bestanden; angenommen: %1</translation>
-        </message>
-        <message>
-            <source>it runs %1, and not %2 any more</source>
-            <translation>er hat %1 und nicht mehr %2</translation>
-        </message>
-        <message>
-            <source>%1 is still out</source>
-            <translation>%1 fehlt noch</translation>
-        </message>
-        <message>
-            <source>%1 does not have the package %2</source>
-            <translation>%1 hat das Paket %2 nicht</translation>
-        </message>
-        <message>
-            <source>%1 has not verified the package: %2</source>
-            <translation>%1 hat das Paket nicht geprüft: %2</translation>
-        </message>
-        <message>
-            <source>The package on %1 is not the planned one: its SHA-256 is %2, planned is %3</source>
-            <translation>Das Paket auf %1 ist nicht das geplante: Sein SHA-256 ist %2, geplant ist %3</translation>
-        </message>
-        <message>
-            <source>The plan does not say what this step does</source>
-            <translation>Der Plan sagt nicht, was dieser Schritt tut</translation>
-        </message>
-        <message>
-            <source>postponed: %1 leads now, so the others go first</source>
-            <translation>verschoben: %1 führt jetzt, deshalb gehen die anderen zuerst</translation>
-        </message>
-        <message>
-            <source>an answer of %1</source>
-            <translation>eine Antwort von %1</translation>
-        </message>
-        <message>
-            <source>ready on %1</source>
-            <translation>bereit mit %1</translation>
-        </message>
-        <message>
-            <source>an answer of every node</source>
-            <translation>eine Antwort jedes Knotens</translation>
-        </message>
-        <message>
-            <source>%1 of %2 voters</source>
-            <translation>%1 von %2 Stimmberechtigten</translation>
-        </message>
-        <message>
-            <source>%1 is on %2, expected %3</source>
-            <translation>%1 hat %2, erwartet ist %3</translation>
-        </message>
-        <message>
-            <source>%1 still runs on %2</source>
-            <translation>%1 hat noch %2</translation>
-        </message>
-        <message>
             <source>a known word</source>
             <translation>ein bekanntes Wort</translation>
         </message>
@@ -11501,6 +11321,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>was changed</source>
             <translation>wurde geändert</translation>
+        </message>
+        <message>
+            <source>%1, run %2</source>
+            <translation>%1, Lauf %2</translation>
         </message>
         <message>
             <source>%1 stays on its present version; versions are mixed until it is upgraded</source>
@@ -11769,6 +11593,178 @@ Ausgeliefert von %2</translation>
         <message>
             <source>This keeps the run from being cancelled cleanly. Solve it and resume, or end the run now and leave the node as it is.</source>
             <translation>Deshalb lässt sich der Lauf nicht sauber abbrechen. Beheben Sie das und setzen Sie fort, oder beenden Sie den Lauf jetzt und lassen Sie den Knoten, wie er ist.</translation>
+        </message>
+        <message>
+            <source>confirmed by %1</source>
+            <translation>bestätigt von %1</translation>
+        </message>
+        <message>
+            <source>%1 says that it is not done</source>
+            <translation>%1 sagt, dass es nicht erledigt ist</translation>
+        </message>
+        <message>
+            <source>given up: the run was ended by a person</source>
+            <translation>aufgegeben: Der Lauf wurde von einer Person beendet</translation>
+        </message>
+        <message>
+            <source>failed; the run was cancelled</source>
+            <translation>fehlgeschlagen; der Lauf wurde abgebrochen</translation>
+        </message>
+        <message>
+            <source>the run was cancelled</source>
+            <translation>der Lauf wurde abgebrochen</translation>
+        </message>
+        <message>
+            <source>warnings accepted by %1</source>
+            <translation>Warnungen angenommen von %1</translation>
+        </message>
+        <message>
+            <source>skipped by %1</source>
+            <translation>übersprungen von %1</translation>
+        </message>
+        <message>
+            <source>found done when asked</source>
+            <translation>auf Nachfrage als erledigt vorgefunden</translation>
+        </message>
+        <message>
+            <source>it is still at work</source>
+            <translation>er arbeitet noch daran</translation>
+        </message>
+        <message>
+            <source>The node began it, and says that it failed</source>
+            <translation>Der Knoten hat damit begonnen und sagt, dass es fehlgeschlagen ist</translation>
+        </message>
+        <message>
+            <source>the cluster cannot tell yet whether it was done</source>
+            <translation>der Cluster kann noch nicht sagen, ob es erledigt wurde</translation>
+        </message>
+        <message>
+            <source>Nobody carries out this run now</source>
+            <translation>Niemand führt diesen Lauf jetzt aus</translation>
+        </message>
+        <message>
+            <source>. Then resume.</source>
+            <translation>. Setzen Sie dann fort.</translation>
+        </message>
+        <message>
+            <source>Paused before &quot;%1&quot;</source>
+            <translation>Angehalten vor „%1“</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is still to be undone</source>
+            <translation>„%1“ ist noch zurückzunehmen</translation>
+        </message>
+        <message>
+            <source>It was sent %1 times, and the node never started it</source>
+            <translation>Es wurde %1-mal gesendet, und der Knoten hat nie damit begonnen</translation>
+        </message>
+        <message>
+            <source>not started; the run was cancelled</source>
+            <translation>nicht begonnen; der Lauf wurde abgebrochen</translation>
+        </message>
+        <message>
+            <source>postponed: %1 leads now, so the others go first</source>
+            <translation>verschoben: %1 führt jetzt, deshalb gehen die anderen zuerst</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; left out on %2</source>
+            <translation>„%1“ auf %2 ausgelassen</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; left out</source>
+            <translation>„%1“ ausgelassen</translation>
+        </message>
+        <message>
+            <source>%1 not upgraded</source>
+            <translation>%1 nicht aktualisiert</translation>
+        </message>
+        <message>
+            <source>nothing to undo</source>
+            <translation>nichts zurückzunehmen</translation>
+        </message>
+        <message>
+            <source>%1 has not answered</source>
+            <translation>%1 hat nicht geantwortet</translation>
+        </message>
+        <message>
+            <source>no updates are offered</source>
+            <translation>keine Aktualisierungen werden angeboten</translation>
+        </message>
+        <message>
+            <source>nobody has looked for updates</source>
+            <translation>niemand hat nach Aktualisierungen gesucht</translation>
+        </message>
+        <message>
+            <source>no restart is needed</source>
+            <translation>kein Neustart ist nötig</translation>
+        </message>
+        <message>
+            <source>it is on %1 already</source>
+            <translation>er hat schon %1</translation>
+        </message>
+        <message>
+            <source>it has not restarted</source>
+            <translation>er hat nicht neu gestartet</translation>
+        </message>
+        <message>
+            <source>not every node was asked yet</source>
+            <translation>noch nicht jeder Knoten wurde gefragt</translation>
+        </message>
+        <message>
+            <source>all checks passed</source>
+            <translation>alle Prüfungen bestanden</translation>
+        </message>
+        <message>
+            <source>passed; accepted: %1</source>
+            <translation>bestanden; angenommen: %1</translation>
+        </message>
+        <message>
+            <source>it runs %1, and not %2 any more</source>
+            <translation>er hat %1 und nicht mehr %2</translation>
+        </message>
+        <message>
+            <source>%1 is still out</source>
+            <translation>%1 fehlt noch</translation>
+        </message>
+        <message>
+            <source>%1 does not have the package %2</source>
+            <translation>%1 hat das Paket %2 nicht</translation>
+        </message>
+        <message>
+            <source>%1 has not verified the package: %2</source>
+            <translation>%1 hat das Paket nicht geprüft: %2</translation>
+        </message>
+        <message>
+            <source>The package on %1 is not the planned one: its SHA-256 is %2, planned is %3</source>
+            <translation>Das Paket auf %1 ist nicht das geplante: Sein SHA-256 ist %2, geplant ist %3</translation>
+        </message>
+        <message>
+            <source>The plan does not say what this step does</source>
+            <translation>Der Plan sagt nicht, was dieser Schritt tut</translation>
+        </message>
+        <message>
+            <source>an answer of %1</source>
+            <translation>eine Antwort von %1</translation>
+        </message>
+        <message>
+            <source>ready on %1</source>
+            <translation>bereit mit %1</translation>
+        </message>
+        <message>
+            <source>an answer of every node</source>
+            <translation>eine Antwort jedes Knotens</translation>
+        </message>
+        <message>
+            <source>%1 of %2 voters</source>
+            <translation>%1 von %2 Stimmberechtigten</translation>
+        </message>
+        <message>
+            <source>%1 is on %2, expected %3</source>
+            <translation>%1 hat %2, erwartet ist %3</translation>
+        </message>
+        <message>
+            <source>%1 still runs on %2</source>
+            <translation>%1 hat noch %2</translation>
         </message>
     </context>
     <context>
@@ -12101,6 +12097,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 Zertifikate laufen bald ab, das erste davon %2: %3</translation>
         </message>
         <message>
+            <source>It was begun before, and cut short</source>
+            <translation>Es wurde schon einmal begonnen und unterbrochen</translation>
+        </message>
+        <message>
             <source>You stopped &quot;%1&quot;</source>
             <translation>Sie haben „%1“ gestoppt</translation>
         </message>
@@ -12143,10 +12143,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>%1: failed: %2</source>
             <translation>%1: fehlgeschlagen: %2</translation>
-        </message>
-        <message>
-            <source>It was begun before, and cut short</source>
-            <translation>Es wurde schon einmal begonnen und unterbrochen</translation>
         </message>
         <message>
             <source>Taking the right to change this cluster</source>
@@ -13255,18 +13251,6 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie die Platte und die Rechte des Ordners</translation>
         </message>
         <message>
-            <source>The usage data are damaged</source>
-            <translation>Die Nutzungsdaten sind beschädigt</translation>
-        </message>
-        <message>
-            <source>Restore them from a backup</source>
-            <translation>Stellen Sie sie aus einer Sicherung wieder her</translation>
-        </message>
-        <message>
-            <source>The usage data of day %1 are damaged</source>
-            <translation>Die Nutzungsdaten vom Tag %1 sind beschädigt</translation>
-        </message>
-        <message>
             <source>Cannot open the usage data in %1: %2</source>
             <translation>Die Nutzungsdaten in %1 lassen sich nicht öffnen: %2</translation>
         </message>
@@ -13307,12 +13291,24 @@ Ausgeliefert von %2</translation>
             <translation>Verwenden Sie jene Version</translation>
         </message>
         <message>
+            <source>The usage data of day %1 are damaged</source>
+            <translation>Die Nutzungsdaten vom Tag %1 sind beschädigt</translation>
+        </message>
+        <message>
+            <source>Restore them from a backup</source>
+            <translation>Stellen Sie sie aus einer Sicherung wieder her</translation>
+        </message>
+        <message>
             <source>Sessions have at most %1 attributes</source>
             <translation>Sitzungen haben höchstens %1 Merkmale</translation>
         </message>
         <message>
             <source>Leave a --column out</source>
             <translation>Lassen Sie ein --column weg</translation>
+        </message>
+        <message>
+            <source>The usage data are damaged</source>
+            <translation>Die Nutzungsdaten sind beschädigt</translation>
         </message>
     </context>
     <context>
@@ -14995,6 +14991,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>A command to run on each node instead</source>
             <translation>Stattdessen ein Befehl, der auf jedem Knoten ausgeführt wird</translation>
+        </message>
+        <message>
+            <source>Also delete pods that nothing starts again elsewhere</source>
+            <translation>Auch Pods löschen, die nichts an anderer Stelle neu startet</translation>
         </message>
         <message>
             <source>Also delete pods whose data on the node (emptyDir) is lost</source>

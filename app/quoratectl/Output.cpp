@@ -30,9 +30,8 @@ bool isTerminalFile(FILE* file)
 #endif
 }
 
-void write(FILE* file, QByteArray bytes)
+void writeBytes(FILE* file, const QByteArray& bytes)
 {
-    bytes += '\n';
     const auto size = static_cast<std::size_t>(bytes.size());
     errno = 0;
     if ((std::fwrite(bytes.constData(), 1, size, file) != size || std::fflush(file) != 0)
@@ -40,6 +39,8 @@ void write(FILE* file, QByteArray bytes)
         outputErrno = errno;
     }
 }
+
+void write(FILE* file, const QByteArray& line) { writeBytes(file, line + '\n'); }
 
 } // namespace
 
@@ -87,11 +88,7 @@ void printData(const QString& text)
     write(stdout, isTerminalFile(stdout) ? visibleText(text).toUtf8() : text.toUtf8());
 }
 
-void printBytes(const QByteArray& bytes)
-{
-    std::fwrite(bytes.constData(), 1, std::size_t(bytes.size()), stdout);
-    std::fflush(stdout);
-}
+void printBytes(const QByteArray& bytes) { writeBytes(stdout, bytes); }
 
 void printHead(const QString& head, const QString& rest)
 {

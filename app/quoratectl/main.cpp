@@ -47,7 +47,7 @@ int main(int argc, char** argv)
         return words.contains(QStringLiteral("status")) ? ctl::kCouldNotTell : ctl::kUsage;
     }
     if (arguments->has("--help") || arguments->has("--version") || arguments->command().isEmpty()) {
-        return sayHelp(*arguments);
+        return ctl::endedWith(sayHelp(*arguments), {});
     }
     ctl::setColors(!arguments->has("--no-color") && !qEnvironmentVariableIsSet("NO_COLOR"));
 
@@ -60,7 +60,7 @@ int main(int argc, char** argv)
 
     const QString home = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
     if (ctl::isMeterCommand(*arguments)) {
-        return ctl::runMeterCommand(*arguments, home);
+        return ctl::endedWith(ctl::runMeterCommand(*arguments, home), arguments->command());
     }
 
     const std::jthread warming = net::warmUp();

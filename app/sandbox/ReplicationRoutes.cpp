@@ -132,6 +132,21 @@ Act replicationRounds(Api& api, const char* kind, std::vector<QJsonObject> round
     };
 }
 
+WithBody answeringPeers(Api& api)
+{
+    return api.writing(
+        [&api](const httplib::Request& in, httplib::Response& out, const Reader& reader) {
+            const auto body = parseJsonObject(readBody(in, reader).value_or(QByteArray()));
+            const auto state = replicationOf(api, body.value_or(QJsonObject()));
+            if (state) {
+                sendJson(out, 200, *state);
+            } else {
+                sendError(in, out, state.error());
+            }
+        },
+        Auth::Cluster);
+}
+
 WithBody replicating(Api& api, Act act)
 {
     return api.acting([&api, act = std::move(act)](const httplib::Request& in,
@@ -205,19 +220,7 @@ void installReplication(Api& api, Http& server)
                 replicating(api, replicationRounds(api, "restore-replication",
                                                    {roundOf("rejoins", "primary"),
                                                     roundOf("rejoins", "replica"), test})));
-    server.Post(
-        "/internal/replication",
-        api.writing(
-            [&api](const httplib::Request& in, httplib::Response& out, const Reader& reader) {
-                const auto body = parseJsonObject(readBody(in, reader).value_or(QByteArray()));
-                const auto state = replicationOf(api, body.value_or(QJsonObject()));
-                if (state) {
-                    sendJson(out, 200, *state);
-                } else {
-                    sendError(in, out, state.error());
-                }
-            },
-            Auth::Cluster));
+    server.Post("/internal/replication", answeringPeers(api));
 }
 
 } // namespace quorate::sandbox

@@ -24,8 +24,8 @@ Matrix emptyMatrix(const ClusterSnapshot& snapshot)
     return matrix;
 }
 
-/// The most common value counts as correct. On a tie the greater string wins, which is usually the
-/// newer version. Unknown values are not differences.
+/// The most common value counts as correct. On a tie the newer version wins. Unknown values are not
+/// differences.
 void markDifferences(MatrixRow& row)
 {
     std::map<QString, int> counts;
@@ -37,10 +37,9 @@ void markDifferences(MatrixRow& row)
     if (counts.size() < 2) {
         return;
     }
-    const auto usual = std::ranges::max_element(counts, [](const auto& a, const auto& b) {
-        const bool aNone = a.first == kNone;
-        const bool bNone = b.first == kNone;
-        return std::tuple(a.second, !aNone, a.first) < std::tuple(b.second, !bNone, b.first);
+    const auto usual = std::ranges::max_element(counts, {}, [](const auto& entry) {
+        const auto& [text, count] = entry;
+        return std::tuple(count, text != kNone, Version::parse(text).value_or(Version{}), text);
     });
     for (Cell& cell : row.cells) {
         cell.differs = cell.text != kNotKnown && cell.text != usual->first;

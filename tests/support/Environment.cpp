@@ -25,13 +25,26 @@ int runAllTests(int argc, char** argv)
     return RUN_ALL_TESTS();
 }
 
+/// The ports lie below those that the system gives to outgoing connections, which could take one
+/// while its server restarts. Listening on a block's last port keeps other tests off the block.
 quint16 freePort()
 {
-    QTcpServer server;
-    if (!server.listen(QHostAddress::LocalHost)) {
-        ADD_FAILURE() << "no loopback port: " << server.errorString().toStdString();
+    constexpr int kFirst = 10'000;
+    constexpr int kEnd = 19'000;
+    constexpr int kBlock = 12;
+    for (int first = kFirst; first < kEnd; first += kBlock) {
+        auto claim = std::make_unique<QTcpServer>();
+        bool isFree = claim->listen(QHostAddress::LocalHost, quint16(first + kBlock - 1));
+        for (int port = first; isFree && port < first + kBlock - 1; ++port) {
+            isFree = QTcpServer().listen(QHostAddress::LocalHost, quint16(port));
+        }
+        if (isFree) {
+            claim.release()->setParent(QCoreApplication::instance());
+            return quint16(first);
+        }
     }
-    return server.serverPort();
+    ADD_FAILURE() << "no free loopback port";
+    return 0;
 }
 
 QString sourcePath(const QString& relative)

@@ -12,8 +12,7 @@ int runAllTests(int argc, char** argv);
 /// Before the application object is made.
 void prepareProcess();
 
-/// The loopback port was free a moment ago. For servers that cannot listen on port 0 and say what
-/// they got.
+/// The first of 11 loopback ports that nobody listens on, reserved until this process ends.
 [[nodiscard]] quint16 freePort();
 /// The source tree and the build tree of this test; environment variables QUORATE_SOURCE_DIR and
 /// QUORATE_BINARY_DIR move them.

@@ -95,7 +95,7 @@ private:
 TEST_F(KubeByHandTest, ARestartIsSeenByItsBootIdAndNothingIsSent)
 {
     const OperationId id = begin(act::Reboot{});
-    EXPECT_TRUE(comesToSay(id, "Reboot worker-1 now"));
+    EXPECT_TRUE(comesToSay(id, "Reboot worker-1 yourself now"));
     EXPECT_EQ(begin(act::Reboot{}), id) << "the same intent is the same watch";
     const auto probe = [&] {
         return test::waitFor(platform().probe(ActTarget{NodeId{QStringLiteral("worker-1")}},
@@ -129,7 +129,7 @@ TEST_F(KubeByHandTest, ABootIdOfItsOwnThatStaysIsNoRestart)
     EXPECT_TRUE(comesToSay(id, "worker-1 is gone"));
     isReady = "True";
     renewed = "2026-11-21T10:01:00.000000Z";
-    EXPECT_TRUE(comesToSay(id, "not restarted"));
+    EXPECT_TRUE(comesToSay(id, "did not restart"));
     EXPECT_TRUE(waitUntil([&] { return asked.contains(QStringLiteral("/api/v1/nodes")); }));
     EXPECT_EQ(status(id).state, State::Running);
 }

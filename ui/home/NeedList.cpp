@@ -58,21 +58,17 @@ void NeedList::setNeeds(const std::vector<service::Need>& needs, TimePoint now)
     for (const service::Need& need : needs) {
         since.append(need.since ? sinceText(*need.since, now) : QString());
     }
-    if (needs != m_needs || since != m_since) { // once a minute; rebuilding loses the focus
-        const int focused = isAncestorOf(focusWidget()) ? 1 : 0;
+    if (needs != m_needs || since != m_since) { // once a minute
+
         m_needs = needs;
         m_since = since;
         rebuild();
-        if (focused != 0) {
-            if (auto* button = findChild<QPushButton*>()) {
-                button->setFocus();
-            }
-        }
     }
 }
 
 void NeedList::rebuild()
 {
+    const QString focused = isAncestorOf(focusWidget()) ? focusWidget()->objectName() : QString();
     while (QLayoutItem* item = m_column->takeAt(0)) {
         if (item->widget() != nullptr) { // its button may be handling a click right now
             item->widget()->hide();
@@ -84,6 +80,10 @@ void NeedList::rebuild()
     m_column->setSpacing(theme().px(10));
     for (const service::Need& need : m_needs) {
         m_column->addWidget(makeRow(need));
+    }
+    if (!focused.isEmpty() && !m_needs.empty()) {
+        auto* same = findChild<QPushButton*>(focused);
+        (same != nullptr ? same : findChild<QPushButton*>())->setFocus();
     }
 }
 

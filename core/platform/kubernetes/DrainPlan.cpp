@@ -127,6 +127,7 @@ EvictionOutcome outcomeOf(int status, const KubeStatus& answer)
                    ? EvictionOutcome::Blocked
                    : EvictionOutcome::Later;
     case 403: return isNamespaceGoing(answer) ? EvictionOutcome::Later : EvictionOutcome::Refused;
+    case 502:
     case 503:
     case 504: return EvictionOutcome::Later;
     default: return EvictionOutcome::Refused;

@@ -51,7 +51,7 @@ protected:
 TEST_F(LabByHand, ARestartIsFollowedUntilTheNodeIsReadyAgain)
 {
     const auto reboot = ctl.begin(words("reboot", 3));
-    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-3 now by its own means"), kSettled));
+    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-3 yourself now"), kSettled));
     const auto other = ctl.call(words("cordon", 2));
     EXPECT_EQ(other.exitCode, kRefused) << "whoever restarts a node coordinates the cluster";
     EXPECT_TRUE(other.errors.contains("Reboot node-3")) << other.errors.toStdString();
@@ -69,14 +69,14 @@ TEST_F(LabByHand, ARestartIsFollowedUntilTheNodeIsReadyAgain)
 TEST_F(LabByHand, ANodeThatIsSwitchedOffIsSeenAndTheNextIsRefused)
 {
     const auto shutdown = ctl.begin(words("shutdown", 3));
-    ASSERT_TRUE(shutdown->waitForOutput(saying("Shut node-3 down now"), kSettled));
+    ASSERT_TRUE(shutdown->waitForOutput(saying("Shut node-3 down yourself now"), kSettled));
     lab().off(3);
     EXPECT_EQ(shutdown->waitForEnd(kSettled), 0)
         << shutdown->output().toStdString() << shutdown->errors().toStdString();
     const auto next = ctl.call(words("reboot", 2));
     EXPECT_EQ(next.exitCode, kRefused);
     EXPECT_TRUE(next.errors.contains("Nothing was sent")) << next.errors.toStdString();
-    EXPECT_FALSE(next.output.contains("Reboot node-2 now")) << next.output.toStdString();
+    EXPECT_FALSE(next.output.contains("Reboot node-2 yourself now")) << next.output.toStdString();
     lab().on(3);
     EXPECT_TRUE(isWholeAgain());
 }
@@ -84,7 +84,7 @@ TEST_F(LabByHand, ANodeThatIsSwitchedOffIsSeenAndTheNextIsRefused)
 TEST_F(LabByHand, WhoStopsWaitingLeavesNothingBehind)
 {
     const auto reboot = ctl.begin(words("reboot", 2));
-    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-2 now"), kSettled));
+    ASSERT_TRUE(reboot->waitForOutput(saying("Reboot node-2 yourself now"), kSettled));
     reboot->terminate();
     EXPECT_EQ(reboot->waitForEnd(kSettled), kCouldNotTell) << reboot->output().toStdString();
     EXPECT_TRUE(reboot->errors().contains("nothing has to be undone"))

@@ -16,28 +16,13 @@ namespace {
 constexpr Millis kProgramLimit = Seconds(60);
 
 /// `count` ports in a row that were free a moment ago.
-int freePorts(int count)
-{
-    for (int attempt = 0; attempt < 50; ++attempt) {
-        const int first = test::freePort();
-        bool all = first + count < 65535;
-        for (int port = first; all && port < first + count; ++port) {
-            all = sandbox::portIsFree(port);
-        }
-        if (all) {
-            return first;
-        }
-    }
-    return 0;
-}
-
 QString nameOf(int node) { return QStringLiteral("node-%1").arg(node); }
 
 } // namespace
 
 PracticeCluster::PracticeCluster(const QString& system, int nodes, int speed, int spare)
 {
-    const int port = freePorts(nodes + spare);
+    const int port = test::freePort();
     const test::ProgramOutcome up =
         run({QStringLiteral("up"), QStringLiteral("--system"), system, QStringLiteral("--nodes"),
              QString::number(nodes), QStringLiteral("--speed"), QString::number(speed),

@@ -86,10 +86,10 @@ protected:
 TEST_F(ByHand, AnotherBootIdAndReadyIsARestart)
 {
     begin(true);
-    EXPECT_TRUE(says("Reboot node-2 now by its own means"));
+    EXPECT_TRUE(says("Reboot node-2 yourself now"));
     pass(Seconds(30));
     EXPECT_EQ(watch->state(), State::Running);
-    EXPECT_TRUE(says("Reboot node-2 now")) << watch->text().toStdString();
+    EXPECT_TRUE(says("Reboot node-2 yourself now")) << watch->text().toStdString();
     powerOff();
     pass(Seconds(5));
     EXPECT_TRUE(says("not overdue yet")) << watch->text().toStdString();
@@ -132,7 +132,7 @@ TEST_F(ByHand, SilenceThatEndsWithTheSameBootIdIsNoRestart)
     pass(Seconds(15));
     EXPECT_EQ(watch->state(), State::Running);
     EXPECT_TRUE(watch->needsBootIds());
-    EXPECT_TRUE(says("not restarted")) << watch->text().toStdString();
+    EXPECT_TRUE(says("did not restart")) << watch->text().toStdString();
     powerOff();
     pass(Seconds(30));
     EXPECT_TRUE(says("node-2 is gone")) << "again";
@@ -174,7 +174,7 @@ TEST_F(ByHand, AnApiServerThatRestartsIsNoNodeThatIsGone)
 TEST_F(ByHand, OffIsANodeThatNobodyHears)
 {
     begin(false);
-    EXPECT_TRUE(says("Shut node-2 down now"));
+    EXPECT_TRUE(says("Shut node-2 down yourself now"));
     powerOff();
     pass(Seconds(30));
     EXPECT_EQ(watch->state(), State::Succeeded);
@@ -241,7 +241,7 @@ TEST_F(ByHand, LimitsEndInAnErrorThatSaysWhatWasSeen)
     pass(Seconds(1));
     ASSERT_EQ(watch->state(), State::Failed);
     EXPECT_EQ(watch->error()->code, QStringLiteral("not-gone"));
-    EXPECT_TRUE(watch->error()->cure.contains(QStringLiteral("nothing has to be undone")));
+    EXPECT_TRUE(watch->error()->cure.contains(QStringLiteral("nothing to undo")));
 
     begin(true);
     pass(Seconds(300));

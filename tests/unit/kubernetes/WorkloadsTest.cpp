@@ -107,7 +107,7 @@ TEST(KubeWorkload, AnswersToAnEviction)
         said(429,
              R"({"kind":"Status","reason":"TooManyRequests","details":{"retryAfterSeconds":1}})"),
         EvictionOutcome::Later);
-    EXPECT_EQ(said(502, "Bad Gateway"), EvictionOutcome::Later);
+    EXPECT_EQ(said(502, "{}"), EvictionOutcome::Later);
     EXPECT_EQ(said(503, "{}"), EvictionOutcome::Later);
     EXPECT_EQ(said(403, "{}"), EvictionOutcome::Refused);
     EXPECT_EQ(said(403, R"({"kind":"Status","reason":"Forbidden",

@@ -108,7 +108,7 @@ TEST_F(Judging, DuplicateOlderForeignExpiredAndTwiceAreToldApart)
         textOf({text("host 14.2.0")}, SystemKind::Cm).contains(text("a system other than")));
     EXPECT_TRUE(textOf({text("host 14.2.0"), text("host 14.2.0")}).contains(text("chosen twice")));
     now = fromIso(text("2028-01-01T00:00:00.000Z")).value();
-    EXPECT_TRUE(textOf({text("host 14.2.0")}).contains(text("has expired on 2027-03-31")));
+    EXPECT_TRUE(textOf({text("host 14.2.0")}).contains(text("expired on 2027-03-31")));
 }
 
 TEST_F(Judging, AddOnsAloneNeedABaseProduct)

@@ -391,7 +391,7 @@ TEST(ByHandWords, TellWhoDoesItAndWhatToDoFirst)
     const QString reboot = byHandConsequenceOf(text("node-2"), act::Reboot{}, false);
     EXPECT_TRUE(reboot.contains(text("you reboot node-2 by hand"))) << reboot.toStdString();
     EXPECT_TRUE(reboot.contains(text("drain it first")));
-    EXPECT_TRUE(reboot.contains(text("nothing has to be undone")));
+    EXPECT_TRUE(reboot.contains(text("nothing to undo")));
     const QString off = byHandConsequenceOf(text("node-2"), act::Shutdown{}, true);
     EXPECT_TRUE(off.contains(text("you shut node-2 down by hand"))) << off.toStdString();
     EXPECT_TRUE(off.contains(text("if it is not drained yet")));

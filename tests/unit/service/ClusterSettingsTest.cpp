@@ -342,8 +342,10 @@ TEST_F(ClusterSettings, AnActThatACrashCutShortIsFoundWhenNobodyHoldsItsLease)
     EXPECT_TRUE(cluster().cutShort().empty()) << "another program is at work on it";
     ASSERT_TRUE(test::waitFor(cluster().platform().releaseLease(open.owner, {})));
     EXPECT_TRUE(test::waitUntil([&] { return cluster().cutShort() == std::vector{open}; }));
-    EXPECT_TRUE(cluster().preview(node, act::Cordon{}).consequence.contains(text("was begun")));
-    EXPECT_FALSE(cluster().preview(node, act::Resume{}).consequence.contains(text("was begun")));
+    EXPECT_TRUE(
+        cluster().preview(node, act::Cordon{}).consequence.contains(text("not seen to finish")));
+    EXPECT_FALSE(
+        cluster().preview(node, act::Resume{}).consequence.contains(text("not seen to finish")));
 }
 
 TEST_F(ClusterSettings, EtcdsCertificateIsKeptInTheKeychain)
