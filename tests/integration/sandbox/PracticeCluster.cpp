@@ -15,7 +15,6 @@ namespace {
 
 constexpr Millis kProgramLimit = Seconds(60);
 
-/// `count` ports in a row that were free a moment ago.
 QString nameOf(int node) { return QStringLiteral("node-%1").arg(node); }
 
 } // namespace
