@@ -147,9 +147,8 @@ bool TableProxy::lessThan(const QModelIndex& left, const QModelIndex& right) con
     return left.data(IdRole).toString() < right.data(IdRole).toString();
 }
 
-bool TableProxy::filterAcceptsRow(int row, const QModelIndex& parent) const
+bool TableProxy::filterAcceptsRow(int row, const QModelIndex&) const
 {
-    const QAbstractItemModel* source = sourceModel();
     return m_words.isEmpty()
            || std::ranges::all_of(
                m_words, [&text = textOf(row)](const QString& word) { return text.contains(word); });

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "ui/common/TabOrder.h"
 
+#include <QAccessibleWidget>
 #include <QApplication>
 #include <QEvent>
 #include <QFile>
@@ -207,6 +208,15 @@ double scaleOf(const QFont& font)
     return isNormal ? 1.0 : std::clamp(scale, kScaleMin, kScaleMax);
 }
 
+/// Qt 6.4's own interface for scroll areas does not check a child's index. It crashes when a scroll
+/// bar disappears after a screen reader has counted the children. Tables and text views have
+/// interfaces of their own and do not get here.
+QAccessibleInterface* safeScrollArea(const QString& className, QObject* object)
+{
+    const bool isScrollArea = className == u"QScrollArea" || className == u"QAbstractScrollArea";
+    return isScrollArea ? new QAccessibleWidget(static_cast<QWidget*>(object)) : nullptr;
+}
+
 } // namespace
 
 Theme::Theme(QObject* parent)
@@ -237,6 +247,7 @@ void Theme::readSystem()
 
 void Theme::install(QApplication& application, Sheet sheet)
 {
+    QAccessible::installFactory(safeScrollArea);
     m_application = &application;
     m_hasSheet = sheet == Sheet::Now;
     QApplication::setStyle(new ThemeStyle(this));

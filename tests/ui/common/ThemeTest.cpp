@@ -5,11 +5,14 @@
 
 #include <gtest/gtest.h>
 
+#include <QAccessible>
 #include <QApplication>
 #include <QEvent>
+#include <QGraphicsView>
 #include <QLabel>
 #include <QPalette>
 #include <QRegularExpression>
+#include <QScrollArea>
 
 #include <set>
 
@@ -60,6 +63,21 @@ TEST(Glyph, IsSharpOnDenseScreens)
     const QPixmap pixmap = glyphPixmap(Glyph::Check, Qt::black, 12, 2.0);
     EXPECT_EQ(pixmap.width(), 24);
     EXPECT_EQ(pixmap.deviceIndependentSize(), QSizeF(12, 12));
+}
+
+TEST(Theme, AScreenReaderMayAskForAChildThatIsGone)
+{
+    constexpr int kFarBeyond = 1 << 28;
+    Theme theme;
+    theme.install(*qApp);
+    QScrollArea page;
+    QGraphicsView chart;
+    for (QWidget* area : QWidgetList{&page, &chart}) {
+        const QAccessibleInterface* face = QAccessible::queryAccessibleInterface(area);
+        EXPECT_NE(face->child(0), nullptr);
+        EXPECT_EQ(face->child(face->childCount()), nullptr);
+        EXPECT_EQ(face->child(kFarBeyond), nullptr);
+    }
 }
 
 TEST(Theme, FollowsModeAndTextSizeAndSaysSo)
