@@ -3,6 +3,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
 #include "core/base/Text.h"
+#include "core/language/ShownText.h"
 
 #include <QTimer>
 
@@ -136,9 +137,9 @@ private:
             print(QStringLiteral("%1/%2 %3 %4: %5 %6")
                       .arg(view.stepNumber)
                       .arg(view.steps.size())
-                      .arg(step->node ? step->node->value : QStringLiteral("cluster"), step->title,
-                           run::toString(step->state),
-                           step->result.isEmpty() ? step->waitingFor : step->result));
+                      .arg(step->node ? step->node->value : QStringLiteral("cluster"),
+                           shownText(step->title), shownWord(run::toString(step->state)),
+                           shownText(step->result.isEmpty() ? step->waitingFor : step->result)));
         } else {
             print(view.sentence);
         }

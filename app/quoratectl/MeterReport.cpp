@@ -101,7 +101,7 @@ void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, con
             }
             rows.push_back(row);
         }
-        printTable(sheet.heads, std::move(rows));
+        printTable(sheet.heads, std::move(rows), false);
         if (sheet.count > kRowsShown) {
             print(QStringLiteral("… and %1 more; --csv and --json show all")
                       .arg(sheet.count - kRowsShown));

@@ -105,11 +105,15 @@ void sayError(const Error& error, bool json)
     printError(QStringLiteral("quoratectl: ") + describe(error));
 }
 
-void printTable(QStringList head, std::vector<QStringList> rows)
+bool hasOutputFailed() { return outputErrno != 0; }
+
+void printTable(QStringList head, std::vector<QStringList> rows, bool translated)
 {
     std::ranges::transform(head, head.begin(), shownWord);
     for (QStringList& row : rows) {
-        std::ranges::transform(row, row.begin(), shownText);
+        for (QString& cell : row) {
+            cell = translated ? shownText(cell) : visibleText(cell);
+        }
     }
     std::vector<qsizetype> widths;
     std::ranges::transform(head, std::back_inserter(widths),
@@ -132,7 +136,7 @@ void printTable(QStringList head, std::vector<QStringList> rows)
     };
     printHead(line(head));
     for (const QStringList& row : rows) {
-        print(line(row));
+        write(stdout, line(row).toUtf8());
     }
 }
 

@@ -37,7 +37,9 @@ void printJson(const QJsonObject& object); ///< one line
 /// Prints to standard error. With `json`, also prints an object with "error" to standard output.
 void sayError(const Error& error, bool json);
 /// Columns are as wide as their widest cell.
-void printTable(QStringList head, std::vector<QStringList> rows);
+/// `translated` is false for cells that hold the user's own data.
+void printTable(QStringList head, std::vector<QStringList> rows, bool translated = true);
+[[nodiscard]] bool hasOutputFailed(); ///< a write to standard output
 void setColors(bool allowed);
 bool isTerminal(); ///< checks both standard input and output: can we prompt the user?
 

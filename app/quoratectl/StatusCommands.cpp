@@ -150,6 +150,9 @@ void watch(Session& session, service::ClusterService& cluster)
                              *shown = std::move(now);
                              printStatus(session, *status);
                          }
+                         if (hasOutputFailed()) {
+                             session.end(kCouldNotTell);
+                         }
                      });
     auto* interrupts = new Signals(&session);
     QObject::connect(interrupts, &Signals::interrupted, &session, [&session, &cluster] {
@@ -164,7 +167,7 @@ void showStatus(Session& session)
     session.withFreshStatus(
         [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
             printStatus(session, *status);
-            if (session.arguments().has("--watch")) {
+            if (session.arguments().has("--watch") && !hasOutputFailed()) {
                 watch(session, cluster);
             } else {
                 session.end(exitCodeOf(status->assessment.state));

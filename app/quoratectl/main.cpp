@@ -9,6 +9,8 @@
 #include <QStandardPaths>
 #include <QTimer>
 
+#include <csignal>
+
 namespace {
 
 using namespace quorate;
@@ -63,6 +65,9 @@ int main(int argc, char** argv)
         return ctl::endedWith(ctl::runMeterCommand(*arguments, home), arguments->command());
     }
 
+#ifdef SIGPIPE
+    std::signal(SIGPIPE, SIG_IGN); // a reader that leaves must not end an act half-way
+#endif
     const std::jthread warming = net::warmUp();
     service::Services::Options options;
     options.home = arguments->value("--home", home);

@@ -30,6 +30,15 @@ bool isHeldByAnother(const Error& error)
     return error.kind == ErrorKind::Conflict && error.code != QLatin1String("lease-contended");
 }
 
+OperationStatus succeeded(const std::optional<OperationId>& id, const QString& message)
+{
+    return {.id = id.value_or(OperationId{}),
+            .state = OperationStatus::State::Succeeded,
+            .progress = 1,
+            .message = message,
+            .error = {}};
+}
+
 Error cutShortError()
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("cut-short"),

@@ -23,15 +23,6 @@ bool isAct(const ChangeStep& step)
     return step.act && std::holds_alternative<Kind>(*step.act);
 }
 
-OperationStatus succeeded(const std::optional<OperationId>& id, const QString& message)
-{
-    return {.id = id.value_or(OperationId{}),
-            .state = OperationStatus::State::Succeeded,
-            .progress = 1,
-            .message = message,
-            .error = {}};
-}
-
 platform::IdempotencyKey newKey() { return {QUuid::createUuid().toString(QUuid::WithoutBraces)}; }
 
 } // namespace
@@ -148,6 +139,7 @@ void ChangeRun::takeUp(const store::OpenAct& open)
     m_unanswered = cutShortError();
     m_kept = true;
     m_sends = 1;
+    m_isLeftOver = true;
     m_limit.start(limit());
     say(QStringLiteral("Asking whether it was done: it was begun before, and cut short"), 0);
     probe();
@@ -339,7 +331,10 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
     const ProbeOutcome outcome = answer.value_or(ProbeOutcome::Unknown);
     // Resending a failed act with the same key returns the node's own error.
     const bool isNotDone = outcome == ProbeOutcome::NotDone || outcome == ProbeOutcome::Failed;
-    if (outcome == ProbeOutcome::Done) {
+    const bool isOld = outcome != ProbeOutcome::Unknown && std::exchange(m_isLeftOver, false);
+    if (isOld && outcome == ProbeOutcome::Done && isRepeatable(*step().act)) {
+        beginAfresh(); // somebody may have undone it since
+    } else if (outcome == ProbeOutcome::Done) {
         stepDone(succeeded(m_operation, QStringLiteral("Done")));
     } else if (!isNotDone || m_operation) {
         m_again.start();
@@ -372,6 +367,11 @@ void ChangeRun::stepDone(const OperationStatus& status)
         finish(status);
         return;
     }
+    beginAfresh();
+}
+
+void ChangeRun::beginAfresh()
+{
     m_key = newKey();
     m_before.reset();
     m_operation.reset();

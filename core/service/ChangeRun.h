@@ -56,7 +56,8 @@ Q_SIGNALS:
     void ended(); ///< emitted once, when the cluster is no longer needed
 
 private:
-    void begin(); ///< starts or restarts the step
+    void begin();       ///< starts or restarts the step
+    void beginAfresh(); ///< with a new idempotency key
     void onLease(const Result<platform::Lease>& lease);
     void onHeld();
     void takeUp(const store::OpenAct& open);
@@ -101,7 +102,8 @@ private:
     bool m_kept = false;               ///< recorded for crash recovery
     int m_leaseTries = 0;              ///< failed attempts before sending
     int m_sends = 0;
-    double m_farthest = 0; ///< highest progress reported
+    bool m_isLeftOver = false; ///< from a crash, and no probe has said yet what became of it
+    double m_farthest = 0;     ///< highest progress reported
 
     bool m_leaseAsked = false; ///< a lease request is in flight
     bool m_leaseHeld = false;

@@ -42,5 +42,22 @@ TEST(CtlOutput, aReportOnAFullDiskIsNoSuccess)
         << outcome.errors.toStdString();
 }
 
+TEST(CtlOutput, usageDataIsNotTranslated)
+{
+    const test::TempDir home;
+    const QString csv = home.write(
+        text("use.csv"),
+        "product,user,start,end\ncad,Wait until noon,2026-01-05T08:00:00Z,2026-01-05T09:00:00Z\n");
+    const test::ProgramOutcome outcome =
+        test::runProgram(text("/bin/sh"),
+                         {text("-c"),
+                          text(R"("$0" --home "$1" meter import "$2" && )"
+                               R"(LC_ALL=de_DE.UTF-8 "$0" --home "$1" meter sessions)"),
+                          Ctl::program(), home.path(), csv},
+                         Seconds(30));
+    EXPECT_TRUE(outcome.output.contains("Benutzer")) << outcome.output.toStdString();
+    EXPECT_TRUE(outcome.output.contains("Wait until noon"));
+}
+
 } // namespace
 } // namespace quorate::ctltest

@@ -241,6 +241,21 @@ TEST_F(NodeActTest, WhatACrashCutShortAndTheNodeNeverGotIsSentBehindTheGateWithT
     EXPECT_EQ(platform.keys, QStringList(text("of-before")));
 }
 
+TEST_F(NodeActTest, ADrainThatEndedUnseenIsSentAgainButARebootIsNot)
+{
+    platform.status.state = State::Succeeded;
+    for (const auto& [each, sends] : {std::pair<Act, int>(act::Reboot{}, 0), {act::Drain{}, 1}}) {
+        what = each;
+        open = store::OpenAct{.node = NodeId{text("node-2")}, .act = what, .key = text("old")};
+        platform.probes = {ProbeOutcome::Done};
+        begin(false);
+        EXPECT_TRUE(end());
+        EXPECT_EQ(platform.performed, sends);
+        EXPECT_EQ(gateAsked, sends);
+        EXPECT_FALSE(platform.keys.contains(text("old")));
+    }
+}
+
 TEST_F(NodeActTest, OfWhatIsDoneByHandNothingIsKept)
 {
     ChangeRun& watched = begin();
