@@ -5152,7 +5152,7 @@ SHA-256 %4</translation>
         </message>
         <message>
             <source>I accept: %1</source>
-            <translation>Ich nehme in Kauf: %1</translation>
+            <translation>Ich akzeptiere: %1</translation>
         </message>
         <message>
             <source>closed %1</source>
@@ -5447,7 +5447,7 @@ SHA-256 %4</translation>
             <translation>Stoppen und verwerfen</translation>
         </message>
         <message>
-            <source>Go on staging</source>
+            <source>Continue staging</source>
             <translation>Bereitstellen fortsetzen</translation>
         </message>
         <message>

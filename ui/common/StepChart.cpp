@@ -166,8 +166,8 @@ void StepChart::paintSteps(QPainter& painter, const QRectF& area, const StepChar
     painter.drawLine(QPointF(area.left(), majorityY), QPointF(area.right(), majorityY));
 
     const double width = std::max(2.0, theme.px(20) / 10.0);
-    QPen good(theme.color(Tone::Accent), width, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin);
-    QPen bad(theme.color(Tone::Bad), width, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin);
+    QPen good(theme.color(Tone::Accent), width, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin);
+    QPen bad(theme.color(Tone::Bad), width, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin);
     const TimePoint seenUntil = data.forecast.empty() ? data.end : data.forecast.front().at;
     strokeSpans(painter, scale, spansOf(data.observed, seenUntil), data.majority, good, bad);
 

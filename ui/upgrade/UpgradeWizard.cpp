@@ -130,7 +130,7 @@ void UpgradeWizard::close()
     m_context.dialogs.confirm(
         {.title = tr("The package is being put on the nodes"),
          .action = tr("Stop and discard"),
-         .decline = tr("Go on staging"),
+         .decline = tr("Continue staging"),
          .quorumSentence = {},
          .consequence =
              tr("What was sent stays on the nodes; staging can resume from there later.")},

@@ -400,7 +400,7 @@ void StagingPage::refresh()
 {
     m_button->setText(m_controller.isStaging()          ? tr("Stop staging")
                       : m_controller.progress().empty() ? tr("Stage now")
-                                                        : tr("Go on staging"));
+                                                        : tr("Continue staging"));
     m_button->setEnabled(!m_controller.isStaged());
     m_summary->setFocusPolicy(m_controller.isStaged() ? Qt::StrongFocus : Qt::NoFocus);
     m_summary->setText(
