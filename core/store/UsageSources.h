@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/metering/Reading.h"
+#include "core/metering/Usage.h"
 #include "core/store/UsageDatabase.h"
 #include "core/store/UsageNames.h"
 
