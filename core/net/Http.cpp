@@ -94,7 +94,9 @@ std::optional<TimePoint> serverTime(const HttpHeaders& headers)
     }
     // RFC 9110: "Sat, 21 Nov 2026 15:17:46 GMT".
     const auto seconds = curl_getdate(found->second.constData(), nullptr);
-    return seconds < 0 ? std::nullopt : std::optional(TimePoint(Seconds(seconds)));
+    constexpr qint64 kYear10000 = 253'402'300'800; // HTTP dates have four-digit years
+    return seconds < 0 || seconds >= kYear10000 ? std::nullopt
+                                                : std::optional(TimePoint(Seconds(seconds)));
 }
 
 QByteArray HttpResponse::header(const QByteArray& name) const

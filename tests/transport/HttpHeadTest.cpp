@@ -105,5 +105,13 @@ TEST_F(HttpHead, KeepsTheAddressOnItsLine)
     EXPECT_FALSE(server.requests().back().headers.contains("x-injected"));
 }
 
+TEST(ServerTime, IsReadOnlyFromAPossibleDate)
+{
+    const auto read = [](const char* date) { return net::serverTime({{"date", date}}); };
+    EXPECT_EQ(read("Fri, 02 Jan 1970 00:00:01 GMT"), TimePoint(Seconds(86'401)));
+    EXPECT_FALSE(read("Fri, 02 Jan 2000000000 00:00:01 GMT"));
+    EXPECT_FALSE(read("soon"));
+}
+
 } // namespace
 } // namespace quorate::net
