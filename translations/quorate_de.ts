@@ -816,6 +816,14 @@
             <source>non-concurrent</source>
             <translation>nicht gleichzeitige Nutzung</translation>
         </message>
+        <message>
+            <source>Start</source>
+            <translation>Beginn</translation>
+        </message>
+        <message>
+            <source>End</source>
+            <translation>Ende</translation>
+        </message>
     </context>
     <context>
         <name>ui/activity</name>
@@ -4676,8 +4684,8 @@ SHA-256 %4</translation>
             <translation>Sprache</translation>
         </message>
         <message>
-            <source>It changes as soon as all that is open, typed or under way here is done.</source>
-            <translation>Sie ändert sich, sobald alles erledigt ist, was hier geöffnet, eingegeben oder im Gange ist.</translation>
+            <source>The language changes once dialogs and wizards are closed, text fields and filters are empty, and work on nodes has finished.</source>
+            <translation>Die Sprache wechselt, sobald Dialoge und Assistenten geschlossen, Textfelder und Filter leer und die Arbeiten an Knoten beendet sind.</translation>
         </message>
         <message>
             <source>&amp;Node</source>
@@ -5159,12 +5167,12 @@ SHA-256 %4</translation>
             <translation>geschlossen %1</translation>
         </message>
         <message>
-            <source>never opened</source>
-            <translation>nie geöffnet</translation>
+            <source>never happened</source>
+            <translation>nicht eingetreten</translation>
         </message>
         <message>
-            <source>not opened yet</source>
-            <translation>noch nicht geöffnet</translation>
+            <source>not yet</source>
+            <translation>noch nicht</translation>
         </message>
         <message>
             <source>closes at step %1</source>
@@ -5235,8 +5243,8 @@ SHA-256 %4</translation>
             <translation>Lauf %1</translation>
         </message>
         <message>
-            <source>While %1 is out</source>
-            <translation>Solange %1 fehlt</translation>
+            <source>Working on %1</source>
+            <translation>%1 ist an der Reihe</translation>
         </message>
         <message>
             <source>None</source>
@@ -5427,8 +5435,8 @@ SHA-256 %4</translation>
             <translation>Zum Bereitstellen</translation>
         </message>
         <message>
-            <source>Start</source>
-            <translation>Starten</translation>
+            <source>Start the run</source>
+            <translation>Lauf starten</translation>
         </message>
         <message>
             <source>Start the upgrade of %1 nodes</source>
@@ -10357,8 +10365,8 @@ Ausgeliefert von %2</translation>
             <translation>Warten Sie, bis jeder andere Knoten bereit ist, oder bringen Sie ihn zuerst zurück.</translation>
         </message>
         <message>
-            <source>It is the only node: say that you accept that the service stops.</source>
-            <translation>Es ist der einzige Knoten: Geben Sie an, dass Sie den Stillstand des Dienstes hinnehmen.</translation>
+            <source>It is the only node: the service would stop. Use a plan, or do it on the node itself.</source>
+            <translation>Es ist der einzige Knoten: Der Dienst würde stillstehen. Verwenden Sie einen Plan, oder tun Sie es auf dem Knoten selbst.</translation>
         </message>
         <message>
             <source>Connect with %1 to prove who votes.</source>
@@ -10774,10 +10782,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Started by</source>
             <translation>Gestartet von</translation>
-        </message>
-        <message>
-            <source>not yet</source>
-            <translation>noch nicht</translation>
         </message>
         <message>
             <source>This report</source>
@@ -11631,6 +11635,10 @@ Ausgeliefert von %2</translation>
             <translation>er arbeitet noch daran</translation>
         </message>
         <message>
+            <source>It was done, but has been undone since</source>
+            <translation>Es war erledigt, wurde aber inzwischen rückgängig gemacht</translation>
+        </message>
+        <message>
             <source>The node began it, and says that it failed</source>
             <translation>Der Knoten hat damit begonnen und sagt, dass es fehlgeschlagen ist</translation>
         </message>
@@ -11965,8 +11973,8 @@ Ausgeliefert von %2</translation>
             <translation>Freigeben…</translation>
         </message>
         <message>
-            <source>Versions are mixed</source>
-            <translation>Die Versionen sind gemischt</translation>
+            <source>An upgrade is unfinished</source>
+            <translation>Ein Upgrade ist nicht abgeschlossen</translation>
         </message>
         <message>
             <source>Copies on this computer are kept in %1</source>
@@ -12097,6 +12105,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 Zertifikate laufen bald ab, das erste davon %2: %3</translation>
         </message>
         <message>
+            <source>Find out why before you do it again</source>
+            <translation>Klären Sie den Grund, bevor Sie es wiederholen</translation>
+        </message>
+        <message>
             <source>It was begun before, and cut short</source>
             <translation>Es wurde schon einmal begonnen und unterbrochen</translation>
         </message>
@@ -12191,6 +12203,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Waiting for %1 to answer again</source>
             <translation>Warten, bis %1 wieder antwortet</translation>
+        </message>
+        <message>
+            <source>It was already done, so it was not sent again</source>
+            <translation>Es war bereits erledigt und wurde nicht erneut gesendet</translation>
         </message>
         <message>
             <source>%1 never received the request</source>
@@ -12709,16 +12725,16 @@ Ausgeliefert von %2</translation>
             <translation>Lösen Sie das und starten Sie dann noch einmal; nichts wurde gesendet</translation>
         </message>
         <message>
+            <source>. %1 says that the obligations were restored by hand</source>
+            <translation>. %1 sagt, dass alles Vorübergehende von Hand wiederhergestellt wurde</translation>
+        </message>
+        <message>
             <source>There is no run &quot;%1&quot;</source>
             <translation>Den Lauf „%1“ gibt es nicht</translation>
         </message>
         <message>
             <source>List the runs to see their names</source>
             <translation>Listen Sie die Läufe auf, um ihre Namen zu sehen</translation>
-        </message>
-        <message>
-            <source>. %1 says that the obligations were restored by hand</source>
-            <translation>. %1 sagt, dass alles Vorübergehende von Hand wiederhergestellt wurde</translation>
         </message>
         <message>
             <source>Run %1 was given up: %2</source>

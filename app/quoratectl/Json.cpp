@@ -158,7 +158,7 @@ QJsonObject toJson(const StagedPackage& package)
             {QStringLiteral("problem"), package.problem}};
 }
 
-QJsonObject summaryOf(const run::RunView& view)
+QJsonObject summaryOf(const run::RunSummary& view)
 {
     return {{QStringLiteral("id"), view.id.value},
             {QStringLiteral("cluster"), view.cluster.id.value},
@@ -166,7 +166,7 @@ QJsonObject summaryOf(const run::RunView& view)
             {QStringLiteral("title"), view.title},
             {QStringLiteral("phase"), run::toString(view.phase)},
             {QStringLiteral("step"), view.stepNumber},
-            {QStringLiteral("steps"), int(view.steps.size())},
+            {QStringLiteral("steps"), view.stepCount},
             {QStringLiteral("startedBy"), view.startedBy},
             {QStringLiteral("startedAt"), timeOrNull(view.startedAt)},
             {QStringLiteral("endedAt"), timeOrNull(view.endedAt)},

@@ -15,11 +15,11 @@ namespace {
 constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
 
 /// Returns the unfinished run, or else the newest. Validation error if several are unfinished.
-Result<service::RunViewPtr> latestRun(const std::vector<service::RunViewPtr>& runs)
+Result<service::RunSummaryPtr> latestRun(const std::vector<service::RunSummaryPtr>& runs)
 {
-    std::vector<service::RunViewPtr> open;
+    std::vector<service::RunSummaryPtr> open;
     QStringList choices;
-    for (const service::RunViewPtr& view : runs) {
+    for (const service::RunSummaryPtr& view : runs) {
         if (!run::isEnded(view->phase)) {
             open.push_back(view);
             choices.append(QStringLiteral("%1 (%2)").arg(view->id.value, view->cluster.name));
@@ -30,30 +30,30 @@ Result<service::RunViewPtr> latestRun(const std::vector<service::RunViewPtr>& ru
                               .arg(choices.join(QStringLiteral(", "))),
                           QStringLiteral("Name one of them, or its cluster with --cluster")));
     }
-    return !open.empty() ? open.front() : runs.empty() ? service::RunViewPtr() : runs.front();
+    return !open.empty() ? open.front() : runs.empty() ? service::RunSummaryPtr() : runs.front();
 }
 
 /// Returns the named run, or else the latest, limited to the named cluster if any. Null if there is
 /// no readable run.
-Result<service::RunViewPtr> chosenRun(Session& session)
+Result<service::RunSummaryPtr> chosenSummary(Session& session)
 {
     const auto cluster = session.namedCluster();
     if (!cluster) {
         return fail(cluster.error());
     }
-    const auto isElsewhere = [&cluster](const service::RunViewPtr& view) {
+    const auto isElsewhere = [&cluster](const service::RunSummaryPtr& view) {
         return *cluster && view->cluster.id != **cluster;
     };
-    std::vector<service::RunViewPtr> runs = session.services().runs().runs();
+    std::vector<service::RunSummaryPtr> runs = session.services().runs().runs();
     const QString name = session.arguments().positional(0);
     if (name.isEmpty()) {
         std::erase_if(runs, isElsewhere);
         return latestRun(runs);
     }
     const auto named = std::ranges::find_if(
-        runs, [&name](const service::RunViewPtr& view) { return view->id.value == name; });
+        runs, [&name](const service::RunSummaryPtr& view) { return view->id.value == name; });
     if (named == runs.end()) {
-        return service::RunViewPtr();
+        return service::RunSummaryPtr();
     }
     if (isElsewhere(*named)) {
         return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
@@ -62,6 +62,22 @@ Result<service::RunViewPtr> chosenRun(Session& session)
                     QStringLiteral("Name its own cluster, or none"));
     }
     return *named;
+}
+
+/// The same with its steps.
+Result<service::RunViewPtr> chosenRun(Session& session)
+{
+    return chosenSummary(session).and_then(
+        [&](const service::RunSummaryPtr& chosen) -> Result<service::RunViewPtr> {
+            if (!chosen) {
+                return nullptr;
+            }
+            const service::RunService& runs = session.services().runs();
+            if (const auto problem = runs.problemOf(chosen->id)) {
+                return fail(*problem);
+            }
+            return runs.view(chosen->id);
+        });
 }
 
 void endUnknownRun(Session& session)
@@ -215,10 +231,10 @@ void sayRuns(Session& session)
 {
     QJsonArray list;
     std::vector<QStringList> rows;
-    for (const service::RunViewPtr& view : session.services().runs().runs()) {
+    for (const service::RunSummaryPtr& view : session.services().runs().runs()) {
         list.append(summaryOf(*view));
         rows.push_back({view->id.value, view->cluster.name, run::toString(view->phase),
-                        QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->steps.size()),
+                        QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
                         view->startedAt ? toIso(*view->startedAt) : QStringLiteral("-"),
                         view->title});
     }

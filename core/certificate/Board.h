@@ -11,7 +11,7 @@
 namespace quorate::certificate {
 
 /// Reminders are due this many days before a certificate expires.
-constexpr std::array kReminderDays{30, 14, 7, 1};
+inline constexpr std::array kReminderDays{30, 14, 7, 1};
 
 /// What is known about a place before it is checked.
 struct Place {

@@ -171,6 +171,7 @@ enum class ProbeOutcome {
     Done,
     NotDone, ///< never started, or not in effect with no sign that it was started
     Failed,  ///< started under the same key and failed; reusing the key only repeats this result
+    Undone,  ///< done under the same key, but reversed since; doing it again needs a new key
     Running,
     Unknown
 };

@@ -22,7 +22,5 @@ using Catalogue = std::vector<Message>;
 
 /// Parses a Qt Linguist file (*.ts). Messages marked as unfinished get no texts.
 [[nodiscard]] Result<Catalogue> readCatalogue(const QByteArray& ts);
-/// `code` is a language code, such as "de".
-[[nodiscard]] QByteArray writeCatalogue(const Catalogue& catalogue, const QString& code);
 
 } // namespace quorate::language

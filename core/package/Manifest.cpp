@@ -95,11 +95,6 @@ Error notAPackage(const QString& message)
 
 } // namespace
 
-Result<PackageManifest> parseManifest(const QByteArray& json)
-{
-    return readManifest(json).map([](const ReadManifest& read) { return read.manifest; });
-}
-
 namespace detail {
 
 Result<Head> parseHead(const QByteArray& bytes)

@@ -25,8 +25,6 @@ struct PublisherTrust {
 [[nodiscard]] Result<Package>
 inspectPackage(const QString& path, const PublisherTrust& trust, const Clock& clock,
                const std::function<void(qint64, qint64)>& progress = {}, std::stop_token stop = {});
-/// Parses just the manifest JSON, without verifying it. Used for fuzzing.
-[[nodiscard]] Result<PackageManifest> parseManifest(const QByteArray& json);
 
 /// A cheap way to tell whether a file was modified.
 struct FileStamp {

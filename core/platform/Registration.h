@@ -92,6 +92,8 @@ struct Registration {
                             const Given& given) = nullptr;
     /// Validates a lease namespace name. Null if the lease has a fixed location.
     Result<void> (*checkLeaseNamespace)(const QString& name) = nullptr;
+    /// Checks what the keychain returns for Opening::etcd. Null if the platform has none.
+    Result<void> (*checkEtcd)(const Secret& sealed) = nullptr;
 
     // Clusters. All results arrive on the thread of Surroundings::root.
     std::function<std::unique_ptr<Platform>(const PlatformRequest&)> make{};

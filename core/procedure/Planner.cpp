@@ -187,12 +187,6 @@ bool hasTerms(const ClusterSnapshot& snapshot)
 
 } // namespace
 
-std::set<QString> allActs()
-{
-    const QStringList& names = actWords();
-    return {names.begin(), names.end()};
-}
-
 Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
                       const std::optional<Package>& package, const PlanOptions& options)
 {

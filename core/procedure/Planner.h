@@ -19,9 +19,6 @@ struct PlanOptions {
     std::vector<NodeId> order{};
 };
 
-/// The names of all acts, for a platform that can automate everything.
-[[nodiscard]] std::set<QString> allActs();
-
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and
 /// the tested paths), "no-package", "package-not-newer", "nodes-unknown" (a node's version is not
 /// known), "no-backup-folder", "capability-missing", "bad-speed", "speed-not-practice",

@@ -173,6 +173,14 @@ void learners(const Evidence& evidence, List& list)
     }
 }
 
+void conflicts(const Evidence& evidence, List& list)
+{
+    membership(evidence, list);
+    leaders(evidence, list);
+    reachability(evidence, list);
+    learners(evidence, list);
+}
+
 void versions(const Evidence& evidence, bool planned, List& list)
 {
     std::map<Version, std::vector<NodeId>> groups;
@@ -211,20 +219,14 @@ void evenVoters(const Evidence& evidence, List& list)
 std::vector<Disagreement> findConflicts(const Evidence& evidence, bool explains)
 {
     List list(explains);
-    membership(evidence, list);
-    leaders(evidence, list);
-    reachability(evidence, list);
-    learners(evidence, list);
+    conflicts(evidence, list);
     return list.take();
 }
 
 std::vector<Disagreement> findDisagreements(const Evidence& evidence, bool planned)
 {
     List list(true);
-    membership(evidence, list);
-    leaders(evidence, list);
-    reachability(evidence, list);
-    learners(evidence, list);
+    conflicts(evidence, list);
     versions(evidence, planned, list);
     evenVoters(evidence, list);
     return list.take();

@@ -361,8 +361,8 @@ QString cureFor(GateRule rule, const Case& c)
         return QStringLiteral("Wait until every other node is ready, or bring it back first.");
     case GateRule::KeepsMajority:
         if (c.isOnlyNode()) {
-            return QStringLiteral(
-                "It is the only node: say that you accept that the service stops.");
+            return QStringLiteral("It is the only node: the service would stop. Use a plan, or do "
+                                  "it on the node itself.");
         }
         if (c.failsWorstCase()) {
             return QStringLiteral("Connect with %1 to prove who votes.")

@@ -96,8 +96,8 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
                               ? what
                               : attention.title + QStringLiteral(": ") + what;
     }
-    if (!attention.title.isEmpty()) {
-        attention.title[0] = attention.title.at(0).toUpper();
+    if (attention.title.startsWith(QLatin1String("the cluster"))) { // a node's name stays as it is
+        attention.title[0] = QLatin1Char('T');
     }
     return attention;
 }

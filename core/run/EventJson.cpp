@@ -12,10 +12,11 @@ namespace {
 constexpr std::array kCommands{
     RunCommand::Resume,   RunCommand::Pause,       RunCommand::Cancel,        RunCommand::RetryStep,
     RunCommand::SkipStep, RunCommand::ConfirmDone, RunCommand::ConfirmNotDone};
-constexpr std::array<std::pair<ProbeOutcome, const char*>, 5> kOutcomes{
+constexpr std::array<std::pair<ProbeOutcome, const char*>, 6> kOutcomes{
     {{ProbeOutcome::Done, "done"},
      {ProbeOutcome::NotDone, "not-done"},
      {ProbeOutcome::Failed, "failed"},
+     {ProbeOutcome::Undone, "undone"},
      {ProbeOutcome::Running, "running"},
      {ProbeOutcome::Unknown, "unknown"}}};
 constexpr std::array<std::pair<OperationStatus::State, const char*>, 3> kOperationStates{

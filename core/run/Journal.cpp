@@ -6,7 +6,7 @@
 
 #include <QJsonDocument>
 
-#include <openssl/sha.h>
+#include <openssl/evp.h>
 
 namespace quorate::run {
 namespace {
@@ -83,8 +83,9 @@ QByteArray hashOf(const JournalRecord& record)
     add(QJsonDocument(record.payload).toJson(QJsonDocument::Compact));
     add(record.previousHash);
     QByteArray hash(kHashBytes, '\0'); // OpenSSL's is several times as fast as Qt's
-    SHA256(reinterpret_cast<const unsigned char*>(fields.constData()), std::size_t(fields.size()),
-           reinterpret_cast<unsigned char*>(hash.data()));
+    static const EVP_MD* const sha256 = EVP_MD_fetch(nullptr, "SHA256", nullptr);
+    EVP_Digest(fields.constData(), std::size_t(fields.size()),
+               reinterpret_cast<unsigned char*>(hash.data()), nullptr, sha256, nullptr);
     return hash;
 }
 

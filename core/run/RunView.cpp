@@ -75,7 +75,7 @@ QString ObligationView::text() const
                                                 : QStringLiteral("%1 (%2)").arg(title, node->value);
 }
 
-void closeObligations(RunView& view, TimePoint at)
+void closeObligations(RunSummary& view, TimePoint at)
 {
     for (ObligationView& obligation : view.obligations) {
         if (obligation.isOpen()) {

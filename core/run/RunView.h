@@ -83,8 +83,8 @@ struct VotersPoint {
     bool operator==(const VotersPoint&) const = default;
 };
 
-/// What the windows, command line and reports show of a run. Built by `viewOf`, never stored.
-struct RunView {
+/// What lists and reminders show of a run. Stored once the run has ended (docs/adr/0019).
+struct RunSummary {
     RunId id;
     ClusterIdentity cluster;
     QString title; ///< "Upgrade to 14.2.0 · MSS appliance, one node at a time"
@@ -93,26 +93,32 @@ struct RunView {
     RunPhase phase = RunPhase::Ready;
     std::optional<TimePoint> startedAt;
     std::optional<TimePoint> endedAt;
-    std::optional<TimePoint> expectedEnd;
     int stepNumber = 0; ///< the current step, 1-based; 0 before the start
-    std::vector<StepView> steps;
+    int stepCount = 0;
     std::vector<NodeId> order;
-    QString packagePath;           ///< empty if the run installs no package
     std::optional<NodeId> nodeOut; ///< the node that the run has taken out of service
-    std::optional<NodeId>
-        pauseBefore; ///< where a requested pause takes effect; nullopt: before the next step
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
+    QString sentence; ///< what is going on, one sentence
+    bool operator==(const RunSummary&) const = default;
+};
+
+/// What the windows, command line and reports show of a run. Built by `viewOf`, never stored.
+struct RunView : RunSummary {
+    std::optional<TimePoint> expectedEnd;
+    std::vector<StepView> steps;
+    QString packagePath; ///< empty if the run installs no package
+    /// Where a requested pause takes effect; nullopt: before the next step.
+    std::optional<NodeId> pauseBefore;
     std::vector<CommandOffer> offers;
     std::vector<VotersPoint> votersSeen;                  ///< observed
     std::vector<procedure::ForecastPoint> votersForecast; ///< from now on, relative to `startedAt`
     int majority = 0;
     std::vector<QString> acceptedWarnings;
-    QString sentence; ///< what is going on, one sentence
     bool operator==(const RunView&) const = default;
 };
 /// Marks all open obligations as closed, after a person has resolved them by hand.
-void closeObligations(RunView& view, TimePoint at);
+void closeObligations(RunSummary& view, TimePoint at);
 /// Points into the view; nullptr before the start.
 const StepView* currentStep(const RunView& view);
 StepId currentStepId(const RunView& view); ///< empty before the start

@@ -24,6 +24,11 @@ public:
     void put(const char* key, TimePoint value) { put(key, toIso(value)); }
     void put(const char* key, const Version& value) { put(key, value.toString()); }
     void put(const char* key, const QJsonObject& value) { m_object[QLatin1String(key)] = value; }
+    template <typename Tag>
+    void put(const char* key, const StrongId<Tag>& id)
+    {
+        put(key, id.value);
+    }
     template <typename T>
     void put(const char* key, const std::optional<T>& value)
     {
@@ -54,6 +59,36 @@ Version versionIn(JsonReader& in, const char* key)
         return {};
     }
     return *version;
+}
+
+void putIdentity(Writer& out, const ClusterIdentity& identity)
+{
+    out.put("cluster", identity.id.value);
+    out.put("name", identity.name);
+    out.put("system", toString(identity.system));
+    out.put("platform", identity.platform);
+    out.put("environment", toString(identity.environment));
+    out.put("address", identity.address);
+}
+
+ClusterIdentity identityIn(JsonReader& in)
+{
+    ClusterIdentity identity;
+    identity.id.value = in.string("cluster");
+    identity.name = in.string("name");
+    identity.system = systemKindFrom(in.string("system")).value_or(SystemKind::Generic);
+    identity.platform = in.string("platform");
+    identity.environment =
+        environmentFrom(in.string("environment")).value_or(Environment::Untagged);
+    identity.address = in.string("address");
+    return identity;
+}
+
+template <typename Id>
+std::optional<Id> optionalId(JsonReader& in, const char* key)
+{
+    const auto text = in.optionalString(key);
+    return text ? std::optional(Id{*text}) : std::nullopt;
 }
 
 QJsonObject fromStaged(const StagedPackage& staged)
@@ -300,7 +335,7 @@ QJsonObject toJson(const Observation& observation)
 {
     const ClusterView& cluster = observation.cluster;
     Writer view;
-    view.put("leader", cluster.leader ? std::optional(cluster.leader->value) : std::nullopt);
+    view.put("leader", cluster.leader);
     view.put("term", cluster.term);
     view.put("appliedIndex", cluster.appliedIndex);
     view.put("majority", cluster.majority);
@@ -319,12 +354,7 @@ QJsonObject toJson(const Observation& observation)
 QJsonObject toJson(const ClusterSnapshot& snapshot)
 {
     Writer out;
-    out.put("cluster", snapshot.identity.id.value);
-    out.put("name", snapshot.identity.name);
-    out.put("system", toString(snapshot.identity.system));
-    out.put("platform", snapshot.identity.platform);
-    out.put("environment", toString(snapshot.identity.environment));
-    out.put("address", snapshot.identity.address);
+    putIdentity(out, snapshot.identity);
     out.put("takenAt", snapshot.takenAt);
     out.list("nodes", snapshot.nodes, [](const NodeRecord& record) {
         Writer one;
@@ -344,13 +374,7 @@ Result<ClusterSnapshot> snapshotFromJson(const QJsonObject& object)
 {
     JsonReader in(object);
     ClusterSnapshot snapshot;
-    snapshot.identity.id.value = in.string("cluster");
-    snapshot.identity.name = in.string("name");
-    snapshot.identity.system = systemKindFrom(in.string("system")).value_or(SystemKind::Generic);
-    snapshot.identity.platform = in.string("platform");
-    snapshot.identity.environment =
-        environmentFrom(in.string("environment")).value_or(Environment::Untagged);
-    snapshot.identity.address = in.string("address");
+    snapshot.identity = identityIn(in);
     snapshot.takenAt = in.time("takenAt");
     for (JsonReader& one : in.objects("nodes")) {
         NodeRecord record;
@@ -371,6 +395,70 @@ Result<ClusterSnapshot> snapshotFromJson(const QJsonObject& object)
         snapshot.nodes.push_back(std::move(record));
     }
     return in.finish(std::move(snapshot));
+}
+
+QJsonObject summaryToJson(const RunSummary& summary)
+{
+    Writer out;
+    putIdentity(out, summary.cluster);
+    out.put("id", summary.id);
+    out.put("title", summary.title);
+    out.put("planHash", summary.planHash);
+    out.put("startedBy", summary.startedBy);
+    out.put("startedAt", summary.startedAt);
+    out.put("endedAt", summary.endedAt);
+    out.put("nodeOut", summary.nodeOut);
+    out.put("sentence", summary.sentence);
+    out.put("phase", toString(summary.phase));
+    out.put("stepNumber", qint64(summary.stepNumber));
+    out.put("stepCount", qint64(summary.stepCount));
+    out.list("order", summary.order, [](const NodeId& node) { return node.value; });
+    out.list("obligations", summary.obligations, [](const ObligationView& obligation) {
+        Writer one;
+        one.put("id", obligation.id);
+        one.put("title", obligation.title);
+        one.put("openedAt", obligation.openedAt);
+        one.put("closedAt", obligation.closedAt);
+        one.put("closesAtStep", obligation.closesAtStep);
+        one.put("node", obligation.node);
+        return one.object();
+    });
+    return out.object();
+}
+
+Result<RunSummary> summaryFromJson(const QJsonObject& object)
+{
+    JsonReader in(object);
+    RunSummary summary;
+    summary.cluster = identityIn(in);
+    summary.id.value = in.string("id");
+    summary.title = in.string("title");
+    summary.planHash = in.string("planHash");
+    summary.startedBy = in.string("startedBy");
+    summary.sentence = in.string("sentence");
+    summary.startedAt = in.optionalTime("startedAt");
+    summary.endedAt = in.optionalTime("endedAt");
+    summary.nodeOut = optionalId<NodeId>(in, "nodeOut");
+    for (const RunPhase phase : {RunPhase::Succeeded, RunPhase::Failed, RunPhase::Cancelled}) {
+        if (toString(phase) == in.string("phase")) {
+            summary.phase = phase;
+        }
+    }
+    summary.stepNumber = int(in.integer("stepNumber"));
+    summary.stepCount = int(in.integer("stepCount"));
+    for (const QString& node : in.strings("order")) {
+        summary.order.push_back({node});
+    }
+    for (JsonReader& one : in.objects("obligations")) {
+        summary.obligations.push_back({.id = one.string("id"),
+                                       .title = one.string("title"),
+                                       .openedAt = one.optionalTime("openedAt"),
+                                       .closedAt = one.optionalTime("closedAt"),
+                                       .closesAtStep = optionalId<StepId>(one, "closesAtStep"),
+                                       .node = optionalId<NodeId>(one, "node")});
+        in.absorb(one);
+    }
+    return in.finish(std::move(summary));
 }
 
 } // namespace quorate::run

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/domain/ClusterSnapshot.h"
+#include "core/run/RunView.h"
 
 #include <QJsonObject>
 
@@ -13,5 +14,9 @@ Error errorFromJson(const QJsonObject& object);
 QJsonObject toJson(const Observation& observation);
 QJsonObject toJson(const ClusterSnapshot& snapshot);
 [[nodiscard]] Result<ClusterSnapshot> snapshotFromJson(const QJsonObject& object);
+
+/// For runs that have ended; they need no attention, so it is left out. Errors: Protocol.
+QJsonObject summaryToJson(const RunSummary& summary);
+[[nodiscard]] Result<RunSummary> summaryFromJson(const QJsonObject& object);
 
 } // namespace quorate::run

@@ -257,6 +257,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.phase = state.live.overlay ? RunPhase::Paused : state.phase;
     view.startedAt = state.startedAt;
     view.endedAt = state.endedAt;
+    view.stepCount = static_cast<int>(plan.steps.size());
     view.order = plan.order;
     view.packagePath = plan.package ? plan.package->path : QString();
     view.nodeOut = stillOut(state);

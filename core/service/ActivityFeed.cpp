@@ -5,9 +5,9 @@
 
 namespace quorate::service {
 
-ActivityFeed::ActivityFeed(Read read, QObject* parent)
-    : QObject(parent)
-    , m_read(std::move(read))
+ActivityFeed::ActivityFeed(Read read, Verify verify)
+    : m_read(std::move(read))
+    , m_verify(std::move(verify))
 {}
 
 void ActivityFeed::look()

@@ -16,10 +16,13 @@ class ActivityFeed final : public QObject {
 public:
     /// Returns at most `countMax` entries, newest first.
     using Read = std::function<std::vector<store::ActivityEntry>(int countMax)>;
+    using Verify = std::function<Result<void>()>;
     static constexpr int kEntriesMax =
         2000; ///< what a table shows at once; older ones stay in the store
 
-    explicit ActivityFeed(Read read, QObject* parent = nullptr);
+    explicit ActivityFeed(Read read, Verify verify = {});
+    /// Reads the whole log and checks its hash chain. Storage "activity-broken" if it was edited.
+    [[nodiscard]] Result<void> verify() const { return m_verify ? m_verify() : Result<void>(); }
     [[nodiscard]] const std::vector<store::ActivityEntry>& entries() const
     {
         return m_entries;
@@ -32,6 +35,7 @@ Q_SIGNALS:
 
 private:
     Read m_read;
+    Verify m_verify;
     std::vector<store::ActivityEntry> m_entries;
 };
 

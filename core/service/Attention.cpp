@@ -144,11 +144,11 @@ public:
         }
     }
     /// An active run undoes its own obligations, so they raise no need.
-    void addObligations(const std::vector<RunViewPtr>& runs)
+    void addObligations(const std::vector<RunSummaryPtr>& runs)
     {
         QStringList open = openObligations(runs, m_status.identity.id);
         std::optional<RunId> leftBy;
-        for (const RunViewPtr& view : runs) {
+        for (const RunSummaryPtr& view : runs) {
             if (view->cluster.id != m_status.identity.id) {
                 continue;
             }
@@ -171,13 +171,13 @@ public:
     }
     /// Nodes that a run took out and nobody brought back. Only a node's newest run counts, since it
     /// started from what earlier runs left.
-    void addLeftOut(const std::vector<RunViewPtr>& newestFirst, bool wasGivenUp)
+    void addLeftOut(const std::vector<RunSummaryPtr>& newestFirst, bool wasGivenUp)
     {
         for (const NodeRecord& node : m_status.snapshot->nodes) {
             const bool isOut =
                 node.isReachable()
                 && (node.last->self.cordoned || node.last->self.state == NodeState::Drained);
-            const auto last = std::ranges::find_if(newestFirst, [&](const RunViewPtr& view) {
+            const auto last = std::ranges::find_if(newestFirst, [&](const RunSummaryPtr& view) {
                 return view->cluster.id == m_status.identity.id
                        && std::ranges::find(view->order, node.id) != view->order.end();
             });
@@ -195,12 +195,12 @@ public:
         }
     }
     /// Reported until the unfinished upgrade is completed or undone.
-    void addMixedVersions(const std::vector<RunViewPtr>& newestFirst, bool wasGivenUp)
+    void addMixedVersions(const std::vector<RunSummaryPtr>& newestFirst, bool wasGivenUp)
     {
         const auto mixed =
             std::ranges::find(m_status.assessment.disagreements,
                               quorum::DisagreementKind::MixedVersions, &quorum::Disagreement::kind);
-        const auto last = std::ranges::find_if(newestFirst, [this](const RunViewPtr& view) {
+        const auto last = std::ranges::find_if(newestFirst, [this](const RunSummaryPtr& view) {
             return view->cluster.id == m_status.identity.id;
         });
         const bool isLeft = !wasGivenUp && last != newestFirst.end()
@@ -210,7 +210,7 @@ public:
             return;
         }
         Need& need = add(Need::Kind::Other, QStringLiteral("versions"),
-                         QStringLiteral("Versions are mixed"), mixed->text);
+                         QStringLiteral("An upgrade is unfinished"), mixed->text);
         need.action = isLeft ? QStringLiteral("Open the run") : QStringLiteral("Look at the nodes");
         need.target = isLeft ? QStringLiteral("run:") + (*last)->id.value : QStringLiteral("nodes");
         need.since = isLeft ? (*last)->endedAt : std::nullopt;
@@ -254,7 +254,7 @@ std::vector<Need> Attention::needsOf(const ClusterId& cluster) const
 std::vector<Need> Attention::found() const
 {
     std::vector<Need> needs;
-    const std::vector<RunViewPtr> runs = m_runs.runs();
+    const std::vector<RunSummaryPtr> runs = m_runs.runs();
     for (const ClusterId& id : m_clusters.clusters()) {
         const ClusterService* service = m_clusters.service(id);
         if (service == nullptr) {

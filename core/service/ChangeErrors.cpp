@@ -39,6 +39,13 @@ OperationStatus succeeded(const std::optional<OperationId>& id, const QString& m
             .error = {}};
 }
 
+Error undoneError()
+{
+    return makeError(ErrorKind::Conflict, QStringLiteral("undone"),
+                     QStringLiteral("It was done, but has been undone since"),
+                     QStringLiteral("Find out why before you do it again"));
+}
+
 Error cutShortError()
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("cut-short"),

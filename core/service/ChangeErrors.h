@@ -18,6 +18,7 @@ bool mayPass(const Error& error);
 bool isHeldByAnother(const Error& error);
 /// The error for a step that may have been started before a gap, or by a process that has exited.
 Error cutShortError();
+[[nodiscard]] Error undoneError(); ///< somebody reversed the act before we saw it end
 OperationStatus succeeded(const std::optional<OperationId>& id, const QString& message);
 
 /// How far a change got, and the messages for ending at that point.

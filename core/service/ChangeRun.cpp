@@ -332,10 +332,15 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
     // Resending a failed act with the same key returns the node's own error.
     const bool isNotDone = outcome == ProbeOutcome::NotDone || outcome == ProbeOutcome::Failed;
     const bool isOld = outcome != ProbeOutcome::Unknown && std::exchange(m_isLeftOver, false);
-    if (isOld && outcome == ProbeOutcome::Done && isRepeatable(*step().act)) {
-        beginAfresh(); // somebody may have undone it since
+    const bool isUndone = outcome == ProbeOutcome::Undone;
+    if (isOld && (isUndone || (outcome == ProbeOutcome::Done && isRepeatable(*step().act)))) {
+        beginAfresh(); // the operator has asked for it again
+    } else if (isUndone) {
+        finish(fail(undoneError()));
     } else if (outcome == ProbeOutcome::Done) {
-        stepDone(succeeded(m_operation, QStringLiteral("Done")));
+        stepDone(succeeded(m_operation,
+                           isOld ? QStringLiteral("It was already done, so it was not sent again")
+                                 : QStringLiteral("Done")));
     } else if (!isNotDone || m_operation) {
         m_again.start();
     } else if (m_stopWanted) {

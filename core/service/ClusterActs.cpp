@@ -425,7 +425,7 @@ void ClusterActs::lookForCutShort(const std::optional<platform::Lease>& lease)
         const ActTarget target{open.node.isEmpty() ? std::nullopt : std::optional(open.node)};
         deliver(m_link.platform().probe(target, open.act, {open.key}, before, {}), this,
                 [this, open](const Result<ProbeOutcome>& outcome) {
-                    if (outcome == ProbeOutcome::Done) {
+                    if (outcome == ProbeOutcome::Done || outcome == ProbeOutcome::Undone) {
                         settle(open);
                     }
                 });

@@ -257,10 +257,13 @@ void ClusterLink::findEtcd(Account account)
                 if (!m_lookingForAccount) {
                     return;
                 }
-                if (found) {
-                    account.etcd = *std::move(found);
-                } else {
-                    m_etcdError = std::move(found).error();
+                const auto check = platform::accessOf(m_profile.file.platform).checkEtcd;
+                const auto usable = found.and_then([&](const secret::SecretPtr& sealed) {
+                    account.etcd = sealed;
+                    return check != nullptr ? check(*sealed) : Result<void>();
+                });
+                if (!usable) {
+                    m_etcdError = usable.error();
                 }
                 setAccount(account);
             });

@@ -144,7 +144,7 @@ void ClusterServiceImpl::publish()
     status->leaseNamespace = m_link.platform().isSet()
                                  ? m_link.platform().capabilities().leaseNamespace
                                  : m_link.profile().leaseNamespace;
-    status->asksEtcd = m_link.account().etcd != nullptr;
+    status->asksEtcd = m_link.account().etcd != nullptr && !m_link.etcdError();
     status->etcdError = m_link.etcdError();
     status->lease = m_lease && m_lease->expiresAt > now ? m_lease : std::nullopt;
     keepHistory(*status);

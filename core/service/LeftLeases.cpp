@@ -37,8 +37,8 @@ Async<bool> releaseIfOf(const QString& owner, ClusterService& service)
 /// A lease cannot outlast its run by more than platform::kLeaseLife.
 bool LeftLeases::mayHaveLeftLease(const Entry& entry) const
 {
-    const bool ended = entry.row.ended && entry.view && entry.view->endedAt;
-    return ended && m_context.clock->now() - *entry.view->endedAt < platform::kLeaseLife
+    const bool ended = entry.row.ended && entry.summary() && entry.summary()->endedAt;
+    return ended && m_context.clock->now() - *entry.summary()->endedAt < platform::kLeaseLife
            && !m_released.contains(entry.row.id) && !m_askedForLease.contains(entry.row.id)
            && !m_book.isOurs(entry.row.id) && !m_book.isDrivenElsewhere(entry.row.id);
 }
@@ -49,7 +49,7 @@ void LeftLeases::askForLeftLease(const Entry& entry, ClusterService& service)
     const RunId id = entry.row.id;
     run::RunState ended;
     ended.id = id;
-    ended.startedBy = entry.view->startedBy;
+    ended.startedBy = entry.summary()->startedBy;
     m_askedForLease.insert(id);
     deliver(releaseIfOf(leaseOwnerOf(ended, m_context.store.copyMark()), service), this,
             [this, id](const Result<bool>& released) {

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/RunBook.h"
 
+#include "core/base/Json.h"
 #include "core/base/PlainFile.h"
 #include "core/procedure/Planner.h"
 #include "core/run/Machine.h"
 #include "core/run/Replay.h"
+#include "core/run/SnapshotJson.h"
 #include "core/service/ReportGlue.h"
 #include "core/service/UpgradeServiceImpl.h"
 
 #include <QDir>
+#include <QJsonDocument>
 #include <QSysInfo>
 
 #include <algorithm>
@@ -31,6 +34,29 @@ QString ownFolder(const QString& folder, const RunId& id)
     return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;
 }
 
+template <typename View>
+std::shared_ptr<const View> withRestored(const store::RunRow& row,
+                                         const std::shared_ptr<const View>& view)
+{
+    if (!view || !row.restoredAt || openTitles(*view).isEmpty()) {
+        return view;
+    }
+    auto shown = std::make_shared<View>(*view);
+    run::closeObligations(*shown, *row.restoredAt);
+    shown->sentence +=
+        QStringLiteral(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
+    return shown;
+}
+
+/// Null if there is none, or if it does not fit its run.
+RunSummaryPtr storedSummary(const store::RunRow& row)
+{
+    auto read = parseJsonObject(row.summary).and_then(run::summaryFromJson);
+    const bool fits =
+        read && row.ended && read->id == row.id && run::toString(read->phase) == row.outcome;
+    return fits ? std::make_shared<const run::RunSummary>(*std::move(read)) : nullptr;
+}
+
 } // namespace
 
 Error unknownRun(const RunId& id)
@@ -42,14 +68,7 @@ Error unknownRun(const RunId& id)
 
 RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
 {
-    if (!view || !row.restoredAt || openTitles(*view).isEmpty()) {
-        return view;
-    }
-    auto shown = std::make_shared<run::RunView>(*view);
-    run::closeObligations(*shown, *row.restoredAt);
-    shown->sentence +=
-        QStringLiteral(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
-    return shown;
+    return withRestored(row, view);
 }
 
 void RunBook::reload()
@@ -62,35 +81,55 @@ void RunBook::reload()
     std::vector<Entry> entries;
     for (store::RunRow& row : *rows) {
         const auto known = std::ranges::find(m_entries, row.id, &Entry::id);
-        const bool settled =
-            known != m_entries.end() && known->view && (isOurs(row.id) || known->row.ended);
-        // Check the lock before reading the journal: a driver writes its last record before it
-        // unlocks. Skip ended runs: there may be many, and each check accesses a file.
-        const bool elsewhere = !settled && !row.ended && isDrivenElsewhere(row.id);
-        Result<RunViewPtr> read =
-            settled ? Result<RunViewPtr>(known->view) : viewFromJournal(row, elsewhere);
-        const RunViewPtr view = shownView(row, read.value_or(RunViewPtr()));
-        if (!read && !row.ended && (known == m_entries.end() || known->problem != read.error())) {
-            qWarning("%s", qUtf8Printable(describe(read.error())));
+        const bool isKnown = known != m_entries.end();
+        const bool settled = isKnown && (known->row.ended || (known->view && isOurs(row.id)));
+        Entry entry = settled ? *known : Entry{.row = {}, .view = {}, .stored = storedSummary(row)};
+        entry.row = std::move(row);
+        if (!settled && !entry.stored) {
+            // Check the lock first: a driver writes its last record before it unlocks.
+            entry.drivenElsewhere = !entry.row.ended && isDrivenElsewhere(entry.id());
+            readJournal(entry);
         }
-        const bool nobodys = !elsewhere && !isOurs(row.id);
-        if (view && view->phase == run::RunPhase::Ready && !row.ended && nobodys) {
-            // Its process exited before the first record: nothing was sent, and there is nothing to
-            // resume.
-            static_cast<void>(m_context.store.journal().endRun(row.id, QStringLiteral("failed")));
-            row.ended = true;
-            row.outcome = QStringLiteral("failed");
-        } else if (view && run::isEnded(view->phase) && !row.ended && nobodys) {
-            // Its process exited right after the last record. Mark the run as ended, or it would
-            // block the cluster forever.
-            row.outcome = run::toString(view->phase);
-            row.ended = m_context.store.journal().endRun(row.id, row.outcome).has_value();
+        entry.view = withRestored(entry.row, entry.view);
+        entry.stored = withRestored(entry.row, entry.stored);
+        if (entry.problem && !entry.row.ended && (!isKnown || known->problem != entry.problem)) {
+            qWarning("%s", qUtf8Printable(describe(*entry.problem)));
         }
-        entries.push_back({std::move(row), view,
-                           read ? std::nullopt : std::optional(std::move(read).error()),
-                           elsewhere});
+        endIfAbandoned(entry);
+        entries.push_back(std::move(entry));
     }
     m_entries = std::move(entries);
+}
+
+void RunBook::readJournal(Entry& entry) const
+{
+    const Result<RunViewPtr> read = viewFromJournal(entry.row, entry.drivenElsewhere);
+    entry.view = withRestored(entry.row, read.value_or(nullptr));
+    entry.problem = read ? std::nullopt : std::optional(read.error());
+    entry.stored = nullptr;
+    const QByteArray summary =
+        read && run::isEnded((*read)->phase)
+            ? QJsonDocument(run::summaryToJson(**read)).toJson(QJsonDocument::Compact)
+            : QByteArray();
+    if (summary != entry.row.summary) { // if this fails, the next start is only slower
+        static_cast<void>(m_context.store.journal().setSummary(entry.id(), summary));
+    }
+}
+
+/// A process that exited before a run's first record, or right after its last, leaves nothing to
+/// resume. The run would block its cluster forever.
+void RunBook::endIfAbandoned(Entry& entry)
+{
+    if (!entry.view || entry.row.ended || entry.drivenElsewhere || isOurs(entry.id())) {
+        return;
+    }
+    const run::RunPhase phase =
+        entry.view->phase == run::RunPhase::Ready ? run::RunPhase::Failed : entry.view->phase;
+    if (run::isEnded(phase)) {
+        entry.row.outcome = run::toString(phase);
+        entry.row.ended =
+            m_context.store.journal().endRun(entry.id(), entry.row.outcome).has_value();
+    }
 }
 
 Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
@@ -148,18 +187,24 @@ std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
     return lock;
 }
 
-RunBook::Entry* RunBook::entryOf(const RunId& id)
+RunBook::Entry* RunBook::entryOf(const RunId& id) const
 {
     const auto found = std::ranges::find(m_entries, id, &Entry::id);
-    return found == m_entries.end() ? nullptr : &*found;
+    if (found == m_entries.end()) {
+        return nullptr;
+    }
+    if (found->stored) {
+        readJournal(*found);
+    }
+    return &*found;
 }
 
-std::vector<RunViewPtr> RunBook::runs() const
+std::vector<RunSummaryPtr> RunBook::runs() const
 {
-    std::vector<RunViewPtr> list;
+    std::vector<RunSummaryPtr> list;
     for (const Entry& entry : m_entries) {
-        if (entry.view) {
-            list.push_back(entry.view);
+        if (entry.summary()) {
+            list.push_back(entry.summary());
         }
     }
     return list;
@@ -167,8 +212,8 @@ std::vector<RunViewPtr> RunBook::runs() const
 
 RunViewPtr RunBook::view(const RunId& id) const
 {
-    const auto found = std::ranges::find(m_entries, id, &Entry::id);
-    return found == m_entries.end() ? RunViewPtr() : found->view;
+    const Entry* found = entryOf(id);
+    return found == nullptr ? RunViewPtr() : found->view;
 }
 
 std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
@@ -273,7 +318,7 @@ void RunBook::lookElsewhere()
         });
     for (const Entry& entry : m_entries) {
         const auto old = std::ranges::find(before, entry.row.id, &Entry::id);
-        if (old != before.end() && old->view != entry.view
+        if (old != before.end() && old->summary() != entry.summary()
             && !(old->view && entry.view && *old->view == *entry.view)) {
             Q_EMIT m_service.runChanged(entry.row.id);
         }
@@ -285,8 +330,8 @@ void RunBook::lookElsewhere()
 
 std::optional<Error> RunBook::problemOf(const RunId& id) const
 {
-    const auto found = std::ranges::find(m_entries, id, &Entry::id);
-    return found == m_entries.end() ? std::optional(unknownRun(id)) : found->problem;
+    const Entry* found = entryOf(id);
+    return found == nullptr ? std::optional(unknownRun(id)) : found->problem;
 }
 
 std::vector<RunId> RunBook::damagedRuns(const ClusterId& cluster) const
@@ -304,7 +349,7 @@ bool RunBook::wasGivenUp(const ClusterId& cluster) const
 {
     const auto newest =
         std::ranges::find(m_entries, cluster, [](const Entry& entry) { return entry.row.cluster; });
-    return newest != m_entries.end() && newest->row.ended && !newest->view;
+    return newest != m_entries.end() && newest->row.ended && !newest->summary();
 }
 
 /// Like the evidence, a report shows only what the journal proves.
@@ -358,8 +403,8 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
 
 QString RunBook::reportHtml(const RunId& id) const
 {
-    const auto found = std::ranges::find(m_entries, id, &Entry::id);
-    if (found == m_entries.end() || !found->view || !m_context.reports) {
+    const Entry* found = entryOf(id);
+    if (found == nullptr || !found->view || !m_context.reports) {
         return {};
     }
     auto plan =

@@ -20,9 +20,11 @@ class RunBook {
 public:
     struct Entry {
         store::RunRow row;
-        RunViewPtr view;                ///< null while its journal could not be read
+        RunViewPtr view;                ///< null while its journal is unread or unreadable
         std::optional<Error> problem{}; ///< why there is no view
         bool drivenElsewhere = false; ///< as last checked; a newer version may read what we cannot
+        RunSummaryPtr stored{};       ///< of an ended run whose journal is still unread
+        [[nodiscard]] RunSummaryPtr summary() const { return view ? view : stored; }
         [[nodiscard]] const RunId& id() const { return row.id; }
         [[nodiscard]] bool isDamaged() const
         {
@@ -42,7 +44,8 @@ public:
     void reload();
     void lookElsewhere(); ///< reloads, and signals changes made by other processes
     [[nodiscard]] std::vector<Entry>& entries() { return m_entries; } ///< newest first
-    [[nodiscard]] Entry* entryOf(const RunId& id); ///< null: unknown; valid until the next reload
+    /// Reads its journal if that was put off. Null: unknown. Valid until the next reload.
+    [[nodiscard]] Entry* entryOf(const RunId& id) const;
     /// Reads the store, not the cache: another process may have just started a run.
     [[nodiscard]] std::optional<RunId> activeInStore(const ClusterId& cluster) const;
     [[nodiscard]] run::ReplayCache& replays() { return m_replays; }
@@ -53,7 +56,7 @@ public:
     [[nodiscard]] Result<void> commandUnreadable(Entry& entry, run::RunCommand command);
 
     // As in RunService.
-    [[nodiscard]] std::vector<RunViewPtr> runs() const;
+    [[nodiscard]] std::vector<RunSummaryPtr> runs() const;
     [[nodiscard]] RunViewPtr view(const RunId& id) const;
     [[nodiscard]] std::optional<RunId> activeRun(const ClusterId& cluster) const;
     [[nodiscard]] std::optional<Error> problemOf(const RunId& id) const;
@@ -64,6 +67,8 @@ public:
     [[nodiscard]] QString reportHtml(const RunId& id) const;
 
 private:
+    void readJournal(Entry& entry) const;
+    void endIfAbandoned(Entry& entry);
     [[nodiscard]] Result<RunViewPtr> viewFromJournal(const store::RunRow& row,
                                                      bool drivenElsewhere) const;
     [[nodiscard]] Result<void> readRestored(Entry& entry);
@@ -73,7 +78,7 @@ private:
     run::Journal& m_journal;
     RunService& m_service;
     std::function<bool(const RunId&)> m_isOurs;
-    std::vector<Entry> m_entries;
+    mutable std::vector<Entry> m_entries;
     mutable run::ReplayCache m_replays;
 };
 

@@ -26,7 +26,7 @@ std::optional<NodeId> backByCancel(const RunViewPtr& view)
     return cancel == view->offers.end() ? std::nullopt : cancel->bringsBack;
 }
 
-QStringList openTitles(const run::RunView& view)
+QStringList openTitles(const run::RunSummary& view)
 {
     QStringList titles;
     for (const run::ObligationView& obligation : view.obligations) {
@@ -37,7 +37,7 @@ QStringList openTitles(const run::RunView& view)
     return titles;
 }
 
-QStringList openObligations(const std::vector<RunViewPtr>& newestFirst, const ClusterId& cluster)
+QStringList openObligations(const std::vector<RunSummaryPtr>& newestFirst, const ClusterId& cluster)
 {
     QStringList titles;
     std::vector<const run::ObligationView*> closedSince; // closed by newer runs

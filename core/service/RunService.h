@@ -11,6 +11,7 @@
 
 namespace quorate::service {
 
+using RunSummaryPtr = std::shared_ptr<const run::RunSummary>;
 using RunViewPtr = std::shared_ptr<const run::RunView>;
 
 /// The process that drives a run picks up a command from another process within this time, or
@@ -31,8 +32,10 @@ class RunService : public QObject {
 public:
     using QObject::QObject;
     ~RunService() override = default;
-    [[nodiscard]] virtual std::vector<RunViewPtr> runs() const = 0;   ///< newest first
-    [[nodiscard]] virtual RunViewPtr view(const RunId& id) const = 0; ///< null when unknown
+    [[nodiscard]] virtual std::vector<RunSummaryPtr> runs() const = 0; ///< newest first
+    /// Null if the run is unknown or unreadable; see problemOf. An ended run's journal is verified
+    /// at the first call, so even a listed run may turn out to be unreadable.
+    [[nodiscard]] virtual RunViewPtr view(const RunId& id) const = 0;
     /// The cluster's unfinished run, as last read. It is available through view().
     [[nodiscard]] virtual std::optional<RunId> activeRun(const ClusterId& cluster) const = 0;
     /// Precondition errors: "run-active", "lease-held", "warnings-not-accepted", "no-consent",
@@ -87,11 +90,11 @@ Q_SIGNALS:
 /// The node that is out, if cancelling the run brings it back. Returns nullopt for a null view.
 [[nodiscard]] std::optional<NodeId> backByCancel(const RunViewPtr& view);
 /// Titles of the run's open obligations, in order.
-[[nodiscard]] QStringList openTitles(const run::RunView& view);
+[[nodiscard]] QStringList openTitles(const run::RunSummary& view);
 /// Titles of the open obligations of all the cluster's runs, including ended ones, without
 /// duplicates. An older run's obligation is settled only if a newer run opened and closed one with
 /// the same id, title and node.
-[[nodiscard]] QStringList openObligations(const std::vector<RunViewPtr>& newestFirst,
+[[nodiscard]] QStringList openObligations(const std::vector<RunSummaryPtr>& newestFirst,
                                           const ClusterId& cluster);
 
 } // namespace quorate::service

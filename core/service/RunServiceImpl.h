@@ -23,7 +23,7 @@ public:
                    run::Journal& journal);
     ~RunServiceImpl() override;
 
-    [[nodiscard]] std::vector<RunViewPtr> runs() const override { return m_book.runs(); }
+    [[nodiscard]] std::vector<RunSummaryPtr> runs() const override { return m_book.runs(); }
     [[nodiscard]] RunViewPtr view(const RunId& id) const override { return m_book.view(id); }
     [[nodiscard]] std::optional<RunId> activeRun(const ClusterId& cluster) const override
     {

@@ -56,8 +56,10 @@ struct Services::Parts {
     std::shared_ptr<const Clock> clock;
     std::unique_ptr<store::Store> store;
     ActivityFeed activity{[this](int countMax) {
-        return store->log().activity(countMax).value_or(std::vector<store::ActivityEntry>{});
-    }};
+                              return store->log().activity(countMax).value_or(
+                                  std::vector<store::ActivityEntry>{});
+                          },
+                          [this] { return store->log().verifyActivity(); }};
     QObject root;
     std::unique_ptr<secret::SecretStore> secrets;
     std::unique_ptr<Context> context;

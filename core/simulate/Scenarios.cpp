@@ -1,22 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/Scenarios.h"
 
-#include <array>
-
 namespace quorate::simulate {
 namespace {
 
 using procedure::PlanStep;
 using procedure::StepKind;
-
-constexpr std::array kKinds{FaultKind::NeverReturns, FaultKind::ReturnsOld,
-                            FaultKind::VerifyFails,  FaultKind::OperationFails,
-                            FaultKind::Unreachable,  FaultKind::DiskFull,
-                            FaultKind::PeerDies,     FaultKind::LeaderMoves,
-                            FaultKind::AnswerLost,   FaultKind::CoordinatorKilled};
-constexpr Millis kLastingShort = Seconds(90);
-constexpr Millis kLastingLong = std::chrono::minutes(20);
-constexpr Millis kLastingEver = std::chrono::hours(24 * 365); ///< longer than any run
 
 /// Whether the fault can take effect at this step. One that only shows later is tried at that step.
 bool canMatter(FaultKind kind, const PlanStep& step)
@@ -51,23 +40,7 @@ NodeId victim(const procedure::Plan& plan, FaultKind kind, const PlanStep& step,
     return plan.order[(index + (bystander ? 1 + shift : 0)) % plan.order.size()];
 }
 
-/// The durations to try for a fault. 0: until repaired, or the fault is instantaneous.
-std::vector<Millis> lastings(FaultKind kind)
-{
-    switch (kind) {
-    case FaultKind::Unreachable: return {kLastingShort, kLastingLong, kLastingEver};
-    case FaultKind::PeerDies: return {kLastingShort, kLastingLong, Millis(0)};
-    case FaultKind::CoordinatorKilled: return {};
-    case FaultKind::NeverReturns:
-    case FaultKind::ReturnsOld:
-    case FaultKind::VerifyFails:
-    case FaultKind::OperationFails:
-    case FaultKind::DiskFull:
-    case FaultKind::LeaderMoves:
-    case FaultKind::AnswerLost: return {Millis(0)};
-    }
-    return {};
-}
+} // namespace
 
 void addKills(std::vector<Scenario>& scenarios, quint64 seed, int records)
 {
@@ -82,24 +55,6 @@ void addKills(std::vector<Scenario>& scenarios, quint64 seed, int records)
     }
 }
 
-} // namespace
-
-std::vector<Scenario> allSingleFaults(const procedure::Plan& plan, quint64 seed, int records)
-{
-    std::vector<Scenario> scenarios;
-    for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
-        for (const NodeId& node : plan.order) {
-            for (const FaultKind kind : kKinds) {
-                for (const Millis lasting : lastings(kind)) {
-                    scenarios.push_back({.seed = seed, .faults = {{kind, step, node, lasting}}});
-                }
-            }
-        }
-    }
-    addKills(scenarios, seed, records);
-    return scenarios;
-}
-
 std::vector<Scenario> singleFaults(const procedure::Plan& plan, quint64 seed, int records)
 {
     std::vector<Scenario> scenarios;
@@ -108,7 +63,7 @@ std::vector<Scenario> singleFaults(const procedure::Plan& plan, quint64 seed, in
     }
     for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
         const PlanStep& planned = plan.steps[static_cast<std::size_t>(step)];
-        for (const FaultKind kind : kKinds) {
+        for (const FaultKind kind : kFaultKinds) {
             if (!canMatter(kind, planned)
                 || (kind == FaultKind::PeerDies && plan.order.size() < 2)) {
                 continue;
@@ -134,7 +89,7 @@ Scenario sampled(const procedure::Plan& plan, quint64 seed, int faultsMax, int r
                                   : below(static_cast<std::size_t>(faultsMax) + 1);
     while (scenario.faults.size() < count) {
         Fault fault;
-        fault.kind = kKinds[below(kKinds.size())];
+        fault.kind = kFaultKinds[below(kFaultKinds.size())];
         fault.step = static_cast<int>(below(plan.steps.size()));
         fault.node = victim(plan, fault.kind, plan.steps[static_cast<std::size_t>(fault.step)],
                             below(plan.order.size()));

@@ -3,7 +3,17 @@
 
 #include "core/simulate/Driver.h"
 
+#include <array>
+
 namespace quorate::simulate {
+
+inline constexpr std::array kFaultKinds{FaultKind::NeverReturns, FaultKind::ReturnsOld,
+                                        FaultKind::VerifyFails,  FaultKind::OperationFails,
+                                        FaultKind::Unreachable,  FaultKind::DiskFull,
+                                        FaultKind::PeerDies,     FaultKind::LeaderMoves,
+                                        FaultKind::AnswerLost,   FaultKind::CoordinatorKilled};
+inline constexpr Millis kLastingShort = Seconds(90);
+inline constexpr Millis kLastingLong = std::chrono::minutes(20);
 
 /// Up to this many nodes every single fault at every step is tried.
 constexpr std::size_t kEnumeratedNodesMax = 7;
@@ -11,9 +21,8 @@ constexpr std::size_t kEnumeratedNodesMax = 7;
 /// One scenario for each relevant fault at each step. `records` is the record count of the
 /// fault-free run.
 std::vector<Scenario> singleFaults(const procedure::Plan& plan, quint64 seed, int records);
-/// The exhaustive proof: every fault on every node at every step, relevant or not, with short, long
-/// and permanent variants where they differ. Also kills the coordinator at every record.
-std::vector<Scenario> allSingleFaults(const procedure::Plan& plan, quint64 seed, int records);
+/// Adds the scenarios that kill the coordinator before and after each record.
+void addKills(std::vector<Scenario>& scenarios, quint64 seed, int records);
 /// Up to `faultsMax` faults anywhere.
 Scenario sampled(const procedure::Plan& plan, quint64 seed, int faultsMax, int records);
 /// Keeps `count` evenly spaced scenarios.

@@ -37,6 +37,12 @@ QString openActTable()
         "at INTEGER NOT NULL, PRIMARY KEY (cluster, node)) WITHOUT ROWID");
 }
 
+QString runSummaryTable()
+{
+    return QStringLiteral("CREATE TABLE IF NOT EXISTS run_summaries (run TEXT PRIMARY KEY "
+                          "REFERENCES runs(id), summary BLOB NOT NULL)");
+}
+
 /// Never edit a step that was released; add one. Times are milliseconds since 1970, UTC.
 const std::vector<QStringList>& migrations()
 {
@@ -103,6 +109,8 @@ const std::vector<QStringList>& migrations()
         incidentTables(),
         // 7: acts that are under way
         {openActTable()},
+        // 8: summaries of ended runs
+        {runSummaryTable()},
     };
     return steps;
 }

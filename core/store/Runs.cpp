@@ -12,14 +12,15 @@ const QString& runColumns()
 {
     static const QString columns = QStringLiteral(
         "id, cluster, title, plan, plan_hash, started_by, created_at, ended, outcome, "
-        "restored_at, restored_by");
+        "restored_at, restored_by, summary");
     return columns;
 }
 
 const QString& runTables()
 {
     static const QString tables =
-        QStringLiteral("runs LEFT JOIN obligations_restored ON obligations_restored.run = runs.id");
+        QStringLiteral("runs LEFT JOIN obligations_restored ON obligations_restored.run = runs.id "
+                       "LEFT JOIN run_summaries ON run_summaries.run = runs.id");
     return tables;
 }
 
@@ -44,7 +45,8 @@ RunRow rowOf(const QSqlQuery& query)
             .outcome = query.value(8).toString(),
             .restoredAt =
                 query.isNull(9) ? std::nullopt : std::optional(detail::toTime(query.value(9))),
-            .restoredBy = query.value(10).toString()};
+            .restoredBy = query.value(10).toString(),
+            .summary = query.value(11).toByteArray()};
 }
 
 Error noSuchRun(const RunId& id)
@@ -131,6 +133,13 @@ Result<void> Runs::setRestored(const RunId& id, const QString& actor)
         {id.value, detail::toNumber(m_file.now()), actor});
 }
 
+Result<void> Runs::setSummary(const RunId& id, const QByteArray& summary)
+{
+    return m_file.write(
+        QStringLiteral("INSERT OR REPLACE INTO run_summaries (run, summary) VALUES (?, ?)"),
+        {id.value, summary});
+}
+
 Result<std::vector<RunRow>> Runs::runs()
 {
     QSqlDatabase connection = m_file.database();
@@ -163,39 +172,49 @@ Result<RunRow> Runs::run(const RunId& id)
     return rowOf(*query);
 }
 
+Result<void> Runs::insert(QSqlDatabase& connection, const RunId& run,
+                          const run::JournalRecord& record)
+{
+    const QByteArray payload = QJsonDocument(record.payload).toJson(QJsonDocument::Compact);
+    auto written = m_file.statements().execute(
+        connection,
+        QStringLiteral("INSERT INTO journal (run, sequence, at, kind, payload, previous, hash) "
+                       "VALUES (?, ?, ?, ?, ?, ?, ?)"),
+        {run.value, record.sequence, detail::toNumber(record.at), record.kind,
+         QString::fromUtf8(payload), record.previousHash, record.hash});
+    return written ? Result<void>() : fail(std::move(written).error());
+}
+
 Result<void> Runs::append(const RunId& run, const std::vector<run::JournalRecord>& records)
 {
     if (records.empty()) {
         return {};
     }
     QSqlDatabase connection = m_file.database();
-    auto done = detail::inTransaction(m_file.statements(), connection, [&]() -> Result<void> {
-        if (auto placed = m_file.checkPlace(); !placed) {
-            return placed;
+    const run::JournalRecord& first = records.front();
+    const auto check = [&] { return checkContinues(m_file.statements(), connection, run, first); };
+    Result<void> done = m_file.checkPlace();
+    if (done && records.size() == 1
+        && m_lastAppended == std::tuple(run, first.sequence - 1, first.previousHash)) {
+        // The usual case needs one statement: if another writer came first, the key is taken.
+        done = insert(connection, run, first);
+        if (!done) {
+            done = check().and_then([&] { return done; });
         }
-        if (auto fits = checkContinues(m_file.statements(), connection, run, records.front());
-            !fits) {
-            return fits;
-        }
-        for (const run::JournalRecord& record : records) {
-            const QByteArray payload = QJsonDocument(record.payload).toJson(QJsonDocument::Compact);
-            auto written = m_file.statements().execute(
-                connection,
-                QStringLiteral(
-                    "INSERT INTO journal (run, sequence, at, kind, payload, previous, hash) "
-                    "VALUES (?, ?, ?, ?, ?, ?, ?)"),
-                {run.value, record.sequence, detail::toNumber(record.at), record.kind,
-                 QString::fromUtf8(payload), record.previousHash, record.hash});
-            if (!written) {
-                return fail(std::move(written).error());
+    } else if (done) {
+        done = detail::inTransaction(m_file.statements(), connection, [&] {
+            Result<void> written = check();
+            for (const run::JournalRecord& record : records) {
+                written = written ? insert(connection, run, record) : written;
             }
-        }
-        return {};
-    });
+            return written;
+        });
+    }
     if (!done) {
         return fail(std::move(done).error().withContext(
             QStringLiteral("writing the journal of run %1").arg(run.value)));
     }
+    m_lastAppended = {run, records.back().sequence, records.back().hash};
     return {};
 }
 

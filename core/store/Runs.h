@@ -4,6 +4,8 @@
 #include "core/run/Journal.h"
 #include "core/store/Database.h"
 
+#include <tuple>
+
 namespace quorate::store {
 
 struct RunRow {
@@ -19,6 +21,7 @@ struct RunRow {
     /// When an operator confirmed that the run's open obligations were restored by hand, and who.
     std::optional<TimePoint> restoredAt{};
     QString restoredBy{};
+    QByteArray summary{}; ///< as given to setSummary; empty: none
     bool operator==(const RunRow&) const = default;
 };
 
@@ -45,6 +48,7 @@ public:
     [[nodiscard]] Result<void> endRun(const RunId& id, const QString& outcome);
     /// Records that the run's open obligations were restored by hand. The first record wins.
     [[nodiscard]] Result<void> setRestored(const RunId& id, const QString& actor);
+    [[nodiscard]] Result<void> setSummary(const RunId& id, const QByteArray& summary);
     [[nodiscard]] Result<std::vector<RunRow>> runs(); ///< newest first
     [[nodiscard]] Result<RunRow> run(const RunId& id);
     [[nodiscard]] Result<void> append(const RunId& run,
@@ -61,7 +65,11 @@ public:
     [[nodiscard]] Result<bool> removeRunCommand(qint64 number);
 
 private:
+    [[nodiscard]] Result<void> insert(QSqlDatabase& connection, const RunId& run,
+                                      const run::JournalRecord& record);
+
     Database& m_file;
+    std::tuple<RunId, qint64, QByteArray> m_lastAppended; ///< run, sequence and hash
 };
 
 } // namespace quorate::store

@@ -8,6 +8,7 @@
 #include "core/platform/kubernetes/Merge.h"
 #include "core/platform/kubernetes/Slim.h"
 #include "tests/fuzz/Require.h"
+#include "tests/unit/kubernetes/NodeList.h"
 
 #include <cstdint>
 

@@ -4,12 +4,16 @@
 
 #include <cstdint>
 
+#include <QtEndian>
+
 /// Any bytes as the head of a package, as its manifest alone, and as its signature.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     using namespace quorate::package;
     const QByteArray bytes(reinterpret_cast<const char*>(data), qsizetype(size));
-    (void)parseManifest(bytes);
+    QByteArray length(detail::kLengthBytes, 0);
+    qToBigEndian(quint32(size), length.data());
+    (void)detail::parseHead(detail::kMagic + length + bytes);
     if (const auto head = detail::parseHead(bytes.left(detail::kHeadBytesMax));
         head && head->manifest && !head->fileBytes) {
         __builtin_trap();

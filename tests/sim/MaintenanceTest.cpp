@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Loader.h"
 #include "core/procedure/Planner.h"
+#include "core/procedure/Words.h"
 #include "core/simulate/ModelAnswers.h"
 #include "tests/sim/SimRuns.h"
 #include "tests/support/Test.h"
@@ -49,7 +50,7 @@ Plan maintenancePlan(int nodes)
     const auto found = std::ranges::find(*all, QStringLiteral("kubernetes-node-maintenance"),
                                          [](const auto& each) { return each.id.value; });
     procedure::PlanOptions options;
-    options.capabilities = procedure::allActs();
+    options.capabilities = {procedure::actWords().begin(), procedure::actWords().end()};
     const auto plan = makePlan(*found, kubernetes(nodes), std::nullopt, options);
     EXPECT_TRUE(plan) << describe(plan.error()).toStdString();
     return plan.value_or(Plan{});

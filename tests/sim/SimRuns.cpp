@@ -14,6 +14,44 @@ constexpr int kFaultsMax = 3;
 constexpr int kCommandsMax = 4;
 constexpr qsizetype kTraceLines = 60;
 
+constexpr Millis kLastingEver = std::chrono::hours(24 * 365); ///< longer than any run
+
+/// The durations to try for a fault. 0: until repaired, or the fault is instantaneous.
+std::vector<Millis> lastings(FaultKind kind)
+{
+    switch (kind) {
+    case FaultKind::Unreachable: return {kLastingShort, kLastingLong, kLastingEver};
+    case FaultKind::PeerDies: return {kLastingShort, kLastingLong, Millis(0)};
+    case FaultKind::CoordinatorKilled: return {};
+    case FaultKind::NeverReturns:
+    case FaultKind::ReturnsOld:
+    case FaultKind::VerifyFails:
+    case FaultKind::OperationFails:
+    case FaultKind::DiskFull:
+    case FaultKind::LeaderMoves:
+    case FaultKind::AnswerLost: return {Millis(0)};
+    }
+    return {};
+}
+
+/// The exhaustive proof: every fault on every node at every step, relevant or not, with short, long
+/// and permanent variants where they differ. Also kills the coordinator at every record.
+std::vector<Scenario> allSingleFaults(const procedure::Plan& plan, quint64 seed, int records)
+{
+    std::vector<Scenario> scenarios;
+    for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
+        for (const NodeId& node : plan.order) {
+            for (const FaultKind kind : kFaultKinds) {
+                for (const Millis lasting : lastings(kind)) {
+                    scenarios.push_back({.seed = seed, .faults = {{kind, step, node, lasting}}});
+                }
+            }
+        }
+    }
+    addKills(scenarios, seed, records);
+    return scenarios;
+}
+
 const run::detail::Guards& allGuards()
 {
     static const run::detail::Guards guards;

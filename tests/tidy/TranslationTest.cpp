@@ -9,6 +9,7 @@
 #include "core/base/PlainFile.h"
 #include "core/language/Catalogue.h"
 #include "core/procedure/Loader.h"
+#include "tests/tidy/WriteCatalogue.h"
 
 #include <QDir>
 #include <QDirIterator>

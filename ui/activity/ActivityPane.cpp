@@ -7,6 +7,7 @@
 #include "ui/common/Card.h"
 #include "ui/common/FilterBar.h"
 #include "ui/common/Format.h"
+#include "ui/common/Notices.h"
 #include "ui/common/TableView.h"
 
 #include <QCheckBox>
@@ -54,6 +55,9 @@ ActivityPane::ActivityPane(const UiContext& context, QWidget* parent)
     column->setSpacing(theme.px(12));
     m_scope = new ScopeLabel(context, this);
     column->addWidget(m_scope);
+    m_notice = new NoticeBar(theme, this);
+    m_notice->setObjectName(QStringLiteral("activityNotice"));
+    column->addWidget(m_notice);
     m_filter = new FilterBar(theme, this);
     m_filter->setPlaceholder(tr("Filter activity"));
     m_onlyThis = new QCheckBox(tr("Only this cluster"), this);
@@ -85,6 +89,15 @@ ActivityPane::ActivityPane(const UiContext& context, QWidget* parent)
             refresh();
         }
     });
+}
+
+void ActivityPane::showEvent(QShowEvent* event)
+{
+    Pane::showEvent(event);
+    const auto intact = m_context.activity.verify();
+    m_notice->setNotice(Glyph::Triangle, Tone::Warn,
+                        intact ? QString()
+                               : sentences({intact.error().message, intact.error().cure}));
 }
 
 void ActivityPane::focusFilter() { m_filter->focusField(); }

@@ -9,6 +9,7 @@ class QCheckBox;
 namespace quorate::ui {
 
 class FilterBar;
+class NoticeBar;
 class ScopeLabel;
 class TableView;
 
@@ -35,10 +36,12 @@ protected:
     void onOtherCluster() override;
 
 private:
+    void showEvent(QShowEvent* event) override;
     void fill();
 
     const UiContext& m_context;
     ScopeLabel* m_scope = nullptr;
+    NoticeBar* m_notice = nullptr;
     FilterBar* m_filter = nullptr;
     QCheckBox* m_onlyThis = nullptr;
     TableView* m_table = nullptr;

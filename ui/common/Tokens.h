@@ -42,15 +42,4 @@ struct Tokens {
 /// System has no colours of its own and returns those of Light.
 [[nodiscard]] const Tokens& tokensFor(ThemeMode mode);
 
-/// WCAG 2 contrast ratio, 1 to 21.
-[[nodiscard]] double contrastRatio(const QColor& first, const QColor& second);
-
-/// A foreground and its background. Tests check each pair against its theme's minimum contrast.
-struct ColorPair {
-    const char* name = "";
-    QColor front{};
-    QColor back{};
-};
-[[nodiscard]] std::vector<ColorPair> usedTextPairs(const Tokens& tokens);
-
 } // namespace quorate::ui

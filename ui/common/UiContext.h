@@ -41,7 +41,7 @@ struct UiContext {
     std::function<Async<service::EvidenceIdentity>()> evidence;
     QSettings* settings = nullptr;
     QString userName;
-    QString home;                      ///< where reports and backups go by default
+    QString home{};                    ///< where reports and backups go by default
     service::Alerts* alerts = nullptr; ///< null: no alerts outside the window
     /// Null: there is no certificates pane.
     service::CertificateService* certificates = nullptr;

@@ -101,9 +101,9 @@ ImportDialog::ImportDialog(const UiContext& context, const metering::Zone& zone,
     outer->addLayout(buttons);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_import, &QPushButton::clicked, this, [this] {
-        const metering::ReadOptions options = m_controller.options();
+        const metering::ReadOptions choice = m_controller.options();
         accept();
-        Q_EMIT chosen(options);
+        Q_EMIT chosen(choice);
     });
     connect(&m_controller, &ImportController::changed, this, &ImportDialog::showState);
     resize(theme.px(kImportSize.width()), theme.px(kImportSize.height()));

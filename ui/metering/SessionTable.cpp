@@ -148,14 +148,14 @@ SessionTable::SessionTable(const Theme& theme, const Clock& clock, QWidget* pare
 
 void SessionTable::focusField() { m_filter->focusField(); }
 
-void SessionTable::setSessions(const report::UsageDataPtr& data,
+void SessionTable::setSessions(const report::UsageDataPtr& usage,
                                const metering::Selection& selection,
                                const report::Pseudonyms& names, bool openOnly)
 {
-    if (data != m_data || selection != m_selection || names != m_names || openOnly != m_openOnly) {
+    if (usage != m_data || selection != m_selection || names != m_names || openOnly != m_openOnly) {
         m_openOnly = openOnly;
         m_names = names;
-        m_data = data;
+        m_data = usage;
         m_selection = selection;
         look();
     }

@@ -47,7 +47,7 @@ class SessionTable final : public QWidget {
 
 public:
     SessionTable(const Theme& theme, const Clock& clock, QWidget* parent = nullptr);
-    void setSessions(const report::UsageDataPtr& data, const metering::Selection& selection,
+    void setSessions(const report::UsageDataPtr& usage, const metering::Selection& selection,
                      const report::Pseudonyms& names, bool openOnly);
     void focusField();
     [[nodiscard]] const SessionModel& model() const { return *m_model; }

@@ -222,7 +222,8 @@ void MainWindow::changeLanguage()
     m_context.dialogs.showMessage(
         {.tone = Tone::Plain,
          .title = tr("Language"),
-         .text = tr("It changes as soon as all that is open, typed or under way here is done."),
+         .text = tr("The language changes once dialogs and wizards are closed, text fields and "
+                    "filters are empty, and work on nodes has finished."),
          .details = {}},
         [] {});
 }
@@ -416,6 +417,8 @@ void MainWindow::showRun(const RunId& id)
         showPane(QStringLiteral("upgradePane"));
         upgradePane().showRun(id);
         m_needBar->refresh();
+    } else if (const auto problem = m_context.runs.problemOf(id)) {
+        m_context.dialogs.showError(*problem, [] {});
     }
 }
 

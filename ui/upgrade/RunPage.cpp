@@ -30,7 +30,7 @@ QString stateText(const run::ObligationView& obligation, bool ended)
         return RunPage::tr("closed %1").arg(clockText(*obligation.closedAt));
     }
     if (!obligation.openedAt) {
-        return ended ? RunPage::tr("never opened") : RunPage::tr("not opened yet");
+        return ended ? RunPage::tr("never happened") : RunPage::tr("not yet");
     }
     return obligation.closesAtStep && !ended
                ? RunPage::tr("closes at step %1").arg(obligation.closesAtStep->value.toInt())
@@ -280,7 +280,7 @@ void RunPage::refreshAttention(const run::RunView& view)
 void RunPage::refreshSide(const run::RunView& view)
 {
     m_nowCard->setTitle(view.nodeOut && !run::isEnded(view.phase)
-                            ? tr("While %1 is out").arg(view.nodeOut->value)
+                            ? tr("Working on %1").arg(view.nodeOut->value)
                             : tr("Now"));
     QString now = sentences({view.sentence});
     auto* cluster = m_context.clusters.service(view.cluster.id);

@@ -206,6 +206,12 @@ void UpgradePane::showObligations() { m_run->showObligations(); }
 
 void UpgradePane::showRun(const RunId& id)
 {
+    if (m_context.runs.view(id) == nullptr) {
+        if (const auto problem = m_context.runs.problemOf(id)) {
+            m_context.dialogs.showError(*problem, [] {});
+        }
+        return;
+    }
     const bool hadFocus = isAncestorOf(window()->focusWidget());
     if (wizard() != nullptr && m_context.runs.activeRun(shown()) == id) {
         closeWizard(shown()); // its plan is now running, or can no longer run

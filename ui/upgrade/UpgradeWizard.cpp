@@ -111,7 +111,8 @@ QString UpgradeWizard::nextText() const
     case Page::Package: return tr("Choose the method");
     case Page::Method: return tr("Run the checks");
     case Page::Checks: return tr("Make the plan");
-    case Page::Plan: return m_controller->needsPackage() ? tr("Go to staging") : tr("Start");
+    case Page::Plan:
+        return m_controller->needsPackage() ? tr("Go to staging") : tr("Start the run");
     case Page::Staging:
         return m_controller->plan() && m_controller->plan()->order.size() > 1
                    ? tr("Start the upgrade of %1 nodes").arg(m_controller->plan()->order.size())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/KubeWatch.h"
 
-#include <QThreadPool>
+#include "core/base/Background.h"
 
 #include <algorithm>
 #include <limits>
@@ -222,13 +222,12 @@ void KubeWatch::decodePending()
         return;
     }
     m_decoding = true;
-    Resolver<Lines> done;
-    deliver(done.future(), this, [this, run = m_run](Result<Lines> lines) {
+    auto decoded = inBackground<Lines>(
+        this, [batch, slim = m_options.list.slim] { return decodeWatchLines(batch, slim); });
+    deliver(std::move(decoded), this, [this, run = m_run](Result<Lines> lines) {
         m_decoding = false;
         takeLines(run, lines);
     });
-    QThreadPool::globalInstance()->start(
-        [done, batch, slim = m_options.list.slim] { done.resolve(decodeWatchLines(batch, slim)); });
 }
 
 void KubeWatch::takeLines(int run, const Result<std::vector<WatchLine>>& lines)

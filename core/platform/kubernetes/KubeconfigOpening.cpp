@@ -301,6 +301,9 @@ void describeAccess(Registration& out)
     };
     out.entriesOf = entriesOf;
     out.open = openAccess;
+    out.checkEtcd = [](const Secret& sealed) {
+        return openEtcd(sealed).map([](const EtcdAccess&) {});
+    };
     out.checkLeaseNamespace = checkNamespaceName;
 }
 

@@ -401,16 +401,6 @@ private:
 
 } // namespace
 
-NodeList nodeList(std::vector<NodeObject> nodes)
-{
-    std::vector<NodePtr> list;
-    list.reserve(nodes.size());
-    for (NodeObject& node : nodes) {
-        list.push_back(std::make_shared<const NodeObject>(std::move(node)));
-    }
-    return std::make_shared<const std::vector<NodePtr>>(std::move(list));
-}
-
 QuorumRead quorumReadOf(int status, const QString& message)
 {
     // Matches the etcd client's error texts, which API servers pass on with a 500, 503 or 504.

@@ -27,7 +27,6 @@ inline bool isWithoutEtcd(QuorumRead read)
 }
 
 using NodeList = std::shared_ptr<const std::vector<NodePtr>>;
-[[nodiscard]] NodeList nodeList(std::vector<NodeObject> nodes);
 
 /// All responses from one API server in one round.
 struct ServerAnswers {

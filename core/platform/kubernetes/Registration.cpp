@@ -71,7 +71,7 @@ KubernetesOptions optionsOf(const SharedPtr& shared, const SealedContext& sealed
     options.leaseNamespace =
         request.leaseNamespace.isEmpty() ? sealed.context.nameSpace : request.leaseNamespace;
     if (request.etcd) {
-        // ClusterLink::findEtcd reports read errors. A secret that cannot be opened is ignored.
+        // ClusterLink::findEtcd has reported a secret that cannot be opened.
         if (auto etcd = openEtcd(*request.etcd)) {
             options.etcd = *std::move(etcd);
         }

@@ -143,4 +143,23 @@ ProbeOutcome judgeByState(const Act& act, const NodeAnswer& now,
         act);
 }
 
+bool canBeUndone(const Act& act)
+{
+    return std::holds_alternative<act::Drain>(act) || std::holds_alternative<act::Resume>(act)
+           || std::holds_alternative<act::Shutdown>(act)
+           || std::holds_alternative<act::StartService>(act)
+           || std::holds_alternative<act::StopService>(act);
+}
+
+ProbeOutcome judgeSinceDone(const Act& act, const NodeAnswer& now,
+                            const std::optional<Observation>& before)
+{
+    // A node may still answer for a moment after a shutdown; only a new boot proves a restart.
+    const bool isUndone =
+        std::holds_alternative<act::Shutdown>(act)
+            ? before && !before->self.bootId.isEmpty() && before->self.bootId != now.self.bootId
+            : judgeByState(act, now, before) == ProbeOutcome::NotDone;
+    return isUndone ? ProbeOutcome::Undone : ProbeOutcome::Done;
+}
+
 } // namespace quorate::platform::nodeadmin

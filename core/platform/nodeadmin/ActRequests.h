@@ -26,4 +26,10 @@ ProbeOutcome outcomeOf(OperationStatus::State state);
 ProbeOutcome judgeByState(const Act& act, const NodeAnswer& now,
                           const std::optional<Observation>& before);
 
+/// Whether the node's state shows if somebody has reversed the act.
+bool canBeUndone(const Act& act);
+/// For such an act whose operation has succeeded: Done if it is still in effect, otherwise Undone.
+ProbeOutcome judgeSinceDone(const Act& act, const NodeAnswer& now,
+                            const std::optional<Observation>& before);
+
 } // namespace quorate::platform::nodeadmin

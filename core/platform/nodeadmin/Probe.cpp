@@ -26,7 +26,8 @@ Result<ProbeOutcome> joined(const std::vector<Result<ProbeOutcome>>& answers)
             return answer;
         }
     }
-    for (const ProbeOutcome outcome : {ProbeOutcome::Unknown, ProbeOutcome::Failed}) {
+    for (const ProbeOutcome outcome :
+         {ProbeOutcome::Unknown, ProbeOutcome::Failed, ProbeOutcome::Undone}) {
         if (says(outcome)) {
             return outcome;
         }
@@ -84,20 +85,34 @@ ProbeOutcome Probe::judgeOperation(const NodeClientPtr& node, const OperationAns
 
 Async<ProbeOutcome> Probe::answerOf(NodeClientPtr node, std::stop_token stop)
 {
-    return andThen(findOperation(node, stop),
-                   [self = shared_from_this(), node,
-                    stop](const std::optional<OperationAnswer>& found) -> Async<ProbeOutcome> {
-                       if (found) {
-                           return ready<ProbeOutcome>(self->judgeOperation(node, *found));
-                       }
-                       return andThen(
-                           node->getJson(QStringLiteral("/node"), stop),
-                           [self](const QJsonObject& object) -> Result<ProbeOutcome> {
-                               return decodeNode(object).map([&self](const NodeAnswer& now) {
-                                   return judgeByState(self->m_act, now, self->m_before);
-                               });
-                           });
-                   });
+    return andThen(findOperation(node, stop), [self = shared_from_this(), node,
+                                               stop](const std::optional<OperationAnswer>& found) {
+        if (found) {
+            const ProbeOutcome outcome = self->judgeOperation(node, *found);
+            if (outcome != ProbeOutcome::Done || !canBeUndone(self->m_act)) {
+                return ready<ProbeOutcome>(outcome);
+            }
+        }
+        return self->askState(node, found.has_value(), stop);
+    });
+}
+
+Async<ProbeOutcome> Probe::askState(const NodeClientPtr& node, bool wasDone, std::stop_token stop)
+{
+    const Resolver<ProbeOutcome> out;
+    detail::onAnswer<QJsonObject>(
+        node->getJson(QStringLiteral("/node"), std::move(stop)),
+        [out, wasDone, self = shared_from_this()](const Result<QJsonObject>& answer) {
+            if (!answer && wasDone && answer.error().kind == ErrorKind::Transport
+                && std::holds_alternative<act::Shutdown>(self->m_act)) {
+                out.resolve(ProbeOutcome::Done); // it has just gone
+                return;
+            }
+            out.resolve(answer.and_then(decodeNode).map([&](const NodeAnswer& now) {
+                return (wasDone ? judgeSinceDone : judgeByState)(self->m_act, now, self->m_before);
+            }));
+        });
+    return out.future();
 }
 
 Async<ProbeOutcome> Probe::askNode(NodeClientPtr node, std::stop_token stop)

@@ -19,6 +19,8 @@ public:
 
 private:
     [[nodiscard]] Async<ProbeOutcome> answerOf(NodeClientPtr node, std::stop_token stop);
+    [[nodiscard]] Async<ProbeOutcome> askState(const NodeClientPtr& node, bool wasDone,
+                                               std::stop_token stop);
     [[nodiscard]] Async<std::optional<OperationAnswer>> findOperation(const NodeClientPtr& node,
                                                                       std::stop_token stop) const;
     ProbeOutcome judgeOperation(const NodeClientPtr& node, const OperationAnswer& answer) const;

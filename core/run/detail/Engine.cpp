@@ -207,10 +207,13 @@ bool Engine::handle(const event::Probed& probed)
         }
         break;
     case ProbeOutcome::Failed:
+    case ProbeOutcome::Undone:
         if (!m_state.newKey && m_state.tries > 0) {
             m_flow.failOperation(
                 makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                          QStringLiteral("The node began it, and says that it failed")));
+                          *probed.answer == ProbeOutcome::Undone
+                              ? QStringLiteral("It was done, but has been undone since")
+                              : QStringLiteral("The node began it, and says that it failed")));
             break;
         }
         m_state.newKey = true;

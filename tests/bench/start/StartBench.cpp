@@ -5,6 +5,7 @@
 #include "tests/bench/start/FirstPaint.h"
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
+#include "tests/bench/support/Sandbox.h"
 
 #include <QDir>
 #include <QFile>
@@ -19,6 +20,8 @@ using namespace quorate::bench;
 constexpr int kWarmRounds = 31;
 constexpr int kColdRounds = 11;
 constexpr int kStartSecondsMax = 60;
+constexpr int kUpgradeSecondsMax = 600;
+constexpr int kPort = 29500;
 constexpr double kBareRatioMax = 1.3;
 constexpr auto kDropCaches = "/proc/sys/vm/drop_caches";
 
@@ -74,10 +77,12 @@ bool dropCaches()
     return file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write("3\n") == 2;
 }
 
-void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold, int rounds)
+void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold, int rounds,
+             const QString& home = {})
 {
     const QString kind =
-        cold ? QStringLiteral("page cache dropped") : QStringLiteral("files in the page cache");
+        (cold ? QStringLiteral("page cache dropped") : QStringLiteral("files in the page cache"))
+        + home;
     QTextStream(stdout) << "  " << kind << Qt::endl;
     std::vector<Series> series;
     for (const Program& program : programs) {
@@ -112,6 +117,39 @@ void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold,
         addRow({figure, series[0].medianText(), series[at].medianText(), ratio, target,
                 bare ? ratio <= kBareRatioMax : ratio < 1});
     }
+}
+
+/// Upgrades the practice cluster, so that `home` has a connected cluster and a finished run.
+bool upgradeOnce(const Sandbox& cluster, const QString& home)
+{
+    const auto run = [&](const char* program, const char* line) {
+        QStringList words = QString::fromLatin1(line).split(QLatin1Char(' '));
+        words.replaceInStrings(QStringLiteral("{dir}"), cluster.folder())
+            .replaceInStrings(QStringLiteral("{home}"), home)
+            .prepend(ownProgram(QLatin1String(program)));
+        const ChildEnd end = runCommand(words, kUpgradeSecondsMax);
+        return end.exited && end.exitCode == 0;
+    };
+    return cluster.isUp()
+           && run("quorate-sandbox", "package --dir {dir} --version 14.2.0 -o {dir}/p.qpkg")
+           && run("quoratectl",
+                  "--home {home} --cluster {dir}/cluster.json package stage {dir}/p.qpkg")
+           && run("quoratectl", "--home {home} plan --procedure mss-appliance --package "
+                                "{dir}/p.qpkg -o {dir}/plan.yaml")
+           && run("quoratectl", "--home {home} upgrade --plan {dir}/plan.yaml --yes --accept "
+                                "snapshot-taken --accept users-cut-off");
+}
+
+void measureUsed(FirstPaint& watch, const Program& ours, const Program& bare)
+{
+    const Sandbox cluster(scratchFolder(QStringLiteral("start/cluster")), 3, kPort);
+    if (!upgradeOnce(cluster, ours.command.back())) {
+        reportSkipped(QStringLiteral("Start after an upgrade"), QStringLiteral("≤ 1.3 ×"),
+                      QStringLiteral("the practice cluster was not upgraded"));
+        return;
+    }
+    measure(watch, {ours, bare}, false, kWarmRounds,
+            QStringLiteral(", a cluster and a finished upgrade"));
 }
 
 } // namespace
@@ -150,6 +188,7 @@ int main()
                                "QUORATE_BENCH_KEEP_CACHES is set)"
                             << Qt::endl;
     }
+    measureUsed(watch, programs[0], programs[1]);
     QDir(scratchFolder(QStringLiteral("start"))).removeRecursively();
     return 0;
 }

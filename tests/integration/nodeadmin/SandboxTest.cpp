@@ -64,6 +64,25 @@ TEST_F(SandboxTest, DrainsAndResumesAndTheProbeAgrees)
     EXPECT_EQ(byState.value_or(ProbeOutcome::Unknown), ProbeOutcome::Done);
     EXPECT_EQ(performToEnd(target, act::Resume{}, key("t-resume")).state,
               OperationStatus::State::Succeeded);
+    EXPECT_EQ(waitFor(m_platform->probe(target, act::Drain{}, {key("t-drain")}, {}, {})).value(),
+              ProbeOutcome::Undone);
+}
+
+TEST_F(SandboxTest, AShutdownIsUndoneOnceTheNodeHasStartedAgain)
+{
+    const ActTarget target{kNode3};
+    const auto look = [this] { return waitFor(m_platform->observe(kNode3, {})); };
+    const Observation before = look().value();
+    ASSERT_TRUE(waitFor(m_platform->perform(target, act::Shutdown{}, {key("t-off")}, {})));
+    ASSERT_TRUE(test::waitUntil([&] { return !look(); }));
+    s_sandbox->power(kNode3.value, false); // its process may not have ended yet
+    s_sandbox->power(kNode3.value, true);
+    ASSERT_TRUE(test::waitUntil(
+        [&] { return look().value_or(Observation()).self.state == NodeState::Ready; },
+        Seconds(60)));
+    EXPECT_EQ(
+        waitFor(m_platform->probe(target, act::Shutdown{}, {key("t-off")}, before, {})).value(),
+        ProbeOutcome::Undone);
 }
 
 TEST_F(SandboxTest, FollowsARestartThroughTheSilenceAndLogsInAgain)

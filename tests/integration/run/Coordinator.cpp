@@ -42,7 +42,7 @@ public:
 
     void begin()
     {
-        for (const service::RunViewPtr& view : m_services.runs().runs()) {
+        for (const service::RunSummaryPtr& view : m_services.runs().runs()) {
             if (view->phase == run::RunPhase::Ready) {
                 continue; // killed before its first record: it never was
             }

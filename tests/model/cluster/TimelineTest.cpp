@@ -249,7 +249,7 @@ TEST_F(Needs, VersionsThatAnEndedRunLeftMixedAreOne)
     run.phase = run::RunPhase::Cancelled;
     runs.add(run);
     ASSERT_EQ(attention.needs().size(), 1U);
-    EXPECT_EQ(attention.needs()[0].title, text("Versions are mixed"));
+    EXPECT_EQ(attention.needs()[0].title, text("An upgrade is unfinished"));
     see(threeNodes());
     EXPECT_TRUE(attention.needs().empty());
 }

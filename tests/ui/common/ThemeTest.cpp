@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/Theme.h"
+#include "tests/ui/common/Contrast.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 

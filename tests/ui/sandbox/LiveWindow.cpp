@@ -112,7 +112,7 @@ bool LiveWindow::hasReady(int nodes) const
 service::RunViewPtr LiveWindow::run() const
 {
     const auto runs = m_services->runs().runs();
-    return runs.empty() ? nullptr : runs.front();
+    return runs.empty() ? nullptr : m_services->runs().view(runs.front()->id);
 }
 
 QWidget* LiveWindow::visible(const QString& name) const

@@ -5,6 +5,7 @@
 #include "tests/support/Test.h"
 
 #include "app/screenshots/Scenes.h"
+#include "tests/ui/common/Contrast.h"
 #include "ui/common/SceneRenderer.h"
 #include "ui/common/TabOrder.h"
 #include "ui/common/TableView.h"

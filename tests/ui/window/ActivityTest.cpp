@@ -82,5 +82,18 @@ TEST_F(ActivityLog, TheAboutDialogNamesTheKeyThatSignsEvidence)
     EXPECT_TRUE(ask().contains(QStringLiteral("not signed here. No keychain")));
 }
 
+TEST_F(ActivityLog, ALogThatWasEditedSaysSo)
+{
+    open(fixtures::gatewayProd());
+    window->showPane(QStringLiteral("activityPane"));
+    const auto* notice = window->findChild<QWidget*>(QStringLiteral("activityNotice"));
+    EXPECT_FALSE(notice->isVisible());
+    window->showPane(QStringLiteral("nodesPane"));
+    logCheck =
+        fail(ErrorKind::Storage, QStringLiteral("activity-broken"), QStringLiteral("Edited"));
+    window->showPane(QStringLiteral("activityPane"));
+    EXPECT_TRUE(notice->isVisible());
+}
+
 } // namespace
 } // namespace quorate::ui

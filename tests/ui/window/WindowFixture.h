@@ -148,12 +148,15 @@ protected:
     fixtures::FixtureRunService runs;
     std::vector<store::ActivityEntry> log; ///< newest first
     std::vector<int> logReads;             ///< how much was asked of it
-    service::ActivityFeed activity{[this](int countMax) {
-        logReads.push_back(countMax);
-        const auto count = std::min(log.size(), static_cast<size_t>(countMax));
-        return std::vector<store::ActivityEntry>(log.begin(),
-                                                 log.begin() + static_cast<std::ptrdiff_t>(count));
-    }};
+    Result<void> logCheck;
+    service::ActivityFeed activity{
+        [this](int countMax) {
+            logReads.push_back(countMax);
+            const auto count = std::min(log.size(), static_cast<size_t>(countMax));
+            return std::vector<store::ActivityEntry>(
+                log.begin(), log.begin() + static_cast<std::ptrdiff_t>(count));
+        },
+        [this] { return logCheck; }};
     Result<service::EvidenceIdentity> evidence = service::EvidenceIdentity{};
     std::vector<store::Incident> incidents; ///< of before the program was started
     bool atHome = false;                    ///< as the program opens: not on the first cluster

@@ -2,6 +2,7 @@
 #include "tests/unit/kubernetes/NodeSamples.h"
 
 #include "tests/support/Test.h"
+#include "tests/unit/kubernetes/NodeList.h"
 
 #include <QJsonDocument>
 

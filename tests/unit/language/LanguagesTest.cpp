@@ -3,6 +3,7 @@
 
 #include "core/language/Catalogue.h"
 #include "core/language/Languages.h"
+#include "tests/tidy/WriteCatalogue.h"
 
 #include <algorithm>
 

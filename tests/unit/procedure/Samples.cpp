@@ -2,6 +2,7 @@
 #include "tests/unit/procedure/Samples.h"
 
 #include "core/procedure/Loader.h"
+#include "core/procedure/Words.h"
 #include "tests/support/Test.h"
 
 namespace quorate::test {
@@ -166,7 +167,7 @@ procedure::PlanOptions sampleOptions()
 {
     procedure::PlanOptions options;
     options.backupFolder = QStringLiteral("/backups/practice");
-    options.capabilities = procedure::allActs();
+    options.capabilities = {procedure::actWords().begin(), procedure::actWords().end()};
     return options;
 }
 

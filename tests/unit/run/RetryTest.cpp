@@ -72,6 +72,20 @@ TEST(Retry, AnInstallThatIsFoundFailedWaitsForAPerson)
     EXPECT_TRUE(retry(bench));
 }
 
+TEST(Retry, WhatWasUndoneIsSentAgainWithANewKeyBeforeTheRunGoesOn)
+{
+    RunBench bench = afterUnknownInstall();
+    bench.feed(event::Commanded{RunCommand::Resume, QStringLiteral("ops")});
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Undone});
+    ASSERT_EQ(bench.attention(), QStringLiteral("operation-failed"));
+    EXPECT_TRUE(bench.state.attention->title.endsWith(QLatin1String("undone since")));
+    EXPECT_TRUE(retry(bench));
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Undone});
+    bench.lookOn();
+    ASSERT_EQ(bench.acts.size(), 2u);
+    EXPECT_NE(bench.acts[0].key, bench.acts[1].key);
+}
+
 TEST(Retry, WhatTheNodeCalledFailedDoesNotBecomeUnknown)
 {
     RunBench bench(cmPlan(3));

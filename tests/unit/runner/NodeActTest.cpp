@@ -256,6 +256,27 @@ TEST_F(NodeActTest, ADrainThatEndedUnseenIsSentAgainButARebootIsNot)
     }
 }
 
+TEST_F(NodeActTest, AShutdownThatWasUndoneIsRepeatedOnlyIfItIsChosenAgain)
+{
+    what = act::Shutdown{};
+    platform.status.state = State::Succeeded;
+    platform.sendErrors = {kSilent};
+    platform.probes = {ProbeOutcome::Undone};
+    begin(false);
+    const auto first = end();
+    ASSERT_FALSE(first);
+    EXPECT_EQ(first.error().code, text("undone"));
+    EXPECT_EQ(platform.performed, 1);
+
+    open = store::OpenAct{.node = NodeId{text("node-2")}, .act = what, .key = text("old")};
+    platform.probes = {ProbeOutcome::Undone};
+    begin(false);
+    EXPECT_TRUE(end());
+    EXPECT_EQ(platform.performed, 2);
+    EXPECT_EQ(gateAsked, 2);
+    EXPECT_FALSE(platform.keys.contains(text("old")));
+}
+
 TEST_F(NodeActTest, OfWhatIsDoneByHandNothingIsKept)
 {
     ChangeRun& watched = begin();

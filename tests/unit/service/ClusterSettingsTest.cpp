@@ -395,6 +395,15 @@ TEST_F(ClusterSettings, WhoBringsTheAccessDataNeedsNoKeychain)
     EXPECT_EQ(keychain.reads[key], 1);
 }
 
+TEST_F(ClusterSettings, AKeychainThatDamagedItIsReported)
+{
+    ASSERT_TRUE(connect(request("", "not a certificate")));
+    restart();
+    (void)place();
+    EXPECT_TRUE(cluster().status()->etcdError);
+    EXPECT_FALSE(cluster().status()->asksEtcd);
+}
+
 TEST_F(ClusterSettings, AKeychainThatLostItIsTold)
 {
     ASSERT_TRUE(connect(request("", "etcd-seal")));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run starts only with a plan that its procedure gives for the cluster as it is at that moment.
+#include "core/procedure/Words.h"
 #include "core/service/ClusterRegistryImpl.h"
 #include "core/service/RunServiceImpl.h"
 #include "core/service/UpgradeServiceImpl.h"
@@ -40,7 +41,7 @@ public:
     explicit PracticePlatform(const ClusterSnapshot& cluster)
         : m_cluster(cluster)
     {
-        able.acts = procedure::allActs();
+        able.acts = {procedure::actWords().begin(), procedure::actWords().end()};
     }
     Async<Observation> observe(NodeId node, std::stop_token) override
     {

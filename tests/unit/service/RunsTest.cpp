@@ -273,6 +273,63 @@ TEST_F(RestoredRuns, OnlyAnEndedRunWithSomethingOpenCanBeRestored)
     EXPECT_EQ(newestActivity(), line);
 }
 
+/// Counts reads, and can damage what it returns.
+struct WatchedJournal final : run::Journal {
+    explicit WatchedJournal(run::Journal& journal)
+        : real(journal)
+    {}
+    Result<void> append(const RunId& id, const std::vector<run::JournalRecord>& records) override
+    {
+        return real.append(id, records);
+    }
+    Result<std::vector<run::JournalRecord>> read(const RunId& id) override
+    {
+        ++reads[id];
+        auto records = real.read(id).value();
+        if (id == damaged) {
+            records.back().at += Seconds(1);
+        }
+        return records;
+    }
+    run::Journal& real;
+    std::map<RunId, int> reads;
+    RunId damaged;
+};
+
+TEST_F(RestoredRuns, AnEndedRunIsReplayedOnlyWhenItIsOpened)
+{
+    const RunServiceImpl first(*context, *registry, pool, store->journal());
+    WatchedJournal journal(store->journal());
+    const RunServiceImpl later(*context, *registry, pool, journal);
+    ASSERT_EQ(later.runs().size(), 2U);
+    EXPECT_EQ(*later.runs().back(), *first.runs().back());
+    EXPECT_EQ(journal.reads[id], 0);
+    EXPECT_EQ(*later.view(id), *first.view(id));
+    EXPECT_FALSE(later.problemOf(id));
+    EXPECT_EQ(journal.reads[id], 1);
+}
+
+TEST_F(RestoredRuns, TheJournalCountsAndNotTheSummary)
+{
+    const RunServiceImpl first(*context, *registry, pool, store->journal());
+    const auto summary = [this] { return store->journal().run(id)->summary; };
+    const QByteArray good = summary();
+    for (const QByteArray& bad : {good.left(40), QByteArray(good).replace("SSH", "FTP")}) {
+        ASSERT_TRUE(store->journal().setSummary(id, bad));
+        const RunServiceImpl later(*context, *registry, pool, store->journal());
+        EXPECT_EQ(*later.view(id), *first.view(id));
+        EXPECT_EQ(summary(), good);
+    }
+    WatchedJournal journal(store->journal());
+    journal.damaged = id;
+    const RunServiceImpl later(*context, *registry, pool, journal);
+    EXPECT_EQ(later.view(id), nullptr);
+    EXPECT_EQ(later.problemOf(id).value().code, text("journal-broken"));
+    EXPECT_TRUE(summary().isEmpty());
+    ASSERT_TRUE(test::waitUntil([&] { return journal.reads[begun] > 1; }));
+    EXPECT_EQ(journal.reads[id], 1) << "it is not read at every poll";
+}
+
 run::ObligationView opened(const char* id, const char* title, const char* node = nullptr)
 {
     return {.id = text(id),
@@ -304,9 +361,9 @@ TEST(OpenObligations, OfEndedRunsTooUntilTheSameWasOpenedAndClosedAgain)
 {
     const auto back = opened("rule", "restore the backup rule");
     const auto late = opened("monitor", "switch the monitor on");
-    std::vector runs{runOf("c1", run::RunPhase::Running, {back}),
-                     runOf("c2", run::RunPhase::Succeeded, {closed(late)}),
-                     runOf("c1", run::RunPhase::Failed, {back, late})};
+    std::vector<RunSummaryPtr> runs{runOf("c1", run::RunPhase::Running, {back}),
+                                    runOf("c2", run::RunPhase::Succeeded, {closed(late)}),
+                                    runOf("c1", run::RunPhase::Failed, {back, late})};
     EXPECT_EQ(openObligations(runs, kCluster), QStringList({back.title, late.title}));
     EXPECT_TRUE(openObligations(runs, ClusterId{text("c2")}).isEmpty());
     runs.insert(runs.begin() + 1, runOf("c1", run::RunPhase::Succeeded, {}));
@@ -330,8 +387,8 @@ TEST(OpenObligations, OfOneNodeAreNotSettledOnAnother)
 {
     const auto left = opened("ssh", "SSH is running on a node", "node-x");
     const auto other = opened("ssh", "SSH is running on a node", "node-y");
-    std::vector runs{runOf("c1", run::RunPhase::Succeeded, {closed(other)}),
-                     runOf("c1", run::RunPhase::Cancelled, {left})};
+    std::vector<RunSummaryPtr> runs{runOf("c1", run::RunPhase::Succeeded, {closed(other)}),
+                                    runOf("c1", run::RunPhase::Cancelled, {left})};
     EXPECT_EQ(openObligations(runs, kCluster),
               QStringList(text("SSH is running on a node (node-x)")));
     runs.insert(runs.begin(), runOf("c1", run::RunPhase::Succeeded, {closed(left)}));

@@ -125,6 +125,19 @@ TEST_F(StoreTest, SecondProcessCannotContinueARunThatMovedOn)
     EXPECT_EQ(late.error().code, QStringLiteral("journal-conflict"));
 }
 
+TEST_F(StoreTest, FirstProcessCannotContinueARunThatWasTakenOver)
+{
+    createRun(QStringLiteral("r1"));
+    const auto first = recordsAfter(0, noHash(), 1);
+    const auto second = recordsAfter(1, first.back().hash, 1);
+    ASSERT_TRUE(m_store->journal().append(kRun, first));
+    EXPECT_FALSE(m_store->journal().append(kRun, recordsAfter(1, noHash(), 1)));
+    ASSERT_TRUE(Store::open(path(), m_clock).value()->journal().append(kRun, second));
+    const auto late = m_store->journal().append(kRun, second);
+    ASSERT_FALSE(late);
+    EXPECT_EQ(late.error().code, QStringLiteral("journal-conflict"));
+}
+
 TEST_F(StoreTest, RunCommandsAreTakenOnceInOrder)
 {
     createRun(QStringLiteral("r1"));
