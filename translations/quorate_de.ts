@@ -5167,14 +5167,6 @@ SHA-256 %4</translation>
             <translation>geschlossen %1</translation>
         </message>
         <message>
-            <source>never happened</source>
-            <translation>nicht eingetreten</translation>
-        </message>
-        <message>
-            <source>not yet</source>
-            <translation>noch nicht</translation>
-        </message>
-        <message>
             <source>closes at step %1</source>
             <translation>schließt bei Schritt %1</translation>
         </message>
@@ -5241,6 +5233,10 @@ SHA-256 %4</translation>
         <message>
             <source>run %1</source>
             <translation>Lauf %1</translation>
+        </message>
+        <message>
+            <source>When it ended</source>
+            <translation>Stand am Ende</translation>
         </message>
         <message>
             <source>Working on %1</source>
@@ -5337,6 +5333,10 @@ SHA-256 %4</translation>
         <message>
             <source>holds %1, not verified</source>
             <translation>hat %1, nicht geprüft</translation>
+        </message>
+        <message>
+            <source>damaged</source>
+            <translation>beschädigt</translation>
         </message>
         <message>
             <source>Still working on this page.</source>
@@ -10784,6 +10784,10 @@ Ausgeliefert von %2</translation>
             <translation>Gestartet von</translation>
         </message>
         <message>
+            <source>not yet</source>
+            <translation>noch nicht</translation>
+        </message>
+        <message>
             <source>This report</source>
             <translation>Dieser Bericht</translation>
         </message>
@@ -11195,6 +11199,14 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie den Knoten und sein Netzwerk und setzen Sie dann fort.</translation>
         </message>
         <message>
+            <source>%1 was put back into service, so &quot;%2&quot; was not started</source>
+            <translation>%1 wurde wieder in Betrieb genommen, daher wurde „%2“ nicht gestartet</translation>
+        </message>
+        <message>
+            <source>Find out why. Then drain it on its own console and resume, or cancel this run and plan again.</source>
+            <translation>Klären Sie den Grund. Räumen Sie den Knoten dann an seiner eigenen Konsole und setzen Sie fort, oder brechen Sie den Lauf ab und planen Sie neu.</translation>
+        </message>
+        <message>
             <source>The package on %1 is not the planned one</source>
             <translation>Das Paket auf %1 ist nicht das geplante</translation>
         </message>
@@ -11285,6 +11297,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>the first step</source>
             <translation>dem ersten Schritt</translation>
+        </message>
+        <message>
+            <source>Its users were not interrupted</source>
+            <translation>Seine Benutzer wurden nicht unterbrochen</translation>
         </message>
         <message>
             <source>a known word</source>
@@ -11595,7 +11611,7 @@ Ausgeliefert von %2</translation>
             <translation>Upgrade auf %1 · %2</translation>
         </message>
         <message>
-            <source>This keeps the run from being cancelled cleanly. Solve it and resume, or end the run now and leave the node as it is.</source>
+            <source>This keeps the run from being cancelled cleanly. Solve it and continue, or end the run now and leave the node as it is.</source>
             <translation>Deshalb lässt sich der Lauf nicht sauber abbrechen. Beheben Sie das und setzen Sie fort, oder beenden Sie den Lauf jetzt und lassen Sie den Knoten, wie er ist.</translation>
         </message>
         <message>
@@ -12737,6 +12753,14 @@ Ausgeliefert von %2</translation>
             <translation>Listen Sie die Läufe auf, um ihre Namen zu sehen</translation>
         </message>
         <message>
+            <source>The journal of run %1 does not show how the run ended</source>
+            <translation>Das Journal von Lauf %1 zeigt nicht, wie der Lauf geendet hat</translation>
+        </message>
+        <message>
+            <source>Restore the store from a backup</source>
+            <translation>Stellen Sie den Speicher aus einer Sicherung wieder her</translation>
+        </message>
+        <message>
             <source>Run %1 was given up: %2</source>
             <translation>Lauf %1 wurde aufgegeben: %2</translation>
         </message>
@@ -12809,6 +12833,10 @@ Ausgeliefert von %2</translation>
             <translation>Lauf %1 ist beendet: %2</translation>
         </message>
         <message>
+            <source>%1 (run %2): %3</source>
+            <translation>%1 (Lauf %2): %3</translation>
+        </message>
+        <message>
             <source>%1 has ended (run %2). %3</source>
             <translation>%1 ist beendet (Lauf %2). %3</translation>
         </message>
@@ -12835,10 +12863,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Look at the run again</source>
             <translation>Sehen Sie sich den Lauf noch einmal an</translation>
-        </message>
-        <message>
-            <source>%1 (run %2): %3</source>
-            <translation>%1 (Lauf %2): %3</translation>
         </message>
         <message>
             <source>Run %1 is not waiting for a person here</source>
@@ -13237,10 +13261,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Record %1 of the journal of run %2 cannot be read</source>
             <translation>Eintrag %1 des Journals von Lauf %2 ist nicht lesbar</translation>
-        </message>
-        <message>
-            <source>Restore the store from a backup</source>
-            <translation>Stellen Sie den Speicher aus einer Sicherung wieder her</translation>
         </message>
         <message>
             <source>Another program holds the store %1</source>

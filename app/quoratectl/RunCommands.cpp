@@ -233,7 +233,8 @@ void sayRuns(Session& session)
     std::vector<QStringList> rows;
     for (const service::RunSummaryPtr& view : session.services().runs().runs()) {
         list.append(summaryOf(*view));
-        rows.push_back({view->id.value, view->cluster.name, run::toString(view->phase),
+        rows.push_back({view->id.value, view->cluster.name,
+                        view->isDamaged ? QStringLiteral("damaged") : run::toString(view->phase),
                         QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
                         view->startedAt ? toIso(*view->startedAt) : QStringLiteral("-"),
                         view->title});

@@ -33,6 +33,9 @@ constexpr Wording kWordings[] = {
      "Solve what is named and resume, or accept the warnings."},
     {"node-silent", "%1 does not answer, so \"%2\" was not sent",
      "Check the node and its network, then resume."},
+    {"drain-undone", "%1 was put back into service, so \"%2\" was not started",
+     "Find out why. Then drain it on its own console and resume, or cancel this run and plan "
+     "again."},
     {"package-changed", "The package on %1 is not the planned one",
      "Stage the package again, then resume."},
     {"operation-failed", "\"%2\" failed on %1",
@@ -81,7 +84,9 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
     Attention attention;
     attention.code = code;
     attention.error = std::move(error);
-    attention.unharmed = unharmedOf(plan, state);
+    attention.unharmed = code == QLatin1String("drain-undone")
+                             ? QStringLiteral("Its users were not interrupted")
+                             : unharmedOf(plan, state);
     for (const Wording& wording : kWordings) {
         if (code == QLatin1String(wording.code)) {
             attention.title = QString::fromLatin1(wording.title)

@@ -128,7 +128,8 @@ QJsonObject bodyJson(const EventBody& body)
                 }
                 QJsonObject object{{QStringLiteral("run"), e.run.value},
                                    {QStringLiteral("by"), e.startedBy},
-                                   {QStringLiteral("accepted"), accepted}};
+                                   {QStringLiteral("accepted"), accepted},
+                                   {QStringLiteral("checksDrain"), e.checksDrain}};
                 if (!e.planHash.isEmpty()) {
                     object[QStringLiteral("planHash")] = e.planHash;
                 }
@@ -176,6 +177,7 @@ event::Started startedFrom(JsonReader& in)
 {
     event::Started started{RunId{in.string("run")}, in.string("by"), {}, {}};
     started.planHash = in.stringOr("planHash", {});
+    started.checksDrain = in.booleanOr("checksDrain", false);
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
     return started;

@@ -18,6 +18,8 @@ struct Started {
     QString startedBy;
     std::vector<QString> acceptedWarnings;
     QString planHash{}; ///< hash of the plan being run; empty in older journals
+    /// False in older journals, which must replay as they ran: without StepStart::isDrainUndone.
+    bool checksDrain = true;
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.

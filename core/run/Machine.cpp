@@ -100,7 +100,8 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.problem == right.problem && left.lease == right.lease
            && left.votersSeen == right.votersSeen && left.acceptedWarnings == right.acceptedWarnings
            && left.lookAllAfterLease == right.lookAllAfterLease && left.startedBy == right.startedBy
-           && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed;
+           && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed
+           && left.checksDrain == right.checksDrain;
 }
 
 } // namespace quorate::run

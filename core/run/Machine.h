@@ -98,6 +98,7 @@ struct RunState {
     RunId id;
     QString startedBy;
     std::vector<QString> acceptedWarnings;
+    bool checksDrain = true; ///< as in event::Started
     RunPhase phase = RunPhase::Ready;
     RunPhase returnTo = RunPhase::Running; ///< the phase before a pause or an interruption
     std::optional<TimePoint> startedAt;

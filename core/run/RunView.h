@@ -99,7 +99,8 @@ struct RunSummary {
     std::optional<NodeId> nodeOut; ///< the node that the run has taken out of service
     std::vector<ObligationView> obligations;
     std::optional<Attention> attention;
-    QString sentence; ///< what is going on, one sentence
+    QString sentence;       ///< what is going on, one sentence
+    bool isDamaged = false; ///< ended, with an unreadable journal; `sentence` says why
     bool operator==(const RunSummary&) const = default;
 };
 

@@ -276,7 +276,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         if (view.attention && !state.live.overlay && state.returnTo == RunPhase::Cancelling) {
             view.attention->next =
                 QStringLiteral("This keeps the run from being cancelled cleanly. Solve it and "
-                               "resume, or end the run now and leave the node as it is.");
+                               "continue, or end the run now and leave the node as it is.");
         }
     } else if (state.stage == Stage::Ask) {
         view.attention = detail::attentionFor(plan, state, QStringLiteral("manual"), QString());

@@ -57,6 +57,29 @@ RunSummaryPtr storedSummary(const store::RunRow& row)
     return fits ? std::make_shared<const run::RunSummary>(*std::move(read)) : nullptr;
 }
 
+/// Keeps the run in the lists, so that an older one does not pass for the newest.
+RunSummaryPtr damagedSummary(store::Store& store, const store::RunRow& row, const Error& problem)
+{
+    auto summary = std::make_shared<run::RunSummary>();
+    const auto profile = store.clusters().profile(row.cluster);
+    summary->id = row.id;
+    summary->cluster = {.id = row.cluster,
+                        .name = profile ? profile->file.name : row.cluster.value};
+    summary->title = row.title;
+    summary->startedBy = row.startedBy;
+    summary->startedAt = row.createdAt;
+    summary->phase = run::RunPhase::Failed;
+    summary->sentence = problem.message;
+    summary->isDamaged = true;
+    return summary;
+}
+
+/// A run that never wrote its first record counts as failed.
+run::RunPhase outcomeOf(run::RunPhase last)
+{
+    return last == run::RunPhase::Ready ? run::RunPhase::Failed : last;
+}
+
 } // namespace
 
 Error unknownRun(const RunId& id)
@@ -106,7 +129,9 @@ void RunBook::readJournal(Entry& entry) const
     const Result<RunViewPtr> read = viewFromJournal(entry.row, entry.drivenElsewhere);
     entry.view = withRestored(entry.row, read.value_or(nullptr));
     entry.problem = read ? std::nullopt : std::optional(read.error());
-    entry.stored = nullptr;
+    entry.stored = !read && entry.row.ended
+                       ? damagedSummary(m_context.store, entry.row, read.error())
+                       : nullptr;
     const QByteArray summary =
         read && run::isEnded((*read)->phase)
             ? QJsonDocument(run::summaryToJson(**read)).toJson(QJsonDocument::Compact)
@@ -123,8 +148,7 @@ void RunBook::endIfAbandoned(Entry& entry)
     if (!entry.view || entry.row.ended || entry.drivenElsewhere || isOurs(entry.id())) {
         return;
     }
-    const run::RunPhase phase =
-        entry.view->phase == run::RunPhase::Ready ? run::RunPhase::Failed : entry.view->phase;
+    const run::RunPhase phase = outcomeOf(entry.view->phase);
     if (run::isEnded(phase)) {
         entry.row.outcome = run::toString(phase);
         entry.row.ended =
@@ -143,6 +167,12 @@ Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drive
     auto state = m_replays.replay(*plan, row.id, *records);
     if (!state) {
         return fail(std::move(state).error().withContext(name));
+    }
+    if (row.ended && run::toString(outcomeOf(state->phase)) != row.outcome) {
+        return fail(ErrorKind::Storage, QStringLiteral("journal-broken"),
+                    QStringLiteral("The journal of run %1 does not show how the run ended")
+                        .arg(row.id.value),
+                    QStringLiteral("Restore the store from a backup"));
     }
     const TimePoint now = m_context.clock->now();
     if (!run::isEnded(state->phase) && !drivenElsewhere) {
@@ -193,7 +223,7 @@ RunBook::Entry* RunBook::entryOf(const RunId& id) const
     if (found == m_entries.end()) {
         return nullptr;
     }
-    if (found->stored) {
+    if (found->stored && !found->problem) {
         readJournal(*found);
     }
     return &*found;
@@ -249,6 +279,7 @@ Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
     if (done) {
         entry.row.ended = true;
         entry.row.outcome = outcome;
+        entry.stored = damagedSummary(m_context.store, entry.row, *entry.problem);
         done = m_context.store.log().addActivity(
             m_context.actor(), entry.row.cluster, QStringLiteral("run"),
             QStringLiteral("Run %1 was given up: %2")
@@ -349,7 +380,7 @@ bool RunBook::wasGivenUp(const ClusterId& cluster) const
 {
     const auto newest =
         std::ranges::find(m_entries, cluster, [](const Entry& entry) { return entry.row.cluster; });
-    return newest != m_entries.end() && newest->row.ended && !newest->summary();
+    return newest != m_entries.end() && newest->row.ended && newest->problem;
 }
 
 /// Like the evidence, a report shows only what the journal proves.
@@ -363,7 +394,7 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
 {
     const Entry* entry = entryOf(id);
     if (!entry || !entry->view) {
-        return ready<QStringList>(fail(unknownRun(id)));
+        return ready<QStringList>(fail(problemOf(id).value_or(unknownRun(id))));
     }
     if (!m_context.reports) {
         return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),

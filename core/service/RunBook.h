@@ -23,7 +23,7 @@ public:
         RunViewPtr view;                ///< null while its journal is unread or unreadable
         std::optional<Error> problem{}; ///< why there is no view
         bool drivenElsewhere = false; ///< as last checked; a newer version may read what we cannot
-        RunSummaryPtr stored{};       ///< of an ended run whose journal is still unread
+        RunSummaryPtr stored{};       ///< of an ended run that has no view
         [[nodiscard]] RunSummaryPtr summary() const { return view ? view : stored; }
         [[nodiscard]] const RunId& id() const { return row.id; }
         [[nodiscard]] bool isDamaged() const

@@ -138,9 +138,20 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
     if (!entry || driven == m_driven.end()) {
         return;
     }
-    const bool endedBefore = entry->view && run::isEnded(entry->view->phase);
+    const RunViewPtr before = entry->view;
+    const bool endedBefore = before && run::isEnded(before->phase);
     entry->view =
         shownView(entry->row, std::make_shared<const run::RunView>(driven->second.runner->view()));
+    if (const auto& why = entry->view->attention; before && before->phase != run::RunPhase::Paused
+                                                  && entry->view->phase == run::RunPhase::Paused
+                                                  && why
+                                                  && why->code != QLatin1String("journal-failed")) {
+        // The cause must be easy to find after the run has ended; the journal has it anyway.
+        static_cast<void>(m_context.store.log().addActivity(
+            m_context.actor(), entry->row.cluster, QStringLiteral("run"),
+            QStringLiteral("%1 (run %2): %3")
+                .arg(shortTitle(entry->view->title), id.value, why->title)));
+    }
     if (run::isEnded(entry->view->phase) && !endedBefore) {
         const QString outcome = run::toString(entry->view->phase);
         entry->row.ended = true;

@@ -212,6 +212,19 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     if (view != nullptr && view->nodeOut) { // only this node: any other failure is unplanned
         order({id, *view->nodeOut}, shortTitle(view->title), true);
     }
+    // Orders are not stored. After a restart, an ended run's outage must not stay planned forever.
+    for (const RunSummaryPtr& ended : m_runs.runs()) {
+        const Outage* outage = ended->cluster.id == id && ended->endedAt && ended->nodeOut
+                                   ? outageOf(id, *ended->nodeOut)
+                                   : nullptr;
+        if (outage != nullptr && outage->plannedBy == shortTitle(ended->title)) {
+            m_orders.try_emplace({id, *ended->nodeOut}, Order{.what = outage->plannedBy,
+                                                              .at = *ended->endedAt,
+                                                              .underWay = false,
+                                                              .wasOut = true,
+                                                              .isOfRun = true});
+        }
+    }
     for (const ActProgress& act : service.activeActs()) {
         if (takesVoterAway(act.act)) {
             order({id, act.node}, actTitle(act.act), false);

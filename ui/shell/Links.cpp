@@ -65,6 +65,10 @@ void Links::openRuns()
     if (active.size() == 1) {
         m_window.showRun(active.front());
     } else if (active.empty()) {
+        const auto runs = m_context.runs.runs();
+        if (!runs.empty() && m_context.clusters.service(runs.front()->cluster.id) != nullptr) {
+            m_window.showCluster(runs.front()->cluster.id); // where the newest run was
+        }
         m_window.showPaneOfSome(QStringLiteral("upgradePane"));
     } else {
         m_window.showHome();

@@ -29,9 +29,6 @@ QString stateText(const run::ObligationView& obligation, bool ended)
     if (obligation.closedAt) {
         return RunPage::tr("closed %1").arg(clockText(*obligation.closedAt));
     }
-    if (!obligation.openedAt) {
-        return ended ? RunPage::tr("never happened") : RunPage::tr("not yet");
-    }
     return obligation.closesAtStep && !ended
                ? RunPage::tr("closes at step %1").arg(obligation.closesAtStep->value.toInt())
                : RunPage::tr("open since %1").arg(clockText(*obligation.openedAt));
@@ -118,6 +115,7 @@ QWidget* RunPage::makeHead()
     m_title = new TextLabel(theme, TextStyle::SentenceStrong, {}, head);
     m_title->setObjectName(QStringLiteral("runTitle"));
     m_title->setWordWrap(true);
+    m_title->setFocusPolicy(Qt::ClickFocus); // or setTabOrder ignores it
     m_meta = new TextLabel(theme, TextStyle::Body, {}, head, Tone::Muted);
     m_meta->setWordWrap(true);
     column->addWidget(m_title);
@@ -214,7 +212,7 @@ void RunPage::refresh()
     meta.append(tr("run %1").arg(view->id.value.left(8)));
     m_meta->setText(dotted(meta));
     m_planAgain->setVisible(run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded);
-    m_report->setVisible(run::isEnded(view->phase));
+    m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
     auto* cluster = m_context.clusters.service(view->cluster.id);
     const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
     m_lanes->setData(lanesOf(*view, leader, m_context.clock.now()));
@@ -247,6 +245,7 @@ void RunPage::refreshOffers(const run::RunView& view)
         item->widget()->deleteLater();
         delete item;
     }
+    QWidget* previous = m_title;
     for (const auto& each : m_offers) {
         auto* button = new QPushButton(captionOf(shownWord(each.title)), m_title->parentWidget());
         button->setObjectName(QStringLiteral("offer-%1").arg(run::toString(each.command)));
@@ -257,6 +256,7 @@ void RunPage::refreshOffers(const run::RunView& view)
                                         : QString());
         connect(button, &QPushButton::clicked, this, [this, each] { offer(each); });
         m_offerRow->addWidget(button);
+        setTabOrder(std::exchange(previous, button), button);
         button->show();
     }
     if (hadFocus) { // keep the focus on this page
@@ -279,9 +279,9 @@ void RunPage::refreshAttention(const run::RunView& view)
 
 void RunPage::refreshSide(const run::RunView& view)
 {
-    m_nowCard->setTitle(view.nodeOut && !run::isEnded(view.phase)
-                            ? tr("Working on %1").arg(view.nodeOut->value)
-                            : tr("Now"));
+    m_nowCard->setTitle(run::isEnded(view.phase) ? tr("When it ended")
+                        : view.nodeOut           ? tr("Working on %1").arg(view.nodeOut->value)
+                                                 : tr("Now"));
     QString now = sentences({view.sentence});
     auto* cluster = m_context.clusters.service(view.cluster.id);
     if (cluster != nullptr && !run::isEnded(view.phase)) {
@@ -290,6 +290,9 @@ void RunPage::refreshSide(const run::RunView& view)
     m_now->setText(localTimes(now, m_context.clock.now()));
     std::vector<KeyValueItem> items;
     for (const auto& obligation : view.obligations) {
+        if (!obligation.openedAt) {
+            continue;
+        }
         const bool open = obligation.isOpen();
         items.push_back({obligation.text(), stateText(obligation, run::isEnded(view.phase)),
                          TextStyle::Body, open ? Tone::Warn : Tone::Muted,

@@ -244,7 +244,9 @@ void StartPage::refresh()
     for (const auto& view : m_context.runs.runs()) {
         if (view->cluster.id == status->identity.id) {
             // The run page shows the procedure's full title.
-            rows.push_back({view->id.value, service::shortTitle(view->title), markOf(view->phase),
+            rows.push_back({view->id.value, service::shortTitle(view->title),
+                            view->isDamaged ? StateMark{Glyph::Ring, Tone::Unknown, tr("damaged")}
+                                            : markOf(view->phase),
                             view->startedAt, view->endedAt, view->startedBy,
                             localTimes(sentences({view->sentence}), m_context.clock.now())});
         }

@@ -69,6 +69,7 @@ bool Engine::handle(const event::Started& started)
     }
     m_state.id = started.run;
     m_state.startedBy = started.startedBy;
+    m_state.checksDrain = started.checksDrain;
     m_state.acceptedWarnings = started.acceptedWarnings;
     m_state.startedAt = m_flow.now();
     m_state.phase = RunPhase::Running;

@@ -305,6 +305,32 @@ bool StepStart::isStagedAsPlanned(const Observation& own)
     return what.isEmpty();
 }
 
+/// Whether the node takes work again although this run has drained it. After a restart that is up
+/// to the node, so only steps since the last one count.
+bool StepStart::isDrainUndone(const Observation& own) const
+{
+    if (!m_state.checksDrain || own.self.state != NodeState::Ready || own.self.cordoned
+        || drainsOnly(m_plan, m_state.current)) {
+        return false;
+    }
+    for (int index = m_state.current - 1; index >= 0; --index) {
+        const procedure::PlanStep& earlier = stepAt(m_plan, index);
+        if (earlier.node != own.node || !earlier.act
+            || m_state.steps[static_cast<std::size_t>(index)].state != StepState::Done) {
+            continue;
+        }
+        if (std::holds_alternative<act::Drain>(*earlier.act)) {
+            return true;
+        }
+        if (std::holds_alternative<act::Resume>(*earlier.act)
+            || std::holds_alternative<act::Reboot>(*earlier.act)
+            || (earlier.kind == StepKind::Manual && takesAway(earlier))) {
+            return false;
+        }
+    }
+    return false;
+}
+
 void StepStart::prepareAct()
 {
     if (!m_flow.step().act) {
@@ -320,6 +346,10 @@ void StepStart::prepareAct()
         return;
     }
     if (takesAway(m_flow.step()) && m_flow.guards().gateAgain && !mayLeave(nullptr)) {
+        return;
+    }
+    if (takesAway(m_flow.step()) && own != nullptr && isDrainUndone(*own)) {
+        m_flow.pause(QStringLiteral("drain-undone"), QString());
         return;
     }
     if (isInstall(m_flow.step()) && m_flow.step().kind == StepKind::Act && m_plan.package

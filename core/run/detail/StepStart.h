@@ -20,6 +20,7 @@ private:
     bool isConditionJudged();
     void judgeChecks();
     [[nodiscard]] bool isOutdated();
+    [[nodiscard]] bool isDrainUndone(const Observation& own) const;
     void judgeGate();
     bool mayLeave(QString* sentence);
     bool isStagedAsPlanned(const Observation& own);

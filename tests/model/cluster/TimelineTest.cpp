@@ -161,6 +161,22 @@ TEST_F(Watched, AfterARestartItIsKnownWhatWasAndSinceWhenNobodyLooked)
     EXPECT_EQ(timeline->lastKnown(clusters.clusters().front(), NodeId{text("node-2")}), nullptr);
 }
 
+TEST_F(Watched, ANodeThatAnEndedRunLeftDownStopsBeingPlannedEvenAfterARestart)
+{
+    auto run = fixtures::runAtNodeTwo();
+    runs.add(run);
+    see(threeNodes());
+    see(withSecond(false, PeerState::Down));
+    run.phase = run::RunPhase::Failed;
+    run.endedAt = clock.now();
+    runs.update(run);
+    restart();
+    see(withSecond(false, PeerState::Down), Seconds(30));
+    EXPECT_NE(outages().at(0).plannedBy, QString());
+    see(withSecond(false, PeerState::Down), Seconds(40));
+    EXPECT_EQ(outages().at(0).plannedBy, QString());
+}
+
 class Needs : public Watched {
 protected:
     void watchNodes()

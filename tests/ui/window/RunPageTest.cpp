@@ -73,6 +73,18 @@ TEST_F(RunPageTest, ThePausedRunSaysWhatHappenedWhatIsUnharmedAndWhatToDo)
     ASSERT_EQ(runs.commands.size(), 1U);
 }
 
+TEST_F(RunPageTest, AWaitingRunOffersItsReportAndTabReachesItsChoicesFirst)
+{
+    auto view = fixtures::runAtNodeTwo();
+    view.phase = run::RunPhase::Paused;
+    openRun(view);
+    EXPECT_TRUE(find<QAbstractButton>("saveReportButton")->isVisible());
+    EXPECT_TRUE(find<QWidget>("runTitle")
+                    ->nextInFocusChain()
+                    ->objectName()
+                    .startsWith(QLatin1String("offer-")));
+}
+
 TEST_F(RunPageTest, AnEndedRunOffersItsReportAndNothingElse)
 {
     openRun(fixtures::runSucceeded());

@@ -86,6 +86,35 @@ TEST(Retry, WhatWasUndoneIsSentAgainWithANewKeyBeforeTheRunGoesOn)
     EXPECT_NE(bench.acts[0].key, bench.acts[1].key);
 }
 
+TEST(Retry, NothingIsInstalledOnANodeThatWasPutBackIntoService)
+{
+    for (const bool isOldJournal : {false, true}) {
+        RunBench bench(test::mssPlan(3));
+        bench.start();
+        QJsonObject started = toJson(bench.journal.front());
+        if (isOldJournal) {
+            started.remove(QLatin1String("checksDrain"));
+        }
+        bench.state.checksDrain =
+            std::get<event::Started>(eventFromJson(started)->body).checksDrain;
+        bench.stepTo(QStringLiteral("Drain"));
+        bench.lookOn();
+        bench.succeed();
+        ASSERT_EQ(bench.node(3).state, NodeState::Drained);
+        const auto sent = bench.acts.size();
+        bench.node(3).state = NodeState::Ready;
+        bench.lookOn();
+        if (!isOldJournal) {
+            EXPECT_EQ(bench.attention(), QStringLiteral("drain-undone"));
+            EXPECT_EQ(bench.acts.size(), sent);
+            bench.node(3).state = NodeState::Drained;
+            bench.feed(event::Commanded{RunCommand::Resume, QStringLiteral("ops")});
+            bench.lookOn();
+        }
+        EXPECT_EQ(bench.acts.size(), sent + 1);
+    }
+}
+
 TEST(Retry, WhatTheNodeCalledFailedDoesNotBecomeUnknown)
 {
     RunBench bench(cmPlan(3));

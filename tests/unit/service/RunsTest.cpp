@@ -326,8 +326,19 @@ TEST_F(RestoredRuns, TheJournalCountsAndNotTheSummary)
     EXPECT_EQ(later.view(id), nullptr);
     EXPECT_EQ(later.problemOf(id).value().code, text("journal-broken"));
     EXPECT_TRUE(summary().isEmpty());
+    ASSERT_EQ(later.runs().size(), 2U);
+    EXPECT_TRUE(later.runs().back()->isDamaged);
     ASSERT_TRUE(test::waitUntil([&] { return journal.reads[begun] > 1; }));
     EXPECT_EQ(journal.reads[id], 1) << "it is not read at every poll";
+}
+
+TEST_F(RestoredRuns, AJournalThatLostItsEndIsDamaged)
+{
+    ASSERT_TRUE(store->journal().endRun(begun, text("succeeded")));
+    const RunServiceImpl runs(*context, *registry, pool, store->journal());
+    EXPECT_EQ(runs.view(begun), nullptr);
+    EXPECT_EQ(runs.runs().front()->id, begun);
+    EXPECT_TRUE(runs.runs().front()->isDamaged);
 }
 
 run::ObligationView opened(const char* id, const char* title, const char* node = nullptr)
