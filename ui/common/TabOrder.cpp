@@ -42,7 +42,11 @@ void addStops(const QWidget& part, Widgets& stops)
     }
     orderLines(inner);
     for (QWidget* widget : inner) {
-        if ((widget->focusPolicy() & Qt::TabFocus) != 0 && widget->focusProxy() == nullptr) {
+        // A heading that was given the focus is no stop, but Tab must continue from there.
+        const bool isFocused =
+            widget == widget->window()->focusWidget() && widget->focusPolicy() != Qt::NoFocus;
+        if (((widget->focusPolicy() & Qt::TabFocus) != 0 || isFocused)
+            && widget->focusProxy() == nullptr) {
             stops.push_back(widget);
         }
         addStops(*widget, stops);

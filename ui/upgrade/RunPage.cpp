@@ -128,15 +128,15 @@ QWidget* RunPage::makeHead()
     m_planAgain = new QPushButton(tr("Plan again…"), head);
     m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
     connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planRequested);
-    row->addWidget(m_planAgain);
+    row->addWidget(m_planAgain, 0, Qt::AlignBottom);
     m_report = new QPushButton(tr("Save the report…"), head);
     m_report->setObjectName(QStringLiteral("saveReportButton"));
     connect(m_report, &QPushButton::clicked, this, &RunPage::exportReport);
-    row->addWidget(m_report);
+    row->addWidget(m_report, 0, Qt::AlignBottom);
     auto* close = new QPushButton(tr("All runs"), head);
     close->setObjectName(QStringLiteral("allRunsButton"));
     connect(close, &QPushButton::clicked, this, &RunPage::closed);
-    row->addWidget(close);
+    row->addWidget(close, 0, Qt::AlignBottom);
     column->addLayout(row);
     return head;
 }
@@ -245,7 +245,6 @@ void RunPage::refreshOffers(const run::RunView& view)
         item->widget()->deleteLater();
         delete item;
     }
-    QWidget* previous = m_title;
     for (const auto& each : m_offers) {
         auto* button = new QPushButton(captionOf(shownWord(each.title)), m_title->parentWidget());
         button->setObjectName(QStringLiteral("offer-%1").arg(run::toString(each.command)));
@@ -256,7 +255,6 @@ void RunPage::refreshOffers(const run::RunView& view)
                                         : QString());
         connect(button, &QPushButton::clicked, this, [this, each] { offer(each); });
         m_offerRow->addWidget(button);
-        setTabOrder(std::exchange(previous, button), button);
         button->show();
     }
     if (hadFocus) { // keep the focus on this page

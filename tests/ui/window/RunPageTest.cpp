@@ -8,7 +8,9 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QCloseEvent>
+#include <QKeyEvent>
 #include <QScrollArea>
 
 #include <algorithm>
@@ -75,14 +77,17 @@ TEST_F(RunPageTest, ThePausedRunSaysWhatHappenedWhatIsUnharmedAndWhatToDo)
 
 TEST_F(RunPageTest, AWaitingRunOffersItsReportAndTabReachesItsChoicesFirst)
 {
+    theme.install(*qApp); // it orders the Tab stops
     auto view = fixtures::runAtNodeTwo();
     view.phase = run::RunPhase::Paused;
     openRun(view);
     EXPECT_TRUE(find<QAbstractButton>("saveReportButton")->isVisible());
-    EXPECT_TRUE(find<QWidget>("runTitle")
-                    ->nextInFocusChain()
-                    ->objectName()
-                    .startsWith(QLatin1String("offer-")));
+    auto* title = find<QWidget>("runTitle");
+    test::drainEvents();
+    title->setFocus();
+    QKeyEvent tab(QEvent::KeyPress, Qt::Key_Tab, Qt::NoModifier);
+    QCoreApplication::sendEvent(title, &tab);
+    EXPECT_TRUE(window->focusWidget()->objectName().startsWith(QLatin1String("offer-")));
 }
 
 TEST_F(RunPageTest, AnEndedRunOffersItsReportAndNothingElse)
