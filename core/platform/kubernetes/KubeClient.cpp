@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/KubeClient.h"
 
+#include "core/base/Retry.h"
 #include "core/platform/kubernetes/KubeList.h"
 
 #include <QJsonDocument>
