@@ -269,9 +269,7 @@ PeerView peerFrom(JsonReader& in)
 ClusterView viewFrom(JsonReader in, JsonReader& parent)
 {
     ClusterView view;
-    if (const auto leader = in.optionalString("leader")) {
-        view.leader = NodeId{*leader};
-    }
+    view.leader = optionalId<NodeId>(in, "leader");
     view.term = in.integer("term");
     view.appliedIndex = in.integer("appliedIndex");
     view.majority = optionalBool(in, in, "majority");
