@@ -172,49 +172,39 @@ Result<RunRow> Runs::run(const RunId& id)
     return rowOf(*query);
 }
 
-Result<void> Runs::insert(QSqlDatabase& connection, const RunId& run,
-                          const run::JournalRecord& record)
-{
-    const QByteArray payload = QJsonDocument(record.payload).toJson(QJsonDocument::Compact);
-    auto written = m_file.statements().execute(
-        connection,
-        QStringLiteral("INSERT INTO journal (run, sequence, at, kind, payload, previous, hash) "
-                       "VALUES (?, ?, ?, ?, ?, ?, ?)"),
-        {run.value, record.sequence, detail::toNumber(record.at), record.kind,
-         QString::fromUtf8(payload), record.previousHash, record.hash});
-    return written ? Result<void>() : fail(std::move(written).error());
-}
-
 Result<void> Runs::append(const RunId& run, const std::vector<run::JournalRecord>& records)
 {
     if (records.empty()) {
         return {};
     }
     QSqlDatabase connection = m_file.database();
-    const run::JournalRecord& first = records.front();
-    const auto check = [&] { return checkContinues(m_file.statements(), connection, run, first); };
-    Result<void> done = m_file.checkPlace();
-    if (done && records.size() == 1
-        && m_lastAppended == std::tuple(run, first.sequence - 1, first.previousHash)) {
-        // The usual case needs one statement: if another writer came first, the key is taken.
-        done = insert(connection, run, first);
-        if (!done) {
-            done = check().and_then([&] { return done; });
+    auto done = detail::inTransaction(m_file.statements(), connection, [&]() -> Result<void> {
+        if (auto placed = m_file.checkPlace(); !placed) {
+            return placed;
         }
-    } else if (done) {
-        done = detail::inTransaction(m_file.statements(), connection, [&] {
-            Result<void> written = check();
-            for (const run::JournalRecord& record : records) {
-                written = written ? insert(connection, run, record) : written;
+        if (auto fits = checkContinues(m_file.statements(), connection, run, records.front());
+            !fits) {
+            return fits;
+        }
+        for (const run::JournalRecord& record : records) {
+            const QByteArray payload = QJsonDocument(record.payload).toJson(QJsonDocument::Compact);
+            auto written = m_file.statements().execute(
+                connection,
+                QStringLiteral(
+                    "INSERT INTO journal (run, sequence, at, kind, payload, previous, hash) "
+                    "VALUES (?, ?, ?, ?, ?, ?, ?)"),
+                {run.value, record.sequence, detail::toNumber(record.at), record.kind,
+                 QString::fromUtf8(payload), record.previousHash, record.hash});
+            if (!written) {
+                return fail(std::move(written).error());
             }
-            return written;
-        });
-    }
+        }
+        return {};
+    });
     if (!done) {
         return fail(std::move(done).error().withContext(
             QStringLiteral("writing the journal of run %1").arg(run.value)));
     }
-    m_lastAppended = {run, records.back().sequence, records.back().hash};
     return {};
 }
 

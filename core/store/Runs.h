@@ -4,8 +4,6 @@
 #include "core/run/Journal.h"
 #include "core/store/Database.h"
 
-#include <tuple>
-
 namespace quorate::store {
 
 struct RunRow {
@@ -65,11 +63,7 @@ public:
     [[nodiscard]] Result<bool> removeRunCommand(qint64 number);
 
 private:
-    [[nodiscard]] Result<void> insert(QSqlDatabase& connection, const RunId& run,
-                                      const run::JournalRecord& record);
-
     Database& m_file;
-    std::tuple<RunId, qint64, QByteArray> m_lastAppended; ///< run, sequence and hash
 };
 
 } // namespace quorate::store

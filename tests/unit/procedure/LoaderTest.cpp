@@ -15,7 +15,6 @@
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -59,10 +58,7 @@ QString plant(const Directive& directive)
     const QString schemaLine = schemaVerdict(text.toUtf8()).isEmpty()
                                    ? key("schema: cannot see it\n")
                                    : key("schema: rejects it\n");
-    // These lists grow with each new act and platform.
-    static const QRegularExpression more(key("(drain, resume|it may be nodeadmin)(,| or) .*"));
-    QString said = read ? key("accepted") : read.error().message;
-    return said.replace(more, key("\\1 ...")) + QLatin1Char('\n') + schemaLine;
+    return (read ? key("accepted") : read.error().message) + QLatin1Char('\n') + schemaLine;
 }
 
 TEST(ProcedureLoader, NamesEveryPlantedMistake)
