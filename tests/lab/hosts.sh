@@ -1,0 +1,68 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Debian 12 hosts with systemd and sshd on one machine, for tests of everything that Quorate does over SSH.
+# See README.md, and `hosts.sh help` for the commands.
+set -euo pipefail
+
+self=$(readlink -f "$0")
+here=${self%/*}
+cache=${QUORATE_LAB_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-lab}
+for part in common host-image host-machine host-systems; do
+  # shellcheck source=/dev/null
+  source "$here/lib/$part.sh"
+done
+
+usage() {
+  cat <<'HELP'
+Preparation (root on Debian 12; the results are cached in $QUORATE_LAB_CACHE, by default ~/.cache/quorate-lab)
+  hosts.sh check                   succeed if this machine can run a lab; otherwise print the reason
+  hosts.sh build                   build the hosts' root file system and download the packages (2 minutes, once)
+  hosts.sh packages SET            print the paths of a set of packages, the main one first:
+                                   etcd (3.5), etcd-old (3.4), haproxy, haproxy-old, patroni (4), tcsh
+
+A lab (DIR holds its disks, its SSH key and DIR/ssh_config)
+  hosts.sh up DIR [N] [--owner PID]   boot host-1 … host-N (default 3) at 10.78.0.11 …; shut down when PID ends
+  hosts.sh setup DIR SYSTEM        configure, enable and start etcd, keepalived (2 hosts) or patroni; wait until healthy
+  hosts.sh in DIR COMMAND…         run a program of this machine on the lab's network; no other can reach the hosts
+  hosts.sh run DIR I COMMAND…      run a command on host I as root, without SSH
+  hosts.sh put DIR I FOLDER FILE…  copy files to host I
+  hosts.sh repository DIR FILE…    make these deb files the only apt repository of every host
+  hosts.sh down DIR                shut down; the disks stay in DIR for the next `up`
+
+Faults
+  hosts.sh off|on DIR I            cut or restore the power
+  hosts.sh cut|unplug|mend DIR I   drop all packets silently; take the link down; undo either
+
+Load (after `setup`)
+  hosts.sh load DIR                start a writer, and a watcher of the system's availability rule
+  hosts.sh verdict DIR             stop both; fail if an acknowledged write is lost or the rule was broken
+  hosts.sh leader DIR              print the number of the leader, primary or owner of the virtual address
+
+Example (the user is admin, with sudo and no password)
+  hosts.sh up /tmp/lab && hosts.sh setup /tmp/lab etcd
+  hosts.sh in /tmp/lab ssh -F /tmp/lab/ssh_config host-1 etcdctl member list
+  hosts.sh in /tmp/lab quoratectl connect --system etcd --ssh-config /tmp/lab/ssh_config --environment test host-{1,2,3}
+  hosts.sh down /tmp/lab
+HELP
+}
+
+main() {
+  local verb=${1:-help}
+  shift || true
+  case $verb in
+    help | -h | --help) usage ;;
+    check | build | packages) "verb_$verb" "$@" ;;
+    up | down | setup | in | run | put | repository | off | on | cut | unplug | mend | load | verdict | leader | machine | boot)
+      (($# > 0)) || die "$verb needs the lab's folder"
+      dir=$(readlink -m "$1")
+      lab=qh-$(printf %s "$dir" | sha256sum | cut -c 1-8)
+      shift
+      [[ $verb == up ]] || recall
+      case $verb in run | put | off | on | cut | unplug | mend) require_host "${1:-}" ;; esac
+      "verb_$verb" "$@" ;;
+    *)
+      usage >&2
+      exit 2 ;;
+  esac
+}
+main "$@"; exit

@@ -1,0 +1,112 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The root file system that all lab hosts share, and the packages that tests upgrade to. Sourced by hosts.sh.
+
+# Increase a number when its recipe changes, so that an old cache is not used.
+readonly root=$cache/hosts-root-r1
+readonly debs=$cache/hosts-packages-r1
+
+readonly root_packages=(
+  systemd-sysv dbus libpam-systemd mount openssh-server sudo procps iproute2 nftables curl jq python3 supervisor
+  nginx-light haproxy keepalived redis-server redis-sentinel postgresql patroni python3-etcd python3-consul
+  etcd-server etcd-client
+)
+
+verb_check() {
+  local name
+  ((EUID == 0)) || die "the host lab needs root"
+  [[ $(cat /etc/debian_version 2>/dev/null) == 12* ]] || die "the host lab needs Debian 12"
+  for name in mmdebstrap ip ssh ssh-keygen nsenter pgrep /usr/bin/python3; do
+    command -v "$name" >/dev/null || die "the host lab needs '$name', which is not installed"
+  done
+  unshare --net --mount --pid --cgroup --fork true 2>/dev/null || die "this machine does not allow new namespaces"
+  [[ -w $(own_cgroup) ]] || die "the host lab needs a writable cgroup v2 hierarchy"
+  grep -qw overlay /proc/filesystems || modprobe -q overlay 2>/dev/null || die "this kernel has no overlay file system"
+}
+
+# Prints "URI SUITE" for each of Debian's own repositories that this machine uses.
+debian_repositories() {
+  # shellcheck disable=SC2016
+  apt-get indextargets --format '$(REPO_URI)|$(CODENAME)|$(COMPONENT)|$(ORIGIN)' 'Created-By: Packages' |
+    awk -F '|' '$4 == "Debian" && $3 == "main" { print $1, $2 }' | sort -u
+}
+
+source_line() { echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $1 $2 main"; }
+
+# Writes bookworm.list with the machine's repositories, and trixie.list with Debian 13 from the same mirror.
+write_sources() { # folder
+  local uri suite
+  [[ -n $(debian_repositories) ]] || apt-get -qq update
+  while read -r uri suite; do
+    source_line "$uri" "$suite" >>"$1/bookworm.list"
+    [[ $suite != bookworm ]] || source_line "$uri" trixie >"$1/trixie.list"
+  done < <(debian_repositories)
+  [[ -s $1/trixie.list ]] || die "apt knows no repository of Debian 12"
+}
+
+build_root() { # work folder
+  local new=$1/root
+  say "building the hosts' root file system in $root"
+  apt-config dump | grep -i '^Acquire::https\?::' >"$1/proxy.conf" || true
+  mmdebstrap --quiet --variant=apt --aptopt="$1/proxy.conf" --include="${root_packages[*]}" bookworm "$new" "$1/bookworm.list"
+  # Only sshd starts by itself. Masking the other services would keep tests from starting them.
+  find "$new/etc/systemd/system" -type l -path '*.wants/*' ! -name ssh.service -delete
+  chroot "$new" useradd -m -u 1000 -s /bin/bash -p '*' admin
+  echo 'admin ALL=(ALL) NOPASSWD: ALL' >"$new/etc/sudoers.d/admin"
+  chmod 440 "$new/etc/sudoers.d/admin"
+  rm -rf "$new"/etc/ssh/ssh_host_* "$new"/var/lib/dbus/machine-id "$new"/var/lib/etcd/* \
+    "$new"/etc/apt/sources.list "$new"/etc/apt/sources.list.d/* "$new"/etc/apt/apt.conf.d/99mmdebstrap
+  : >"$new/etc/resolv.conf"
+  mv "$new" "$root"
+}
+
+# Runs an apt program on one release, with private package lists and the machine's other settings.
+release_apt() { # work folder, release, program, arguments…
+  mkdir -p "$1/$2/partial"
+  "$3" -qq -o Dir::Etc::sourcelist="$1/$2.list" -o Dir::Etc::sourceparts=/dev/null -o Dir::State::lists="$1/$2" \
+    -o Dir::State::status=/dev/null -o Dir::Cache="$1/$2-cache" -o Dir::Etc::preferencesparts=/dev/null \
+    -o APT::Sandbox::User=root "${@:4}"
+}
+
+download_set() { # work folder, set, release, packages…
+  mkdir -p "$1/debs/$2"
+  (cd "$1/debs/$2" && release_apt "$1" "$3" apt-get download "${@:4}")
+}
+
+# Packages are selected by release, because Debian replaces its revisions.
+download_packages() { # work folder
+  local release oldest
+  say "downloading packages into $debs"
+  for release in bookworm trixie; do
+    mkdir -p "$1/$release-cache"
+    release_apt "$1" "$release" apt-get update
+  done
+  oldest=$(release_apt "$1" bookworm apt-cache madison haproxy | awk 'END { print $3 }')
+  download_set "$1" etcd trixie etcd-server
+  download_set "$1" etcd-old bookworm etcd-server
+  download_set "$1" patroni trixie patroni python3-ydiff python3-cdiff
+  download_set "$1" haproxy bookworm haproxy
+  download_set "$1" haproxy-old bookworm "haproxy=$oldest"
+  download_set "$1" tcsh bookworm tcsh
+  mv "$1/debs" "$debs"
+}
+
+verb_build() {
+  [[ ! -d $root || ! -d $debs ]] || return 0
+  verb_check
+  mkdir -p "$cache"
+  (
+    flock 9
+    work=$(mktemp -d "$cache/hosts-work.XXXXXX")
+    trap 'rm -rf --one-file-system "$work"' EXIT
+    chmod 755 "$work"
+    write_sources "$work"
+    [[ -d $root ]] || build_root "$work"
+    [[ -d $debs ]] || download_packages "$work"
+  ) 9>"$cache/hosts.lock"
+}
+
+verb_packages() { # set
+  verb_build
+  [[ -n ${1:-} && -d $debs/$1 ]] || die "there is no package set '${1:-}'"
+  printf '%s\n' "$debs/$1"/*.deb
+}

@@ -1,0 +1,181 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Sets up etcd, keepalived and Patroni on lab hosts, and puts them under load. Sourced by hosts.sh.
+
+readonly virtual_address=10.78.0.100
+
+write_file() { verb_run "$1" tee "$2" >/dev/null; } # host path; the text is on standard input
+lab_get() { nsenter --net="/run/netns/$lab" curl --noproxy '*' -fsS -m 2 "$1"; }
+
+start_etcd_member() { # host
+  local address members= i
+  address=$(host_address "$1")
+  for i in $(all_hosts); do members+=,host-$i=http://$(host_address "$i"):2380; done
+  write_file "$1" /etc/default/etcd <<CONFIG
+ETCD_NAME=host-$1
+ETCD_LISTEN_PEER_URLS=http://$address:2380
+ETCD_INITIAL_ADVERTISE_PEER_URLS=http://$address:2380
+ETCD_LISTEN_CLIENT_URLS=http://$address:2379,http://127.0.0.1:2379
+ETCD_ADVERTISE_CLIENT_URLS=http://$address:2379
+ETCD_INITIAL_CLUSTER=${members#,}
+CONFIG
+  verb_run "$1" systemctl -q enable --now etcd
+}
+
+# The cluster version is agreed a moment after the first election.
+has_cluster_version() { [[ $(lab_get "http://$(host_address "$1"):2379/version") == *'"etcdcluster":"3.'[4-9]* ]]; }
+
+setup_etcd() {
+  local i
+  on_all_hosts start_etcd_member
+  for i in $(all_hosts); do
+    await 120 "etcd on host-$i" lab_get "http://$(host_address "$i"):2379/health"
+    await 120 "the cluster version on host-$i" has_cluster_version "$i"
+  done
+}
+
+start_balancer_host() { # host
+  verb_put "$1" /var/tmp "$debs"/haproxy-old/*.deb
+  verb_run "$1" sh -ec 'dpkg -i /var/tmp/haproxy_*.deb >/var/tmp/dpkg.log 2>&1 || { cat /var/tmp/dpkg.log; exit 1; }'
+  write_file "$1" /etc/haproxy/haproxy.cfg <<CONFIG
+global
+  maxconn 200
+  nbthread 1
+defaults
+  mode http
+  timeout connect 2s
+  timeout client 10s
+  timeout server 10s
+frontend web
+  bind :80
+  http-request return status 200 content-type text/plain string host-$1
+CONFIG
+  echo 0 | write_file "$1" /etc/keepalived/hold
+  write_file "$1" /etc/keepalived/keepalived.conf <<CONFIG
+global_defs {
+  enable_script_security
+  script_user root
+}
+vrrp_script web {
+  script "/usr/bin/curl -fsm3 http://127.0.0.1/"
+  interval 1
+  timeout 4
+  fall 2
+}
+track_file hold {
+  file /etc/keepalived/hold
+}
+vrrp_instance V {
+  state BACKUP
+  nopreempt
+  interface eth0
+  virtual_router_id 51
+  priority $((110 - 10 * $1))
+  advert_int 1
+  virtual_ipaddress {
+    $virtual_address/24
+  }
+  track_script {
+    web
+  }
+  track_file {
+    hold weight 0
+  }
+}
+CONFIG
+  verb_run "$1" sh -ec 'systemctl -q enable haproxy keepalived; systemctl restart haproxy keepalived'
+}
+
+setup_keepalived() {
+  on_all_hosts start_balancer_host
+  await 120 "the virtual address" lab_get "http://$virtual_address/"
+}
+
+start_patroni_member() { # host
+  local address members= i
+  address=$(host_address "$1")
+  for i in $(all_hosts); do members+=,$(host_address "$i"):2379; done
+  write_file "$1" /etc/patroni/config.yml <<CONFIG
+scope: pg
+name: host-$1
+restapi: {listen: "0.0.0.0:8008", connect_address: "$address:8008"}
+etcd3: {hosts: "${members#,}"}
+bootstrap:
+  dcs: {ttl: 30, loop_wait: 2, retry_timeout: 10, postgresql: {use_pg_rewind: true}}
+  initdb: [data-checksums, no-sync]
+postgresql:
+  listen: 0.0.0.0:5432
+  connect_address: $address:5432
+  data_dir: /var/lib/postgresql/pg
+  bin_dir: /usr/lib/postgresql/15/bin
+  basebackup: [no-sync, {checkpoint: fast}]
+  pg_hba: [local all all peer, host all all all md5, host replication all all md5]
+  authentication:
+    superuser: {username: postgres, password: lab}
+    replication: {username: repl, password: lab}
+CONFIG
+  verb_run "$1" systemctl -q enable --now patroni
+}
+
+all_replicas_stream() {
+  local i
+  for i in $(all_hosts); do
+    lab_get "http://$(host_address "$i"):8008/primary" || lab_get "http://$(host_address "$i"):8008/replica?lag=1MB" || return 1
+  done
+  (($(lab_get "http://$(host_address "$(verb_leader)"):8008/primary" | grep -o '"streaming"' | wc -l) == hosts - 1))
+}
+
+setup_patroni() {
+  setup_etcd
+  on_all_hosts start_patroni_member
+  await 240 "a primary with streaming replicas" all_replicas_stream
+}
+
+verb_setup() { # system
+  [[ ${1:-} =~ ^(etcd|keepalived|patroni)$ ]] || die "the system must be etcd, keepalived or patroni"
+  remember system "$1"
+  "setup_$1"
+}
+
+add_repository() { # host files…
+  verb_put "$1" /srv/repository "${@:2}" "$dir/Packages"
+  echo 'deb [trusted=yes] file:/srv/repository ./' | write_file "$1" /etc/apt/sources.list
+}
+
+verb_repository() { # files…
+  local file
+  for file; do
+    dpkg-deb --field "$file"
+    printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "${file##*/}" "$(stat -c %s "$file")" "$(sha256sum <"$file" | cut -c 1-64)"
+  done >"$dir/Packages"
+  on_all_hosts add_repository "$@"
+}
+
+# Sets $client to the command line of hosts-load.py.
+prepare_client() {
+  [[ -n ${system:-} ]] || die "no system is set up in $dir"
+  client=(nsenter --net="/run/netns/$lab" /usr/bin/python3 "$here/hosts-load.py" "$dir" "$lab" "$system" "$hosts")
+}
+
+verb_leader() {
+  prepare_client
+  "${client[@]}" leader
+}
+
+verb_load() {
+  prepare_client
+  ! is_ours "$dir/load.pid" || die "the load is already running"
+  rm -f "$dir"/load.{started,json}
+  setsid "${client[@]}" run >"$dir/load.log" 2>&1 </dev/null &
+  echo $! >"$dir/load.pid"
+  await 60 "the first write (see $dir/load.log)" test -e "$dir/load.started"
+}
+
+has_load_ended() { ! is_ours "$dir/load.pid"; }
+
+verb_verdict() {
+  is_ours "$dir/load.pid" || die "the load is not running (see $dir/load.log)"
+  kill "$(<"$dir/load.pid")"
+  await 120 "the writer to read its writes back" has_load_ended
+  cat "$dir/load.log"
+  grep -qs '"passed": true' "$dir/load.json"
+}
