@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: keepalived-upgrade
+title: Upgrade HAProxy on a keepalived pair
+system: keepalived
+source:
+  document: Keepalived User Guide
+  section: Case Study, Failover using VRRP
+versions:
+  - {from: ">=2.0.0 <4.0.0", to: ">=2.0.0 <4.0.0"}
+users:
+  cut-off: false
+  impact: >-
+    The virtual address moves to the other node, which interrupts service for about a second and breaks open connections.
+    While one node is out, there is no standby.
+stabilisation: $stabilisation
+undo: >-
+  HAProxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the
+  other node.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the next one starts (at least 10 s)
+    default: 30 s
+
+obligations:
+  - id: keepalived-stopped
+    title: keepalived is stopped, so the node cannot take the virtual address
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: Every node is ready
+    cure: Repair the nodes that are not ready before you continue.
+  - id: quorum-margin
+    severity: error
+    title: The cluster stays available without one node
+    cure: Bring back the missing nodes, or lower the reserve.
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: versions-supported
+    severity: error
+    title: The upgrade path is supported
+    cure: Choose a package that the procedure supports for the running version.
+  - id: package-staged-everywhere
+    severity: error
+    title: The package is staged on every node
+    cure: Stage the package again.
+  - id: disk-free
+    severity: error
+    title: Every node has 200 MB of free disk space
+    cure: Free some disk space on the node.
+    parameters: {bytes-min: 200000000}
+  - id: mixed-versions
+    severity: warning
+    title: All nodes run the same version
+    cure: This is expected when you continue an interrupted upgrade.
+    before-each-node: false
+
+steps:
+  - each:
+      steps:
+        - do: checks
+          title: Check the cluster
+          expected: 2 s
+          limit: 2 min
+        - do: gate
+          title: Check that the node may leave
+          expected: 2 s
+          limit: 2 min
+        - do: run
+          action: stop-keepalived
+          title: Stop keepalived
+          opens: keepalived-stopped
+          expected: 2 s
+          limit: 3 min
+        - do: run
+          action: install
+          title: Install the package and restart HAProxy
+          when: not-on-target
+          expected: 10 s
+          limit: 15 min
+        - do: run
+          action: start-keepalived
+          title: Start keepalived
+          closes: keepalived-stopped
+          expected: 2 s
+          limit: 3 min
+        - do: wait-back
+          title: Wait until the node is back
+          expected: 1 min
+          limit: 10 min
+  - once:
+      steps:
+        - do: wait-all-ready
+          title: Wait until all nodes are ready
+          expected: 1 min
+          limit: 10 min
