@@ -67,7 +67,7 @@ package:
   check: |
     [ "$(dpkg-deb --field "$package" Package)" = etcd-server ] || { echo "This is not the package etcd-server."; exit 1; }
     # With no repositories, apt reports a missing dependency now, before dpkg leaves a package half installed.
-    apt-get -qq --simulate --no-remove --allow-downgrades -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts=/dev/null \
+    apt-get -q --simulate --no-remove --allow-downgrades -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts=/dev/null \
       -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
 
 logs: journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}"
