@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: patroni-patch-os
+title: Patch the operating system of the Patroni hosts and reboot
+system: patroni
+source:
+  document: Patroni documentation
+  section: Patroni REST API, Switchover and failover endpoints
+versions:
+  - {from: ">=3.0.0 <5.0.0", to: ">=3.0.0 <5.0.0"}
+users:
+  cut-off: false
+  impact: >-
+    Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and
+    writes fail for a few seconds.
+needs-package: false
+stabilisation: $stabilisation
+undo: >-
+  Quorate cannot undo updates of the operating system. /var/log/apt/history.log on each node lists the former versions.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the next one starts (at least 10 s)
+    default: 1 min
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: Every node is ready
+    cure: Repair the nodes that are not ready before you continue.
+  - id: quorum-margin
+    severity: error
+    title: The cluster stays available without one node
+    cure: Bring back the missing nodes, or lower the reserve.
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: disk-free
+    severity: error
+    title: Every node has 1 GB of free disk space
+    cure: Free some disk space on the node.
+    parameters: {bytes-min: 1000000000}
+  - id: odd-voters
+    severity: warning
+    title: The number of etcd members is odd
+    cure: Add or remove a member afterwards.
+    before-each-node: false
+
+steps:
+  - each:
+      steps:
+        - do: run
+          action: same-version-on-disk
+          title: Check that a restart keeps the version
+          expected: 2 s
+          limit: 2 min
+        - do: checks
+          title: Check the cluster
+          expected: 2 s
+          limit: 2 min
+        - do: gate
+          title: Check that the node may leave
+          expected: 2 s
+          limit: 2 min
+        - do: run
+          action: switchover
+          title: Switch over to a replica that is in sync
+          when: leader
+          expected: 15 s
+          limit: 10 min
+        - do: run
+          action: patch-os
+          title: Install operating system updates
+          expected: 3 min
+          limit: 60 min
+        - do: run
+          action: reboot
+          title: Reboot the node
+          expected: 2 min
+          limit: 20 min
+        - do: wait-back
+          title: Wait until the node is back
+          expected: 3 min
+          limit: 20 min
+  - once:
+      steps:
+        - do: wait-all-ready
+          title: Wait until all nodes are ready
+          expected: 1 min
+          limit: 10 min
