@@ -20,7 +20,17 @@ verb_check() {
   done
   unshare --net --mount --pid --cgroup --fork true 2>/dev/null || die "this machine does not allow new namespaces"
   [[ -w $(own_cgroup) ]] || die "the host lab needs a writable cgroup v2 hierarchy"
-  grep -qw overlay /proc/filesystems || modprobe -q overlay 2>/dev/null || die "this kernel has no overlay file system"
+  can_mount_overlay || die "the host lab cannot mount an overlay in ${TMPDIR:-/tmp}; set TMPDIR to a folder on a disk"
+}
+
+can_mount_overlay() {
+  local trial status=0
+  trial=$(mktemp -d)
+  mkdir "$trial"/{lower,upper,scratch}
+  unshare --mount mount -t overlay overlay -o "lowerdir=$trial/lower,upperdir=$trial/upper,workdir=$trial/scratch" \
+    "$trial/lower" 2>/dev/null || status=1
+  rm -rf "$trial"
+  return "$status"
 }
 
 # Prints "URI SUITE" for each of Debian's own repositories that this machine uses.

@@ -30,8 +30,9 @@ on_all_hosts() { # function arguments…
 # Writes the files in which a host differs from the shared root.
 make_disk() { # host
   local disk=$dir/host-$1/upper i
+  local admin=$disk/home/admin
   [[ ! -d $disk ]] || return 0
-  mkdir -p "$disk"/{etc/ssh,home/admin/.ssh} "$dir/host-$1"/{work,merged}
+  mkdir -p "$disk/etc/ssh" "$admin/.ssh" "$dir/host-$1"/{work,merged}
   echo "host-$1" >"$disk/etc/hostname"
   tr -d - </proc/sys/kernel/random/uuid >"$disk/etc/machine-id"
   {
@@ -40,9 +41,9 @@ make_disk() { # host
   } >"$disk/etc/hosts"
   ssh-keygen -q -t ed25519 -N '' -C '' -f "$disk/etc/ssh/ssh_host_ed25519_key"
   echo "host-$1,$(host_address "$1") $(<"$disk/etc/ssh/ssh_host_ed25519_key.pub")" >>"$dir/known_hosts"
-  cp "$dir/key.pub" "$disk/home/admin/.ssh/authorized_keys"
-  chown -R 1000:1000 "$disk/home/admin"
-  chmod 700 "$disk/home/admin/.ssh"
+  cp "$dir/key.pub" "$admin/.ssh/authorized_keys"
+  chown -R 1000:1000 "$admin"
+  chmod 700 "$admin/.ssh"
   cat >>"$dir/ssh_config" <<CONFIG
 Host host-$1
   HostName $(host_address "$1")
