@@ -16,7 +16,7 @@ include(QuorateTargets)
 
 # A platform is a folder below core/platform and its name here (docs/extending.md). By the same name cluster files, plans and
 # the store know it, and it is the folder's C++ namespace.
-set(quorate_platforms nodeadmin kubernetes)
+set(quorate_platforms nodeadmin kubernetes described)
 set(platform_includes)
 set(platform_names)
 foreach(platform IN LISTS quorate_platforms)
@@ -30,10 +30,10 @@ file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/generated/quorate_platforms.h
 set(folders
   core/base core/domain core/language
   core/quorum core/certificate core/metering core/product core/package
-  core/procedure core/run core/simulate core/net
+  core/procedure core/system core/run core/simulate core/net core/ssh
   core/platform core/store core/secret core/report
   core/service
-  app/sandbox app/quoratectl)
+  app/helper app/sandbox app/quoratectl)
 if(QUORATE_WIDGETS)
   file(GLOB quorate_ui CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ui/*/CMakeLists.txt)
   list(TRANSFORM quorate_ui REPLACE "/CMakeLists.txt" "")

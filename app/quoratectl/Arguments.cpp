@@ -14,10 +14,16 @@ namespace quorate::ctl {
 namespace {
 
 /// Excludes the options that platforms add.
-constexpr std::array kCommonOptions{
-    "--cluster",        "--home", "--json",           "--no-color",
-    "--help",           "--user", "--password-stdin", "--accept-certificate",
-    "--lease-namespace"};
+constexpr std::array kCommonOptions{"--cluster",
+                                    "--home",
+                                    "--json",
+                                    "--no-color",
+                                    "--help",
+                                    "--user",
+                                    "--password-stdin",
+                                    "--accept-certificate",
+                                    "--lease-namespace",
+                                    "--accept-system"};
 
 constexpr int kHelpColumn = 32; ///< wider than every command and option
 
@@ -93,7 +99,7 @@ std::vector<OptionSpec> ownOptions()
         {"--yes", "", "do it without asking"},
         {"--confirm", "NAME", "the node's or cluster's name, for destructive acts on production"},
         {"--procedure", "ID", "how to upgrade (see: procedures)"},
-        {"--package", "FILE", "the package file"},
+        {"--package", "FILE", "the package file (may be repeated)"},
         {"--plan", "FILE", "the plan"},
         {"--reserve", "N", "voters that must stay ready beyond the majority (default 0)"},
         {"--backup-folder", "DIR", "where backups are downloaded to"},
@@ -104,6 +110,24 @@ std::vector<OptionSpec> ownOptions()
         {"--seed", "S", "of the simulated faults (default 1)"},
         {"--accept", "WARNING-ID", "continue despite this warning (may be repeated)"},
         {"--step", "STEP", "only if the run is at this step, as run show numbers it"},
+    };
+}
+
+std::vector<OptionSpec> systemOptions()
+{
+    return {
+        {"--system", "ID", "the system that the hosts run (see: system list)"},
+        {"--ssh-config", "FILE", "use this SSH configuration instead of your own"},
+        {"--setting", "ID=VALUE", "a setting of the system definition (may be repeated)"},
+        {"--name", "NAME", "what to call the cluster (default: the system and the first host)"},
+        {"--accept-system", "",
+         "show the commands of a new or changed system definition, and accept them"},
+        {"--copy", "ID", "start from a copy of this system instead of the template"},
+        {"--repeat", "N", "poll N more times, and print the median time"},
+        {"--sha256", "HEX", "the checksum that the vendor publishes (one for each file)"},
+        {"--keyring", "FILE", "the vendor's PGP key or certificate, for a detached signature"},
+        {"--package-version", "VERSION",
+         "the package's version, if its file name does not tell it"},
     };
 }
 
@@ -175,8 +199,9 @@ const std::vector<OptionSpec>& options()
 {
     static const std::vector<OptionSpec> list = [] {
         std::vector<OptionSpec> all = ownOptions();
-        const std::vector<OptionSpec> further = furtherOptions();
-        all.insert(all.end(), further.begin(), further.end());
+        for (const std::vector<OptionSpec>& more : {furtherOptions(), systemOptions()}) {
+            all.insert(all.end(), more.begin(), more.end());
+        }
         for (const platform::Registration& each : platform::accessRegistrations()) {
             all.insert(all.end(), each.options.begin(), each.options.end());
         }

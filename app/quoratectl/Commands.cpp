@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 
+#include "app/quoratectl/SystemCommands.h"
+#include "app/quoratectl/TerminalPrompter.h"
+
 namespace quorate::ctl {
 namespace {
 
@@ -22,6 +25,10 @@ const QHash<QString, Start>& starts()
         {QStringLiteral("clusters"), listClusters},
         {QStringLiteral("clusters remove"), removeCluster},
         {QStringLiteral("connect"), connectCluster},
+        {QStringLiteral("system list"), listSystems},
+        {QStringLiteral("system new"), newSystem},
+        {QStringLiteral("system check"), checkSystem},
+        {QStringLiteral("system try"), trySystem},
         {QStringLiteral("status"), showStatus},
         {QStringLiteral("nodes"), listNodes},
         {QStringLiteral("cluster read-only"), setReadOnly},
@@ -93,6 +100,11 @@ void startCommand(Session& session)
     if (found == starts().constEnd()) {
         session.endWith(makeError(ErrorKind::Internal, QStringLiteral("no-command"),
                                   QStringLiteral("This command does nothing")));
+        return;
+    }
+    session.services().setPrompter(terminalPrompter(session.arguments(), &session));
+    if (const auto accepted = acceptKnownSystem(session); !accepted) {
+        session.endWith(accepted.error());
         return;
     }
     (*found)(session);

@@ -12,6 +12,7 @@ namespace {
 
 /// Our own choice: a lease request takes about 50 ms, and the lease eventually expires anyway.
 constexpr std::chrono::seconds kLeaveLimit{10};
+constexpr qsizetype kOutputLines = 20; ///< of a failed step; `run show --json` has more
 
 /// A new line is printed when one of these fields changes, not for every percent of progress.
 struct Shown {
@@ -196,14 +197,36 @@ private:
             line[QStringLiteral("files")] = QJsonArray::fromStringList(files);
             printJson(line);
         } else {
+            const run::StepView* step = run::currentStep(view);
+            if (step != nullptr && step->state == run::StepState::Failed
+                && !step->output.trimmed().isEmpty()) {
+                const QStringList lines = step->output.trimmed().split(u'\n');
+                print(QStringLiteral("The end of the step's output:"));
+                printLines(QLatin1String("  ")
+                           + lines.mid(std::max<qsizetype>(lines.size() - kOutputLines, 0))
+                                 .join(QLatin1String("\n  ")));
+            }
             printHead(view.sentence);
             if (view.attention) {
-                print(view.attention->title);
+                if (view.attention->title != view.sentence) {
+                    print(view.attention->title);
+                }
                 print(view.attention->unharmed);
                 print(view.attention->next);
             }
-            if (!run::isEnded(view.phase)) {
+            const auto offers = [&view](run::RunCommand command) {
+                return std::ranges::find(view.offers, command, &run::CommandOffer::command)
+                       != view.offers.end();
+            };
+            if (offers(run::RunCommand::RetryStep) && !offers(run::RunCommand::Resume)) {
+                print(QStringLiteral("To run the step again: quoratectl run retry %1")
+                          .arg(view.id.value));
+            } else if (!run::isEnded(view.phase)) {
                 print(QStringLiteral("To continue: quoratectl run resume %1").arg(view.id.value));
+            }
+            if (offers(run::RunCommand::RetryStep) && offers(run::RunCommand::ConfirmDone)) {
+                print(
+                    QStringLiteral("If it was done: quoratectl run confirm %1").arg(view.id.value));
             }
         }
         m_session.end(code);

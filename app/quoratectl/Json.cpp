@@ -29,7 +29,12 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
             const bool known = self.state != NodeState::Unrecognised;
             node[QStringLiteral("state")] = known ? toString(self.state) : self.stateText;
         }
-        node[QStringLiteral("version")] = self.version.toString();
+        if (!self.version.isNull()) {
+            node[QStringLiteral("version")] = self.version.toString();
+        }
+        if (!self.roles.isEmpty()) {
+            node[QStringLiteral("roles")] = QJsonArray::fromStringList(self.roles);
+        }
         node[QStringLiteral("observedAt")] = toIso(record.last->observedAt);
         node[QStringLiteral("ageMs")] = double((now - record.last->observedAt).count());
         for (const Condition& condition : self.conditions) {
@@ -61,6 +66,8 @@ QJsonObject stepJson(const run::StepView& step)
             {QStringLiteral("result"), step.result},
             {QStringLiteral("waitingFor"), step.waitingFor},
             {QStringLiteral("attempts"), step.attempts},
+            {QStringLiteral("command"), step.command},
+            {QStringLiteral("output"), step.output},
             {QStringLiteral("startedAt"), timeOrNull(step.startedAt)},
             {QStringLiteral("endedAt"), timeOrNull(step.endedAt)}};
 }
@@ -101,7 +108,15 @@ QJsonArray nodesJson(const service::ClusterStatus& status, TimePoint now)
 QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
 {
     const quorum::Assessment& assessment = status.assessment;
+    QJsonArray rules;
+    for (const quorum::RuleCount& count : assessment.rules) {
+        rules.append(QJsonObject{{QStringLiteral("rule"), count.rule.toString()},
+                                 {QStringLiteral("count"), int(count.holders.size())},
+                                 {QStringLiteral("needed"), count.needed},
+                                 {QStringLiteral("margin"), count.margin}});
+    }
     const QJsonObject quorum{
+        {QStringLiteral("rules"), rules},
         {QStringLiteral("voters"), assessment.voters},
         {QStringLiteral("ready"), assessment.ready},
         {QStringLiteral("down"), assessment.down},

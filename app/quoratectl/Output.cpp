@@ -81,6 +81,7 @@ int endedWith(int code, const QString& command)
 void print(const QString& text) { write(stdout, shownText(text).toUtf8()); }
 void printError(const QString& text) { write(stderr, shownText(text).toUtf8()); }
 void printLines(const QString& text) { write(stdout, visibleLines(text).toUtf8()); }
+void printErrorLines(const QString& text) { write(stderr, visibleLines(text).toUtf8()); }
 void printJson(const QJsonObject& object) { write(stdout, visibleJson(object)); }
 
 void printData(const QString& text)

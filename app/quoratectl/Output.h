@@ -29,7 +29,8 @@ void print(const QString& text);      ///< standard output, one line
 void printError(const QString& text); ///< standard error, one line
 /// Like print(), with `head` in bold if standard output is a terminal and colours are enabled.
 void printHead(const QString& head, const QString& rest = {});
-void printLines(const QString& text); ///< multi-line, not translated: plans, help, requests
+void printLines(const QString& text);      ///< multi-line, not translated: plans, help, requests
+void printErrorLines(const QString& text); ///< the same on standard error
 /// Prints a line of data for another program. It is escaped only on a terminal.
 void printData(const QString& text);
 void printBytes(const QByteArray& bytes);  ///< binary data (PDF), never for a terminal

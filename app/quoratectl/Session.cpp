@@ -2,6 +2,7 @@
 #include "app/quoratectl/Session.h"
 
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/SystemCommands.h"
 #include "core/service/Account.h"
 #include "core/service/KnownClusters.h"
 
@@ -25,6 +26,12 @@ bool isStillListing(const service::ClusterStatus& status)
     return std::ranges::any_of(status.snapshot->nodes, [](const NodeRecord& record) {
         return record.error && record.error->code == QLatin1String("no-node-list");
     });
+}
+
+/// A password for such a cluster answers a prompt; it is no reason to connect again.
+bool isOverSsh(const Result<std::optional<store::ClusterProfile>>& profile)
+{
+    return profile && *profile && factsOf((*profile)->file.platform).usesSsh;
 }
 
 /// The options of all platforms for which `fits` returns true.
@@ -130,7 +137,7 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
     const QString reference = m_arguments.value("--cluster");
     if (reference.isEmpty()) {
         const std::vector<ClusterId> all = m_services.clusters().clusters();
-        if (all.size() == 1 && wantsConnect()) {
+        if (all.size() == 1 && wantsConnect() && !isOverSsh(known(all.front().value))) {
             connectReference(all.front().value, useId);
         } else if (all.size() == 1) {
             useId(all.front());
@@ -142,7 +149,7 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
         return;
     }
     const auto named = known(reference);
-    if (named && *named && !wantsConnect()) {
+    if (named && *named && (!wantsConnect() || isOverSsh(named))) {
         useId((*named)->id);
     } else {
         connectReference(reference, useId);
@@ -151,6 +158,11 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
 
 void Session::connectReference(const QString& reference, std::function<void(const ClusterId&)> use)
 {
+    if (m_arguments.command() == QLatin1String("connect") && namesHosts(m_arguments)) {
+        auto hosts = clusterOfArguments(*this);
+        hosts ? connectFile(*std::move(hosts), std::move(use)) : endWith(hosts.error());
+        return;
+    }
     if (const auto* access = m_arguments.access()) {
         connectAccess(*access, std::move(use));
         return;
@@ -237,9 +249,11 @@ void Session::connectAddress(const QString& address, std::function<void(const Cl
 void Session::connectFile(ClusterFile file, std::function<void(const ClusterId&)> use,
                           std::optional<ClusterId> known)
 {
-    auto password = readPassword(m_arguments);
-    if (!password) {
-        endWith(password.error());
+    const bool usesSsh = factsOf(file.platform).usesSsh; // then the prompter reads the password
+    auto password = usesSsh ? std::shared_ptr<Secret>() : readPassword(m_arguments);
+    if (const auto accepted = usesSsh ? acceptSystem(*this, file.system.id) : Result<void>();
+        !accepted || !password) {
+        endWith(accepted ? password.error() : accepted.error());
         return;
     }
     service::ConnectRequest request;

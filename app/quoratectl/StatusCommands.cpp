@@ -42,8 +42,9 @@ QString noteOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
     return notes.join(QStringLiteral("; "));
 }
 
-QStringList nodeRow(const NodeRecord& record, const quorum::Assessment& assessment, TimePoint now)
+QStringList nodeRow(const NodeRecord& record, const service::ClusterStatus& status, TimePoint now)
 {
+    const quorum::Assessment& assessment = status.assessment;
     const quorum::VoterVerdict* verdict = assessment.verdictOf(record.id);
     QString state = QStringLiteral("cannot be reached");
     if (record.isReachable()) {
@@ -56,10 +57,21 @@ QStringList nodeRow(const NodeRecord& record, const quorum::Assessment& assessme
     if (assessment.leader == record.id) {
         role = QStringLiteral("leader");
     }
+    if (!assessment.rules.empty()) {
+        QStringList roles = record.isReachable() ? record.last->self.roles : QStringList();
+        if (record.isReachable() && record.last->self.leader) {
+            const AvailabilityRule* owner = ownerRule(status.identity.rules);
+            roles.prepend(owner != nullptr ? owner->role : QStringLiteral("leader"));
+        }
+        roles.removeDuplicates();
+        role = roles.isEmpty() ? QStringLiteral("-") : roles.join(QStringLiteral(", "));
+    }
     return {record.name.isEmpty() ? record.id.value : record.name,
             state,
             role,
-            record.last ? record.last->self.version.toString() : QStringLiteral("-"),
+            record.last && !record.last->self.version.isNull()
+                ? record.last->self.version.toString()
+                : QStringLiteral("-"),
             record.address.isEmpty() ? QStringLiteral("-") : record.address,
             record.last ? toDurationText(now - record.last->observedAt) : QStringLiteral("-"),
             noteOf(record, verdict)};
@@ -84,7 +96,7 @@ void printNodes(const service::ClusterStatus& status, TimePoint now)
     for (const NodeRecord& record : status.snapshot->nodes) {
         const PeerView* worker = workers.views[rows.size()];
         rows.push_back(worker != nullptr ? workerRow(*worker, workers.by->observedAt, now)
-                                         : nodeRow(record, status.assessment, now));
+                                         : nodeRow(record, status, now));
     }
     printTable({QStringLiteral("NODE"), QStringLiteral("STATE"), QStringLiteral("ROLE"),
                 QStringLiteral("VERSION"), QStringLiteral("ADDRESS"), QStringLiteral("AGE"),

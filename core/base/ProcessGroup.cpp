@@ -17,6 +17,13 @@ void giveOwnGroup([[maybe_unused]] QProcess& process)
 #endif
 }
 
+void giveOwnSession([[maybe_unused]] QProcess& process)
+{
+#ifdef Q_OS_UNIX
+    process.setChildProcessModifier([] { ::setsid(); });
+#endif
+}
+
 void killGroup(QProcess& process)
 {
 #ifdef Q_OS_UNIX

@@ -5,6 +5,85 @@
 
 namespace quorate {
 
+namespace {
+
+bool isDigitAt(const QString& text, qsizetype at)
+{
+    return at < text.size() && text.at(at).isDigit();
+}
+
+/// "~" sorts before the end of the text, and letters sort before other characters.
+int rankAt(const QString& text, qsizetype at)
+{
+    constexpr int kAfterLetters = 256;
+    if (at >= text.size() || text.at(at).isDigit()) {
+        return 0;
+    }
+    const QChar c = text.at(at);
+    return c == u'~' ? -1 : c.unicode() + (c.isLetter() ? 0 : kAfterLetters);
+}
+
+/// Consumes a run of digits. The pairs compare numerically, however long the numbers are.
+std::pair<qsizetype, std::string> takeNumber(const QString& text, qsizetype& at)
+{
+    std::string digits;
+    for (; isDigitAt(text, at); ++at) {
+        if (!digits.empty() || text.at(at) != u'0') {
+            digits += text.at(at).toLatin1();
+        }
+    }
+    return {static_cast<qsizetype>(digits.size()), digits};
+}
+
+std::weak_ordering compareSuffixes(const QString& left, const QString& right)
+{
+    qsizetype i = 0;
+    qsizetype j = 0;
+    while (i < left.size() || j < right.size()) {
+        if (const auto order = rankAt(left, i) <=> rankAt(right, j); std::is_neq(order)) {
+            return order;
+        }
+        if (rankAt(left, i) != 0) {
+            ++i;
+            ++j;
+        } else if (const auto order = takeNumber(left, i) <=> takeNumber(right, j);
+                   std::is_neq(order)) {
+            return order;
+        }
+    }
+    return std::weak_ordering::equivalent;
+}
+
+} // namespace
+
+std::weak_ordering Version::operator<=>(const Version& other) const
+{
+    for (const auto number : {&Version::major, &Version::minor, &Version::patch, &Version::build}) {
+        if (this->*number != other.*number) {
+            return this->*number <=> other.*number;
+        }
+    }
+    return compareSuffixes(suffix, other.suffix);
+}
+
+Result<Version> Version::parseVendor(const QString& text)
+{
+    static const QRegularExpression form(QRegularExpression::anchoredPattern(
+        QStringLiteral("(?:v|[0-9]{1,9}:)?([0-9]{1,9})(?:\\.([0-9]{1,9}))?(?:\\.([0-9]{1,9}))?"
+                       "((?![0-9])[0-9A-Za-z.+~_-]{0,64})")));
+    Result<Version> version = parse(text);
+    if (const auto match = form.match(text); !version && match.hasMatch()) {
+        version = Version{.major = match.captured(1).toInt(),
+                          .minor = match.captured(2).toInt(),
+                          .patch = match.captured(3).toInt(),
+                          .suffix = match.captured(4)};
+    }
+    if (version && (version->toString() != text || !version->suffix.isEmpty())) {
+        version->text = text;
+    }
+    return version;
+}
+
 Result<Version> Version::parse(const QString& text)
 {
     static const QRegularExpression form(QRegularExpression::anchoredPattern(
@@ -21,12 +100,15 @@ Result<Version> Version::parse(const QString& text)
 
 QString Version::toString() const
 {
-    QString text =
+    if (!text.isEmpty()) {
+        return text;
+    }
+    QString numbers =
         QString::number(major) + u'.' + QString::number(minor) + u'.' + QString::number(patch);
     if (build != 0) {
-        text += QStringLiteral("+%1").arg(build);
+        numbers += QStringLiteral("+%1").arg(build);
     }
-    return text;
+    return numbers;
 }
 
 } // namespace quorate

@@ -3,6 +3,7 @@
 
 #include "core/base/Json.h"
 
+#include <QJsonArray>
 #include <algorithm>
 #include <array>
 
@@ -174,6 +175,13 @@ constexpr std::array<ActInfo, std::variant_size_v<Act>> kActs{{
                     "deleted: save it first. Nobody is cut off.",
      .instructions = "Save the logs of {node}, then clear them in its administration console.",
      .question = "Are the logs of {node} cleared?"},
+    {.name = "run",
+     .title = "Run {action}",
+     .scope = Scope::Node,
+     .verb = "is out",
+     .limit = kLongLimit,
+     .instructions = "Run the action {action} on {node}.",
+     .question = "Did {action} succeed on {node}?"},
 }};
 
 // The JSON fields of each act, for both reading and writing. An act without its own overload has no
@@ -205,9 +213,31 @@ void visitFields(auto& in, act::Redeploy& a)
     in.text("name", a.name);
 }
 
+void visitFields(auto& in, act::Command& a)
+{
+    in.text("action", a.action);
+    in.command(a);
+}
+
 /// Writes flags and seconds only if set, so that a plain drain keeps its JSON form and hash.
 struct FieldWriter {
     QJsonObject& object;
+
+    void command(const act::Command& a)
+    {
+        text(a.run.isRequest ? "request" : "run", a.run.text);
+        text(a.check.isRequest ? "checkRequest" : "check", a.check.text);
+        seconds("checkSeconds", a.checkSeconds);
+        text("backup", a.backup);
+        text("folder", a.folder);
+        QJsonObject variables;
+        for (const auto& [name, value] : a.variables) {
+            variables[name] = value;
+        }
+        object[QLatin1String("variables")] = variables;
+        object[QLatin1String("traits")] = QJsonArray::fromStringList(a.traits());
+    }
+
     void text(const char* key, const QString& value) { object[QLatin1String(key)] = value; }
     void optionalText(const char* key, const QString& value) { text(key, value); }
     void flag(const char* key, bool value)
@@ -229,6 +259,30 @@ struct FieldReader {
     static constexpr int kDaySeconds = 24 * 3600;
 
     JsonReader& in;
+
+    Instruction instruction(const char* script, const char* request)
+    {
+        return {in.string(in.has(request) ? request : script), in.has(request)};
+    }
+
+    void command(act::Command& a)
+    {
+        a.run = instruction("run", "request");
+        a.check = instruction("check", "checkRequest");
+        std::optional<int> limit;
+        seconds("checkSeconds", limit);
+        a.checkSeconds = limit.value_or(a.checkSeconds);
+        optionalText("backup", a.backup);
+        optionalText("folder", a.folder);
+        const QJsonObject variables = in.optionalObject("variables").value_or(QJsonObject());
+        for (auto it = variables.begin(); it != variables.end(); ++it) {
+            a.variables[it.key()] = it->toString();
+        }
+        if (!a.setTraits(in.strings("traits"))) {
+            in.reject("traits", QStringLiteral("the traits of an action"));
+        }
+    }
+
     void text(const char* key, QString& value) { value = in.string(key); }
     void optionalText(const char* key, QString& value) { value = in.stringOr(key, {}); }
     void flag(const char* key, bool& value) { value = in.booleanOr(key, false); }
@@ -282,13 +336,25 @@ QString actTitle(const Act& value) { return actText(infoOf(value).title, value);
 
 bool servesUsers(const QString& service) { return service != QLatin1String("ssh"); }
 
+const act::Command* commandIn(const std::optional<Act>& value)
+{
+    return value ? std::get_if<act::Command>(&*value) : nullptr;
+}
+
 bool takesVoterAway(const Act& value)
 {
+    if (const auto* command = std::get_if<act::Command>(&value)) {
+        return command->takesNodeAway;
+    }
     const auto* stop = std::get_if<act::StopService>(&value);
     return infoOf(value).takesNodeAway && (stop == nullptr || servesUsers(stop->service));
 }
 
-bool isRepeatable(const Act& value) { return infoOf(value).isRepeatable; }
+bool isRepeatable(const Act& value)
+{
+    const auto* command = std::get_if<act::Command>(&value);
+    return command != nullptr ? command->repeatable : infoOf(value).isRepeatable;
+}
 
 QJsonObject toJson(const Act& value)
 {

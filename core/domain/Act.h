@@ -4,6 +4,7 @@
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
 #include "core/base/Time.h"
+#include "core/domain/Command.h"
 
 #include <QJsonObject>
 
@@ -108,11 +109,11 @@ struct ClearLogs {
 };
 } // namespace act
 
-using Act =
-    std::variant<act::Drain, act::Resume, act::Reboot, act::Shutdown, act::StagePackage,
-                 act::InstallPackage, act::LookForUpdates, act::InstallUpdates, act::TakeBackup,
-                 act::ScaleCluster, act::StartService, act::StopService, act::Manual, act::Cordon,
-                 act::Redeploy, act::SplitReplication, act::RestoreReplication, act::ClearLogs>;
+using Act = std::variant<act::Drain, act::Resume, act::Reboot, act::Shutdown, act::StagePackage,
+                         act::InstallPackage, act::LookForUpdates, act::InstallUpdates,
+                         act::TakeBackup, act::ScaleCluster, act::StartService, act::StopService,
+                         act::Manual, act::Cordon, act::Redeploy, act::SplitReplication,
+                         act::RestoreReplication, act::ClearLogs, act::Command>;
 
 /// One node, or the whole cluster (in which case any ready node may perform the act).
 struct ActTarget {
@@ -163,6 +164,8 @@ bool servesUsers(const QString& service);
 bool takesVoterAway(const Act& value);
 /// True if the act is idempotent. Other acts are never resent without a probe.
 bool isRepeatable(const Act& value);
+/// Null unless it is an action of a system definition.
+const act::Command* commandIn(const std::optional<Act>& value);
 QJsonObject toJson(const Act& value);
 [[nodiscard]] Result<Act> actFromJson(const QJsonObject& object);
 
@@ -183,6 +186,7 @@ struct OperationStatus {
     QString message{};
     QString heldUpBy{};           ///< what blocks progress, if known: "budget shop/web …"
     std::optional<Error> error{}; ///< set when Failed
+    QString output{};             ///< the end of what a job has printed so far
     bool operator==(const OperationStatus&) const = default;
 };
 

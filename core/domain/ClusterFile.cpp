@@ -58,6 +58,39 @@ std::optional<QString> secretField(const QJsonValue& value, int depth)
     return std::nullopt;
 }
 
+/// Neither name may look like an option or mean anything to a ProxyCommand's shell.
+bool isSshAddress(const QUrl& address)
+{
+    static const QRegularExpression name(
+        QRegularExpression::anchoredPattern(QStringLiteral("[A-Za-z0-9_:][A-Za-z0-9_.:@-]*")));
+    return address.isValid() && address.scheme() == QLatin1String("ssh")
+           && name.match(address.host()).hasMatch() && address.password().isEmpty()
+           && (address.userName().isEmpty() || name.match(address.userName()).hasMatch())
+           && address.path().isEmpty() && !address.hasQuery() && !address.hasFragment();
+}
+
+void readSystem(JsonReader& in, ClusterFile& file)
+{
+    const bool usesSsh = factsOf(file.platform).usesSsh;
+    const auto system = (usesSsh ? anySystemFrom : systemKindFrom)(in.string("system"));
+    if (!system) {
+        in.reject("system", usesSsh ? QStringLiteral("the id of a system definition")
+                                    : QStringLiteral("mss, cm or generic"));
+    }
+    file.system = system.value_or(SystemKind::Generic);
+    if (!usesSsh) {
+        return;
+    }
+    file.sshConfig = in.stringOr("sshConfig", {});
+    const QJsonObject settings = in.optionalObject("settings").value_or(QJsonObject());
+    for (auto it = settings.begin(); it != settings.end(); ++it) {
+        if (!it->isString()) {
+            in.reject("settings", QStringLiteral("names with texts"));
+        }
+        file.settings[it.key()] = it->toString();
+    }
+}
+
 std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
 {
     QSet<QString> seen;
@@ -75,8 +108,17 @@ std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
                            QStringLiteral("node id \"%1\" is empty or given twice")
                                .arg(node.id.value.left(60)));
         }
-        if (!node.address.isValid() || node.address.scheme() != QLatin1String("https")
-            || node.address.host().isEmpty() || !node.address.userInfo().isEmpty()) {
+        if (factsOf(file.platform).usesSsh) {
+            if (!isSshAddress(node.address)) {
+                return invalid(
+                    QStringLiteral("bad-address"),
+                    QStringLiteral("the address of node \"%1\" is not an SSH address")
+                        .arg(node.id.value),
+                    QStringLiteral(
+                        "Write it as ssh://host or ssh://user@host:22, without a password"));
+            }
+        } else if (!node.address.isValid() || node.address.scheme() != QLatin1String("https")
+                   || node.address.host().isEmpty() || !node.address.userInfo().isEmpty()) {
             return invalid(
                 QStringLiteral("bad-address"),
                 QStringLiteral("the address of node \"%1\" is not an https address")
@@ -127,6 +169,13 @@ std::optional<Error> readPractice(JsonReader& in, ClusterFile& file, const QStri
 
 } // namespace
 
+QString addressText(const QUrl& address)
+{
+    return address.scheme() == QLatin1String("ssh") && address.port() < 0
+               ? address.host()
+               : QStringLiteral("%1:%2").arg(address.host()).arg(address.port(443));
+}
+
 Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& folder)
 {
     auto object = parseJsonObject(text, JsonLimits{.bytesMax = kBytesMax});
@@ -148,12 +197,8 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     if (file.name.isEmpty()) {
         in.reject("name", QStringLiteral("a name"));
     }
-    const auto system = systemKindFrom(in.string("system"));
-    if (!system) {
-        in.reject("system", QStringLiteral("mss, cm or generic"));
-    }
-    file.system = system.value_or(SystemKind::Generic);
     file.platform = in.string("platform");
+    readSystem(in, file);
     if (!platformNames().contains(file.platform)) {
         in.reject("platform", platformNames().join(QStringLiteral(" or ")));
     }
@@ -193,6 +238,15 @@ Result<ClusterFile> ClusterFile::read(const QString& path)
     auto parsed = parse(*text, folder);
     if (!parsed) {
         return fail(parsed.error().withContext(path));
+    }
+    if (!parsed->sshConfig.isEmpty()) {
+        return fail(
+            invalid(
+                QStringLiteral("ssh-config-in-file"),
+                QStringLiteral(
+                    "sshConfig is not allowed, because an SSH configuration can run commands"),
+                QStringLiteral("Remove the field, and choose the configuration when you connect"))
+                .withContext(path));
     }
     // The file is untrusted: it must not make us read arbitrary files on this computer.
     const QString credentials = parsed->practice ? parsed->practice->credentialsFile : QString();

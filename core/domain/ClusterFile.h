@@ -3,6 +3,7 @@
 
 #include "core/base/Ids.h"
 #include "core/base/Result.h"
+#include "core/domain/Command.h"
 #include "core/domain/Enums.h"
 
 #include <QByteArray>
@@ -16,9 +17,12 @@ namespace quorate {
 struct ClusterFileNode {
     NodeId id{};
     QString name{};
-    QUrl address{}; ///< https, host and port, no user part
+    QUrl address{}; ///< https://host:port, or ssh://[user@]host[:port]
     bool operator==(const ClusterFileNode&) const = default;
 };
+
+/// "host:port" for display. The port of an SSH host is shown only if it was given.
+QString addressText(const QUrl& address);
 
 /// Only in a practice cluster's file: its speed and its owner-readable credentials.
 struct PracticeSettings {
@@ -43,6 +47,8 @@ struct ClusterFile {
     QString publisherName{};
     QByteArray publisherCertificate{}; ///< PEM; who signs this cluster's packages; may be empty
     std::optional<PracticeSettings> practice{};
+    Variables settings{}; ///< of its system definition, by id; only those that were given
+    QString sshConfig{};  ///< replaces the user's; never taken from a file, since it runs commands
     bool operator==(const ClusterFile&) const = default;
 
     /// Validation error naming field and cure. `folder` resolves relative paths. Refuses fields

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Error.h"
+#include "core/domain/Availability.h"
 #include "core/domain/Observation.h"
 
 #include <map>
@@ -17,7 +18,9 @@ struct ClusterIdentity {
     SystemKind system = SystemKind::Generic;
     QString platform{}; ///< one of platformNames
     Environment environment = Environment::Untagged;
-    QString address{}; ///< for the heading: DNS name or first node
+    QString address{};             ///< for the heading: DNS name or first node
+    AvailabilityRules rules{};     ///< from its system definition; empty: it has none
+    QByteArray definitionSha256{}; ///< of that definition
     bool operator==(const ClusterIdentity&) const = default;
 };
 

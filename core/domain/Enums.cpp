@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/Enums.h"
 
+#include <QRegularExpression>
+
 #include <array>
 #include <utility>
 
@@ -10,8 +12,6 @@ namespace {
 template <typename Enum, std::size_t N>
 using Names = std::array<std::pair<Enum, const char*>, N>;
 
-constexpr Names<SystemKind, 3> kSystems{
-    {{SystemKind::Mss, "mss"}, {SystemKind::Cm, "cm"}, {SystemKind::Generic, "generic"}}};
 constexpr Names<NodeState, 10> kNodeStates{{{NodeState::Ready, "ready"},
                                             {NodeState::Draining, "draining"},
                                             {NodeState::Drained, "drained"},
@@ -61,12 +61,25 @@ std::optional<Enum> valueOf(const Names<Enum, N>& names, const QString& text)
 
 } // namespace
 
-QString toString(SystemKind value) { return nameOf(kSystems, value); }
+QString toString(const SystemKind& value) { return value.id; }
 QString toString(NodeState value) { return nameOf(kNodeStates, value); }
 QString toString(PeerState value) { return nameOf(kPeerStates, value); }
 QString toString(Environment value) { return nameOf(kEnvironments, value); }
 QString toString(Severity value) { return nameOf(kSeverities, value); }
-std::optional<SystemKind> systemKindFrom(const QString& text) { return valueOf(kSystems, text); }
+std::optional<SystemKind> systemKindFrom(const QString& text)
+{
+    const SystemKind named{text};
+    const bool isBuiltIn =
+        named == SystemKind::Mss || named == SystemKind::Cm || named == SystemKind::Generic;
+    return isBuiltIn ? std::optional(named) : std::nullopt;
+}
+
+std::optional<SystemKind> anySystemFrom(const QString& text)
+{
+    static const QRegularExpression form(
+        QRegularExpression::anchoredPattern(QStringLiteral("[a-z][a-z0-9-]{0,63}")));
+    return form.match(text).hasMatch() ? std::optional(SystemKind{text}) : std::nullopt;
+}
 NodeState nodeStateFrom(const QString& text)
 {
     return valueOf(kNodeStates, text).value_or(NodeState::Unrecognised);
@@ -89,14 +102,15 @@ std::optional<Environment> environmentFrom(const QString& text)
 }
 std::optional<Severity> severityFrom(const QString& text) { return valueOf(kSeverities, text); }
 
-QString displayName(SystemKind value)
+QString displayName(const SystemKind& value)
 {
-    switch (value) {
-    case SystemKind::Mss: return QStringLiteral("MSS appliance");
-    case SystemKind::Cm: return QStringLiteral("CipherTrust Manager");
-    case SystemKind::Generic: return QStringLiteral("Cluster");
+    if (value == SystemKind::Mss) {
+        return QStringLiteral("MSS appliance");
     }
-    return {};
+    if (value == SystemKind::Cm) {
+        return QStringLiteral("CipherTrust Manager");
+    }
+    return value == SystemKind::Generic ? QStringLiteral("Cluster") : value.id;
 }
 
 } // namespace quorate

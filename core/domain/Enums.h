@@ -7,8 +7,18 @@
 
 namespace quorate {
 
-/// The systems of docs/domain.md that this build can work with. Text: "mss", "cm", "generic".
-enum class SystemKind { Mss, Cm, Generic };
+/// The software that a cluster runs: one of docs/domain.md, or the id of a system definition.
+struct SystemKind {
+    QString id = QStringLiteral("generic");
+    bool operator==(const SystemKind&) const = default;
+
+    static const SystemKind Mss;
+    static const SystemKind Cm;
+    static const SystemKind Generic;
+};
+inline const SystemKind SystemKind::Mss{QStringLiteral("mss")};
+inline const SystemKind SystemKind::Cm{QStringLiteral("cm")};
+inline const SystemKind SystemKind::Generic{};
 
 /// The state that a node reports for itself. `Unrecognised`: a value that we do not know.
 enum class NodeState {
@@ -33,18 +43,20 @@ enum class Environment { Production, Staging, Test, Practice, Untagged };
 
 enum class Severity { Info, Warning, Error };
 
-QString toString(SystemKind value);
+QString toString(const SystemKind& value);
 QString toString(NodeState value);
 QString toString(PeerState value);
 QString toString(Environment value);
 QString toString(Severity value);
 /// The inverse of toString; nullopt for unknown text.
 std::optional<SystemKind> systemKindFrom(const QString& text);
+/// Also accepts the id of a system definition: small letters, digits and dashes.
+std::optional<SystemKind> anySystemFrom(const QString& text);
 NodeState nodeStateFrom(const QString& text); ///< Unrecognised when unknown
 PeerState peerStateFrom(const QString& text); ///< Unknown when unknown
 std::optional<Environment> environmentFrom(const QString& text);
 std::optional<Severity> severityFrom(const QString& text);
 /// "MSS appliance", "CipherTrust Manager", "Cluster": for headings.
-QString displayName(SystemKind value);
+QString displayName(const SystemKind& value);
 
 } // namespace quorate

@@ -7,6 +7,7 @@
 #include "core/domain/Enums.h"
 #include "core/domain/Package.h"
 
+#include <QStringList>
 #include <optional>
 #include <vector>
 
@@ -52,6 +53,8 @@ struct NodeSelf {
     bool worker = false;     ///< only runs workloads and is not queried; data is from its cluster
     bool cordoned = false;   ///< it takes no new work; a voter still votes
     bool secondHand = false; ///< not queried directly; data is from its cluster, vote unknown
+    QStringList roles{};     ///< in which it is healthy now; counted by availability rules
+    QString memberKey{};     ///< the system's own id for this node; may be empty
     bool operator==(const NodeSelf&) const = default;
 };
 
@@ -88,6 +91,8 @@ struct ClusterView {
     /// Set if this node can only assume who the voters are, so there may be more. Names what is
     /// needed to prove it: "etcd's client certificate". Empty if the voters are known.
     QString proofMissing{};
+    QString clusterKey{};           ///< the system's own id for the cluster; may be empty
+    std::optional<qint64> voters{}; ///< their number, where the node does not name them
     bool operator==(const ClusterView&) const = default;
 };
 

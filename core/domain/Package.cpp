@@ -10,6 +10,12 @@ PackageId packageId(const QString& name, const Version& version)
     return PackageId{QStringLiteral("%1-%2").arg(name, version.toString())};
 }
 
+QString stagingFolder(const QByteArray& packageSha256)
+{
+    constexpr int kDigits = 16;
+    return QLatin1String("packages/") + QString::fromLatin1(packageSha256.toHex().left(kDigits));
+}
+
 PackageId Package::id() const { return packageId(manifest.name, manifest.version); }
 
 Result<VersionRange> VersionRange::parse(const QString& text)
@@ -21,8 +27,8 @@ Result<VersionRange> VersionRange::parse(const QString& text)
                     QStringLiteral("\"%1\" is not a version range").arg(text.left(60)),
                     QStringLiteral("Write it as \">=14.0.0 <14.2.0\""));
     }
-    auto from = Version::parse(match.captured(1));
-    auto below = Version::parse(match.captured(2));
+    auto from = Version::parseVendor(match.captured(1));
+    auto below = Version::parseVendor(match.captured(2));
     if (!from) {
         return fail(from.error());
     }

@@ -36,6 +36,15 @@ struct PackageManifest {
     bool operator==(const PackageManifest&) const = default;
 };
 
+/// A file that the vendor ships: a deb, an rpm, an archive or a script.
+struct VendorFile {
+    QString name{}; ///< on the node
+    QString path{}; ///< on this computer
+    qint64 sizeBytes = 0;
+    QByteArray sha256{};
+    bool operator==(const VendorFile&) const = default;
+};
+
 /// A package file that has been read in full. Manifest, size, digest and signature are checked in a
 /// single pass.
 struct Package {
@@ -46,6 +55,10 @@ struct Package {
     QString signedBy{};     ///< subject of the signer's certificate
     QByteArray signature{}; ///< the detached CMS, DER; staged with the file
     TimePoint verifiedAt{};
+    /// Empty for a package in our own format. Otherwise `path` is the first file, `sizeBytes` their
+    /// sum, `manifest.version` what the running process will report, and `signedBy` says how they
+    /// were verified. With several files, `sha256` is that of their `sha256sum` listing.
+    std::vector<VendorFile> files{};
     bool operator==(const Package&) const = default;
     [[nodiscard]] PackageId id() const;
 };
@@ -64,5 +77,7 @@ struct StagedPackage {
 
 /// "<name>-<version>"
 PackageId packageId(const QString& name, const Version& version);
+/// Where a vendor's files are staged, relative to Quorate's folder on the node.
+QString stagingFolder(const QByteArray& packageSha256);
 
 } // namespace quorate

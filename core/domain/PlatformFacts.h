@@ -22,6 +22,8 @@ struct PlatformFacts {
     bool listsWorkloads = false; ///< with namespace and image; others have services
     /// Default port when only a host name is given; 0: one address is not enough to connect.
     int nodePort = 0;
+    /// Its nodes are SSH hosts with a system definition. Quorate keeps no account for them.
+    bool usesSsh = false;
 };
 
 /// All platforms in this build, by the names used in cluster files, plans and the store.

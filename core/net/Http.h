@@ -54,6 +54,7 @@ struct HttpRequest {
     qint64 expectedBytes = 0;               ///< body size to reserve if there is no Content-Length
     bool newConnection = false;             ///< do not reuse a cached connection, which may be dead
     bool anyStatus = false;                 ///< accept any status, not only 2xx and 304
+    bool plainHttp = false; ///< also allow an http URL; never for a request with credentials
 
     /// GET, HEAD and OPTIONS change nothing on the server and may be retried.
     [[nodiscard]] bool isSafe() const;

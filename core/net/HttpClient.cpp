@@ -69,8 +69,10 @@ Async<HttpResponse> HttpClient::send(HttpRequest request, std::stop_token stop)
     if (m_closed || stop.stop_requested()) {
         return ready<HttpResponse>(fail(cancelledError()));
     }
-    if (request.url.scheme() != QStringLiteral("https") || request.url.host().isEmpty()
-        || !request.url.userInfo().isEmpty()) {
+    const bool isPlain =
+        request.plainHttp && !request.bearer && request.url.scheme() == QStringLiteral("http");
+    if ((request.url.scheme() != QStringLiteral("https") && !isPlain)
+        || request.url.host().isEmpty() || !request.url.userInfo().isEmpty()) {
         return ready<HttpResponse>(
             fail(ErrorKind::Validation, QStringLiteral("not-https"),
                  QStringLiteral("\"%1\" is not an https address").arg(endpointOf(request.url)),

@@ -306,6 +306,9 @@ void HttpExchange::prepare(const QNetworkProxy& proxy)
     curl_easy_setopt(m_handle, CURLOPT_TCP_KEEPALIVE, kOn);
     curl_easy_setopt(m_handle, CURLOPT_FRESH_CONNECT, m_request.newConnection ? kOn : 0L);
     prepareTransfer(m_handle, m_request.limits.connect, m_errorText);
+    if (m_request.plainHttp) {
+        curl_easy_setopt(m_handle, CURLOPT_PROTOCOLS_STR, "http,https");
+    }
     setHooks();
     prepareBody();
     prepareProxy(m_handle, proxy);

@@ -7,6 +7,7 @@
 #include "core/domain/Observation.h"
 #include "core/domain/Package.h"
 #include "core/platform/NodeDoor.h"
+#include "core/system/Definition.h"
 
 #include <functional>
 #include <map>
@@ -40,7 +41,9 @@ struct Capabilities {
     /// Acts that the stop token of `perform` can stop, even after it has returned a result. Work
     /// already done is not undone.
     std::set<QString> stoppable{};
-    std::vector<NodeDoor> doors{}; ///< offered by every node; at most one of each kind
+    std::vector<NodeDoor> doors{};       ///< offered by every node; at most one of each kind
+    systems::DefinitionPtr definition{}; ///< null on a platform without system definitions
+    Variables variables{};               ///< the cluster's values for that definition's actions
     [[nodiscard]] bool isByHand(const Act& value) const { return byHand.contains(actName(value)); }
     [[nodiscard]] bool canStop(const Act& value) const
     {

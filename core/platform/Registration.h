@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Clock.h"
+#include "core/base/Prompt.h"
 #include "core/base/Secret.h"
 #include "core/net/TrustStore.h"
 #include "core/platform/Platform.h"
@@ -20,6 +21,8 @@ struct PlatformRequest {
     std::shared_ptr<const Secret> password{}; ///< or the access data from Opening
     std::shared_ptr<const Secret> etcd{};     ///< sealed etcd certificate and key; null: skip etcd
     QString leaseNamespace{};                 ///< empty: the platform's default
+    /// For PlatformFacts::usesSsh. With an error, every call of the platform fails with it.
+    Result<systems::DefinitionPtr> definition{};
 };
 
 /// A check before sign-in: does the node respond, and is its certificate trusted?
@@ -110,6 +113,7 @@ struct Surroundings {
     std::shared_ptr<const Clock> clock{};
     QObject* root = nullptr;                               ///< parent of their objects
     std::function<void(const QString& what)> sayWaiting{}; ///< reports a wait on something external
+    Prompter prompter{};
 };
 std::vector<Registration> registrations(const Surroundings& around);
 

@@ -79,6 +79,15 @@ Findings checkMargin(const CheckInput& in)
     if (a.voters == 1 && a.ready == 1) {
         return {passed(QStringLiteral("The cluster has one node; it stops while the node is out"))};
     }
+    if (!a.rules.empty()) {
+        if (a.margin > in.context.policy.reserve) {
+            return {passed(QStringLiteral("The availability rules hold while a node is out"))};
+        }
+        const auto tightest = std::ranges::min(a.rules, {}, &quorum::RuleCount::margin);
+        const QString text = QStringLiteral("No node can be spared for the rule \"%1\"")
+                                 .arg(tightest.rule.toString());
+        return {a.unknown > 0 ? unknown(text) : failed(text)};
+    }
     const QString text =
         (a.proofMissing.isEmpty()
              ? QStringLiteral("%1 of %2 voters remain while a node is out, %3 needed")
@@ -160,7 +169,8 @@ Findings checkMixedVersions(const CheckInput& in)
 {
     std::set<Version> versions;
     for (const NodeRecord& node : in.snapshot.nodes) {
-        if (node.last && !in.isWorker(node) && !in.isDone(node.id)) {
+        if (node.last && !node.last->self.version.isNull() && !in.isWorker(node)
+            && !in.isDone(node.id)) {
             versions.insert(node.last->self.version);
         }
     }

@@ -20,8 +20,6 @@ namespace {
 
 constexpr int kFilesMax = 200; ///< in an operator's folder. Our own bound
 constexpr int kListMax = 100;  ///< paths, checks, obligations of one procedure. Our own bound
-constexpr Millis kStabilisationMin = Seconds(10);           ///< docs/limits.md
-constexpr Millis kStabilisationMax = std::chrono::hours(1); ///< docs/limits.md: range 0 to 60 min
 
 std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
 {
@@ -171,15 +169,46 @@ void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
     procedure.userImpact = users.text(word("impact"));
 }
 
-Procedure readProcedure(yaml::Report& report, const yaml::Node& root)
+/// Returns the id in a field of the form "$id", or an empty string if it has another form.
+QString readReference(yaml::MapReader& in, const QString& key, ParameterType type,
+                      const Procedure& head)
+{
+    const yaml::Node* value = in.node().find(key);
+    if (value == nullptr || !value->text.startsWith(u'$')) {
+        return {};
+    }
+    const QString id = value->text.mid(1);
+    const auto found = std::ranges::find(head.parameters, id, &ParameterSpec::id);
+    if (found == head.parameters.end() || found->type != type) {
+        in.reject(key, QStringLiteral("\"%1\" must be a parameter of the type %2")
+                           .arg(id.left(60), parameterTypeWords().at(int(type))));
+    }
+    return id;
+}
+
+const SystemActions* readSystem(yaml::MapReader& in, const SystemLookup& systems, Procedure& out)
+{
+    const yaml::Node* named = in.node().find(word("system"));
+    const SystemActions* system = systems && named != nullptr ? systems(named->text) : nullptr;
+    if (system == nullptr) {
+        out.system =
+            systemKindFrom(in.choice(word("system"), systemWords())).value_or(SystemKind::Generic);
+        return nullptr;
+    }
+    out.system = SystemKind{named->text};
+    out.runningVersion = system->runningVersion;
+    out.definitionSha256 = system->sha256;
+    return system;
+}
+
+Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
 {
     yaml::MapReader in(report, root, {}, field::procedure());
     Procedure out;
     in.integer(word("format"), 1, 1);
     out.id = ProcedureId{in.idText(word("id"))};
     out.title = in.text(word("title"));
-    out.system =
-        systemKindFrom(in.choice(word("system"), systemWords())).value_or(SystemKind::Generic);
+    const SystemActions* system = readSystem(in, systems, out);
     if (in.has(word("platform"))) {
         out.platform = in.choice(word("platform"), platformNames());
     }
@@ -192,17 +221,26 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root)
     out.wantsBackup = in.flagOr(word("wants-backup"), false);
     const QStringList capabilities = readCapabilities(in);
     out.capabilities.assign(capabilities.begin(), capabilities.end());
-    out.stabilisation = in.durationOr(word("stabilisation"), out.stabilisation);
+    out.parameters = readParameters(report, in);
+    out.stabilisationFrom = readReference(in, word("stabilisation"), ParameterType::Duration, out);
+    if (out.stabilisationFrom.isEmpty()) {
+        out.stabilisation = in.durationOr(word("stabilisation"), out.stabilisation);
+    }
     if (out.stabilisation < kStabilisationMin || out.stabilisation > kStabilisationMax) {
         in.reject(word("stabilisation"), QStringLiteral("must be 10 s to 60 min"));
     }
-    out.parameters = readParameters(report, in);
+    out.targetFrom = readReference(in, word("target"), ParameterType::Text, out);
+    if (in.has(word("target")) && (out.targetFrom.isEmpty() || out.needsPackage)) {
+        in.reject(word("target"),
+                  QStringLiteral(
+                      "must name a parameter, such as $version, and needs-package must be false"));
+    }
     out.obligations = readObligations(report, in);
     out.checks = readChecks(report, in);
     out.undo = in.text(word("undo"));
     const yaml::Node& steps = in.sequence(word("steps"));
     if (!report.error) {
-        out.blocks = detail::readBlocks(report, steps, out);
+        out.blocks = detail::readBlocks(report, steps, out, system);
     }
     fillPaths(out);
     return out;
@@ -237,7 +275,8 @@ Result<std::vector<Procedure>> loadFolder(const QString& folder, const QString& 
 
 } // namespace
 
-Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& fileName)
+Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& fileName,
+                                 const SystemLookup& systems)
 {
     const QString code = word("bad-procedure");
     const auto root = yaml::parse(yamlText, fileName, code);
@@ -246,7 +285,7 @@ Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& file
     }
     yaml::Report report{fileName, code, QStringLiteral("Correct the file at this place"),
                         std::nullopt};
-    Procedure procedure = readProcedure(report, *root);
+    Procedure procedure = readProcedure(report, *root, systems);
     if (report.error) {
         return fail(*report.error);
     }

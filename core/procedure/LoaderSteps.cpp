@@ -25,9 +25,10 @@ struct Place {
 
 class StepReader {
 public:
-    StepReader(yaml::Report& report, const Procedure& head)
+    StepReader(yaml::Report& report, const Procedure& head, const SystemActions* system)
         : m_report(report)
         , m_head(head)
+        , m_system(system)
         , m_rules(head)
     {}
 
@@ -39,6 +40,7 @@ private:
     StepTemplate step(const yaml::Node& item, const Place& place);
     std::optional<Act> act(yaml::MapReader& in, StepTemplate& step, const QString& name);
     std::optional<Act> drain(yaml::MapReader& in, StepTemplate& step);
+    std::optional<Act> command(yaml::MapReader& in);
     bool isParameter(yaml::MapReader& in, const QString& key, ParameterType type,
                      StepTemplate& step);
     QString parameterNamed(yaml::MapReader& in, const QString& key);
@@ -49,6 +51,7 @@ private:
 
     yaml::Report& m_report;
     const Procedure& m_head;
+    const SystemActions* m_system; ///< null unless the system has a definition
     LoaderRules m_rules;
     int m_count = 0;
 };
@@ -144,6 +147,35 @@ std::optional<Act> StepReader::drain(yaml::MapReader& in, StepTemplate& step)
     return out;
 }
 
+std::optional<Act> StepReader::command(yaml::MapReader& in)
+{
+    if (m_system == nullptr) {
+        in.reject(word("do"), QStringLiteral("needs a system that has a definition"));
+        return std::nullopt;
+    }
+    QStringList names;
+    for (const auto& [name, action] : m_system->actions) {
+        names.append(name);
+    }
+    const auto found = m_system->actions.find(in.choice(word("action"), names));
+    if (found == m_system->actions.end()) {
+        return std::nullopt;
+    }
+    const act::Command& action = found->second;
+    const bool usesFile = mentionsVariable(action.run.text, word("package"))
+                          || mentionsVariable(action.run.text, word("package_dir"));
+    if (usesFile && !m_head.needsPackage) {
+        in.reject(word("action"), QStringLiteral("needs a package, but needs-package is false"));
+    } else if (action.installs && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {
+        in.reject(
+            word("action"),
+            QStringLiteral("installs a version, so the procedure needs a package or a target"));
+    } else if (!action.backup.isEmpty() && !m_head.wantsBackup) {
+        in.reject(word("action"), QStringLiteral("takes a backup, so wants-backup must be true"));
+    }
+    return action;
+}
+
 RetryPolicy StepReader::retry(yaml::MapReader& in)
 {
     RetryPolicy policy;
@@ -172,6 +204,14 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     }
     for (const QString& key : field::ofDrain()) {
         only(key, name == word("drain"), "drain");
+    }
+    only(word("action"), name == word("run"), "run");
+    if (name == word("run")) {
+        return command(in);
+    }
+    if (kind == StepKind::Act && m_system != nullptr) {
+        in.reject(word("do"),
+                  QStringLiteral("must be run, with the name of an action of this system"));
     }
     if (name == word("drain")) {
         return drain(in, step);
@@ -348,9 +388,10 @@ std::vector<Block> StepReader::topBlocks(const yaml::Node& list)
 
 } // namespace
 
-std::vector<Block> readBlocks(yaml::Report& report, const yaml::Node& list, const Procedure& head)
+std::vector<Block> readBlocks(yaml::Report& report, const yaml::Node& list, const Procedure& head,
+                              const SystemActions* system)
 {
-    StepReader reader(report, head);
+    StepReader reader(report, head, system);
     return reader.topBlocks(list);
 }
 

@@ -3,6 +3,7 @@
 
 #include <QStringList>
 
+#include <QRegularExpression>
 #include <algorithm>
 
 namespace quorate::procedure {
@@ -37,6 +38,14 @@ QString pathsText(const std::vector<SupportedPath>& paths)
                    + (path.oneMinorAtATime ? kOneMinor : QString()));
     }
     return out.join(kBetween);
+}
+
+Result<Version> runningVersionOf(const QString& packageVersion, const QString& pattern)
+{
+    const QString part = pattern.isEmpty()
+                             ? QString()
+                             : QRegularExpression(pattern).match(packageVersion).captured(1);
+    return Version::parseVendor(part.isEmpty() ? packageVersion : part);
 }
 
 std::vector<SupportedPath> pathsFrom(const QString& text)

@@ -15,5 +15,9 @@ namespace quorate::procedure {
 QString pathsText(const std::vector<SupportedPath>& paths);
 /// The inverse of pathsText. Ignores parts that are not paths.
 std::vector<SupportedPath> pathsFrom(const QString& text);
+/// The version that a process reports once `packageVersion` is installed: the first group of
+/// `pattern`, or the whole text if there is no pattern.
+[[nodiscard]] Result<Version> runningVersionOf(const QString& packageVersion,
+                                               const QString& pattern);
 
 } // namespace quorate::procedure

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Plan.h"
 
+#include <algorithm>
+
 namespace quorate::procedure {
 namespace {
 
@@ -20,6 +22,14 @@ void add(std::vector<ForecastPoint>& points, ForecastPoint point)
 }
 
 } // namespace
+
+bool Plan::installs() const
+{
+    return package || std::ranges::any_of(steps, [](const PlanStep& step) {
+               const act::Command* command = commandIn(step.act);
+               return command != nullptr && command->installs;
+           });
+}
 
 Millis Plan::expectedDuration() const
 {

@@ -37,7 +37,8 @@ struct PlanPackage {
     qint64 sizeBytes = 0;
     QByteArray sha256;
     QString signedBy;
-    QString path; ///< on this workstation; not part of the hash
+    QString path;                    ///< on this workstation; not part of the hash
+    std::vector<VendorFile> files{}; ///< as in Package; their paths are not part of the hash
     bool operator==(const PlanPackage&) const = default;
 };
 
@@ -75,8 +76,12 @@ struct Plan {
     std::vector<PlanStep> steps;
     TimePoint plannedAt; ///< the snapshot's time
     QString backupFolder;
+    /// For the simulator. Empty where roles move with the leader, or no rule counts them.
+    std::map<NodeId, QStringList> roles{};
 
     bool operator==(const Plan&) const = default;
+    /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.
+    [[nodiscard]] bool installs() const;
     [[nodiscard]] Millis
     expectedDuration() const; ///< sum of expected; conditional rounds beyond the first count 0
 };

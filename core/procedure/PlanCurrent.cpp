@@ -64,7 +64,7 @@ Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
     options.backupFolder = plan.backupFolder;
     options.parameters = plan.parameters;
     options.order = plan.order;
-    if (!procedure->needsPackage) {
+    if (!procedure->needsPackage && procedure->targetFrom.isEmpty()) {
         options.nodes = plan.order;
     }
     auto now = makePlan(*procedure, snapshot, package, options);

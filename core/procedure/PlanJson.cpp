@@ -9,23 +9,43 @@ namespace {
 
 QJsonObject toJson(const PlanPackage& package)
 {
-    return {{word("id"), package.id.value},
-            {word("name"), package.name},
-            {word("version"), package.version.toString()},
-            {word("sizeBytes"), package.sizeBytes},
-            {word("sha256"), QString::fromLatin1(package.sha256.toHex())},
-            {word("signedBy"), package.signedBy},
-            {word("path"), package.path}};
+    QJsonObject out{{word("id"), package.id.value},
+                    {word("name"), package.name},
+                    {word("version"), package.version.toString()},
+                    {word("sizeBytes"), package.sizeBytes},
+                    {word("sha256"), QString::fromLatin1(package.sha256.toHex())},
+                    {word("signedBy"), package.signedBy},
+                    {word("path"), package.path}};
+    QJsonArray files;
+    for (const VendorFile& file : package.files) {
+        files.append(QJsonObject{{word("name"), file.name},
+                                 {word("sizeBytes"), file.sizeBytes},
+                                 {word("sha256"), QString::fromLatin1(file.sha256.toHex())},
+                                 {word("path"), file.path}});
+    }
+    if (!files.isEmpty()) {
+        out[word("files")] = files;
+    }
+    return out;
 }
 
 QJsonObject toJson(const ClusterIdentity& cluster)
 {
-    return {{word("id"), cluster.id.value},
-            {word("name"), cluster.name},
-            {word("system"), toString(cluster.system)},
-            {word("platform"), cluster.platform},
-            {word("environment"), toString(cluster.environment)},
-            {word("address"), cluster.address}};
+    QJsonObject out{{word("id"), cluster.id.value},
+                    {word("name"), cluster.name},
+                    {word("system"), toString(cluster.system)},
+                    {word("platform"), cluster.platform},
+                    {word("environment"), toString(cluster.environment)},
+                    {word("address"), cluster.address}};
+    QJsonArray rules;
+    for (const AvailabilityRule& rule : cluster.rules) {
+        rules.append(rule.toString());
+    }
+    if (!rules.isEmpty()) {
+        out[word("rules")] = rules;
+        out[word("definitionSha256")] = QString::fromLatin1(cluster.definitionSha256.toHex());
+    }
+    return out;
 }
 
 QJsonObject toJson(const CheckSpec& check)

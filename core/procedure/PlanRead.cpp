@@ -15,10 +15,10 @@ QStringList words(const char* text) { return QString::fromLatin1(text).split(QLa
 
 const QStringList& plan()
 {
-    static const QStringList list =
-        words("format hash procedure cluster package target parameters source order voters policy "
-              "stabilisation green-interval "
-              "speed users undo planned-at backup-folder warnings obligations checks steps");
+    static const QStringList list = words(
+        "format hash procedure cluster package target parameters source order roles voters policy "
+        "stabilisation green-interval "
+        "speed users undo planned-at backup-folder warnings obligations checks steps");
     return list;
 }
 const QStringList& procedure()
@@ -28,12 +28,13 @@ const QStringList& procedure()
 }
 const QStringList& cluster()
 {
-    static const QStringList list = words("id name system platform environment address");
+    static const QStringList list =
+        words("id name system platform environment address definition rules");
     return list;
 }
 const QStringList& package()
 {
-    static const QStringList list = words("id name version size sha256 signed-by path");
+    static const QStringList list = words("id name version size sha256 signed-by path files");
     return list;
 }
 const QStringList& policy()
@@ -51,7 +52,8 @@ const QStringList& step()
     static const QStringList list =
         words("id do title node package service instructions question unmanaged-too "
               "local-data-too grace drain-limit when round waits-for expected warn-after limit "
-              "retry takes-voter-away repeatable point-of-no-return opens closes");
+              "retry takes-voter-away repeatable point-of-no-return opens closes "
+              "action variables run request check check-request check-timeout backup traits");
     return list;
 }
 
@@ -104,8 +106,21 @@ private:
         yaml::MapReader cluster(m_report, in.map(word("cluster")), word("cluster"), own::cluster());
         m_plan.cluster.id = ClusterId{cluster.textOr(word("id"), {})};
         m_plan.cluster.name = cluster.textOr(word("name"), {});
-        m_plan.cluster.system = systemKindFrom(cluster.choice(word("system"), systemWords()))
-                                    .value_or(SystemKind::Generic);
+        const bool isDefined = cluster.has(word("definition"));
+        m_plan.cluster.system =
+            SystemKind{isDefined ? cluster.idText(word("system"))
+                                 : cluster.choice(word("system"), systemWords())};
+        if (isDefined) {
+            m_plan.cluster.definitionSha256 = cluster.hex(word("definition"), kSha256Bytes);
+        }
+        for (const QString& text : cluster.texts(word("rules"))) {
+            const auto rule = AvailabilityRule::parse(text);
+            if (!rule) {
+                cluster.reject(word("rules"),
+                               QStringLiteral("\"%1\" is not a rule").arg(text.left(60)));
+            }
+            m_plan.cluster.rules.push_back(rule.value_or(AvailabilityRule{}));
+        }
         m_plan.cluster.platform = cluster.textOr(word("platform"), {});
         const QString environment = cluster.text(word("environment"));
         if (!environmentFrom(environment)) {
@@ -130,6 +145,13 @@ private:
         package.sha256 = from.hex(word("sha256"), kSha256Bytes);
         package.signedBy = from.textOr(word("signed-by"), {});
         package.path = from.textOr(word("path"), {});
+        for (const yaml::Node& item : from.sequenceOrEmpty(word("files")).items) {
+            yaml::MapReader file(m_report, item, word("package.files[]"),
+                                 {word("name"), word("size"), word("sha256"), word("path")});
+            package.files.push_back({file.text(word("name")), file.textOr(word("path"), {}),
+                                     file.integer(word("size"), 0, kSizeMax),
+                                     file.hex(word("sha256"), kSha256Bytes)});
+        }
         m_plan.package = std::move(package);
     }
 
@@ -137,6 +159,9 @@ private:
     {
         m_plan.targetVersion = in.version(word("target"));
         m_plan.parameters = texts(in, word("parameters"));
+        for (const auto& [node, roles] : texts(in, word("roles"))) {
+            m_plan.roles[NodeId{node}] = roles.split(u',');
+        }
         const yaml::Node& source = in.map(word("source"));
         QStringList names;
         for (const yaml::Entry& entry : source.entries) {
@@ -236,8 +261,34 @@ private:
                           seconds("drain-limit").value_or(0)};
     }
 
+    Act command(yaml::MapReader& in) const
+    {
+        const auto instruction = [&in](const char* script, const char* request) {
+            const bool isRequest = in.has(word(request));
+            refuse(in, isRequest ? QStringList{word(script)} : QStringList());
+            return Instruction{in.textOr(word(isRequest ? request : script), {}), isRequest};
+        };
+        refuse(in, {word("package"), word("service"), word("instructions"), word("question")});
+        const Millis limit =
+            std::min<Millis>(in.duration(word("check-timeout")), std::chrono::hours(24));
+        act::Command out{.action = in.text(word("action")),
+                         .run = instruction("run", "request"),
+                         .check = instruction("check", "check-request"),
+                         .checkSeconds = int(limit / Seconds(1)),
+                         .variables = texts(in, word("variables")),
+                         .backup = in.textOr(word("backup"), {})};
+        out.folder = out.backup.isEmpty() ? QString() : m_plan.backupFolder;
+        if (!out.setTraits(in.textOr(word("traits"), {}).split(u' ', Qt::SkipEmptyParts))) {
+            in.reject(word("traits"), QStringLiteral("must be the traits of an action"));
+        }
+        return out;
+    }
+
     std::optional<Act> act(yaml::MapReader& in, const QString& name)
     {
+        if (name == word("run")) {
+            return command(in);
+        }
         QJsonObject object{{word("act"), name}};
         for (const char* key : {"package", "service", "instructions", "question"}) {
             if (in.has(word(key))) {
@@ -283,6 +334,9 @@ private:
             step.act = act(in, name);
         } else {
             refuse(in, {word("package"), word("service"), word("instructions"), word("question")});
+        }
+        if (name != word("run")) {
+            refuse(in, own::step().mid(own::step().indexOf(word("action"))));
         }
         if (name != word("drain")) {
             refuse(in, field::ofDrain());

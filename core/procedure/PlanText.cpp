@@ -8,6 +8,8 @@
 
 #include <QCryptographicHash>
 
+#include <QRegularExpression>
+
 namespace quorate::procedure {
 namespace {
 
@@ -32,6 +34,20 @@ public:
     {
         if (!value.isEmpty()) {
             text(key, value);
+        }
+    }
+    /// A script, line for line if a literal block reads back unchanged.
+    void script(const char* key, const QString& value)
+    {
+        static const QRegularExpression literal(
+            QRegularExpression::anchoredPattern(QStringLiteral("[!-~](?:[ -~\\n]*[!-~])?")));
+        if (!literal.match(value).hasMatch() || value.contains(QLatin1String(" \n"))) {
+            text(key, value);
+            return;
+        }
+        raw(key, "|-");
+        for (const QByteArray& line : value.toUtf8().split('\n')) {
+            m_text += (line.isEmpty() ? line : m_indent + "  " + line) + "\n";
         }
     }
     void number(const char* key, qint64 value) { raw(key, QByteArray::number(value)); }
@@ -86,6 +102,18 @@ void writePackage(Writer& out, const PlanPackage& package, detail::PlanTextParts
     if (parts == detail::PlanTextParts::All) {
         out.textUnlessEmpty("path", package.path);
     }
+    if (!package.files.empty()) {
+        out.openList("files");
+        for (const VendorFile& file : package.files) {
+            out.item();
+            out.text("name", file.name);
+            out.number("size", file.sizeBytes);
+            out.text("sha256", QString::fromLatin1(file.sha256.toHex()));
+            out.textUnlessEmpty("path",
+                                parts == detail::PlanTextParts::All ? file.path : QString());
+        }
+        out.closeList();
+    }
     out.close();
 }
 
@@ -103,6 +131,14 @@ void writeCluster(Writer& out, const Plan& plan)
     out.text("platform", plan.cluster.platform);
     out.text("environment", toString(plan.cluster.environment));
     out.text("address", plan.cluster.address);
+    out.textUnlessEmpty("definition", QString::fromLatin1(plan.cluster.definitionSha256.toHex()));
+    if (!plan.cluster.rules.empty()) {
+        out.openList("rules");
+        for (const AvailabilityRule& rule : plan.cluster.rules) {
+            out.listItem(rule.toString());
+        }
+        out.closeList();
+    }
     out.close();
 }
 
@@ -145,6 +181,11 @@ void writeScope(Writer& out, const Plan& plan, detail::PlanTextParts parts)
     out.raw("target", plan.targetVersion.toString().toLatin1());
     writeTexts(out, "parameters", plan.parameters);
     writeNodes(out, plan);
+    std::map<QString, QString> roles;
+    for (const auto& [node, list] : plan.roles) {
+        roles[node.value] = list.join(u',');
+    }
+    writeTexts(out, "roles", roles);
     out.number("voters", plan.voters);
     out.open("policy");
     out.time("freshness", plan.policy.freshnessMax);
@@ -214,9 +255,28 @@ void writeChecks(Writer& out, const Plan& plan)
     out.closeList();
 }
 
+void writeCommand(Writer& out, const act::Command& command)
+{
+    out.text("action", command.action);
+    writeTexts(out, "variables", command.variables);
+    if (!command.run.isEmpty()) {
+        out.script(command.run.isRequest ? "request" : "run", command.run.text);
+    }
+    if (!command.check.isEmpty()) {
+        out.script(command.check.isRequest ? "check-request" : "check", command.check.text);
+    }
+    out.time("check-timeout", Seconds(command.checkSeconds));
+    out.textUnlessEmpty("backup", command.backup);
+    out.textUnlessEmpty("traits", command.traits().join(u' '));
+}
+
 void writeAct(Writer& out, const PlanStep& step)
 {
     if (!step.act) {
+        return;
+    }
+    if (const act::Command* command = commandIn(step.act)) {
+        writeCommand(out, *command);
         return;
     }
     const QJsonObject fields = quorate::toJson(*step.act);
@@ -296,8 +356,9 @@ QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
 {
     Writer out;
     const QString title = QStringLiteral("Quorate plan: ") + plan.procedureTitle;
-    out.comment(plan.package ? QStringLiteral("%1, to %2").arg(title, plan.targetVersion.toString())
-                             : title);
+    out.comment(plan.installs()
+                    ? QStringLiteral("%1, to %2").arg(title, plan.targetVersion.toString())
+                    : title);
     out.number("format", Plan::kFormat);
     if (!hash.isEmpty()) {
         out.text("hash", hash);

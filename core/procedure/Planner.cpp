@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Planner.h"
 
+#include "core/procedure/Duration.h"
 #include "core/procedure/Parameters.h"
+#include "core/procedure/Paths.h"
 #include "core/procedure/PlannerJudge.h"
 #include "core/procedure/Scale.h"
 #include "core/procedure/Unroll.h"
@@ -95,9 +97,6 @@ std::vector<NodeId> orderOf(const ClusterSnapshot& snapshot, const quorum::Asses
 std::vector<NodeId> takeOnTarget(Plan& plan)
 {
     std::vector<NodeId> left;
-    if (!plan.package) {
-        return left;
-    }
     std::vector<NodeId> order;
     for (const NodeId& node : plan.order) {
         (plan.sourceVersions.at(node) == plan.targetVersion ? left : order).push_back(node);
@@ -110,7 +109,7 @@ PlanPackage packageOf(const Package& package)
 {
     return PlanPackage{package.id(),      package.manifest.name, package.manifest.version,
                        package.sizeBytes, package.sha256,        package.signedBy,
-                       package.path};
+                       package.path,      package.files};
 }
 
 void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
@@ -151,7 +150,9 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
         !judged) {
         return judged;
     }
-    plan.package = packageOf(package);
+    if (procedure.needsPackage) {
+        plan.package = packageOf(package);
+    }
     plan.targetVersion = package.manifest.version;
     plan.order = orderOf(snapshot, assessment);
     left = takeOnTarget(plan);
@@ -175,6 +176,49 @@ Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const Cluster
     }
     plan.order = std::move(*order);
     return detail::judgeTested(procedure, plan);
+}
+
+/// The version that a parameter pins, as a package without files. The nodes fetch it themselves.
+Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& values)
+{
+    const QString& text = values.at(procedure.targetFrom);
+    const auto version = Version::parseVendor(text).and_then(
+        [&](const Version&) { return runningVersionOf(text, procedure.runningVersion); });
+    if (!version) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
+                    QStringLiteral("The parameter \"%1\" must be the exact version to install")
+                        .arg(procedure.targetFrom),
+                    QStringLiteral("Copy it from the package manager, for example 3.5.16-4"));
+    }
+    return Package{.manifest = {.version = *version}};
+}
+
+Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const ParameterValues& values)
+{
+    if (procedure.stabilisationFrom.isEmpty()) {
+        return {};
+    }
+    const auto time = durationFrom(values.at(procedure.stabilisationFrom));
+    if (!time || *time < kStabilisationMin || *time > kStabilisationMax) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
+                    QStringLiteral("The parameter \"%1\" must be 10 s to 60 min")
+                        .arg(procedure.stabilisationFrom));
+    }
+    plan.stabilisation = detail::Scale(plan.speed).stabilisation(*time);
+    return {};
+}
+
+void copyRoles(Plan& plan, const ClusterSnapshot& snapshot)
+{
+    const AvailabilityRules& rules = plan.cluster.rules;
+    for (const NodeRecord& node : snapshot.nodes) {
+        for (const AvailabilityRule& rule : rules) {
+            if (ownerRule(rules) == nullptr && node.last
+                && node.last->self.roles.contains(rule.role)) {
+                plan.roles[node.id].append(rule.role);
+            }
+        }
+    }
 }
 
 /// True if any node reports an election term, meaning that the cluster elects a leader.
@@ -206,16 +250,24 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     }
     plan.voters = assessment.voters;
     std::vector<NodeId> left;
-    const auto scoped = procedure.needsPackage
-                            ? scopeByPackage(plan, procedure, snapshot, *package, assessment, left)
-                            : scopeByChoice(plan, procedure, snapshot, assessment, options.nodes);
+    const auto toTarget = [&](const Package& target) {
+        return scopeByPackage(plan, procedure, snapshot, target, assessment, left);
+    };
+    const auto scoped = setStabilisation(plan, procedure, *values).and_then([&] {
+        return procedure.needsPackage ? toTarget(*package)
+               : procedure.targetFrom.isEmpty()
+                   ? scopeByChoice(plan, procedure, snapshot, assessment, options.nodes)
+                   : pinnedTarget(procedure, *values).and_then(toTarget);
+    });
+    copyRoles(plan, snapshot);
     if (!scoped) {
         return fail(scoped.error());
     }
     if (std::ranges::is_permutation(plan.order, options.order)) {
         plan.order = options.order;
     }
-    detail::unroll(plan, procedure, {snapshot, voters, options.capabilities, *values});
+    detail::unroll(plan, procedure,
+                   {snapshot, voters, options.capabilities, *values, options.variables});
     if (plan.steps.size() > detail::kPlanStepsMax) {
         return fail(
             ErrorKind::Validation, QStringLiteral("plan-too-long"),
@@ -225,7 +277,8 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (const auto judged = detail::judgeTexts(plan); !judged) {
         return fail(judged.error());
     }
-    plan.warnings = detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot));
+    plan.warnings = detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
+                                        !options.lacksLease);
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
         plan.warnings.push_back(
             {QStringLiteral("voters-not-proved"), Severity::Info,

@@ -17,6 +17,8 @@ struct PlanOptions {
     std::vector<NodeId> nodes{}; ///< only these leave; empty: all. Only without a package
     /// Used if it lists the same nodes, even if the leader has changed; empty: leader last.
     std::vector<NodeId> order{};
+    Variables variables{};   ///< of the cluster, for the actions of a system definition
+    bool lacksLease = false; ///< a system definition without a shell
 };
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and

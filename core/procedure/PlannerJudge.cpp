@@ -46,7 +46,7 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
                 .arg(procedure.title),
             QStringLiteral("Name a folder of this workstation for the backup and its key"));
     }
-    if (procedure.needsPackage && !options.nodes.empty()) {
+    if ((procedure.needsPackage || !procedure.targetFrom.isEmpty()) && !options.nodes.empty()) {
         return refuse("nodes-not-choosable",
                       QStringLiteral("%1 is for all nodes: leaving some out would mix versions")
                           .arg(procedure.title),
@@ -64,7 +64,7 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
     return {};
 }
 
-Result<void> judgePackageSystem(const Package& package, SystemKind system)
+Result<void> judgePackageSystem(const Package& package, const SystemKind& system)
 {
     if (package.manifest.system == system) {
         return {};
@@ -93,6 +93,13 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
                           .arg(procedure.title, procedure.platform,
                                platform.isEmpty() ? QStringLiteral("nothing known") : platform),
                       QStringLiteral("Choose another procedure"));
+    }
+    if (procedure.definitionSha256 != snapshot.identity.definitionSha256) {
+        return refuse(
+            "system-changed",
+            QStringLiteral("The definition of %1 has changed since this cluster was opened")
+                .arg(displayName(system)),
+            QStringLiteral("Connect the cluster again, and accept the new definition"));
     }
     if (procedure.needsPackage && !package) {
         return refuse(
@@ -129,7 +136,9 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
             return range.contains(from);
         };
         const auto& accepts = package.manifest.from;
-        const bool isTaken = std::any_of(accepts.begin(), accepts.end(), fits);
+        // Only a package in our own format says which versions it accepts.
+        const bool isTaken = !procedure.definitionSha256.isEmpty()
+                             || std::any_of(accepts.begin(), accepts.end(), fits);
         if (version > target) {
             newer.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
         } else if (version < target) {
@@ -146,6 +155,13 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
                             : QStringLiteral("%1 is older than what runs on %2")
                                   .arg(target.toString(), newer.join(QStringLiteral(", "))),
             QStringLiteral("Choose a newer package; going back is never done by an upgrade"));
+    }
+    if (!unsupported.isEmpty() && !procedure.definitionSha256.isEmpty()) {
+        return refuse("unsupported-path",
+                      QStringLiteral("%1 cannot be reached from %2. Supported paths: %3")
+                          .arg(target.toString(), unsupported.join(QStringLiteral(", ")),
+                               pathsText(procedure.paths)),
+                      QStringLiteral("Upgrade to a version in between first"));
     }
     if (!unsupported.isEmpty()) {
         QStringList accepted;

@@ -13,8 +13,12 @@
 
 namespace quorate::procedure {
 
+inline constexpr Millis kStabilisationMin = Seconds(10); ///< docs/limits.md
+inline constexpr Millis kStabilisationMax =
+    std::chrono::hours(1); ///< docs/limits.md: range 0 to 60 min
+
 /// A step's condition. Evaluated on a fresh observation of its node when the step is reached.
-enum class When { Always, UpdatesAvailable, RebootNeeded, NotOnTarget, RestartedSinceGate };
+enum class When { Always, UpdatesAvailable, RebootNeeded, NotOnTarget, RestartedSinceGate, Leader };
 
 /// Only Act sends something. The other kinds observe, wait or ask.
 enum class StepKind {
@@ -124,8 +128,12 @@ struct Procedure {
     std::vector<ObligationSpec> obligations;
     std::vector<CheckSpec> checks;
     std::vector<Block> blocks;
-    QString undo;      ///< until when and how it can be undone; shown on the run view
-    QByteArray sha256; ///< of the file's bytes
+    QString undo;                  ///< until when and how it can be undone; shown on the run view
+    QByteArray sha256;             ///< of the file's bytes
+    QString stabilisationFrom{};   ///< the parameter that overrides `stabilisation`
+    QString targetFrom{};          ///< the parameter that pins the version, where there is no file
+    QString runningVersion{};      ///< as in SystemActions
+    QByteArray definitionSha256{}; ///< of the system definition that its actions come from
     bool operator==(const Procedure&) const = default;
 };
 

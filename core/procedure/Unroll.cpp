@@ -90,7 +90,11 @@ private:
             step.node && isVoter(*step.node) && (takesNodeAway || quorate::takesVoterAway(act));
         step.repeatable = isRepeatable(act);
         step.act = act;
-        if (step.kind == StepKind::Act && !m_input.capabilities.contains(actName(act))) {
+        if (const act::Command* command = commandIn(step.act)) {
+            step.limit = std::max<Millis>(
+                step.limit,
+                Seconds(command->check.isEmpty() ? 0 : command->checkSeconds) + act::kDrainEnding);
+        } else if (step.kind == StepKind::Act && !m_input.capabilities.contains(actName(act))) {
             step.kind = StepKind::Manual;
             step.act =
                 manualFor(act, step.node ? nameOf(*step.node) : QString(), m_procedure.system);
@@ -137,12 +141,30 @@ private:
             backup->folder = m_plan.backupFolder;
         } else if (auto* drain = std::get_if<act::Drain>(&act)) {
             fillDrain(*drain, from.fromParameters, m_input.parameters);
+        } else if (auto* command = std::get_if<act::Command>(&act)) {
+            command->bind(variablesFor(node));
+            command->folder = command->backup.isEmpty() ? QString() : m_plan.backupFolder;
         } else if (auto* manual = std::get_if<act::Manual>(&act)) {
             const QString name = node ? nameOf(*node) : QString();
             manual->instructions = filledIn(manual->instructions, m_input.parameters, name);
             manual->question = filledIn(manual->question, m_input.parameters, name);
         }
         return act;
+    }
+
+    [[nodiscard]] Variables variablesFor(const std::optional<NodeId>& node) const
+    {
+        Variables all = m_input.variables;
+        for (const auto& [id, value] : m_input.parameters) {
+            all[variableName(id)] = value;
+        }
+        all[QStringLiteral("node")] = node.value_or(NodeId{}).value;
+        if (m_plan.package && !m_plan.package->files.empty()) {
+            const QString folder = stagingFolder(m_plan.package->sha256);
+            all[QStringLiteral("package_dir")] = folder;
+            all[QStringLiteral("package")] = folder + u'/' + m_plan.package->files.front().name;
+        }
+        return all;
     }
 
     [[nodiscard]] QString nameOf(const NodeId& id) const
@@ -169,10 +191,10 @@ private:
         switch (step.kind) {
         case StepKind::WaitBack: {
             QStringList parts{(node ? nameOf(*node) : QString()) + QStringLiteral(" ready")};
-            if (m_plan.package) {
+            if (m_plan.package || !m_procedure.targetFrom.isEmpty()) {
                 parts.append(m_plan.targetVersion.toString());
             }
-            if (node && isVoter(*node)) {
+            if (node && isVoter(*node) && countsVoters(m_plan.cluster.rules)) {
                 parts.append(QStringLiteral("voter"));
             }
             return (parts << stableText()).join(QStringLiteral(", "));

@@ -16,6 +16,7 @@ struct UnrollInput {
     const std::vector<NodeId>& voters;
     const std::set<QString>& capabilities;
     const ParameterValues& parameters;
+    const Variables& variables;
 };
 
 /// Fills `plan.steps` and `plan.obligations` from the procedure's blocks. All other plan fields
@@ -24,6 +25,6 @@ void unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input);
 
 /// What the operator has to know or accept before the run, most serious first.
 std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>& left,
-                                     bool isLeaderKnown);
+                                     bool isLeaderKnown, bool hasLease);
 
 } // namespace quorate::procedure::detail

@@ -16,8 +16,32 @@ QString nameList(const std::vector<NodeId>& nodes)
     return names.join(QStringLiteral(", "));
 }
 
+std::optional<PlanWarning> aboutRules(const Plan& plan)
+{
+    int margin = plan.voters - 1 - nodesNeeded(plan.cluster.rules, plan.voters);
+    for (const AvailabilityRule& rule : plan.cluster.rules) {
+        const auto hasRole = [&](const auto& entry) { return entry.second.contains(rule.role); };
+        const auto holders = static_cast<int>(std::ranges::count_if(plan.roles, hasRole));
+        margin = holders == 0 ? margin : std::min(margin, holders - 1 - rule.needed(plan.voters));
+    }
+    if (margin < plan.policy.reserve) {
+        return PlanWarning{word("gate-will-refuse"), Severity::Warning,
+                           QStringLiteral("An availability rule has no node to spare, so the run "
+                                          "will stop before it takes such a node out.")};
+    }
+    return margin > 0
+               ? std::nullopt
+               : std::optional(PlanWarning{
+                   word("no-spare-node"), Severity::Info,
+                   QStringLiteral(
+                       "While a node is out, one more failure breaks an availability rule.")});
+}
+
 std::optional<PlanWarning> aboutMargin(const Plan& plan)
 {
+    if (plan.voters > 1 && !countsVoters(plan.cluster.rules)) {
+        return aboutRules(plan);
+    }
     const int majority = quorum::majorityOf(plan.voters);
     if (plan.voters == 1) {
         return PlanWarning{
@@ -90,7 +114,7 @@ bool hasMixedVersions(const Plan& plan)
 } // namespace
 
 std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>& left,
-                                     bool isLeaderKnown)
+                                     bool isLeaderKnown, bool hasLease)
 {
     std::vector<PlanWarning> out;
     if (plan.cutsUsersOff) {
@@ -99,7 +123,12 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
     if (const auto warning = aboutMargin(plan)) {
         out.push_back(*warning);
     }
-    if (plan.voters % 2 == 0) {
+    if (!hasLease) {
+        out.push_back({word("no-lease"), Severity::Warning,
+                       QStringLiteral("This system cannot hold a maintenance lease. Make sure that "
+                                      "nobody else changes the cluster.")});
+    }
+    if (plan.voters % 2 == 0 && countsVoters(plan.cluster.rules)) {
         out.push_back(
             {word("even-voters"), Severity::Warning,
              QStringLiteral("%1 voters survive no more failures than %2: plan an odd number.")

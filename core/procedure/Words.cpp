@@ -6,12 +6,13 @@
 namespace quorate::procedure {
 namespace {
 
-constexpr std::array<std::pair<When, const char*>, 5> kWhens{
+constexpr std::array<std::pair<When, const char*>, 6> kWhens{
     {{When::Always, "always"},
      {When::UpdatesAvailable, "updates-available"},
      {When::RebootNeeded, "reboot-needed"},
      {When::NotOnTarget, "not-on-target"},
-     {When::RestartedSinceGate, "restarted-since-gate"}}};
+     {When::RestartedSinceGate, "restarted-since-gate"},
+     {When::Leader, "leader"}}};
 constexpr std::array<std::pair<StepKind, const char*>, 5> kKinds{
     {{StepKind::Checks, "checks"},
      {StepKind::Gate, "gate"},
@@ -134,7 +135,7 @@ const QStringList& procedure()
 {
     static const QStringList list =
         words("format id title system platform source versions users needs-package wants-backup "
-              "capabilities stabilisation parameters obligations checks steps undo");
+              "capabilities stabilisation target parameters obligations checks steps undo");
     return list;
 }
 const QStringList& source()
@@ -195,7 +196,8 @@ const QStringList& repeat()
 const QStringList& step()
 {
     static const QStringList list =
-        words("do title service instructions question takes-node-away unmanaged-too local-data-too "
+        words("do title action service instructions question takes-node-away unmanaged-too "
+              "local-data-too "
               "grace drain-limit only-with only-without when expected warn-after limit retry "
               "point-of-no-return opens closes");
     return list;

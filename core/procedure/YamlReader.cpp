@@ -230,7 +230,7 @@ QString MapReader::choiceOr(const QString& key, const QStringList& allowed, cons
 Version MapReader::version(const QString& key)
 {
     const QString written = text(key);
-    const auto read = Version::parse(written);
+    const auto read = Version::parseVendor(written);
     if (!read) {
         reject(key, QStringLiteral("%1 must be a version such as 14.2.0").arg(shown(written)));
     }

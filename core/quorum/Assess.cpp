@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Rules.h"
+
 #include <algorithm>
 
 namespace quorate::quorum {
@@ -22,7 +24,7 @@ Judgement judgeOwnWord(const Evidence& evidence, const Observation& answer)
     }
     // A node that just proved contact with a majority is voting, whatever its peers last saw.
     const bool isAlone =
-        !answer.cluster.majority
+        !answer.cluster.majority && !hasDefinition(evidence)
         && (wordsOfDown(evidence, answer.node).mostSayDown() || lacksMajority(evidence, answer));
     return isAlone ? Judgement{VoterState::Unknown, VoterReason::IsolatedFromPeers}
                    : Judgement{VoterState::Ready, VoterReason::SaysReady};
@@ -114,6 +116,14 @@ Predicate unheard(const NodeRecord& record)
     if (record.error && record.error->kind == ErrorKind::Unauthorized) {
         return {QStringLiteral("does not accept our credentials"),
                 QStringLiteral("do not accept our credentials")};
+    }
+    if (record.error && record.error->code.startsWith(QLatin1String("host-key"))) {
+        return {QStringLiteral("presents an untrusted host key"),
+                QStringLiteral("present untrusted host keys")};
+    }
+    if (record.error && record.error->code == QLatin1String("bad-observation")) {
+        return {QStringLiteral("gives an answer that its system definition cannot read"),
+                QStringLiteral("give answers that their system definition cannot read")};
     }
     if (record.error && record.error->kind == ErrorKind::Tls) {
         return {QStringLiteral("shows a certificate that is not trusted"),
@@ -237,7 +247,13 @@ void addReasons(const detail::Evidence& evidence, Assessment& a)
             a.reasons.append(verdict.text);
         }
     }
-    if (a.voters > 1 && !a.proofMissing.isEmpty()) {
+    if (!a.rules.empty()) {
+        for (const RuleCount& count : a.rules) {
+            if (count.margin <= 0 && a.state != ClusterState::Quorate) {
+                a.reasons.append(detail::ruleText(evidence, count));
+            }
+        }
+    } else if (a.voters > 1 && !a.proofMissing.isEmpty()) {
         a.reasons.append(QStringLiteral("Nothing proves who votes"));
     } else if (a.state == ClusterState::AtRisk && a.ready == a.voters) {
         a.reasons.append(
@@ -282,6 +298,7 @@ std::vector<detail::Judgement> detail::countInto(const Evidence& evidence, Asses
     }
     a.state = stateOf(evidence, a);
     a.leader = evidence.leader;
+    countRules(evidence, judgements, a);
     return judgements;
 }
 

@@ -2,6 +2,7 @@
 #include "core/quorum/Back.h"
 
 #include "core/quorum/Evidence.h"
+#include "core/quorum/Rules.h"
 
 #include <algorithm>
 
@@ -32,7 +33,9 @@ void readVersion(const Observation& answer, const BackCriteria& criteria, const 
                                          + QStringLiteral(" does not say which start of it this is")
                                    : name + QStringLiteral(" has not restarted yet"));
     }
-    if (!criteria.version || answer.self.version == *criteria.version) {
+    // A service that is down has no running version.
+    const bool isDown = answer.self.version.isNull() && answer.self.state == NodeState::NotReady;
+    if (!criteria.version || answer.self.version == *criteria.version || isDown) {
         return;
     }
     reading.missing.append(QStringLiteral("version is %1, expected %2")
@@ -75,7 +78,7 @@ void readPeers(const Evidence& evidence, const Observation& answer, const QStrin
                                    ? name + QStringLiteral(" is still a learner, not a voter yet")
                                    : name + QStringLiteral(" is not a voter yet"));
     }
-    if (evidence.members.size() < 2) {
+    if (evidence.members.size() < 2 || detail::hasDefinition(evidence)) {
         return;
     }
     const detail::PeerWords words = detail::wordsAbout(evidence, answer.node);
@@ -144,6 +147,7 @@ BackReading readBack(const Reading& look, const BackCriteria& criteria)
     readServices(evidence, known, name, reading);
     readPeers(evidence, *answer, name, reading);
     readLag(evidence, *answer, criteria, name, reading);
+    reading.missing += detail::brokenRules(evidence, look.numbers);
     reading.green = reading.missing.isEmpty();
     return reading;
 }

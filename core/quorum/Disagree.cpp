@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Rules.h"
+
 #include <algorithm>
 
 namespace quorate::quorum::detail {
@@ -173,9 +175,32 @@ void learners(const Evidence& evidence, List& list)
     }
 }
 
+void inventory(const Evidence& evidence, List& list)
+{
+    for (const QString& text : inventoryConflicts(evidence)) {
+        list.add(DisagreementKind::Membership, Severity::Error, [&text] { return text; });
+    }
+    std::vector<NodeId> leading;
+    for (const Observation* answer : evidence.fresh) {
+        if (answer->self.leader) {
+            leading.push_back(answer->node);
+        }
+    }
+    if (leading.size() > 1) {
+        list.add(DisagreementKind::Leader, Severity::Error, [&] {
+            return QStringLiteral("%1 claim the leading role at the same time")
+                .arg(joined(evidence.namesOf(leading)));
+        });
+    }
+}
+
 void conflicts(const Evidence& evidence, List& list)
 {
     membership(evidence, list);
+    if (hasDefinition(evidence)) {
+        inventory(evidence, list);
+        return;
+    }
     leaders(evidence, list);
     reachability(evidence, list);
     learners(evidence, list);
@@ -204,7 +229,8 @@ void versions(const Evidence& evidence, bool planned, List& list)
 void evenVoters(const Evidence& evidence, List& list)
 {
     const int count = static_cast<int>(evidence.voters.size());
-    if (!evidence.membersKnown || count == 0 || count % 2 != 0) {
+    if (!evidence.membersKnown || count == 0 || count % 2 != 0
+        || !countsVoters(evidence.snapshot->identity.rules)) {
         return;
     }
     list.add(DisagreementKind::EvenVoters, Severity::Warning, [count] {

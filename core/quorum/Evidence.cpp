@@ -2,6 +2,7 @@
 #include "core/quorum/Evidence.h"
 
 #include "core/domain/Act.h"
+#include "core/quorum/Rules.h"
 
 #include <algorithm>
 #include <iterator>
@@ -225,7 +226,7 @@ bool mayOthersServe(const Evidence& evidence)
     const auto silent = std::ranges::count_if(evidence.voters, [&](const Known& voter) {
         return !voter.answer && !isOff(evidence, voter);
     });
-    return evidence.haveMajority.empty()
+    return !hasDefinition(evidence) && evidence.haveMajority.empty()
            && silent >= majorityOf(static_cast<int>(evidence.voters.size()));
 }
 

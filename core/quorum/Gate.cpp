@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Rules.h"
+
 #include <algorithm>
 #include <iterator>
 
@@ -153,6 +155,9 @@ GateReason nodeKnown(const Case& c)
         });
     }
     return finding.finish([&] {
+        if (!c.assessment.rules.empty()) {
+            return QStringLiteral("%1 is a node of this cluster").arg(c.name);
+        }
         return c.name
                + (c.leaving ? QStringLiteral(" is a voter")
                             : QStringLiteral(" is a member that does not vote"));
@@ -210,6 +215,10 @@ GateReason keepsMajority(const Case& c)
 {
     Finding finding(GateRule::KeepsMajority, c);
     const Assessment& a = c.assessment;
+    if (!a.rules.empty()) {
+        const auto without = detail::rulesWithout(c.evidence, a, c.request, c.cost > 0);
+        return {GateRule::KeepsMajority, without.verdict, without.text};
+    }
     const int needed = c.needed();
     if (c.cost == 0) {
         return finding.finish([&] {
@@ -302,6 +311,9 @@ GateReason noConflict(const Case& c)
 QString gateSentence(const Case& c, Verdict verdict)
 {
     const Assessment& a = c.assessment;
+    if (!a.rules.empty()) {
+        return detail::rulesWithout(c.evidence, a, c.request, c.cost > 0).sentence;
+    }
     QString text = a.proofMissing.isEmpty()
                        ? QStringLiteral("%1 of %2 ready, needs %3. ")
                              .arg(a.ready)
@@ -368,7 +380,9 @@ QString cureFor(GateRule rule, const Case& c)
             return QStringLiteral("Connect with %1 to prove who votes.")
                 .arg(c.assessment.proofMissing);
         }
-        return QStringLiteral("Bring another voter back first.");
+        return c.assessment.rules.empty()
+                   ? QStringLiteral("Bring another voter back first.")
+                   : QStringLiteral("Restore that role on another node first.");
     case GateRule::LeaderLast:
         if (!c.assessment.leader) {
             return QStringLiteral("Wait until the nodes have elected a leader.");

@@ -81,6 +81,15 @@ struct Sentence {
     bool operator==(const Sentence&) const = default;
 };
 
+/// How one availability rule stands.
+struct RuleCount {
+    AvailabilityRule rule{};
+    std::vector<NodeId> holders{}; ///< the nodes that have its role now
+    int needed = 0;
+    int margin = 0; ///< how many of them may fail; negative: the rule does not hold
+    bool operator==(const RuleCount&) const = default;
+};
+
 struct Assessment {
     int voters = 0;
     int ready = 0;
@@ -97,6 +106,9 @@ struct Assessment {
     Sentence sentence{};
     QStringList reasons{};                  ///< why it is not plainly quorate; empty when it is
     std::optional<TimePoint> oldestInput{}; ///< the oldest answer that was used
+    /// Empty where a majority of voters is the only rule. Otherwise every node counts as a voter,
+    /// `majority` is nodesNeeded, and `margin` is that of the tightest rule.
+    std::vector<RuleCount> rules{};
     bool operator==(const Assessment&) const = default;
 
     [[nodiscard]] const VoterVerdict* verdictOf(const NodeId& node) const;

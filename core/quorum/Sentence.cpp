@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Rules.h"
+
 #include <algorithm>
 
 namespace quorate::quorum::detail {
@@ -55,7 +57,10 @@ QString whyNone(const std::vector<NodeRecord>& nodes)
         return QStringLiteral("No node accepts our credentials");
     }
     if (std::ranges::any_of(nodes, asked) && all(ErrorKind::Tls)) {
-        return QStringLiteral("No node shows a certificate that is trusted");
+        return nodes.front().error
+                       && nodes.front().error->code.startsWith(QLatin1String("host-key"))
+                   ? QStringLiteral("No node presents a trusted host key")
+                   : QStringLiteral("No node shows a certificate that is trusted");
     }
     return QStringLiteral("Quorate cannot reach any node");
 }
@@ -146,6 +151,14 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
         return cutOff(evidence);
     }
     const QString out = whoIsOut(judged, planned);
+    if (const QStringList conflicts = inventoryConflicts(evidence); !conflicts.isEmpty()) {
+        return {QStringLiteral("These hosts do not match one cluster"),
+                QStringLiteral(": %1. Connect again with each member listed once.")
+                    .arg(conflicts.first())};
+    }
+    if (!a.rules.empty()) {
+        return rulesSentence(evidence, a, out);
+    }
     if (a.voters == 1) {
         return ofOne(a, out);
     }

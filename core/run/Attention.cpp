@@ -44,6 +44,13 @@ constexpr Wording kWordings[] = {
      "Look at the node itself, solve the problem, then retry the step. It is only sent again when "
      "the "
      "node says that it was not done."},
+    {"job-lost", "The outcome of \"%2\" on %1 is unknown",
+     "Read the step's output and inspect the node. Then run the step again, or confirm that it was "
+     "done."},
+    {"still-leader", "%1 still has the leading role, so \"%2\" was not started",
+     "Move the role to another node by hand, then resume."},
+    {"host-key-changed", "The run cannot continue safely",
+     "Verify the new host key and update your known hosts file, then resume."},
     {"limit-passed", "\"%2\" on %1 takes longer than its limit",
      "Look at the node's own console. Then wait again, or cancel the run."},
     {"wrong-version", "%1 came back on another version than the target",

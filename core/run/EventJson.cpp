@@ -64,6 +64,9 @@ QJsonObject statusJson(const OperationStatus& status)
     if (!status.heldUpBy.isEmpty()) {
         object[QStringLiteral("heldUpBy")] = status.heldUpBy;
     }
+    if (!status.output.isEmpty()) {
+        object[QStringLiteral("output")] = status.output;
+    }
     if (status.error) {
         object[QStringLiteral("failure")] = toJson(*status.error);
     }
@@ -193,6 +196,7 @@ event::Followed followedFrom(JsonReader& in)
             status.progress = in.number("progress");
             status.message = in.string("message");
             status.heldUpBy = in.stringOr("heldUpBy", {});
+            status.output = in.stringOr("output", {});
             if (const auto failure = in.optionalObject("failure")) {
                 status.error = errorFromJson(*failure);
             }

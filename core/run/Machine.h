@@ -87,6 +87,7 @@ struct StepProgress {
     int attempts = 0;
     bool onTarget = false; ///< skipped because the node is already on the target version
     bool leftOut = false;  ///< skipped by a person
+    QString output{};      ///< of its job, once that has ended
     bool operator==(const StepProgress&) const = default;
 };
 
@@ -137,6 +138,7 @@ struct RunState {
         SnapshotPtr snapshot;
         std::optional<double> progress;
         QString progressText;
+        QString output;
         /// Set if the run has no coordinator (the pause reason, or "interrupted") or the journal
         /// cannot be written. Commands are accepted only after Resumed.
         std::optional<Attention> overlay;

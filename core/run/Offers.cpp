@@ -37,9 +37,7 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
         return false;
     }
     // While the node is out after an install, it may need the reboot to come back.
-    return !(step.act && std::holds_alternative<act::Reboot>(*step.act)
-             && state.nodeOut == step.node)
-           && !plan.steps.empty();
+    return !(detail::isReboot(step) && state.nodeOut == step.node) && !plan.steps.empty();
 }
 
 QString skipConsequence(const Plan& plan, const PlanStep& step)
@@ -124,6 +122,11 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
             add(RunCommand::SkipStep, QStringLiteral("Skip \"%1\"").arg(step->title),
                 skipConsequence(plan, *step));
         }
+    } else if (code == QLatin1String("job-lost")) {
+        add(RunCommand::RetryStep, QStringLiteral("Run it again"),
+            QStringLiteral("The action runs again from the start, after a new quorum check"));
+        add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
+            QStringLiteral("The run goes on as if the node had said so; your name is recorded"));
     } else if (code == QLatin1String("warnings-not-accepted")) {
         add(RunCommand::Resume, QStringLiteral("Check again"),
             QStringLiteral("The checks run again"));

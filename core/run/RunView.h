@@ -37,6 +37,8 @@ struct StepView {
     std::optional<double> progress;   ///< 0 … 1
     int attempts = 0;
     Millis expected{0};
+    QString command{}; ///< what an action of a system definition runs
+    QString output{};  ///< the end of what it has printed; untrusted
     bool operator==(const StepView&) const = default;
 };
 

@@ -45,6 +45,13 @@ public:
         }
         m_object[QLatin1String(key)] = array;
     }
+    template <typename T>
+    void unlessEmpty(const char* key, const T& value)
+    {
+        if (!value.isEmpty()) {
+            m_object[QLatin1String(key)] = QJsonValue::fromVariant(value);
+        }
+    }
     [[nodiscard]] QJsonObject object() const { return m_object; }
 
 private:
@@ -53,7 +60,7 @@ private:
 
 Version versionIn(JsonReader& in, const char* key)
 {
-    Result<Version> version = Version::parse(in.string(key));
+    Result<Version> version = Version::parseVendor(in.string(key));
     if (!version) {
         in.reject(key, QStringLiteral("a version"));
         return {};
@@ -69,6 +76,10 @@ void putIdentity(Writer& out, const ClusterIdentity& identity)
     out.put("platform", identity.platform);
     out.put("environment", toString(identity.environment));
     out.put("address", identity.address);
+    QStringList rules;
+    std::ranges::transform(identity.rules, std::back_inserter(rules), &AvailabilityRule::toString);
+    out.unlessEmpty("rules", rules);
+    out.unlessEmpty("definition", QString::fromLatin1(identity.definitionSha256.toHex()));
 }
 
 ClusterIdentity identityIn(JsonReader& in)
@@ -76,11 +87,15 @@ ClusterIdentity identityIn(JsonReader& in)
     ClusterIdentity identity;
     identity.id.value = in.string("cluster");
     identity.name = in.string("name");
-    identity.system = systemKindFrom(in.string("system")).value_or(SystemKind::Generic);
+    identity.system = anySystemFrom(in.string("system")).value_or(SystemKind::Generic);
     identity.platform = in.string("platform");
     identity.environment =
         environmentFrom(in.string("environment")).value_or(Environment::Untagged);
     identity.address = in.string("address");
+    for (const QString& rule : in.strings("rules")) {
+        identity.rules.push_back(AvailabilityRule::parse(rule).value_or(AvailabilityRule{}));
+    }
+    identity.definitionSha256 = QByteArray::fromHex(in.stringOr("definition", {}).toLatin1());
     return identity;
 }
 
@@ -164,6 +179,8 @@ QJsonObject fromSelf(const NodeSelf& self)
     out.put("worker", whenTrue(self.worker));
     out.put("cordoned", whenTrue(self.cordoned));
     out.put("secondHand", whenTrue(self.secondHand));
+    out.unlessEmpty("roles", self.roles);
+    out.unlessEmpty("memberKey", self.memberKey);
     out.list("staged", self.stagedPackages, fromStaged);
     out.list("services", self.services, [](const ServiceState& service) {
         Writer one;
@@ -214,6 +231,8 @@ NodeSelf selfFrom(JsonReader in, JsonReader& parent)
     self.worker = in.booleanOr("worker", false);
     self.cordoned = in.booleanOr("cordoned", false);
     self.secondHand = in.booleanOr("secondHand", false);
+    self.roles = in.strings("roles");
+    self.memberKey = in.stringOr("memberKey", {});
     parent.absorb(in);
     return self;
 }
@@ -274,6 +293,8 @@ ClusterView viewFrom(JsonReader in, JsonReader& parent)
     view.appliedIndex = in.integer("appliedIndex");
     view.majority = optionalBool(in, in, "majority");
     view.proofMissing = in.stringOr("proofMissing", {});
+    view.clusterKey = in.stringOr("clusterKey", {});
+    view.voters = in.optionalInteger("voters");
     for (JsonReader& member : in.objects("members")) {
         view.members.push_back(peerFrom(member));
         in.absorb(member);
@@ -337,9 +358,9 @@ QJsonObject toJson(const Observation& observation)
     view.put("term", cluster.term);
     view.put("appliedIndex", cluster.appliedIndex);
     view.put("majority", cluster.majority);
-    if (!cluster.proofMissing.isEmpty()) {
-        view.put("proofMissing", cluster.proofMissing);
-    }
+    view.unlessEmpty("proofMissing", cluster.proofMissing);
+    view.unlessEmpty("clusterKey", cluster.clusterKey);
+    view.put("voters", cluster.voters);
     view.list("members", cluster.members, fromPeer);
     Writer out;
     out.put("node", observation.node.value);

@@ -69,6 +69,9 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     view.node = step.node;
     view.kind = step.kind;
     view.expected = step.expected;
+    if (const act::Command* command = commandIn(step.act)) {
+        view.command = command->run.isEmpty() ? command->check.text : command->run.text;
+    }
     if (static_cast<std::size_t>(index) >= state.steps.size()) {
         return view;
     }
@@ -78,6 +81,8 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     view.startedAt = progress.startedAt;
     view.endedAt = progress.endedAt;
     view.attempts = progress.attempts;
+    view.output = index == state.current && !state.live.output.isEmpty() ? state.live.output
+                                                                         : progress.output;
     const int next = state.current + (state.stage == Stage::Between || state.current < 0 ? 1 : 0);
     if (index == std::max(next, state.current + 1) && progress.state == StepState::Planned
         && !isEnded(state.phase)) {
@@ -161,7 +166,7 @@ QString leftBehind(const RunState& state)
     std::map<QString, QStringList> byVersion;
     if (state.live.snapshot) {
         for (const NodeRecord& record : state.live.snapshot->nodes) {
-            if (record.last) {
+            if (record.last && !record.last->self.version.isNull()) {
                 byVersion[record.last->self.version.toString()].append(record.id.value);
             }
         }
@@ -194,7 +199,7 @@ QString leftBehind(const RunState& state)
 bool isUpgraded(const Plan& plan, const RunState& state)
 {
     const std::vector<NodeId> done = detail::doneNodes(plan, state);
-    return plan.package && std::ranges::all_of(plan.order, [&done](const NodeId& node) {
+    return plan.installs() && std::ranges::all_of(plan.order, [&done](const NodeId& node) {
                return std::ranges::find(done, node) != done.end();
            });
 }
@@ -249,7 +254,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     RunView view;
     view.id = state.id;
     view.cluster = plan.cluster;
-    view.title = plan.targetVersion.isNull() || !plan.package // then nothing is installed
+    view.title = plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
                      ? plan.procedureTitle
                      : QStringLiteral("Upgrade to %1 · %2")
                            .arg(plan.targetVersion.toString(), plan.procedureTitle);
@@ -263,7 +268,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.nodeOut = stillOut(state);
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;
-    view.majority = quorum::majorityOf(plan.voters);
+    view.majority = nodesNeeded(plan.cluster.rules, plan.voters);
     view.acceptedWarnings = state.acceptedWarnings;
     view.stepNumber = isEnded(state.phase) && state.phase == RunPhase::Succeeded
                           ? static_cast<int>(plan.steps.size())

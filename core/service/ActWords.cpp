@@ -71,7 +71,10 @@ std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act,
 quorum::GateVerdict judgeAct(const ClusterStatus& status, TimePoint now,
                              const quorum::Policy& policy, const NodeId& node, const Act& act)
 {
-    if (const auto leaving = leavingBy(node, act, status.speed)) {
+    if (auto leaving = leavingBy(node, act, status.speed)) {
+        if (!status.identity.rules.empty()) {
+            leaving->expected = Millis(0); // the estimate is for appliances
+        }
         return quorum::decideLeave(*status.snapshot, now, *leaving, policy);
     }
     quorum::GateVerdict verdict;

@@ -41,18 +41,17 @@ QStringList stepsByHand(const ClusterFile& file)
 {
     const QString host =
         file.nodes.empty() ? QStringLiteral("HOST") : file.nodes.front().address.host();
-    switch (file.system) {
-    case SystemKind::Mss:
+    if (file.system == SystemKind::Mss) {
         return {QStringLiteral("Sign in at https://%1/adminconsole, and choose Cluster "
                                "Management, then Settings")
                     .arg(host),
                 QStringLiteral("Import certificate.pem below Certificate and key.pem below Private "
                                "Key, and click Apply; it takes some minutes")};
-    case SystemKind::Cm:
+    }
+    if (file.system == SystemKind::Cm) {
         return {QStringLiteral("Open Admin Settings, Interfaces, and the interface \"web\""),
                 QStringLiteral("Upload key-and-certificate.pem as its certificate, in PEM form"),
                 QStringLiteral("Restart the web service if it asks for that")};
-    case SystemKind::Generic: break;
     }
     return {QStringLiteral("Put certificate.pem and key.pem where the server reads its own from; "
                            "some want both in one file: key-and-certificate.pem"),

@@ -8,6 +8,6 @@ quorate_library(NAME service
     LeftLeases.cpp RunServiceImpl.cpp RunAdmission.cpp RunBook.cpp Services.cpp StatusWords.cpp Timeline.cpp TrustChange.cpp UpgradeService.h
     UpgradeServiceImpl.cpp Context.cpp
     BoardLook.cpp ByHand.cpp CertificateNeeds.cpp CertificateService.h CertificateServiceImpl.cpp ExchangeService.h ExchangeServiceImpl.cpp ServerTrust.cpp SigningRequests.cpp SiteWatch.cpp
-    BackupChanges.cpp ChangeRun.cpp ChangeErrors.cpp LastBackups.cpp MemberChanges.cpp ProductChanges.cpp ReplicationChanges.cpp WebServerFront.cpp
+    BackupChanges.cpp ChangeRun.cpp ChangeErrors.cpp LastBackups.cpp MemberChanges.cpp ProductChanges.cpp ReplicationChanges.cpp WebServerFront.cpp Systems.cpp VendorPackages.cpp
   LINKS quorate::domain quorate::quorum quorate::platform quorate::platforms quorate::net quorate::store quorate::secret quorate::certificate quorate::product
     quorate::procedure quorate::package quorate::run quorate::runner quorate::simulate quorate::report Qt6::Network)

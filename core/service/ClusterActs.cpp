@@ -101,6 +101,10 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
     preview.canStop = preview.byHand || able.canStop(act);
     preview.consequence = preview.byHand ? byHandConsequenceOf(nameOf(node), act, isCordoned(node))
                                          : consequenceOf(nameOf(node), act);
+    if (able.definition && able.definition->actions.contains(actName(act))) {
+        preview.consequence = QStringLiteral("This runs on %1:").arg(nameOf(node)) + u'\n'
+                              + able.definition->actions.at(actName(act)).run.text + u'\n';
+    }
     const auto open = std::ranges::find_if(m_cutShort, [&](const store::OpenAct& each) {
         return each.node == node && each.act == act;
     });

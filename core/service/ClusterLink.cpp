@@ -221,6 +221,10 @@ Result<void> ClusterLink::setEnvironment(Environment environment)
 
 void ClusterLink::findPassword()
 {
+    if (factsOf(m_profile.file.platform).usesSsh) {
+        setAccount({});
+        return;
+    }
     const auto trust = trustPolicyOf(m_context.store, m_profile.file);
     if (!trust) {
         m_accountError = trust.error();

@@ -31,6 +31,7 @@ public:
     [[nodiscard]] bool knowsRights() const { return m_rightsKnown; }
     [[nodiscard]] bool isForeground() const { return m_foreground; }
     [[nodiscard]] PlatformHandle& platform() { return m_platform; }
+    [[nodiscard]] const PlatformHandle& platform() const { return m_platform; }
     [[nodiscard]] NodePolls* polls() const
     {
         return m_polls.get();

@@ -226,7 +226,7 @@ void ClusterRegistryImpl::finish(const ConnectRequest& request, const Connected&
 Async<bool> ClusterRegistryImpl::keepSecrets(const ClusterId& id, const ConnectRequest& request,
                                              const Connected& connected)
 {
-    if (!request.remember) {
+    if (!request.remember || !connected.account.password) {
         return ready<bool>(true);
     }
     const Account& account = connected.account;
@@ -298,7 +298,9 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
     }
     return m_context.store.log().addActivity(
         m_context.actor(), profile.id, QStringLiteral("connect"),
-        QStringLiteral("Connected %1 as %2").arg(profile.file.name, profile.user));
+        profile.user.isEmpty()
+            ? QStringLiteral("Connected %1").arg(profile.file.name)
+            : QStringLiteral("Connected %1 as %2").arg(profile.file.name, profile.user));
 }
 
 std::optional<ClusterId> ClusterRegistryImpl::reuse(const ClusterFile& file, const QString& user,
@@ -344,7 +346,9 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
         m_services.erase(running);
     }
     // Best effort: anything left in a locked or missing keychain is never used again.
-    deliver(m_context.secrets.remove(secretKeyOf(id)), this, [](const Result<bool>&) {});
+    if (!factsOf(profile.file.platform).usesSsh) {
+        deliver(m_context.secrets.remove(secretKeyOf(id)), this, [](const Result<bool>&) {});
+    }
     if (profile.keepsEtcd) {
         deliver(m_context.secrets.remove(etcdKeyOf(id)), this, [](const Result<bool>&) {});
     }

@@ -158,6 +158,10 @@ SnapshotPtr ClusterServiceImpl::makeSnapshot(TimePoint now) const
 {
     auto snapshot = std::make_shared<ClusterSnapshot>();
     snapshot->identity = identityOf(m_link.profile());
+    if (const systems::DefinitionPtr definition = m_link.platform().capabilities().definition) {
+        snapshot->identity.rules = definition->rules;
+        snapshot->identity.definitionSha256 = definition->sha256;
+    }
     snapshot->nodes = m_link.polls()->records();
     snapshot->takenAt = now;
     addUnlistedMembers(*snapshot);

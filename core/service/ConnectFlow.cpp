@@ -74,6 +74,11 @@ void ConnectFlow::begin()
     for (const store::PinnedCertificate& pin : m_connected.pins) {
         addPin(pin);
     }
+    if (factsOf(m_connected.file.platform).usesSsh) { // ssh has its own trust and accounts
+        m_reached.assign(m_connected.file.nodes.size(), {});
+        signIn();
+        return;
+    }
     reachAll();
 }
 
@@ -381,7 +386,8 @@ void ConnectFlow::onObserved(Result<Observation> answer)
             m_connected.file.environment = Environment::Untagged; // only the operator may set it
         }
         askWhoItIs();
-    } else if (m_error->kind == ErrorKind::Unauthorized) {
+    } else if (m_error->kind == ErrorKind::Unauthorized
+               && !factsOf(m_connected.file.platform).usesSsh) {
         needPassword(m_error);
     } else {
         finish(fail(*m_error));
@@ -393,7 +399,8 @@ void ConnectFlow::askWhoItIs()
 {
     deliver(m_platform->prepare(m_stop.get_token()), this, [this](const Result<bool>&) {
         m_connected.ownId = m_platform->capabilities().clusterId;
-        finish(ConnectOutcome{});
+        finish(ConnectOutcome{.reason = factsOf(m_connected.file.platform).usesSsh ? m_error
+                                                                                   : std::nullopt});
     });
 }
 

@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/Context.h"
 
+#include "core/service/Systems.h"
+
 #include <algorithm>
 
 namespace quorate::service {
 namespace {
 
 using platform::Registration;
+
+Error nobodyToAsk(const Prompt& prompt)
+{
+    return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
+                     QStringLiteral("Logging in to %1 needs an answer, and nobody can be asked")
+                         .arg(prompt.host));
+}
 
 /// Only a file from a newer version can name an unknown platform.
 Error unknownPlatform(const QString& name)
@@ -22,16 +31,28 @@ Error unknownPlatform(const QString& name)
 void usePlatforms(Context& context, QObject* root)
 {
     const auto all = std::make_shared<const std::vector<Registration>>(platform::registrations(
-        {.clock = context.clock, .root = root, .sayWaiting = [&context](const QString& what) {
-             if (context.sayWaiting) {
-                 context.sayWaiting(what);
-             }
-         }}));
+        {.clock = context.clock,
+         .root = root,
+         .sayWaiting =
+             [&context](const QString& what) {
+                 if (context.sayWaiting) {
+                     context.sayWaiting(what);
+                 }
+             },
+         .prompter =
+             [&context](const Prompt& prompt) {
+                 return context.prompter ? context.prompter(prompt)
+                                         : ready<secret::SecretPtr>(fail(nobodyToAsk(prompt)));
+             }}));
     const auto find = [all](const QString& name) {
         const auto found = std::ranges::find(*all, name, &Registration::name);
         return found == all->end() ? nullptr : &*found;
     };
-    context.makePlatform = [find](const PlatformRequest& request) {
+    context.makePlatform = [find, &context](PlatformRequest request) {
+        if (factsOf(request.file.platform).usesSsh
+            && request.definition == systems::DefinitionPtr()) {
+            request.definition = Systems(context).findAccepted(request.file.system.id);
+        }
         const Registration* known = find(request.file.platform);
         return known ? known->make(request) : nullptr;
     };

@@ -40,6 +40,7 @@ struct Context {
     /// The node that comes back if the cluster's run is cancelled. Called only while `hasActiveRun`
     /// is true. Set by the run service.
     std::function<std::optional<NodeId>(const ClusterId&)> backByCancel{};
+    Prompter prompter{}; ///< empty: nobody can be asked
 
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }
 };

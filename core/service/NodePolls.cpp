@@ -16,11 +16,6 @@ constexpr Millis kJoinMax{100};
 /// response may have arrived but not been read. Our own choice.
 constexpr int kLimitParts = 5;
 
-QString addressText(const QUrl& url)
-{
-    return QStringLiteral("%1:%2").arg(url.host()).arg(url.port(443));
-}
-
 Error noAnswerError(const NodeRecord& record, Millis limit)
 {
     Error error = makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),

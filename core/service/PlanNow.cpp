@@ -20,7 +20,10 @@ procedure::PlanOptions optionsOf(ClusterService& service)
     options.speed = file.practice ? file.practice->speed : 1;
     options.policy.freshnessMax = Millis(
         static_cast<Millis::rep>(double(options.policy.freshnessMax.count()) / options.speed));
-    options.capabilities = service.platform().capabilities().acts;
+    const platform::Capabilities able = service.platform().capabilities();
+    options.capabilities = able.acts;
+    options.variables = able.variables;
+    options.lacksLease = able.definition && !able.lease;
     return options;
 }
 

@@ -13,6 +13,7 @@
 #include "core/service/ReportGlue.h"
 #include "core/service/RunServiceImpl.h"
 #include "core/service/SigningRequests.h"
+#include "core/service/Systems.h"
 #include "core/service/Timeline.h"
 #include "core/service/UpgradeServiceImpl.h"
 
@@ -63,6 +64,7 @@ struct Services::Parts {
     QObject root;
     std::unique_ptr<secret::SecretStore> secrets;
     std::unique_ptr<Context> context;
+    std::unique_ptr<Systems> systems;
     std::unique_ptr<Pool> pool;
     std::unique_ptr<ClusterRegistryImpl> registry;
     std::unique_ptr<UpgradeServiceImpl> upgrades;
@@ -108,6 +110,7 @@ Result<std::unique_ptr<Services>> Services::open(const Options& options)
     }
     context.pollForeground = options.pollForeground.value_or(context.pollForeground);
     usePlatforms(context, &parts->root);
+    parts->systems = std::make_unique<Systems>(context);
 
     parts->pool = std::make_unique<Pool>();
     auto registry = ClusterRegistryImpl::open(context);
@@ -133,6 +136,10 @@ RunService& Services::runs() { return *m_parts->runs; }
 CertificateService& Services::certificates() { return *m_parts->certificates; }
 ExchangeService& Services::exchanges() { return *m_parts->exchanges; }
 SigningRequests& Services::requests() { return *m_parts->requests; }
+Systems& Services::systems() { return *m_parts->systems; }
+
+void Services::setPrompter(Prompter prompter) { m_parts->context->prompter = std::move(prompter); }
+
 store::Store& Services::store() { return *m_parts->store; }
 ActivityFeed& Services::activity() { return m_parts->activity; }
 Attention& Services::attention()

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Clock.h"
+#include "core/base/Prompt.h"
 #include "core/secret/SecretStore.h"
 #include "core/service/CertificateService.h"
 #include "core/service/ClusterRegistry.h"
@@ -20,6 +21,7 @@ class Alerts;
 class Attention;
 class SigningRequests;
 class ReportMaker;
+class Systems;
 class Timeline;
 struct EvidenceIdentity;
 
@@ -49,6 +51,9 @@ public:
     [[nodiscard]] CertificateService& certificates();
     [[nodiscard]] ExchangeService& exchanges();
     [[nodiscard]] SigningRequests& requests();
+    [[nodiscard]] Systems& systems();
+    /// Sets who answers the questions of SSH and sudo. They are asked one at a time.
+    void setPrompter(Prompter prompter);
     [[nodiscard]] store::Store& store(); ///< profiles, activity, settings
     [[nodiscard]] ActivityFeed& activity();
     /// For the GUI. These are created on first use and watch every cluster from then on.

@@ -17,7 +17,7 @@ ClusterIdentity identityOf(const store::ClusterProfile& profile)
             .system = profile.file.system,
             .platform = profile.file.platform,
             .environment = profile.file.environment,
-            .address = QStringLiteral("%1:%2").arg(first.host()).arg(first.port(443))};
+            .address = addressText(first)};
 }
 
 Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& file)

@@ -24,6 +24,15 @@ struct PlanRequest {
         nodes{}; ///< ids or names; empty: all. Only for procedures without a package
 };
 
+/// The files of one package, and what the operator knows about them. For a package in our own
+/// format, only the one path counts.
+struct PackageRequest {
+    QStringList paths{};
+    QStringList sha256{}; ///< as typed, in any order; a file that was verified before needs none
+    QString keyring{};    ///< the vendor's PGP keys, or its certificate for a CMS signature
+    QString version{};    ///< of the package, if the first file's name does not tell it
+};
+
 /// Everything before a run: package, method, checks, plan, simulation, staging. Lives on the GUI
 /// thread; long work is done on a pool.
 class UpgradeService : public QObject {
@@ -39,6 +48,15 @@ public:
     [[nodiscard]] virtual Async<Package> inspect(QString path, std::optional<ClusterId> cluster,
                                                  std::function<void(qint64, qint64)> progress,
                                                  std::stop_token stop) = 0;
+    /// Like `inspect`, but also for the vendor's files of a cluster with a system definition.
+    [[nodiscard]] virtual Async<Package> inspectFiles(const PackageRequest& request,
+                                                      std::optional<ClusterId> cluster,
+                                                      std::function<void(qint64, qint64)> progress,
+                                                      std::stop_token stop)
+    {
+        return inspect(request.paths.value(0), std::move(cluster), std::move(progress),
+                       std::move(stop));
+    }
     /// Refreshes the status and runs the procedure's preflight checks.
     [[nodiscard]] virtual Async<std::vector<procedure::CheckResult>> check(PlanRequest request) = 0;
     [[nodiscard]] virtual Async<procedure::Plan> plan(PlanRequest request) = 0;

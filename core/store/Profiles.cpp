@@ -39,6 +39,16 @@ QByteArray toText(const ClusterFile& file)
                                   {QStringLiteral("certificate"),
                                    QString::fromUtf8(file.publisherCertificate)}});
     }
+    if (!file.sshConfig.isEmpty()) {
+        object.insert(QStringLiteral("sshConfig"), file.sshConfig);
+    }
+    if (!file.settings.empty()) {
+        QJsonObject settings;
+        for (const auto& [id, value] : file.settings) {
+            settings.insert(id, value);
+        }
+        object.insert(QStringLiteral("settings"), settings);
+    }
     if (file.practice) {
         QJsonObject practice{{QStringLiteral("speed"), file.practice->speed}};
         if (!file.practice->credentialsFile.isEmpty()) {

@@ -17,16 +17,16 @@ struct Layer {
 /// rank do not know each other. What is not listed may not exist: a new folder finds its place here
 /// first.
 constexpr Layer kLayers[] = {
-    {"core/base", 0},        {"core/domain", 1},   {"core/language", 1},   {"core/quorum", 2},
-    {"core/certificate", 2}, {"core/metering", 2}, {"core/product", 2},    {"core/package", 2},
-    {"core/procedure", 3},   {"core/net", 3},      {"core/secret", 3},     {"core/run", 4},
-    {"core/platform", 4},    {"core/simulate", 5}, {"core/store", 5},      {"core/report", 5},
-    {"core/service", 6},     {"ui/common", 7},     {"ui/connect", 8},      {"ui/cluster", 8},
-    {"ui/shell", 10},        {"app/sandbox", 11},  {"app/quoratectl", 11}, {"app/quorate", 11},
-    {"app/screenshots", 11},
+    {"core/base", 0},        {"core/domain", 1},     {"core/language", 1}, {"core/quorum", 2},
+    {"core/certificate", 2}, {"core/metering", 2},   {"core/product", 2},  {"core/package", 2},
+    {"core/procedure", 3},   {"core/net", 3},        {"core/secret", 3},   {"core/ssh", 3},
+    {"core/system", 4},      {"core/run", 5},        {"core/platform", 5}, {"core/simulate", 6},
+    {"core/store", 6},       {"core/report", 6},     {"core/service", 7},  {"ui/common", 8},
+    {"ui/connect", 9},       {"ui/cluster", 9},      {"ui/shell", 11},     {"app/sandbox", 12},
+    {"app/helper", 12},      {"app/quoratectl", 12}, {"app/quorate", 12},  {"app/screenshots", 12},
 };
 
-constexpr int kPaneRank = 9; ///< of every other folder of ui
+constexpr int kPaneRank = 10; ///< of every other folder of ui
 
 int rankOf(const QString& folder)
 {

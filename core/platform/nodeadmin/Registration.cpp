@@ -29,16 +29,15 @@ std::vector<NodeDoor> doorsOf(const ClusterFile& file)
     if (file.practice) {
         return {logs};
     }
-    switch (file.system) {
-    case SystemKind::Mss: // the appliance's administration console
+    if (file.system == SystemKind::Mss) { // the appliance's administration console
         return {{.kind = Kind::Console, .path = QStringLiteral("/adminconsole")},
                 {.kind = Kind::Shell},
                 logs};
-    case SystemKind::Cm: // its system administrator may use a shell
+    }
+    if (file.system == SystemKind::Cm) { // its system administrator may use a shell
         return {{.kind = Kind::Console, .path = QStringLiteral("/")},
                 {.kind = Kind::Shell, .user = QStringLiteral("ksadmin")},
                 logs};
-    case SystemKind::Generic: break;
     }
     return {{.kind = Kind::Shell}, logs};
 }

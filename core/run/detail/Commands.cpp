@@ -10,10 +10,13 @@ namespace {
 /// Pauses caused by a problem with the upgrade itself. A run ended during one counts as failed.
 bool isProblem(const QString& code)
 {
-    static const QStringList problems{
-        QStringLiteral("operation-failed"),    QStringLiteral("wrong-version"),
-        QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
-        QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified")};
+    static const QStringList problems{QStringLiteral("operation-failed"),
+                                      QStringLiteral("wrong-version"),
+                                      QStringLiteral("verification-failed"),
+                                      QStringLiteral("outcome-unknown"),
+                                      QStringLiteral("limit-passed"),
+                                      QStringLiteral("obligation-unverified"),
+                                      QStringLiteral("job-lost")};
     return problems.contains(code);
 }
 
@@ -130,7 +133,8 @@ void Commands::cancelCommanded()
         m_flow.nextStep();
         return;
     }
-    if (paused && code == QLatin1String("operation-failed")) {
+    if (paused
+        && (code == QLatin1String("operation-failed") || code == QLatin1String("job-lost"))) {
         m_flow.finishStep(StepState::Failed, QStringLiteral("failed; the run was cancelled"));
         m_flow.nextStep();
         return;
@@ -184,6 +188,9 @@ void Commands::skipCommanded(const QString& by)
         m_state.attention && m_state.attention->code == QLatin1String("warnings-not-accepted");
     m_state.attention.reset();
     m_flow.progress().leftOut = !accepted;
+    if (commandIn(m_flow.step().act) != nullptr && restarts(m_flow.step())) {
+        m_state.bootIdBeforeReboot.clear(); // the restart that was skipped is not waited for
+    }
     m_flow.finishStep(accepted ? StepState::Done : StepState::Skipped,
                       accepted ? QStringLiteral("warnings accepted by %1").arg(by)
                                : QStringLiteral("skipped by %1").arg(by));

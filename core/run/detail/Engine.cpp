@@ -91,7 +91,7 @@ bool Engine::handle(const event::Observed& observed)
     if (!observed.repeats && everyNodeWasAsked(*observed.snapshot)) {
         countVoters();
     }
-    if (m_state.phase == RunPhase::Paused) {
+    if (m_state.phase == RunPhase::Paused || pausesForHostKey()) {
         return true;
     }
     switch (m_state.stage) {
@@ -162,6 +162,10 @@ bool Engine::handle(const event::Followed& followed)
     const OperationStatus& status = *followed.answer;
     m_state.live.progress = status.progress;
     m_state.live.progressText = status.message;
+    m_state.live.output = status.output;
+    if (status.state != OperationStatus::State::Running) {
+        m_flow.progress().output = status.output;
+    }
     m_state.live.memory.missing = status.heldUpBy;
     switch (status.state) {
     case OperationStatus::State::Running: again(); break;
@@ -191,6 +195,18 @@ bool Engine::handle(const event::Probed& probed)
         m_state.live.memory.missing = describe(probed.answer.error());
         again();
         m_flow.checkDeadline();
+        return true;
+    }
+    // The details and the output of an action are kept under its key.
+    const act::Command* command = commandIn(m_flow.step().act);
+    const bool exists = *probed.answer == ProbeOutcome::Done
+                        || *probed.answer == ProbeOutcome::Running
+                        || (*probed.answer == ProbeOutcome::Failed && !m_state.newKey);
+    if (command != nullptr && exists) {
+        m_state.operation = OperationId{keyOf(m_state, m_flow.step())};
+        m_flow.enterStage(Stage::Follow);
+        m_flow.request(
+            effect::Follow{m_flow.target(), *m_state.operation, m_state.serial, Millis(0)});
         return true;
     }
     switch (*probed.answer) {
@@ -315,6 +331,22 @@ bool Engine::handle(const event::JournalFailed& failed)
         m_state.live.overlay->next = failed.error.cure + QStringLiteral(". Then resume.");
     }
     return true;
+}
+
+/// A host key does not change back by itself, so waiting for the step's limit would be pointless.
+bool Engine::pausesForHostKey()
+{
+    const bool waits = m_state.stage == Stage::Look || m_state.stage == Stage::Follow
+                       || m_state.stage == Stage::Probe || m_state.stage == Stage::WaitBack
+                       || m_state.stage == Stage::WaitReady;
+    for (const NodeRecord& record : m_state.live.snapshot->nodes) {
+        if (waits && record.error && record.error->code == QLatin1String("host-key-changed")
+            && record.attemptedAt >= m_state.stageSince) {
+            m_flow.pause(record.error->code, describe(*record.error), record.error);
+            return true;
+        }
+    }
+    return false;
 }
 
 void Engine::countVoters()

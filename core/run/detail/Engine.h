@@ -32,6 +32,7 @@ private:
 
     bool isWaitedFor(int serial, Stage stage) const;
     void countVoters();
+    bool pausesForHostKey();
     void renewLeaseIfDue();
 
     Flow& m_flow;

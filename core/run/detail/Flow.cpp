@@ -47,6 +47,7 @@ void Flow::enterStep(int index)
     m_state.before.reset();
     m_state.live.progress.reset();
     m_state.live.progressText.clear();
+    m_state.live.output.clear();
     m_state.live.memory.back = {};
     StepProgress& entered = progress();
     entered.state = StepState::Running;
@@ -150,7 +151,7 @@ bool Flow::isWantedWhenCancelling(int index) const
         return false;
     }
     return std::holds_alternative<act::Resume>(*candidate.act)
-           || (std::holds_alternative<act::Reboot>(*candidate.act) && m_state.installedInHold);
+           || (restarts(candidate) && !isInstall(candidate) && m_state.installedInHold);
 }
 
 void Flow::nextStep()
@@ -311,7 +312,8 @@ void Flow::failOperation(const Error& error)
     if (!failed.act) {
         m_state.stage = Stage::Look;
     }
-    pause(QStringLiteral("operation-failed"), error.message, error);
+    const bool isLost = error.code == QLatin1String("job-lost");
+    pause(isLost ? error.code : QStringLiteral("operation-failed"), error.message, error);
 }
 
 void Flow::operationSucceeded(const QString& text)

@@ -19,6 +19,8 @@ struct Guards {
     bool oneAtATime = true;
     bool journalFirst = true; ///< for drivers: durable before the effect
     bool limits = true;       ///< every wait ends
+    bool rules = true;        ///< the gate counts the roles of availability rules
+    bool handover = true;     ///< a leader leaves only after its handover has taken effect
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

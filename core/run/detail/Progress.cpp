@@ -48,6 +48,9 @@ bool drainsOnly(const Plan& plan, int index)
 
 bool isInstall(const PlanStep& step)
 {
+    if (const act::Command* command = commandIn(step.act)) {
+        return command->installs;
+    }
     // If the platform cannot install, a manual step with the same condition takes its place.
     const bool byHand = step.kind == StepKind::Manual && step.when == procedure::When::NotOnTarget;
     return step.node
@@ -56,7 +59,36 @@ bool isInstall(const PlanStep& step)
 
 bool takesBackup(const PlanStep& step)
 {
-    return step.act && std::holds_alternative<act::TakeBackup>(*step.act);
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr ? !command->backup.isEmpty()
+                              : step.act && std::holds_alternative<act::TakeBackup>(*step.act);
+}
+
+bool isReboot(const PlanStep& step)
+{
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr ? command->restarts == act::Command::Restarts::Host
+                              : step.act && std::holds_alternative<act::Reboot>(*step.act);
+}
+
+bool restarts(const PlanStep& step)
+{
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr ? command->restarts != act::Command::Restarts::Nothing
+                              : isReboot(step);
+}
+
+bool followsHandover(const Plan& plan, int index)
+{
+    const std::optional<NodeId>& node = stepAt(plan, index).node;
+    while (--index >= 0 && stepAt(plan, index).node == node
+           && stepAt(plan, index).kind != StepKind::WaitBack) {
+        const act::Command* command = commandIn(stepAt(plan, index).act);
+        if (command != nullptr && command->handsOver) {
+            return true;
+        }
+    }
+    return false;
 }
 
 namespace {
@@ -202,7 +234,7 @@ QStringList leftOut(const Plan& plan, const RunState& state)
     QStringList parts;
     for (int index = 0; index < sizeOf(plan); ++index) {
         const PlanStep& planned = stepAt(plan, index);
-        if (plan.package && isInstall(planned) && !old.contains(planned.node->value)
+        if (isInstall(planned) && plan.installs() && !old.contains(planned.node->value)
             && std::ranges::find(done, *planned.node) == done.end()) {
             old.append(planned.node->value);
         }
@@ -246,6 +278,9 @@ QString keyOf(const RunState& state, const PlanStep& step)
 
 QString verbOf(const PlanStep& step)
 {
+    if (restarts(step)) {
+        return QStringLiteral("restarts");
+    }
     return step.act ? QString::fromLatin1(infoOf(*step.act).verb) : QStringLiteral("restarts");
 }
 

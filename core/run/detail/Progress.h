@@ -13,6 +13,11 @@ bool takesAway(const procedure::PlanStep& step);
 bool drainsOnly(const procedure::Plan& plan, int index);
 bool isInstall(const procedure::PlanStep& step);
 bool takesBackup(const procedure::PlanStep& step);
+/// Whether the node is back only once its boot id has changed.
+bool restarts(const procedure::PlanStep& step);
+bool isReboot(const procedure::PlanStep& step);
+/// True if an earlier step of this node's turn was meant to move the leader's role away from it.
+bool followsHandover(const procedure::Plan& plan, int index);
 std::optional<TimePoint> deadlineOf(const procedure::Plan& plan, const RunState& state);
 std::vector<NodeId> stillToLeave(const procedure::Plan& plan, const RunState& state,
                                  const NodeId& leaving);

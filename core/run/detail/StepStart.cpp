@@ -99,6 +99,7 @@ bool StepStart::isConditionJudged()
             return skip(QStringLiteral("it is on %1 already").arg(m_plan.targetVersion.toString()));
         }
         return true;
+    case When::Leader: return own->self.leader || skip(QStringLiteral("it is not the leader"));
     case When::RestartedSinceGate: {
         const auto atGate = m_state.bootIdAtGate.find(*m_flow.step().node);
         const bool restarted =
@@ -173,8 +174,9 @@ bool StepStart::isOutdated()
 {
     const auto planned = m_plan.sourceVersions.find(*m_flow.step().node);
     const Observation* own = freshOwn();
-    if (!m_plan.package || own == nullptr || planned == m_plan.sourceVersions.end()
-        || own->self.version == planned->second || m_state.nodeOut == m_flow.step().node) {
+    if (!m_plan.installs() || own == nullptr || own->self.version.isNull()
+        || planned == m_plan.sourceVersions.end() || own->self.version == planned->second
+        || m_state.nodeOut == m_flow.step().node) {
         return false;
     }
     const auto isOnTarget = [this](const NodeId& node) {
@@ -262,6 +264,14 @@ bool StepStart::mayLeave(QString* sentence)
             const bool ignored = reason.rule == quorum::GateRule::NobodyElseLeaving;
             judged = ignored || reason.verdict == quorum::Verdict::Yes ? judged : reason.verdict;
         }
+    }
+    if (!m_flow.guards().rules
+        && judged == quorum::Verdict::No) { // injected defect: roles do not count
+        const auto isYes = [](const quorum::GateReason& reason) {
+            return reason.verdict == quorum::Verdict::Yes
+                   || reason.rule == quorum::GateRule::KeepsMajority;
+        };
+        judged = std::ranges::all_of(verdict.reasons, isYes) ? quorum::Verdict::Yes : judged;
     }
     switch (judged) {
     case quorum::Verdict::Yes:
@@ -352,6 +362,11 @@ void StepStart::prepareAct()
         m_flow.pause(QStringLiteral("drain-undone"), QString());
         return;
     }
+    if (takesAway(m_flow.step()) && own != nullptr && own->self.leader && m_plan.voters > 1
+        && m_flow.guards().handover && followsHandover(m_plan, m_state.current)) {
+        m_flow.pause(QStringLiteral("still-leader"), QString());
+        return;
+    }
     if (isInstall(m_flow.step()) && m_flow.step().kind == StepKind::Act && m_plan.package
         && own != nullptr && !isStagedAsPlanned(*own)) {
         return;
@@ -387,7 +402,7 @@ void StepStart::send()
     if (sending.act && own != nullptr) {
         m_state.installedInHold = m_state.installedInHold || isInstall(sending)
                                   || std::holds_alternative<act::InstallUpdates>(*sending.act);
-        if (std::holds_alternative<act::Reboot>(*sending.act)) {
+        if (restarts(sending)) {
             m_state.bootIdBeforeReboot = own->self.bootId;
         }
         m_state.bootIdAtGate.try_emplace(*sending.node, own->self.bootId);

@@ -25,6 +25,9 @@ constexpr Millis kStepLimitMin = Seconds(15);
 constexpr Millis kPoll = Seconds(2);
 constexpr Millis kPollMin = Millis(250);
 
+/// A system definition's jobs often take under a second, and a held connection makes a poll cheap.
+constexpr Millis kPollOverSsh = Millis(500);
+
 inline Millis scaled(Millis nominal, double speed, Millis least)
 {
     return std::max(
@@ -35,7 +38,10 @@ inline Millis lookLimit(const procedure::Plan& plan)
 {
     return scaled(kLookLimit, plan.speed, kLookLimitMin);
 }
-inline Millis pollPause(const procedure::Plan& plan) { return scaled(kPoll, plan.speed, kPollMin); }
+inline Millis pollPause(const procedure::Plan& plan)
+{
+    return plan.cluster.rules.empty() ? scaled(kPoll, plan.speed, kPollMin) : kPollOverSsh;
+}
 inline Millis stepLimit(const procedure::Plan& plan, const procedure::PlanStep& step)
 {
     return step.limit > Millis(0) ? step.limit

@@ -81,6 +81,11 @@ void Waits::judgeWaitReady()
             reading.missing.append(verdict.text);
         }
     }
+    for (const quorum::RuleCount& count : now.rules) {
+        if (count.margin < 0) {
+            reading.missing.append(QStringLiteral("the rule \"%1\"").arg(count.rule.toString()));
+        }
+    }
     if (now.voters < m_plan.voters) {
         reading.missing.append(
             QStringLiteral("%1 of %2 voters").arg(now.voters).arg(m_plan.voters));
@@ -88,6 +93,7 @@ void Waits::judgeWaitReady()
     for (const NodeId& node : doneNodes(m_plan, m_state)) {
         const NodeRecord* record = m_state.live.snapshot->node(node);
         if (m_flow.guards().versionCheck && record != nullptr && record->last
+            && !record->last->self.version.isNull()
             && record->last->self.version != m_plan.targetVersion) {
             reading.wrongVersion = true;
             reading.missing.append(QStringLiteral("%1 is on %2, expected %3")
@@ -113,7 +119,10 @@ void Waits::judgeWaitReady()
         quorum::advance(m_state.live.memory.back, reading, observedAt, criteria);
     if (quorum::isBack(m_state.live.memory.back, criteria)) {
         m_flow.finishStep(StepState::Done,
-                          QStringLiteral("%1 of %2 voters ready").arg(now.ready).arg(now.voters));
+                          (now.rules.empty() ? QStringLiteral("%1 of %2 voters ready")
+                                             : QStringLiteral("%1 of %2 nodes ready"))
+                              .arg(now.ready)
+                              .arg(now.voters));
         m_flow.nextStep();
     }
 }

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/Answers.h"
+
+#include "core/base/Json.h"
+#include "core/base/VisibleText.h"
+#include "core/system/Jq.h"
+
+#include <QRegularExpression>
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr qsizetype kSentenceMax = 300;
+constexpr qsizetype kListMax = 100; ///< roles, services, warnings and errors of one node
+
+QString sentence(const QString& text) { return visibleText(text.simplified().left(kSentenceMax)); }
+
+Answer answerOf(const QByteArray& section, const QByteArray& marker)
+{
+    const qsizetype end = section.lastIndexOf('\n' + marker + '=');
+    if (end < 0) {
+        return {.error = QStringLiteral("The output is longer than 1 MiB")};
+    }
+    const int status = section.mid(end + marker.size() + 2).toInt();
+    return {.ok = status == 0, .status = status, .text = section.left(end)};
+}
+
+void readDisk(const QByteArray& table, HostFacts& facts)
+{
+    constexpr qint64 kBlock = 1024;
+    static const QRegularExpression row(
+        QStringLiteral(R"(\s(\d{1,15})\s+\d+\s+(\d{1,15})\s+\d+%)"));
+    if (const auto match = row.match(QString::fromUtf8(table)); match.hasMatch()) {
+        facts.diskTotalBytes = match.captured(1).toLongLong() * kBlock;
+        facts.diskFreeBytes = match.captured(2).toLongLong() * kBlock;
+    }
+}
+
+void readStaged(const QByteArray& lines, HostFacts& facts)
+{
+    for (const QString& line : QString::fromUtf8(lines).split(u'\n').mid(0, kListMax)) {
+        const QString name = sentence(line.section(u' ', 3));
+        if (const auto version = Version::parseVendor(line.section(u' ', 2, 2));
+            version && !name.isEmpty()) {
+            facts.staged.push_back(
+                {.id = packageId(name, *version),
+                 .name = name,
+                 .version = *version,
+                 .sizeBytes = line.section(u' ', 1, 1).toLongLong(),
+                 .sha256 = QByteArray::fromHex(line.section(u' ', 0, 0).toLatin1()),
+                 .verified = true});
+        }
+    }
+}
+
+Error badOutput(const QString& why)
+{
+    return makeError(
+        ErrorKind::Protocol, QStringLiteral("bad-observation"),
+        QStringLiteral("The output of the jq program is not valid: %1").arg(why),
+        QStringLiteral("Test the definition against this host to see the raw answers"));
+}
+
+/// Removes nulls, and turns numeric ids into text.
+Result<void> normalise(QJsonObject& output)
+{
+    static const QStringList ids{QStringLiteral("instance"), QStringLiteral("cluster"),
+                                 QStringLiteral("member")};
+    static const QStringList known =
+        ids
+        + QStringLiteral("ready,reason,version,leader,roles,voters,services,warnings,errors,"
+                         "rebootNeeded,updatesAvailable")
+              .split(u',');
+    for (const QString& key : output.keys()) {
+        if (!known.contains(key)) {
+            return fail(badOutput(QStringLiteral("\"%1\" is not a field; the fields are %2")
+                                      .arg(sentence(key), known.join(QStringLiteral(", ")))));
+        }
+        if (output.value(key).isNull()) {
+            output.remove(key);
+        } else if (ids.contains(key) && output.value(key).isDouble()) {
+            output[key] = output.value(key).toVariant().toString();
+        }
+    }
+    return {};
+}
+
+void readLists(JsonReader& in, NodeSelf& self)
+{
+    for (const QString& role : in.strings("roles").mid(0, kListMax)) {
+        self.roles.append(sentence(role));
+    }
+    for (JsonReader& service : in.objects("services")) {
+        const QString id = sentence(service.string("id"));
+        const bool running = service.boolean("running");
+        in.absorb(service);
+        if (std::ssize(self.services) < kListMax) {
+            self.services.push_back({id, id, running});
+        }
+    }
+    for (const auto& [key, severity] :
+         {std::pair("errors", Severity::Error), std::pair("warnings", Severity::Warning)}) {
+        for (const QString& text : in.strings(key).mid(0, kListMax)) {
+            self.conditions.push_back({QStringLiteral("reported"), severity, sentence(text)});
+        }
+    }
+}
+
+void readState(JsonReader& in, NodeSelf& self)
+{
+    const bool isReady = in.boolean("ready");
+    self.state = isReady ? NodeState::Ready : NodeState::NotReady;
+    self.stateText = toString(self.state);
+    if (const QString reason = sentence(in.stringOr("reason", {})); !isReady && !reason.isEmpty()) {
+        self.conditions.push_back({QStringLiteral("not-ready"), Severity::Warning, reason});
+    }
+    const auto version = Version::parseVendor(in.stringOr("version", {}).trimmed());
+    if (isReady && !version) {
+        in.reject("version", QStringLiteral("a version such as 3.5.16, because the node is ready"));
+    }
+    self.version = version.value_or(Version{});
+    self.leader = in.booleanOr("leader", false);
+    for (const auto& [key, fact] : {std::pair("rebootNeeded", &self.rebootNeeded),
+                                    std::pair("updatesAvailable", &self.updatesAvailable)}) {
+        *fact = in.has(key) ? std::optional(in.boolean(key)) : std::nullopt;
+    }
+}
+
+/// The members are the hosts that the operator listed, plus any voters beyond their number.
+void listMembers(ClusterView& view, const std::vector<ClusterFileNode>& hosts)
+{
+    for (const ClusterFileNode& host : hosts) {
+        view.members.push_back({.id = host.id, .name = host.name, .voter = true});
+    }
+    for (int number = 1; std::ssize(view.members) < view.voters.value_or(0); ++number) {
+        const QString name = QStringLiteral("unlisted-%1").arg(number);
+        view.members.push_back({.id = NodeId{name}, .name = name, .voter = true});
+    }
+}
+
+} // namespace
+
+QJsonObject Answer::toJson() const
+{
+    return {{QStringLiteral("ok"), ok},
+            {QStringLiteral("status"), status ? QJsonValue(*status) : QJsonValue()},
+            {QStringLiteral("text"), QString::fromUtf8(text)},
+            {QStringLiteral("error"), error},
+            {QStringLiteral("json"), systems::losslessJson(text)}};
+}
+
+PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
+{
+    PollOutput poll;
+    const QByteArray separator = '\n' + marker + ':';
+    for (qsizetype at = output.indexOf(separator); at >= 0;) {
+        const qsizetype start = at + separator.size();
+        at = output.indexOf(separator, start);
+        const QByteArray section = output.mid(start, at < 0 ? -1 : at - start);
+        const qsizetype lineEnd = section.contains('\n') ? section.indexOf('\n') : section.size();
+        const QString name = QString::fromLatin1(section.left(lineEnd));
+        const QByteArray body = section.mid(lineEnd + 1);
+        if (name == QLatin1String(".boot")) {
+            poll.facts.bootId = sentence(QString::fromUtf8(body));
+        } else if (name == QLatin1String(".host")) {
+            poll.facts.hostName = sentence(QString::fromUtf8(body));
+        } else if (name == QLatin1String(".disk")) {
+            readDisk(body, poll.facts);
+        } else if (name == QLatin1String(".staged")) {
+            readStaged(body, poll.facts);
+        } else if (name.endsWith(QLatin1String(".error"))) {
+            poll.answers[name.section(u'.', 0, 0)].error += QString::fromUtf8(body);
+        } else {
+            poll.answers[name] = answerOf(body, marker);
+        }
+    }
+    return poll;
+}
+
+QByteArray stagedRecord(const StagedPackage& package)
+{
+    return package.sha256.toHex() + ' ' + QByteArray::number(package.sizeBytes) + ' '
+           + package.version.toString().toUtf8() + ' ' + package.name.toUtf8();
+}
+
+Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, const NodeId& node,
+                                    const std::vector<ClusterFileNode>& hosts)
+{
+    if (const auto known = normalise(output); !known) {
+        return fail(known.error());
+    }
+    JsonReader in(output);
+    Observation observation{.node = node};
+    NodeSelf& self = observation.self;
+    readState(in, self);
+    readLists(in, self);
+    self.name = node.value;
+    self.voter = true;
+    self.bootId = facts.bootId + sentence(in.stringOr("instance", {}));
+    self.memberKey = sentence(in.stringOr("member", {}));
+    if (self.memberKey.isEmpty()) {
+        self.memberKey = facts.bootId + facts.hostName;
+    }
+    self.diskFreeBytes = facts.diskFreeBytes;
+    self.diskTotalBytes = facts.diskTotalBytes;
+    self.stagedPackages = facts.staged;
+    observation.cluster.clusterKey = sentence(in.stringOr("cluster", {}));
+    observation.cluster.voters = in.optionalInteger("voters");
+    if (const qint64 voters = observation.cluster.voters.value_or(1);
+        voters < 1 || voters > ClusterFile::kNodesMax) {
+        in.reject(
+            "voters",
+            QStringLiteral("1 to %1, or null if it is not known").arg(ClusterFile::kNodesMax));
+    }
+    if (in.error()) {
+        return fail(badOutput(in.error()->message));
+    }
+    listMembers(observation.cluster, hosts);
+    return observation;
+}
+
+} // namespace quorate::platform::described

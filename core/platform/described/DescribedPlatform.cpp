@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/DescribedPlatform.h"
+
+#include "core/platform/Probes.h"
+#include "core/platform/described/DirectActions.h"
+#include "core/platform/described/Jobs.h"
+#include "core/platform/described/Poller.h"
+#include "core/platform/described/Staging.h"
+
+namespace quorate::platform::described {
+namespace {
+
+class DescribedPlatform final : public Platform {
+public:
+    DescribedPlatform(const PlatformRequest& request, Connections& connections)
+        : m_hosts(request, connections)
+    {}
+
+    [[nodiscard]] Capabilities capabilities() const override
+    {
+        Capabilities able{.acts = {actName(act::Command{})},
+                          .lease = m_hosts.hasShell(),
+                          .staging = m_hosts.hasShell()};
+        for (const Act& act : everyAct()) {
+            if (m_hosts.definition()->actions.contains(actName(act))) {
+                able.acts.insert(actName(act));
+            }
+        }
+        able.definition = m_hosts.problem() ? nullptr : m_hosts.definition();
+        able.variables = m_hosts.clusterVariables();
+        return able;
+    }
+
+    [[nodiscard]] Async<bool> prepare(std::stop_token) override
+    {
+        return ready<bool>(m_hosts.problem() ? Result<bool>(fail(*m_hosts.problem())) : true);
+    }
+
+    [[nodiscard]] bool isSigningIn() const override { return m_hosts.isConnecting(); }
+
+    [[nodiscard]] Async<Observation> observe(NodeId node, std::stop_token) override
+    {
+        return m_poller.observe(node);
+    }
+
+    [[nodiscard]] Async<OperationId> perform(ActTarget target, Act act, IdempotencyKey key,
+                                             std::stop_token stop) override
+    {
+        const auto action = remember(target, act, key);
+        if (!action) {
+            return ready<OperationId>(fail(action.error()));
+        }
+        if (action->command.isJob) {
+            return m_jobs.start(action->node, action->command, key.value, std::move(stop));
+        }
+        m_direct.start(action->node, action->command, key.value);
+        return ready<OperationId>(OperationId{key.value});
+    }
+
+    [[nodiscard]] Async<OperationStatus> follow(ActTarget, OperationId operation,
+                                                std::stop_token) override
+    {
+        const auto found = m_actions.find(operation.value);
+        auto status =
+            found != m_actions.end() && found->second.command.isJob
+                ? m_jobs.status(found->second.node, found->second.command, operation.value)
+                : ready<OperationStatus>(m_direct.status(operation.value));
+        return andThen(status, [operation](OperationStatus of) {
+            of.id = operation;
+            return Result<OperationStatus>(std::move(of));
+        });
+    }
+
+    [[nodiscard]] Async<ProbeOutcome> probe(ActTarget target, Act act, IdempotencyKey key,
+                                            std::optional<Observation>, std::stop_token) override
+    {
+        const auto action = remember(target, act, key);
+        if (!action) {
+            return ready<ProbeOutcome>(fail(action.error()));
+        }
+        if (!action->command.isJob) {
+            return m_hosts.then<ProbeOutcome>(
+                m_direct.probe(action->node, action->command, key.value), softened);
+        }
+        return m_hosts.then<ProbeOutcome>(
+            m_jobs.status(action->node, action->command, key.value),
+            [](const Result<OperationStatus>& status) {
+                // A job claims its key on disk before it runs anything, so no claim proves that it
+                // has not.
+                return !status && status.error().kind == ErrorKind::NotFound
+                           ? ProbeOutcome::NotDone
+                           : softened(status.map(outcomeOf));
+            });
+    }
+
+    [[nodiscard]] Async<std::vector<StagedPackage>> stage(Package package,
+                                                          std::vector<NodeId> nodes,
+                                                          StagingListener listener,
+                                                          std::stop_token stop) override
+    {
+        return stageFiles(m_hosts, package, nodes, listener, stop);
+    }
+
+    [[nodiscard]] Result<void*> findOffered(std::type_index type) override
+    {
+        if (type == typeid(Trials)) {
+            return static_cast<Trials*>(&m_poller);
+        }
+        return notOffered();
+    }
+
+    [[nodiscard]] Async<Lease> acquireLease(QString owner, QString note, std::stop_token) override
+    {
+        return m_leases.acquire(owner, note);
+    }
+    [[nodiscard]] Async<Lease> renewLease(QString owner, std::stop_token) override
+    {
+        return m_leases.renew(owner);
+    }
+    [[nodiscard]] Async<bool> releaseLease(QString owner, std::stop_token) override
+    {
+        return m_hosts.hasShell() ? m_leases.release(owner) : ready<bool>(false);
+    }
+    [[nodiscard]] Async<std::optional<Lease>> readLease(std::stop_token) override
+    {
+        return m_hosts.hasShell() ? m_leases.read() : ready<std::optional<Lease>>(std::nullopt);
+    }
+
+private:
+    struct Action {
+        NodeId node;
+        act::Command command;
+    };
+
+    /// A plan brings its own commands. Any other act runs the definition's action of the same name.
+    [[nodiscard]] Result<act::Command> commandFor(const NodeId& node, const Act& act) const
+    {
+        if (const auto* planned = std::get_if<act::Command>(&act)) {
+            return *planned;
+        }
+        const auto& actions = m_hosts.definition()->actions;
+        const auto found = actions.find(actName(act));
+        if (found == actions.end()) {
+            return fail(
+                ErrorKind::Validation, QStringLiteral("not-offered"),
+                QStringLiteral("The system definition has no action \"%1\"").arg(actName(act)),
+                QStringLiteral("Add it to the definition, or do it on the node"));
+        }
+        const QJsonObject fields = toJson(act);
+        Variables variables = m_hosts.variables(node);
+        variables[QStringLiteral("service")] = fields.value(QLatin1String("service")).toString();
+        act::Command command = found->second;
+        command.bind(variables);
+        command.folder = fields.value(QLatin1String("folder")).toString();
+        return command;
+    }
+
+    /// Keeps the action for `follow`, which is given only its key.
+    [[nodiscard]] Result<Action> remember(const ActTarget& target, const Act& act,
+                                          const IdempotencyKey& key)
+    {
+        if (m_hosts.problem()) {
+            return fail(*m_hosts.problem());
+        }
+        const NodeId node = target.node.value_or(m_hosts.file().nodes.front().id);
+        return commandFor(node, act).map([&](const act::Command& command) {
+            return m_actions[key.value] = {node, command};
+        });
+    }
+
+    Hosts m_hosts;
+    Poller m_poller{m_hosts};
+    HostLeases m_leases{m_hosts};
+    Jobs m_jobs{m_hosts, m_leases};
+    DirectActions m_direct{m_hosts};
+    std::map<QString, Action> m_actions;
+};
+
+} // namespace
+
+std::unique_ptr<Platform> makeDescribedPlatform(const PlatformRequest& request,
+                                                Connections& connections)
+{
+    return std::make_unique<DescribedPlatform>(request, connections);
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/DirectActions.h"
+
+#include "core/base/Refusal.h"
+#include "core/platform/described/Jobs.h"
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr Millis kDirectTimeout = std::chrono::hours(24); ///< the step's own limit comes first
+constexpr Millis kCheckPause = Seconds(1);
+
+QString printed(const Answer& answer)
+{
+    return (QString::fromUtf8(answer.text.right(kOutputKeptBytes)) + answer.error)
+        .right(kOutputKeptBytes);
+}
+
+OperationStatus unanswered(const Error& error, const QString& output)
+{
+    return failedAction(
+        "job-lost",
+        QStringLiteral("There was no response, and no check proves that it was done: %1")
+            .arg(error.message),
+        output);
+}
+
+} // namespace
+
+void DirectActions::start(const NodeId& node, const act::Command& command, const QString& key)
+{
+    if (m_statuses.try_emplace(key).second) {
+        deliver(command.run.isEmpty()
+                    ? ready<Answer>(Answer{.ok = true})
+                    : m_hosts.execute(node, command.run, command.variables, kDirectTimeout),
+                &m_hosts, [this, work = Work{node, command, key}](const Result<Answer>& answer) {
+                    onResponse(work, answer);
+                });
+    }
+}
+
+void DirectActions::onResponse(Work work, const Result<Answer>& answer)
+{
+    OperationStatus& status = m_statuses[work.key];
+    status.output = answer ? printed(*answer) : QString();
+    if (answer && !answer->ok) {
+        const QString message = work.command.run.isRequest
+                                    ? QStringLiteral("The request failed with HTTP status %1")
+                                    : QStringLiteral("The command exited with status %1");
+        status =
+            failedAction("command-failed", message.arg(answer->status.value_or(0)), status.output);
+    } else if (!answer && isRefusal(answer.error())) {
+        status = failedAction("command-failed", answer.error().message, {});
+    } else if (!work.command.check.isEmpty()) {
+        work.silence = answer ? std::nullopt : std::optional(answer.error());
+        work.checkUntil = m_hosts.now() + Seconds(work.command.checkSeconds);
+        check(work);
+    } else if (answer) {
+        status.state = OperationStatus::State::Succeeded;
+    } else {
+        status = unanswered(answer.error(), {});
+    }
+}
+
+void DirectActions::check(const Work& work)
+{
+    deliver(m_hosts.execute(work.node, work.command.check, work.command.variables, kRequestTimeout),
+            &m_hosts, [this, work](const Result<Answer>& answer) {
+                OperationStatus& status = m_statuses[work.key];
+                if (answer && answer->ok) {
+                    status.state = OperationStatus::State::Succeeded;
+                } else if (m_hosts.now() < work.checkUntil) {
+                    QTimer::singleShot(kCheckPause, &m_hosts, [this, work] { check(work); });
+                } else {
+                    const QString output = (status.output + u'\n'
+                                            + (answer ? printed(*answer) : answer.error().message))
+                                               .right(kOutputKeptBytes);
+                    status = work.silence ? unanswered(*work.silence, output)
+                                          : failedCheck(work.command, output);
+                }
+            });
+}
+
+Result<OperationStatus> DirectActions::status(const QString& key) const
+{
+    if (!m_statuses.contains(key)) {
+        return fail(ErrorKind::NotFound, QStringLiteral("no-job"),
+                    QStringLiteral("The node has no such job"));
+    }
+    return m_statuses.at(key);
+}
+
+Async<ProbeOutcome> DirectActions::probe(const NodeId& node, const act::Command& command,
+                                         const QString& key)
+{
+    if (const auto known = status(key)) {
+        return ready<ProbeOutcome>(outcomeOf(*known));
+    }
+    const auto remember = [this, key, repeatable = command.repeatable](bool isProven) {
+        if (!isProven && repeatable) {
+            return ProbeOutcome::NotDone;
+        }
+        m_statuses[key] =
+            isProven
+                ? OperationStatus{.state = OperationStatus::State::Succeeded,
+                                  .message = QStringLiteral("its check passes")}
+                : failedAction(
+                    "job-lost",
+                    QStringLiteral("Quorate was interrupted, and no check proves that it was done"),
+                    {});
+        return outcomeOf(m_statuses[key]);
+    };
+    if (command.check.isEmpty()) {
+        return ready<ProbeOutcome>(remember(false));
+    }
+    return andThen(
+        m_hosts.execute(node, command.check, command.variables, kRequestTimeout),
+        [remember](const Answer& answer) { return Result<ProbeOutcome>(remember(answer.ok)); });
+}
+
+} // namespace quorate::platform::described

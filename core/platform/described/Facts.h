@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/domain/PlatformFacts.h"
+
+namespace quorate::platform::described {
+
+inline constexpr PlatformFacts kFacts{.server = "host", .usesSsh = true};
+
+} // namespace quorate::platform::described

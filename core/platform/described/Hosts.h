@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Async.h"
+#include "core/net/HttpClient.h"
+#include "core/platform/Registration.h"
+#include "core/platform/described/Answers.h"
+#include "core/ssh/Transfer.h"
+
+namespace quorate::platform::described {
+
+inline constexpr Millis kRequestTimeout = Seconds(30); ///< for a short command on a held connection
+
+/// The held connections of the whole program. Platforms for the same hosts share them, so testing
+/// and then connecting a cluster asks for a one-time code only once.
+class Connections final : public QObject {
+public:
+    explicit Connections(const Surroundings& around);
+
+    [[nodiscard]] std::shared_ptr<ssh::Shell> shell(const ssh::Login& login);
+    [[nodiscard]] ssh::Prompts& prompts() { return m_prompts; }
+    [[nodiscard]] const std::shared_ptr<const Clock>& clock() const { return m_clock; }
+
+private:
+    std::shared_ptr<const Clock> m_clock;
+    ssh::Prompts m_prompts;
+    std::map<QString, std::weak_ptr<ssh::Shell>> m_shells;
+};
+
+/// The functions of resources/node/session.sh, or another script of that folder.
+[[nodiscard]] QByteArray nodeScript(const char* name = "session.sh");
+
+/// Runs commands and requests for the nodes of one cluster. Results are Cancelled once it is
+/// destroyed, so continuations may refer to whatever owns it. If the definition cannot be used,
+/// every call fails with the reason.
+class Hosts final : public QObject {
+public:
+    Hosts(const PlatformRequest& request, Connections& connections);
+
+    [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
+    /// Empty if there is a problem.
+    [[nodiscard]] const systems::DefinitionPtr& definition() const { return m_definition; }
+    [[nodiscard]] bool hasShell() const { return m_definition->shell == systems::Shell::Posix; }
+    [[nodiscard]] const ClusterFile& file() const { return m_file; }
+    [[nodiscard]] TimePoint now() const { return m_connections.clock()->now(); }
+    [[nodiscard]] bool isConnecting() const;
+
+    /// The settings and `nodes`.
+    [[nodiscard]] const Variables& clusterVariables() const { return m_variables; }
+    /// Those, and `node`.
+    [[nodiscard]] Variables variables(const NodeId& node) const;
+
+    /// Runs a script in the node's held shell, which has the functions of nodeScript().
+    [[nodiscard]] Async<ssh::Output> run(const NodeId& node, const QByteArray& script,
+                                         Millis timeout = kRequestTimeout,
+                                         std::stop_token stop = {});
+    /// Runs a command in whatever way the definition asks for, or sends a request.
+    [[nodiscard]] Async<Answer> execute(const NodeId& node, const Instruction& instruction,
+                                        const Variables& variables, Millis timeout,
+                                        const std::stop_token& stop = {});
+    /// The host name that SSH connects to: `$address`.
+    [[nodiscard]] Async<QString> address(const NodeId& node);
+    /// For work on a connection of its own.
+    [[nodiscard]] Result<ssh::Transfer> transfer(const NodeId& node, std::stop_token stop = {});
+
+    /// Calls `next` with the result, good or bad, and returns what that returns. Cancelled, without
+    /// the call, once this object is destroyed.
+    template <typename U, typename T, typename Next>
+    [[nodiscard]] Async<U> then(QFuture<Result<T>> first, Next next)
+    {
+        const Resolver<U> out;
+        deliver(std::move(first), this,
+                [out, next](Result<T> result) { out.resolve(next(std::move(result))); });
+        return out.future();
+    }
+
+    /// Like `then`, for all of several results.
+    template <typename U, typename T, typename Next>
+    [[nodiscard]] Async<U> thenAll(std::vector<QFuture<Result<T>>> several, Next next)
+    {
+        using Results = std::vector<Result<T>>;
+        const auto wrap = [](const Results& results) { return Result<Results>(results); };
+        return then<U>(all<T>(std::move(several)).then(wrap),
+                       [next](const Result<Results>& results) { return results.and_then(next); });
+    }
+
+private:
+    [[nodiscard]] Result<ssh::Login> login(const NodeId& node) const;
+    [[nodiscard]] Async<Answer> send(const QString& request, const Variables& variables,
+                                     Millis timeout, const std::stop_token& stop);
+
+    Connections& m_connections;
+    ClusterFile m_file;
+    net::TrustPolicy m_trust;
+    systems::DefinitionPtr m_definition;
+    Variables m_variables;
+    std::optional<Error> m_problem;
+    std::map<NodeId, std::shared_ptr<ssh::Shell>> m_shells;
+    std::map<NodeId, QString> m_addresses;
+    std::unique_ptr<net::HttpClient> m_http; ///< made on first use
+};
+
+} // namespace quorate::platform::described

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/Jobs.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/platform/described/Substitution.h"
+#include "core/ssh/Diagnosis.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+namespace quorate::platform::described {
+namespace {
+
+using State = OperationStatus::State;
+
+/// Safe as a file name and in the name of a systemd unit.
+QString plainName(QString text)
+{
+    static const QRegularExpression other(QStringLiteral("[^A-Za-z0-9._-]"));
+    return text.replace(other, QStringLiteral("-"));
+}
+
+QString backupName(const NodeId& node, const act::Command& command, const QString& key)
+{
+    return plainName(node.value + u'-' + key + u'-' + command.backup);
+}
+
+QByteArray variablesScript(const NodeId& node, const act::Command& command, const QString& key)
+{
+    Variables variables = command.variables;
+    if (!command.backup.isEmpty()) {
+        variables[QStringLiteral("backup")] =
+            QLatin1String("backups/") + backupName(node, command, key);
+    }
+    const QByteArray staged = variables.contains(QStringLiteral("package_dir")) ? "$package_dir"
+                              : variables.contains(QStringLiteral("package"))   ? "${package%/*}"
+                                                                                : "";
+    return assignments(variables) + "q_staged=" + staged
+           + "\nq_check_seconds=" + QByteArray::number(command.checkSeconds);
+}
+
+Error startError(const NodeId& node, const QString& said)
+{
+    if (said.startsWith(QLatin1String("busy "))) {
+        return makeError(ErrorKind::Conflict, QStringLiteral("busy"),
+                         QStringLiteral("Another job is still running on %1, in %2")
+                             .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
+                         QStringLiteral("Wait until it has ended, then try again"));
+    }
+    if (said.startsWith(QLatin1String("unwritable "))) {
+        return makeError(ErrorKind::Storage, QStringLiteral("job-unwritable"),
+                         QStringLiteral("Nothing was started, because the job cannot be recorded "
+                                        "on %1; its disk may be full: %2")
+                             .arg(node.value, ssh::lastLines(said.section(u' ', 1), 3)),
+                         QStringLiteral("Free some space on the node, then try again"));
+    }
+    return makeError(ErrorKind::Server, QStringLiteral("job-not-started"),
+                     QStringLiteral("The job was not seen to start on %1: %2")
+                         .arg(node.value, ssh::lastLines(said)));
+}
+
+} // namespace
+
+OperationStatus failedAction(const char* code, const QString& message, const QString& output)
+{
+    const QString last = ssh::lastLines(output, 2);
+    const QString text =
+        last.isEmpty() ? message : QStringLiteral("%1. Its last output: %2").arg(message, last);
+    return {.state = State::Failed,
+            .message = text,
+            .error = makeError(ErrorKind::Server, QLatin1String(code), text),
+            .output = output};
+}
+
+OperationStatus failedCheck(const act::Command& command, const QString& output)
+{
+    const QString message =
+        command.run.isEmpty()
+            ? QStringLiteral("The check did not pass within %1")
+            : QStringLiteral("The action ran, but its check did not pass within %1");
+    return failedAction("check-failed", message.arg(toDurationText(Seconds(command.checkSeconds))),
+                        output);
+}
+
+ProbeOutcome outcomeOf(const OperationStatus& status)
+{
+    return status.state == State::Running     ? ProbeOutcome::Running
+           : status.state == State::Succeeded ? ProbeOutcome::Done
+                                              : ProbeOutcome::Failed;
+}
+
+Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Command& command)
+{
+    constexpr int kKilledBySignal = 128;
+    static const QRegularExpression form(
+        QStringLiteral(R"(^(same-boot|rebooted)\s(alive|gone)\s(-|check|package|\d{1,3})\n)"));
+    const QString text = QString::fromUtf8(report);
+    const QRegularExpressionMatch head = form.match(text);
+    if (!head.hasMatch()) {
+        return report == "none\n" ? fail(ErrorKind::NotFound, QStringLiteral("no-job"),
+                                         QStringLiteral("The node has no such job"))
+                                  : fail(ErrorKind::Protocol, QStringLiteral("bad-job-status"),
+                                         QStringLiteral("The job's status cannot be read: %1")
+                                             .arg(ssh::lastLines(text)));
+    }
+    const bool hasRebooted = head.captured(1) == QLatin1String("rebooted");
+    const QString result = head.captured(3);
+    const bool hasNoResult = result == QLatin1String("-");
+    const QString output = text.mid(head.capturedEnd()).right(kOutputKeptBytes);
+    // A reboot may end its own job. Only a new boot id proves it: a slow shutdown is not one.
+    if (command.restarts == act::Command::Restarts::Host
+        && (hasNoResult || result == QLatin1String("0") || result.toInt() > kKilledBySignal)) {
+        return hasRebooted ? OperationStatus{.state = State::Succeeded,
+                                             .progress = 1,
+                                             .message = QStringLiteral("the host has rebooted"),
+                                             .output = output}
+                           : OperationStatus{.message = QStringLiteral("the host to reboot"),
+                                             .output = output};
+    }
+    if (result == QLatin1String("0")) {
+        return OperationStatus{.state = State::Succeeded, .progress = 1, .output = output};
+    }
+    if (hasNoResult && head.captured(2) == QLatin1String("alive")) {
+        return OperationStatus{.output = output};
+    }
+    if (hasNoResult) {
+        return failedAction(
+            "job-lost",
+            hasRebooted ? QStringLiteral("The host restarted before the job had recorded a result")
+                        : QStringLiteral("The job was killed before it had recorded a result"),
+            output);
+    }
+    if (result == QLatin1String("package")) {
+        return failedAction("package-changed",
+                            QStringLiteral("Nothing was run, because the package on the node is "
+                                           "damaged or missing and must be staged again"),
+                            output);
+    }
+    return result == QLatin1String("check")
+               ? failedCheck(command, output)
+               : failedAction("command-failed",
+                              QStringLiteral("The command exited with status %1").arg(result),
+                              output);
+}
+
+Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, const QString& key,
+                               std::stop_token stop)
+{
+    // Nothing can be checked on a host that is shutting down.
+    const bool reboots = command.restarts == act::Command::Restarts::Host;
+    const QByteArray script = m_leases.verifyCommand() + " && q_start " + shellQuote(plainName(key))
+                              + ' ' + shellQuote(nodeScript("job.sh")) + ' '
+                              + shellQuote(variablesScript(node, command, key)) + ' '
+                              + shellQuote(command.run.text) + ' '
+                              + shellQuote(reboots ? QString() : command.check.text);
+    return andThen(m_hosts.run(node, script, kRequestTimeout, std::move(stop)),
+                   [this, node, key](const ssh::Output& output) -> Result<OperationId> {
+                       if (output.status == 0) {
+                           return OperationId{key};
+                       }
+                       return fail(m_leases.refusalIn(output.text)
+                                       .value_or(startError(node, QString::fromUtf8(output.text))));
+                   });
+}
+
+Async<OperationStatus> Jobs::status(const NodeId& node, const act::Command& command,
+                                    const QString& key)
+{
+    const QByteArray script =
+        "q_status " + shellQuote(plainName(key)) + ' ' + QByteArray::number(kOutputKeptBytes);
+    return andThen(
+        m_hosts.run(node, script), [this, node, command, key](const ssh::Output& output) {
+            return jobStatusFrom(output.text, command).map([&](const OperationStatus& status) {
+                return status.state == State::Succeeded && !command.backup.isEmpty()
+                           ? withDownload(status, node, command, key)
+                           : status;
+            });
+        });
+}
+
+OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
+                                   const act::Command& command, const QString& key)
+{
+    const QString name = backupName(node, command, key);
+    const QString path = QDir(command.folder).filePath(name);
+    if (m_downloads.try_emplace(key).second) {
+        const auto route = m_hosts.transfer(node);
+        const QByteArray script =
+            nodeScript() + "q_send " + shellQuote(QLatin1String("backups/") + name);
+        QDir().mkpath(command.folder);
+        deliver(route ? ssh::download(*route, script, path) : ready<QString>(fail(route.error())),
+                &m_hosts, [this, key](const Result<QString>& sha256) {
+                    if (sha256 || !sha256.error().retryable) {
+                        m_downloads[key] = sha256;
+                    } else {
+                        m_downloads.erase(key); // the next poll starts it again
+                    }
+                });
+    }
+    const std::optional<Result<QString>>& download = m_downloads.at(key);
+    if (!download) {
+        return {.message = QStringLiteral("the download of the backup"), .output = status.output};
+    }
+    if (!*download) {
+        return {.state = State::Failed,
+                .message = download->error().message,
+                .error = download->error(),
+                .output = status.output};
+    }
+    status.message = QStringLiteral("downloaded to %1, SHA-256 %2").arg(path, **download);
+    return status;
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/Poller.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/platform/described/Substitution.h"
+
+namespace quorate::platform::described {
+namespace {
+
+constexpr Millis kPollTimeout = Seconds(10);       ///< then the connection is replaced
+constexpr Millis kPollRequestTimeout = Seconds(2); ///< within the time that a node has to answer
+
+} // namespace
+
+Async<Observation> Poller::observe(const NodeId& node)
+{
+    Waiting& waiting = m_waiting[node];
+    Async<Observation> answer = waiting.next.emplace_back().future();
+    if (waiting.current.empty()) {
+        startPoll(node);
+    }
+    return answer;
+}
+
+void Poller::startPoll(const NodeId& node)
+{
+    m_waiting[node].current = std::exchange(m_waiting[node].next, {});
+    deliver(trial(node), &m_jq, [this, node](const Result<Trial>& result) {
+        const auto callers = std::exchange(m_waiting[node].current, {});
+        if (!m_waiting[node].next.empty()) {
+            startPoll(node);
+        }
+        for (const Resolver<Observation>& caller : callers) {
+            caller.resolve(result.and_then([](const Trial& of) { return of.observation; }));
+        }
+    });
+}
+
+Async<PollOutput> Poller::askShell(const NodeId& node)
+{
+    const QByteArray marker = ssh::newMarker();
+    QByteArray script = assignments(m_hosts.variables(node)) + "q_facts " + marker;
+    for (const auto& [name, answer] : m_hosts.definition()->answers) {
+        if (!answer.isRequest) {
+            script +=
+                " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
+        }
+    }
+    return andThen(m_hosts.run(node, script, kPollTimeout),
+                   [marker](const ssh::Output& output) -> Result<PollOutput> {
+                       return parsePoll(output.text, marker);
+                   });
+}
+
+Async<PollOutput> Poller::collect(const NodeId& node)
+{
+    std::vector<Async<PollOutput>> parts;
+    if (m_hosts.hasShell()) {
+        parts.push_back(askShell(node));
+    }
+    for (const auto& entry : m_hosts.definition()->answers) {
+        const bool isRequest = entry.second.isRequest;
+        if (!isRequest && m_hosts.hasShell()) {
+            continue;
+        }
+        auto answer = m_hosts.execute(node, entry.second, m_hosts.variables(node),
+                                      isRequest ? kPollRequestTimeout : kPollTimeout);
+        parts.push_back(m_hosts.then<PollOutput>(
+            answer,
+            [name = entry.first, isRequest](const Result<Answer>& result) -> Result<PollOutput> {
+                // A service that does not respond is a finding, but a failed login is not.
+                if (!result && (!isRequest || result.error().kind == ErrorKind::Cancelled)) {
+                    return fail(result.error());
+                }
+                return PollOutput{
+                    .answers = {
+                        {name, result ? *result : Answer{.error = result.error().message}}}};
+            }));
+    }
+    return m_hosts.thenAll<PollOutput>(
+        std::move(parts),
+        [this](const std::vector<Result<PollOutput>>& results) -> Result<PollOutput> {
+            PollOutput merged;
+            for (const Result<PollOutput>& result : results) {
+                if (!result) {
+                    return result;
+                }
+                merged.answers.insert(result->answers.begin(), result->answers.end());
+            }
+            const auto hasResponded = [](const auto& entry) {
+                return entry.second.status.has_value();
+            };
+            if (m_hosts.hasShell()) {
+                merged.facts = results.front()->facts;
+            } else if (!merged.answers.empty()
+                       && std::ranges::none_of(merged.answers, hasResponded)) {
+                // Silence may be our own network's, so it does not prove that the node is down.
+                return fail(ErrorKind::Transport, QStringLiteral("no-answer"),
+                            merged.answers.begin()->second.error,
+                            QStringLiteral("Check the host and the route to it"));
+            }
+            return merged;
+        });
+}
+
+Async<Trial> Poller::trial(NodeId node)
+{
+    Async<PollOutput> collected = collect(node);
+    if (!m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
+        static_cast<void>(m_jq.compile()); // while ssh logs in; an error shows when it runs
+    }
+    return andThen(collected, [this, node](const PollOutput& poll) {
+        QJsonObject answers;
+        for (const auto& [name, answer] : poll.answers) {
+            answers[name] = answer.toJson();
+        }
+        return m_hosts.then<Trial>(m_jq.run(answers, node.value, m_hosts.clusterVariables()),
+                                   [this, node, answers, facts = poll.facts,
+                                    at = m_hosts.now()](const Result<QJsonObject>& output) {
+                                       Trial trial{answers, output.value_or(QJsonObject()),
+                                                   output.and_then([&](const QJsonObject& of) {
+                                                       return observationFrom(of, facts, node,
+                                                                              m_hosts.file().nodes);
+                                                   })};
+                                       if (trial.observation) {
+                                           trial.observation->observedAt = at;
+                                       }
+                                       return trial;
+                                   });
+    });
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/Trials.h"
+#include "core/platform/described/Hosts.h"
+#include "core/system/Jq.h"
+
+namespace quorate::platform::described {
+
+/// Polls a node: all its commands in one round trip, its requests alongside, and then jq.
+class Poller final : public Trials {
+public:
+    explicit Poller(Hosts& hosts)
+        : m_hosts(hosts)
+        , m_jq(hosts.definition())
+    {}
+
+    [[nodiscard]] Async<Trial> trial(NodeId node) override;
+    [[nodiscard]] Async<Observation> observe(const NodeId& node);
+
+private:
+    /// Callers that arrive during a poll share the next one, which starts after they asked.
+    struct Waiting {
+        std::vector<Resolver<Observation>> current;
+        std::vector<Resolver<Observation>> next;
+    };
+
+    void startPoll(const NodeId& node);
+    [[nodiscard]] Async<PollOutput> collect(const NodeId& node);
+    [[nodiscard]] Async<PollOutput> askShell(const NodeId& node);
+
+    Hosts& m_hosts;
+    systems::Jq m_jq;
+    std::map<NodeId, Waiting> m_waiting;
+    bool m_isCompiled = false;
+};
+
+} // namespace quorate::platform::described

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/Staging.h"
+
+#include "core/base/Retry.h"
+#include "core/base/ShellQuote.h"
+#include "core/platform/described/Substitution.h"
+#include "core/ssh/Diagnosis.h"
+
+namespace quorate::platform::described {
+namespace {
+
+using Phase = StagingProgress::Phase;
+
+constexpr RetryPolicy kUploadRetry{
+    .attemptsMax = 4, .delayFirst = Seconds(1), .delayMax = Seconds(8)};
+constexpr Millis kReportInterval{250};
+constexpr int kKeptDays = 30; ///< then a node's old packages and jobs are deleted
+
+/// The upload to one node, one file after another.
+class NodeUpload final : public QObject {
+public:
+    NodeUpload(Hosts& hosts, Package package, const NodeId& node, StagingListener listener,
+               std::stop_token stop)
+        : QObject(&hosts)
+        , m_hosts(hosts)
+        , m_package(std::move(package))
+        , m_listener(std::move(listener))
+        , m_stop(std::move(stop))
+        , m_progress{.node = node, .bytesTotal = m_package.sizeBytes, .error = {}}
+    {}
+
+    [[nodiscard]] Async<StagedPackage> start()
+    {
+        report(Phase::Waiting);
+        sendFile();
+        return m_out.future();
+    }
+
+private:
+    [[nodiscard]] StagedPackage staged() const
+    {
+        return {m_package.id(),      m_package.manifest.name, m_package.manifest.version,
+                m_package.sizeBytes, m_package.sha256,        true};
+    }
+
+    [[nodiscard]] QByteArray script() const
+    {
+        const QString folder = stagingFolder(m_package.sha256);
+        const VendorFile& file = m_package.files[m_index];
+        Variables variables = m_hosts.variables(m_progress.node);
+        variables[QStringLiteral("package_dir")] = folder;
+        variables[QStringLiteral("package")] = folder + u'/' + m_package.files.front().name;
+        QByteArray code = nodeScript() + assignments(variables) + "q_receive " + shellQuote(folder)
+                          + ' ' + shellQuote(file.name) + ' ' + QByteArray::number(file.sizeBytes)
+                          + ' ' + file.sha256.toHex();
+        if (m_index + 1 < m_package.files.size()) {
+            return code;
+        }
+        QByteArray listing;
+        for (const VendorFile& each : m_package.files) {
+            listing += each.sha256.toHex() + "  " + each.name.toUtf8() + '\n';
+        }
+        const systems::PackageRules& rules = m_hosts.definition()->package;
+        return code + " && q_seal " + shellQuote(listing.chopped(1)) + ' '
+               + shellQuote(stagedRecord(staged())) + ' ' + shellQuote(rules.check) + ' '
+               + shellQuote(rules.verify) + ' ' + QByteArray::number(kKeptDays);
+    }
+
+    void sendFile()
+    {
+        const auto attempt = [self = QPointer(this)] {
+            const auto route = self ? self->m_hosts.transfer(self->m_progress.node, self->m_stop)
+                                    : fail(cancelledError());
+            return route ? ssh::upload(*route, self->script(),
+                                       self->m_package.files[self->m_index].path,
+                                       [self](qint64 position) { self->advance(position); })
+                         : ready<ssh::Output>(fail(route.error()));
+        };
+        deliver(retry(kUploadRetry, attempt, m_stop), this,
+                [this](const Result<ssh::Output>& output) { onSent(output); });
+    }
+
+    void onSent(const Result<ssh::Output>& output)
+    {
+        if (!output) {
+            finish(fail(output.error()));
+        } else if (output->status != 0) {
+            const QString said = ssh::lastLines(QString::fromUtf8(output->text), 3);
+            finish(fail(
+                ErrorKind::Conflict, QStringLiteral("package-refused"),
+                QStringLiteral("The package was not staged on %1: %2")
+                    .arg(m_progress.node.value, said.isEmpty() ? QStringLiteral(
+                                                    "it failed the check of the system definition")
+                                                               : said),
+                QStringLiteral(
+                    "Check the file and the free space on the node, then stage it again")));
+        } else if (m_index + 1 < m_package.files.size()) {
+            m_bytesBefore += m_package.files[m_index++].sizeBytes;
+            sendFile();
+        } else {
+            m_progress.bytesDone = m_progress.bytesTotal;
+            finish(staged());
+        }
+    }
+
+    void advance(qint64 position)
+    {
+        const qint64 done = m_bytesBefore + position;
+        const Millis since = m_hosts.now() - m_reportedAt;
+        if (since < kReportInterval && done < m_progress.bytesTotal) {
+            return;
+        }
+        if (m_progress.phase == Phase::Sending && since > Millis(0)) {
+            m_progress.bytesPerSecond = double(std::max<qint64>(done - m_progress.bytesDone, 0))
+                                        / std::chrono::duration<double>(since).count();
+        }
+        m_progress.bytesDone = done;
+        report(done < m_progress.bytesTotal ? Phase::Sending : Phase::Verifying);
+    }
+
+    void report(Phase phase)
+    {
+        m_progress.phase = phase;
+        m_reportedAt = m_hosts.now();
+        if (m_listener) {
+            m_listener(m_progress);
+        }
+    }
+
+    void finish(const Result<StagedPackage>& result)
+    {
+        m_progress.error = result ? std::nullopt : std::optional(result.error());
+        report(result ? Phase::Done : Phase::Failed);
+        deleteLater();
+        m_out.resolve(result);
+    }
+
+    Hosts& m_hosts;
+    Package m_package;
+    StagingListener m_listener;
+    std::stop_token m_stop;
+    StagingProgress m_progress;
+    TimePoint m_reportedAt;
+    std::size_t m_index = 0;
+    qint64 m_bytesBefore = 0; ///< of the files that are complete
+    Resolver<StagedPackage> m_out;
+};
+
+} // namespace
+
+Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& package,
+                                             const std::vector<NodeId>& nodes,
+                                             const StagingListener& listener,
+                                             const std::stop_token& stop)
+{
+    using Staged = std::vector<StagedPackage>;
+    if (!hosts.hasShell() || package.files.empty()) {
+        return ready<Staged>(
+            fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                 QStringLiteral("Packages cannot be uploaded to the nodes of this system"),
+                 QStringLiteral("Copy the file to the nodes with the vendor's own tools")));
+    }
+    std::vector<Async<StagedPackage>> uploads;
+    uploads.reserve(nodes.size());
+    for (const NodeId& node : nodes) {
+        uploads.push_back((new NodeUpload(hosts, package, node, listener, stop))->start());
+    }
+    return hosts.thenAll<Staged>(
+        std::move(uploads),
+        [](const std::vector<Result<StagedPackage>>& results) -> Result<Staged> {
+            Staged staged;
+            for (const Result<StagedPackage>& result : results) {
+                if (!result) {
+                    return fail(result.error());
+                }
+                staged.push_back(*result);
+            }
+            return staged;
+        });
+}
+
+} // namespace quorate::platform::described

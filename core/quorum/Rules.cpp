@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/quorum/Rules.h"
+
+#include <algorithm>
+
+namespace quorate::quorum::detail {
+namespace {
+
+bool isOwnerRule(const RuleCount& count)
+{
+    return count.rule.kind == AvailabilityRule::Kind::ExactlyOne;
+}
+
+int holdersOf(const RuleCount& count) { return static_cast<int>(count.holders.size()); }
+
+int silentNodes(const Evidence& evidence)
+{
+    return static_cast<int>(std::ranges::count(evidence.voters, nullptr, &Known::answer));
+}
+
+RuleCount countRule(const Evidence& evidence, const std::vector<Judgement>& judgements,
+                    const AvailabilityRule& rule)
+{
+    RuleCount count{.rule = rule, .needed = rule.needed(static_cast<int>(judgements.size()))};
+    int standbys = 0;
+    for (std::size_t index = 0; index < judgements.size(); ++index) {
+        const Observation* answer = evidence.voters[index].answer;
+        if (answer == nullptr) {
+            continue;
+        }
+        const bool isReady = judgements[index].state == VoterState::Ready;
+        if (isOwnerRule(count)    ? answer->self.leader
+            : rule.role.isEmpty() ? isReady
+                                  : answer->self.roles.contains(rule.role)) {
+            count.holders.push_back(answer->node);
+        } else if (isReady) {
+            ++standbys;
+        }
+    }
+    count.margin = !isOwnerRule(count)     ? holdersOf(count) - count.needed
+                   : holdersOf(count) == 1 ? standbys
+                                           : -1;
+    return count;
+}
+
+QString roleText(const RuleCount& count)
+{
+    return count.rule.role.isEmpty() ? QStringLiteral("nodes") : count.rule.role;
+}
+
+QString marginText(int margin)
+{
+    return margin == 0   ? QStringLiteral("One more failure breaks an availability rule.")
+           : margin == 1 ? QStringLiteral("One more node may fail.")
+                         : QStringLiteral("Another %1 nodes may fail.").arg(margin);
+}
+
+QString readyText(const Assessment& a)
+{
+    return QStringLiteral("%1 of %2 nodes ready").arg(a.ready).arg(a.voters);
+}
+
+} // namespace
+
+bool hasDefinition(const Evidence& evidence) { return !evidence.snapshot->identity.rules.empty(); }
+
+void countRules(const Evidence& evidence, const std::vector<Judgement>& judgements, Assessment& a)
+{
+    const AvailabilityRules& rules = evidence.snapshot->identity.rules;
+    if (!countsVoters(rules) && a.voters > 0) {
+        bool isLost = false;
+        for (const AvailabilityRule& rule : rules) {
+            const RuleCount& count = a.rules.emplace_back(countRule(evidence, judgements, rule));
+            isLost = isLost || holdersOf(count) + silentNodes(evidence) < count.needed
+                     || (isOwnerRule(count) && holdersOf(count) > 1);
+        }
+        a.majority = nodesNeeded(rules, a.voters);
+        a.margin = std::ranges::min(a.rules, {}, &RuleCount::margin).margin;
+        a.state = isLost                                            ? ClusterState::Lost
+                  : a.margin < 0                                    ? ClusterState::Unknown
+                  : a.margin == 0 && (a.voters > 1 || a.ready == 0) ? ClusterState::AtRisk
+                                                                    : ClusterState::Quorate;
+    }
+    if (!inventoryConflicts(evidence).isEmpty()) {
+        a.state = ClusterState::Unknown;
+    }
+}
+
+QStringList inventoryConflicts(const Evidence& evidence)
+{
+    QStringList texts;
+    if (!hasDefinition(evidence)) {
+        return texts;
+    }
+    const Observation* first = nullptr;
+    QHash<QString, NodeId> members;
+    for (const Observation* answer : evidence.fresh) {
+        const QString name = evidence.nameOf(answer->node);
+        const ClusterView& view = answer->cluster;
+        if (first == nullptr && !view.clusterKey.isEmpty()) {
+            first = answer;
+        } else if (!view.clusterKey.isEmpty() && view.clusterKey != first->cluster.clusterKey) {
+            texts.append(QStringLiteral("%1 and %2 belong to different clusters")
+                             .arg(evidence.nameOf(first->node), name));
+        }
+        if (const QString& key = answer->self.memberKey; members.contains(key)) {
+            texts.append(QStringLiteral("%1 and %2 are the same node")
+                             .arg(evidence.nameOf(members.value(key)), name));
+        } else if (!key.isEmpty()) {
+            members.insert(key, answer->node);
+        }
+        if (view.voters && *view.voters < std::ssize(view.members)) {
+            texts.append(QStringLiteral("%1 hosts are connected, but the number of voters is %2")
+                             .arg(view.members.size())
+                             .arg(*view.voters));
+        }
+    }
+    texts.removeDuplicates();
+    return texts;
+}
+
+QString ruleText(const Evidence& evidence, const RuleCount& count)
+{
+    if (!isOwnerRule(count)) {
+        return QStringLiteral("%1: %2 ready, %3 needed")
+            .arg(roleText(count), QString::number(holdersOf(count)), QString::number(count.needed));
+    }
+    const QString owners = joined(evidence.namesOf(count.holders));
+    if (holdersOf(count) > 1) {
+        return QStringLiteral("%1: claimed by %2 at the same time").arg(roleText(count), owners);
+    }
+    return owners.isEmpty() ? QStringLiteral("%1: no node reports this role").arg(roleText(count))
+                            : QStringLiteral("%1: %2").arg(roleText(count), owners);
+}
+
+QStringList brokenRules(const Evidence& evidence, const Assessment& a)
+{
+    QStringList texts;
+    for (const RuleCount& count : a.rules) {
+        if (count.margin < 0) {
+            texts.append(ruleText(evidence, count));
+        }
+    }
+    return texts;
+}
+
+Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const QString& out)
+{
+    QStringList counts;
+    for (const RuleCount& count : a.rules) {
+        counts.append(ruleText(evidence, count));
+    }
+    const QString verdict =
+        a.state == ClusterState::Lost ? QStringLiteral("An availability rule is broken.")
+        : a.margin < 0 ? QStringLiteral("It is not known whether the availability rules hold.")
+                       : marginText(a.margin);
+    return {readyText(a), QStringLiteral(" (%1)%2. %3")
+                              .arg(counts.join(QStringLiteral("; ")),
+                                   out.isEmpty() ? out : QStringLiteral(", ") + out, verdict)};
+}
+
+RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const GateRequest& request,
+                          bool isReady)
+{
+    const QString name = evidence.nameOf(request.leaving);
+    QStringList all;
+    QStringList refusing;
+    QStringList unclear;
+    int margin = a.voters;
+    for (const RuleCount& count : a.rules) {
+        const bool holds = std::ranges::find(count.holders, request.leaving) != count.holders.end();
+        const int after = count.margin - ((isOwnerRule(count) ? isReady || holds : holds) ? 1 : 0);
+        const int reserve = std::max(evidence.policy.reserve, 0);
+        margin = std::min(margin, after);
+        all.append(ruleText(evidence, count));
+        if (isOwnerRule(count) && count.margin < 0) {
+            unclear.append(all.last()); // a handover may be under way
+        } else if (isOwnerRule(count) && holds && count.margin <= reserve) {
+            refusing.append(QStringLiteral("%1: too few nodes are ready to take over from %2")
+                                .arg(roleText(count), name));
+        } else if (!isOwnerRule(count) && after < reserve && (holds || isReady)) {
+            (after + silentNodes(evidence) < reserve ? refusing : unclear)
+                .append(QStringLiteral("%1: %2 would remain, %3 needed")
+                            .arg(roleText(count), QString::number(after + count.needed),
+                                 QString::number(count.needed + reserve)));
+        }
+    }
+    const QString head = readyText(a) + QStringLiteral(". ");
+    if (a.voters == 1 && request.outageAccepted) {
+        const QString text = QStringLiteral("There is no service while %1 is out.").arg(name);
+        return {Verdict::Yes, text, head + text};
+    }
+    if (!refusing.isEmpty() || !unclear.isEmpty()) {
+        return {refusing.isEmpty() ? Verdict::Unknown : Verdict::No,
+                (refusing.isEmpty() ? unclear : refusing).join(QStringLiteral("; ")),
+                head.trimmed()};
+    }
+    const QString rest =
+        margin > 0
+            ? QStringLiteral("While %1 is out, the availability rules tolerate another failure.")
+            : QStringLiteral("While %1 is out, one more failure breaks an availability rule.");
+    return {Verdict::Yes, all.join(QStringLiteral("; ")), head + rest.arg(name)};
+}
+
+} // namespace quorate::quorum::detail

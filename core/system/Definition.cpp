@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Definition.h"
+
+#include "core/domain/PlatformFacts.h"
+#include "core/procedure/Words.h"
+#include "core/procedure/YamlReader.h"
+
+#include <QCryptographicHash>
+#include <QRegularExpression>
+
+namespace quorate::systems {
+namespace {
+
+namespace yaml = procedure::yaml;
+using procedure::word;
+
+constexpr std::size_t kAnswersMax = 20; ///< they all run at once, in every poll
+constexpr qsizetype kRoleMax = 60;
+constexpr int kCountMax = 1000;
+
+QStringList fields(std::initializer_list<const char*> names)
+{
+    QStringList list;
+    std::ranges::transform(names, std::back_inserter(list), word);
+    return list;
+}
+
+bool matches(const char* pattern, const QString& text)
+{
+    return QRegularExpression(QRegularExpression::anchoredPattern(word(pattern)))
+        .match(text)
+        .hasMatch();
+}
+
+class DefinitionReader {
+public:
+    explicit DefinitionReader(yaml::Report& report)
+        : m_report(report)
+    {}
+
+    Definition read(const yaml::Node& root)
+    {
+        yaml::MapReader in(m_report, root, {},
+                           fields({"format", "id", "title", "ssh", "settings", "poll", "observe",
+                                   "rules", "package", "actions", "logs", "tls-endpoints"}));
+        in.integer(word("format"), 1, 1);
+        m_out.id = in.idText(word("id"));
+        if (systemKindFrom(m_out.id)) {
+            in.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(m_out.id));
+        }
+        m_out.title = in.text(word("title"));
+        readSsh(in);
+        readSettings(in);
+        if (in.has(word("observe"))) {
+            readObserve(in);
+        } else {
+            readPoll(in);
+        }
+        readRules(in);
+        readPackage(in);
+        for (const yaml::Entry& entry : named(in, "actions", "[a-z][a-z0-9-]{0,63}")) {
+            m_out.actions[entry.key] = action(entry);
+        }
+        m_out.logs = script(in, "logs");
+        m_out.tlsEndpoints = in.texts(word("tls-endpoints"));
+        return std::move(m_out);
+    }
+
+private:
+    yaml::MapReader section(yaml::MapReader& in, const char* key, const QStringList& known)
+    {
+        static const yaml::Node empty{
+            .kind = yaml::Kind::Map, .text = {}, .entries = {}, .items = {}};
+        return {m_report, in.has(word(key)) ? in.map(word(key)) : empty, in.path(word(key)), known};
+    }
+
+    const std::vector<yaml::Entry>& named(yaml::MapReader& in, const char* key, const char* pattern)
+    {
+        const std::vector<yaml::Entry>& entries = in.mapOrEmpty(word(key)).entries;
+        for (const yaml::Entry& entry : entries) {
+            if (!matches(pattern, entry.key)) {
+                m_report.reject(entry.line, entry.column, in.path(word(key)),
+                                QStringLiteral("the name \"%1\" must match %2")
+                                    .arg(entry.key.left(kRoleMax), word(pattern)));
+            }
+        }
+        return entries;
+    }
+
+    QString script(yaml::MapReader& in, const char* key) const
+    {
+        if (!in.has(word(key))) {
+            return {};
+        }
+        if (m_out.shell == Shell::None) {
+            in.reject(word(key), QStringLiteral("needs SSH, but ssh.shell is none"));
+        }
+        return in.text(word(key)).trimmed();
+    }
+
+    Instruction request(yaml::MapReader& parent)
+    {
+        yaml::MapReader in = section(parent, "request", fields({"url", "method", "body"}));
+        const QString url = in.text(word("url"));
+        if (!matches(R"((https?://|\$)\S+)", url)) {
+            in.reject(
+                word("url"),
+                QStringLiteral(
+                    "must start with http://, https:// or a variable, and contain no spaces"));
+        }
+        const QString method = in.choiceOr(
+            word("method"), fields({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"}), word("GET"));
+        const QString text = (method + u' ' + url + u'\n' + in.textOr(word("body"), {})).trimmed();
+        if (text.size() > yaml::MapReader::kTextMax) {
+            in.reject(word("body"),
+                      QStringLiteral("longer than %1 characters").arg(yaml::MapReader::kTextMax));
+        }
+        return {text, true};
+    }
+
+    Instruction instruction(yaml::MapReader& in)
+    {
+        if (in.has(word("run")) && in.has(word("request"))) {
+            in.reject(word("request"), QStringLiteral("give either run or request, not both"));
+        }
+        return in.has(word("request")) ? request(in) : Instruction{script(in, "run")};
+    }
+
+    void readSsh(yaml::MapReader& parent)
+    {
+        yaml::MapReader in = section(parent, "ssh", fields({"shell", "sudo"}));
+        const QStringList shells = fields({"sh", "bare", "none"});
+        m_out.shell = Shell(std::max<qsizetype>(
+            shells.indexOf(in.choiceOr(word("shell"), shells, shells.first())), 0));
+        m_out.sudo = in.flagOr(word("sudo"), false);
+        if (m_out.sudo && m_out.shell != Shell::Posix) {
+            in.reject(word("sudo"), QStringLiteral("needs ssh.shell to be sh"));
+        }
+    }
+
+    void readSettings(yaml::MapReader& in)
+    {
+        QStringList taken = fields(
+            {"node", "nodes", "package", "package-dir", "service", "seconds", "backup", "address"});
+        for (const yaml::Node& item : in.sequenceOrEmpty(word("settings")).items) {
+            yaml::MapReader one(m_report, item,
+                                QStringLiteral("settings[%1]").arg(m_out.settings.size()),
+                                fields({"id", "title", "default"}));
+            const QString id = one.idText(word("id"));
+            if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
+                one.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(id));
+            } else if (matches(".*(password|passwd|passphrase|secret|token|private-?key|api-?key).*"
+                               "|key",
+                               id)) {
+                one.reject(word("id"),
+                           QStringLiteral("looks like a secret, but settings are stored in plain "
+                                          "text; read secrets from a file on the node"));
+            }
+            taken.append(id);
+            m_out.settings.push_back(
+                {id, one.text(word("title")), one.textOr(word("default"), {})});
+        }
+    }
+
+    void readObserve(yaml::MapReader& in)
+    {
+        QStringList platforms = platformNames();
+        platforms.removeIf([](const QString& name) { return !factsOf(name).tellsItsId; });
+        m_out.observe = in.choice(word("observe"), platforms);
+        if (in.has(word("poll"))) {
+            in.reject(word("poll"), QStringLiteral("give either poll or observe, not both"));
+        }
+    }
+
+    void readPoll(yaml::MapReader& parent)
+    {
+        yaml::MapReader in(m_report, parent.map(word("poll")), word("poll"),
+                           fields({"answers", "jq"}));
+        for (const yaml::Entry& entry : named(in, "answers", "[a-zA-Z][a-zA-Z0-9_]{0,63}")) {
+            yaml::MapReader one(m_report, entry.value, in.path(word("answers.") + entry.key),
+                                fields({"run", "request"}));
+            m_out.answers[entry.key] = instruction(one);
+            if (m_out.answers[entry.key].isEmpty()) {
+                one.reject(word("run"), QStringLiteral("missing; give run or request"));
+            }
+        }
+        if (m_out.answers.empty() || m_out.answers.size() > kAnswersMax) {
+            in.reject(word("answers"),
+                      QStringLiteral("must have 1 to %1 entries").arg(kAnswersMax));
+        }
+        // Read directly, because a program may be longer than other texts.
+        const yaml::Node* program = in.node().find(word("jq"));
+        const bool isText = program != nullptr && !program->text.trimmed().isEmpty();
+        m_out.jq = isText ? program->text : in.text(word("jq"));
+        m_out.jqLine = isText ? program->line + (program->text.contains(u'\n') ? 1 : 0) : 1;
+    }
+
+    static QString role(yaml::MapReader& in, const char* key)
+    {
+        QString text = in.text(word(key));
+        if (text.size() > kRoleMax || text != text.simplified() || text.contains(u',')) {
+            in.reject(word(key),
+                      QStringLiteral("must be a name of at most %1 characters, without commas")
+                          .arg(kRoleMax));
+        }
+        return text;
+    }
+
+    static AvailabilityRule rule(yaml::MapReader& in)
+    {
+        using Kind = AvailabilityRule::Kind;
+        const bool hasRole = in.has(word("role"));
+        if (in.node().entries.size() != (hasRole && in.has(word("at-least")) ? 2U : 1U)) {
+            in.reject(
+                {}, QStringLiteral(
+                        "must be one of majority, exactly-one, or at-least with an optional role"));
+        }
+        if (in.has(word("majority"))) {
+            const QString of = role(in, "majority");
+            return {Kind::Majority, of == word("voters") ? QString() : of};
+        }
+        if (in.has(word("exactly-one"))) {
+            return {Kind::ExactlyOne, role(in, "exactly-one")};
+        }
+        return {Kind::AtLeast, hasRole ? role(in, "role") : QString(),
+                int(in.integer(word("at-least"), 1, kCountMax))};
+    }
+
+    void readRules(yaml::MapReader& in)
+    {
+        for (const yaml::Node& item : in.sequence(word("rules")).items) {
+            yaml::MapReader one(m_report, item, QStringLiteral("rules[%1]").arg(m_out.rules.size()),
+                                fields({"majority", "at-least", "role", "exactly-one"}));
+            if (one.has(word("exactly-one")) && ownerRule(m_out.rules) != nullptr) {
+                one.reject(word("exactly-one"), QStringLiteral("may be given only once"));
+            }
+            m_out.rules.push_back(rule(one));
+        }
+        if (m_out.rules.empty()) {
+            in.reject(word("rules"), QStringLiteral("must have at least one rule"));
+        }
+    }
+
+    static QString pattern(yaml::MapReader& in, const char* key, const QString& group)
+    {
+        const QRegularExpression form(in.textOr(word(key), {}));
+        if (!form.isValid()) {
+            in.reject(word(key),
+                      QStringLiteral("is not a regular expression: %1").arg(form.errorString()));
+        } else if (in.has(word(key)) && form.captureCount() < 1) {
+            in.reject(word(key), QStringLiteral("must have a group in parentheses"));
+        } else if (in.has(word(key)) && !form.namedCaptureGroups().contains(group)) {
+            in.reject(word(key), QStringLiteral("must have a group named %1").arg(group));
+        }
+        return form.pattern();
+    }
+
+    void readPackage(yaml::MapReader& parent)
+    {
+        yaml::MapReader in =
+            section(parent, "package", fields({"file-name", "running-version", "check", "verify"}));
+        m_out.package = {pattern(in, "file-name", word("version")), script(in, "check"),
+                         script(in, "verify")};
+        m_out.runningVersion = pattern(in, "running-version", {});
+    }
+
+    void readCheck(yaml::MapReader& in, act::Command& out)
+    {
+        const yaml::Node* check = in.node().find(word("check"));
+        if (check != nullptr && check->kind == yaml::Kind::Map) {
+            yaml::MapReader inner = section(in, "check", fields({"request"}));
+            out.check = request(inner);
+        } else {
+            out.check = {script(in, "check")};
+        }
+        const Millis limit = in.durationOr(word("check-timeout"), Seconds(out.checkSeconds));
+        if (limit < Seconds(1) || limit > std::chrono::hours(24)) {
+            in.reject(word("check-timeout"), QStringLiteral("must be 1 s to 24 h"));
+        }
+        out.checkSeconds = int(limit / Seconds(1));
+    }
+
+    act::Command action(const yaml::Entry& entry)
+    {
+        yaml::MapReader in(m_report, entry.value, word("actions.") + entry.key,
+                           fields({"run", "request", "check", "check-timeout", "takes-node-away",
+                                   "repeatable", "restarts", "installs", "hands-over", "backup"}));
+        act::Command out{.action = entry.key, .run = instruction(in)};
+        readCheck(in, out);
+        const bool isGate = out.run.isEmpty();
+        out.isJob = m_out.shell == Shell::Posix && !out.run.isRequest && !out.check.isRequest;
+        out.takesNodeAway = in.flagOr(word("takes-node-away"), !isGate);
+        out.repeatable = in.flagOr(word("repeatable"), isGate);
+        out.installs = in.flagOr(word("installs"), false);
+        out.handsOver = in.flagOr(word("hands-over"), false);
+        const QStringList restarts = fields({"nothing", "service", "host"});
+        out.restarts = act::Command::Restarts(std::max<qsizetype>(
+            restarts.indexOf(in.choiceOr(word("restarts"), restarts, restarts.first())), 0));
+        out.backup = in.textOr(word("backup"), {});
+        if (isGate && out.check.isEmpty()) {
+            in.reject(word("run"), QStringLiteral("missing; give run, request or check"));
+        } else if (m_out.shell == Shell::Posix && !isGate && !out.run.isRequest && !out.isJob) {
+            in.reject(word("check"),
+                      QStringLiteral("must be a command, because the action is one"));
+        } else if (out.restarts != act::Command::Restarts::Nothing && !out.takesNodeAway) {
+            in.reject(word("takes-node-away"),
+                      QStringLiteral("must be true for an action that restarts something"));
+        } else if (in.has(word("backup"))
+                   && (!out.isJob || !matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}", out.backup))) {
+            in.reject(
+                word("backup"),
+                QStringLiteral("must be a plain file name, in an action that runs in a shell"));
+        }
+        return out;
+    }
+
+    yaml::Report& m_report;
+    Definition m_out;
+};
+
+} // namespace
+
+Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fileName)
+{
+    const QString code = word("bad-system");
+    const auto root = yaml::parse(yamlText, fileName, code);
+    if (!root) {
+        return fail(root.error());
+    }
+    yaml::Report report{fileName, code, QStringLiteral("Correct the file at this place"),
+                        std::nullopt};
+    Definition definition = DefinitionReader(report).read(*root);
+    if (report.error) {
+        return fail(*report.error);
+    }
+    definition.sha256 = QCryptographicHash::hash(yamlText, QCryptographicHash::Sha256);
+    return definition;
+}
+
+Result<Variables> settingVariables(const Definition& definition, const Variables& given)
+{
+    Variables variables;
+    QStringList known;
+    for (const Setting& setting : definition.settings) {
+        variables[variableName(setting.id)] =
+            given.contains(setting.id) ? given.at(setting.id) : setting.defaultValue;
+        known.append(setting.id);
+    }
+    for (const auto& [id, value] : given) {
+        if (!known.contains(id)) {
+            return fail(
+                ErrorKind::Validation, word("setting-unknown"),
+                QStringLiteral("The system %1 has no setting \"%2\"")
+                    .arg(definition.id, id.left(kRoleMax)),
+                known.isEmpty()
+                    ? QStringLiteral("Connect without it")
+                    : QStringLiteral("Its settings are %1").arg(known.join(QStringLiteral(", "))));
+        }
+        if (value.size() > yaml::MapReader::kTextMax) {
+            return fail(ErrorKind::Validation, word("bad-setting"),
+                        QStringLiteral("The setting \"%1\" is longer than %2 characters")
+                            .arg(id)
+                            .arg(yaml::MapReader::kTextMax));
+        }
+    }
+    return variables;
+}
+
+} // namespace quorate::systems

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Folders.h"
+
+#include "core/base/PlainFile.h"
+#include "core/procedure/Yaml.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+namespace quorate::systems {
+namespace {
+
+constexpr QLatin1String kShippedFolder(":/quorate/systems");
+constexpr QLatin1String kTemplateFolder(":/quorate/system-template");
+constexpr QLatin1String kDefinitionFile("system.yaml");
+constexpr qint64 kYamlBytesMax = procedure::yaml::Limits{}.bytesMax;
+
+QString ownFolder(const QString& home) { return home + QLatin1String("/systems"); }
+
+QStringList yamlFilesIn(const QString& folder)
+{
+    return QDir(folder).entryList({QStringLiteral("*.yaml"), QStringLiteral("*.yml")}, QDir::Files,
+                                  QDir::Name);
+}
+
+/// Changes the ids in a copy. Commands that happen to contain the old id stay as they are.
+QByteArray withId(const QByteArray& text, const QString& oldId, const QString& id)
+{
+    const QRegularExpression field(
+        QStringLiteral("^((?:id|system):\\s*)%1\\b").arg(QRegularExpression::escape(oldId)),
+        QRegularExpression::MultilineOption);
+    return QString::fromUtf8(text)
+        .replace(field, QStringLiteral("\\1@ID@"))
+        .replace(QLatin1String("@ID@"), id)
+        .toUtf8();
+}
+
+} // namespace
+
+std::map<QString, QString> definitionFolders(const QString& home)
+{
+    std::map<QString, QString> folders;
+    for (const QString& parent : {QString(kShippedFolder), ownFolder(home)}) {
+        for (const QString& id : QDir(parent).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            folders[id] = parent + u'/' + id;
+        }
+    }
+    return folders;
+}
+
+Result<DefinitionPtr> readDefinition(const QString& folder)
+{
+    const QString path = QDir(folder).filePath(kDefinitionFile);
+    auto definition = readPlainFile(path, kYamlBytesMax).and_then([&path](const QByteArray& text) {
+        return parseDefinition(text, path);
+    });
+    if (!definition) {
+        return fail(std::move(definition).error());
+    }
+    definition->folder = folder;
+    definition->isShipped = folder == kShippedFolder + u'/' + definition->id;
+    return std::make_shared<const Definition>(*std::move(definition));
+}
+
+std::vector<Result<procedure::Procedure>> readProcedures(const Definition& definition)
+{
+    const auto own = [&definition](const QString& id) {
+        return id == definition.id ? &definition : nullptr;
+    };
+    std::vector<Result<procedure::Procedure>> procedures;
+    for (const QString& name : yamlFilesIn(definition.folder)) {
+        if (name == kDefinitionFile) {
+            continue;
+        }
+        const QString path = QDir(definition.folder).filePath(name);
+        auto read = readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
+            return procedure::parseProcedure(text, path, own);
+        });
+        const bool isForeign = read ? read->system.id != definition.id
+                                    : read.error().message.contains(QLatin1String(": system: "));
+        if (isForeign) {
+            read = fail(ErrorKind::Validation, QStringLiteral("bad-procedure"),
+                        QStringLiteral("%1: system: must be \"%2\", the id of its definition")
+                            .arg(path, definition.id),
+                        QStringLiteral("Correct the file at this place"));
+        }
+        procedures.push_back(std::move(read));
+    }
+    return procedures;
+}
+
+Result<QString> createDefinition(const QString& home, const QString& id, const QString& from)
+{
+    if (!anySystemFrom(id) || systemKindFrom(id)) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-system-id"),
+                    QStringLiteral("\"%1\" cannot be the id of a system").arg(id),
+                    QStringLiteral("Use small letters, digits and dashes, starting with a letter; "
+                                   "mss, cm and generic are reserved"));
+    }
+    const QString folder = ownFolder(home) + u'/' + id;
+    if (QFileInfo::exists(folder)) {
+        return fail(ErrorKind::Conflict, QStringLiteral("system-exists"),
+                    QStringLiteral("%1 already exists").arg(folder),
+                    QStringLiteral("Edit it, or choose another id"));
+    }
+    QDir().mkpath(folder); // if this fails, so does the first file
+    const QString source = from.isEmpty() ? QString(kTemplateFolder) : from;
+    const QString oldId = from.isEmpty() ? QStringLiteral("ID") : QDir(from).dirName();
+    for (const QString& name : yamlFilesIn(source)) {
+        const QString newName = name.startsWith(oldId + u'-') ? id + name.mid(oldId.size()) : name;
+        const auto copied =
+            readPlainFile(source + u'/' + name, kYamlBytesMax)
+                .and_then([&](const QByteArray& text) {
+                    return savePlainFile(folder + u'/' + newName, withId(text, oldId, id));
+                });
+        if (!copied) {
+            return fail(copied.error());
+        }
+    }
+    return folder;
+}
+
+} // namespace quorate::systems

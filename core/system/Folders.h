@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/system/Definition.h"
+
+namespace quorate::systems {
+
+/// The folder of every definition, by id. One in `home` replaces a shipped one with the same id.
+[[nodiscard]] std::map<QString, QString> definitionFolders(const QString& home);
+
+/// Reads system.yaml in `folder`.
+[[nodiscard]] Result<DefinitionPtr> readDefinition(const QString& folder);
+
+/// One result for each procedure file beside the definition.
+[[nodiscard]] std::vector<Result<procedure::Procedure>>
+readProcedures(const Definition& definition);
+
+/// Creates a definition in `home`: a copy of the folder `from`, or of the template if that is
+/// empty. Returns the new folder. Conflict error "system-exists".
+[[nodiscard]] Result<QString> createDefinition(const QString& home, const QString& id,
+                                               const QString& from);
+
+} // namespace quorate::systems

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Jq.h"
+
+#include "core/base/Async.h"
+#include "core/base/HelperProgram.h"
+#include "core/base/Json.h"
+#include "core/base/ProcessGroup.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+namespace quorate::systems {
+namespace {
+
+constexpr JsonLimits kReplyLimits{.bytesMax = 1024LL * 1024};
+constexpr qsizetype kExactDigits = 15; ///< a double holds every integer of this length
+constexpr qsizetype kJqMessageMax = 300;
+
+Error unreadable(const QString& why)
+{
+    return makeError(
+        ErrorKind::Protocol, QStringLiteral("bad-observation"),
+        QStringLiteral("The jq program of the system definition failed: %1")
+            .arg(why.left(kJqMessageMax)),
+        QStringLiteral("Test the definition against this host to see the raw answers"));
+}
+
+QString firstError(const QJsonObject& reply)
+{
+    return reply[QLatin1String("errors")][0].toString();
+}
+
+/// The end of the JSON string or number that starts at `at`; otherwise the next position.
+qsizetype endOfToken(const QByteArray& text, qsizetype at)
+{
+    const auto isOfNumber = [](char c) {
+        return std::string_view("0123456789+-.eE").find(c) != std::string_view::npos;
+    };
+    qsizetype end = at + 1;
+    if (text.at(at) == '"') {
+        while (end < text.size() && text.at(end) != '"') {
+            end += text.at(end) == '\\' ? 2 : 1;
+        }
+        return std::min(end + 1, text.size());
+    }
+    while (isOfNumber(text.at(at)) && end < text.size() && isOfNumber(text.at(end))) {
+        ++end;
+    }
+    return end;
+}
+
+} // namespace
+
+QJsonValue losslessJson(const QByteArray& text)
+{
+    QByteArray quoted = "[";
+    for (qsizetype at = 0; at < text.size();) {
+        const QByteArrayView token = QByteArrayView(text).sliced(at, endOfToken(text, at) - at);
+        const QByteArrayView digits = token.sliced(token.startsWith('-') ? 1 : 0);
+        const bool isLong = digits.size() > kExactDigits && std::ranges::all_of(digits, [](char c) {
+                                return c >= '0' && c <= '9';
+                            });
+        quoted.append(isLong ? "\"" : "").append(token).append(isLong ? "\"" : "");
+        at += token.size();
+    }
+    const auto parsed = parseJsonObject("{\"v\":" + quoted + "]}");
+    const QJsonArray values = parsed ? parsed->value(QLatin1String("v")).toArray() : QJsonArray();
+    return values.size() == 1 ? values.first() : QJsonValue();
+}
+
+Jq::Jq(DefinitionPtr definition, QObject* parent, Millis timeout)
+    : QObject(parent)
+    , m_definition(std::move(definition))
+{
+    m_timer.setSingleShot(true);
+    m_timer.setInterval(timeout);
+    connect(&m_timer, &QTimer::timeout, this, [this, timeout] {
+        abort(QStringLiteral("it did not finish within %1").arg(toDurationText(timeout)));
+    });
+}
+
+Jq::~Jq()
+{
+    if (m_process != nullptr) {
+        m_process->disconnect(this);
+        m_process->kill();
+        m_process->waitForFinished();
+    }
+}
+
+Async<bool> Jq::compile()
+{
+    return andThen(
+        send(QJsonValue()), [definition = m_definition](const QJsonObject& reply) -> Result<bool> {
+            static const QRegularExpression form(
+                QStringLiteral("^(?:jq:\\s)?(?:error:\\s)?(.*?)(?:\\s\\(Unix[^)]*\\))?\\sat\\s<top-"
+                               "level>,\\sline\\s(\\d+)"));
+            const QString error = firstError(reply);
+            if (error.isEmpty()) {
+                return true;
+            }
+            const QRegularExpressionMatch match = form.match(error);
+            const int line = definition->jqLine + std::max(match.captured(2).toInt(), 1) - 1;
+            return fail(
+                ErrorKind::Validation, QStringLiteral("bad-system"),
+                QStringLiteral("%1/system.yaml:%2:1: poll.jq: %3")
+                    .arg(definition->folder, QString::number(line),
+                         (match.hasMatch() ? match.captured(1) : error).left(kJqMessageMax)),
+                QStringLiteral("Correct the file at this place"));
+        });
+}
+
+Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
+                           const Variables& settings)
+{
+    QJsonObject values;
+    for (const auto& [name, value] : settings) {
+        values[name] = value;
+    }
+    return andThen(
+        send(QJsonArray{answers, node, values}),
+        [](const QJsonObject& reply) -> Result<QJsonObject> {
+            const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
+            if (const QString error = firstError(reply); !error.isEmpty()) {
+                return fail(unreadable(error.section(u'\n', 0, 0)));
+            }
+            if (outputs.size() != 1 || !outputs.first().isObject()) {
+                return fail(unreadable(
+                    outputs.isEmpty() ? QStringLiteral(
+                        "it produced no output; a filter such as capture or select found no match")
+                                      : QStringLiteral("it must produce exactly one object")));
+            }
+            return outputs.first().toObject();
+        });
+}
+
+Async<QJsonObject> Jq::send(const QJsonValue& input)
+{
+    // The program stays on its own line numbers. Inside parentheses it cannot import modules.
+    const QString program = QLatin1String(".[1]as$node|.[2]as$settings|.[0]|(") + m_definition->jq
+                            + QLatin1String("\n)");
+    m_queue.push_back(
+        {QJsonDocument(QJsonArray{program, input}).toJson(QJsonDocument::Compact) + '\n', {}});
+    Async<QJsonObject> reply = m_queue.back().reply.future();
+    sendNext();
+    return reply;
+}
+
+void Jq::sendNext()
+{
+    if (m_queue.empty() || m_timer.isActive()) {
+        return;
+    }
+    m_timer.start();
+    if (m_process == nullptr) {
+        m_process = new QProcess(this);
+        QProcessEnvironment environment; // an empty one would be inherited
+        environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
+        m_process->setProcessEnvironment(environment);
+        m_process->setStandardErrorFile(QProcess::nullDevice());
+        giveOwnGroup(*m_process); // Ctrl-C is meant for the run
+        connect(m_process, &QProcess::readyRead, this, &Jq::read);
+        connect(m_process, &QProcess::finished, this,
+                [this] { abort(QStringLiteral("it ran out of memory or crashed")); });
+        m_process->start(helperProgram(), {QStringLiteral("--jq")});
+        if (!m_process->waitForStarted()) {
+            abort(
+                QStringLiteral("quorate-helper is missing beside the program; reinstall Quorate"));
+            return;
+        }
+    }
+    m_process->write(m_queue.front().line);
+}
+
+void Jq::read()
+{
+    if (m_process->bytesAvailable() > kReplyLimits.bytesMax) {
+        abort(QStringLiteral("its output is too large"));
+    } else if (m_process->canReadLine()) {
+        finish(
+            parseJsonObject(m_process->readLine(), kReplyLimits).map_error([](const Error& error) {
+                return unreadable(error.message);
+            }));
+    }
+}
+
+void Jq::abort(const QString& why)
+{
+    QProcess* process = std::exchange(m_process, nullptr);
+    process->disconnect(this);
+    process->kill();
+    process->waitForFinished();
+    process->deleteLater();
+    finish(fail(unreadable(why)));
+}
+
+void Jq::finish(Result<QJsonObject> reply)
+{
+    m_timer.stop();
+    if (m_queue.empty()) {
+        return;
+    }
+    const Resolver<QJsonObject> out = m_queue.front().reply;
+    m_queue.pop_front();
+    sendNext();
+    out.resolve(std::move(reply));
+}
+
+} // namespace quorate::systems

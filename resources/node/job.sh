@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Runs one action on a node, detached from the connection: job.sh FOLDER BOOT-ID. The folder holds:
+#   claim      a link to BOOT-ID:PID. Only one process can create it, and nothing runs before it is on disk.
+#   result.N   the exit status of run.sh, or "check" or "package" if one of those failed. It is made by renaming an empty
+#              file, which also works on a full disk.
+#   output     what the job printed. At 4 MiB it becomes output.previous; the very first part stays as output.first.
+job=$1
+cd "$job" && ln -s "$2:$$" claim || exit
+flush() { sync "$job" "$job/.." "$job/../.." 2>/dev/null || sync; }
+flush
+PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
+QUORATE_DIR=${job%/jobs/*}
+[ -n "${HOME-}" ] || HOME=~root
+export PATH QUORATE_DIR HOME
+umask 022
+
+perform() {
+  . "$job/variables.sh"
+  cd / || return
+  if [ -n "$q_staged" ] && ! (cd "$q_staged" && sha256sum -c .sha256sums); then
+    result=package
+    return
+  fi
+  sh -e "$job/run.sh"
+  result=$?
+  [ "$result" = 0 ] || return
+  deadline=$(($(date +%s) + q_check_seconds))
+  limit=
+  ! command -v timeout >/dev/null || limit="timeout $q_check_seconds"
+  until said=$($limit sh -e "$job/check.sh" 2>&1); do
+    if [ "$(date +%s)" -ge "$deadline" ]; then
+      result=check
+      break
+    fi
+    sleep 0.2 2>/dev/null || sleep 1
+  done
+  [ -z "$said" ] || printf '%s\n' "$said"
+}
+
+# dd passes on what it reads at once, so the output can be shown live. When the disk is full, the rest is discarded, and the
+# action goes on.
+record() {
+  while before=$(wc -c <output) && dd bs=65536 count=64 >>output; do
+    size=$(wc -c <output)
+    [ "$size" -gt "$before" ] || return
+    if [ "$size" -ge 4194304 ]; then
+      ln output output.first
+      mv output output.previous && touch output
+    fi
+  done
+  cat >/dev/null
+}
+
+{
+  result=1
+  perform </dev/null 2>&1
+  mv "$job/result" "$job/result.$result"
+  flush
+} | record 2>/dev/null

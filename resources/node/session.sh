@@ -1,0 +1,192 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The functions that Quorate defines in each shell that it holds on a node. POSIX sh only; nothing is installed.
+# A function that refuses prints one word first, which core/platform/described turns into an error.
+PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
+LC_ALL=C
+if [ "$(id -u)" = 0 ]; then
+  QUORATE_DIR=/var/lib/quorate
+  q_lease_dir=/run/quorate # in memory, so that the lease also works on a full disk
+else
+  QUORATE_DIR=${XDG_STATE_HOME:-$HOME/.local/state}/quorate
+  q_lease_dir=$QUORATE_DIR
+fi
+export PATH LC_ALL QUORATE_DIR
+umask 022
+q_host=$(uname -n)
+q_boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null || { sysctl -n kern.boottime | cksum | tr ' ' -; } 2>/dev/null)
+
+q_sha256() { # of standard input
+  if command -v openssl >/dev/null; then openssl dgst -sha256 -r; else sha256sum; fi | cut -c1-64
+}
+
+q_df() {
+  q_at=$QUORATE_DIR
+  while [ ! -d "${q_at:=/}" ]; do q_at=${q_at%/*}; done
+  df -Pk "$q_at"
+}
+
+# MARKER NAME SCRIPT. Answers are joined into a pipeline: they run at the same time, and each passes on the output of its
+# predecessor before it prints its own. That needs no temporary file.
+q_answer() {
+  {
+    q_error=$({
+      q_text=$({ (eval "$3") </dev/null 3>&-; printf '\n%s=%s' "$1" "$?"; } | head -c 1048576)
+      cat >&3
+      printf '\n%s:%s\n%s' "$1" "$2" "$q_text" >&3
+    } 2>&1 | tail -c 4096)
+    printf '\n%s:%s.error\n%s' "$1" "$2" "$q_error"
+  } 3>&1
+}
+
+q_facts() { # MARKER
+  printf '\n%s:.boot\n%s\n%s:.host\n%s\n%s:.staged\n' "$1" "$q_boot" "$1" "$q_host" "$1"
+  for q_dir in "$QUORATE_DIR"/packages/*; do
+    { read -r q_line <"$q_dir/.staged"; } 2>/dev/null || continue
+    while read -r _ q_name; do [ -f "$q_dir/$q_name" ] || q_line=; done <"$q_dir/.sha256sums"
+    printf '%s\n' "$q_line"
+  done
+  printf '\n%s:.disk\n' "$1"
+  q_df
+}
+
+# ---- The lease. It expires by the node's uptime, so no two clocks have to agree.
+
+q_read_lease() {
+  { read -r q_now _ </proc/uptime; } 2>/dev/null || q_now=$(date +%s)
+  q_now=${q_now%.*}
+  { { read -r q_of_boot q_since q_until && read -r q_owner && read -r q_note; } <"$q_lease_dir/lease"; } 2>/dev/null &&
+    [ "$q_of_boot" = "$q_boot" ] || q_owner= q_until=0
+}
+
+q_print_lease() { # WORD
+  printf '%s %s %s\n%s\n%s\n' "$1" $((q_now - q_since)) $((q_until - q_now)) "$q_owner" "$q_note"
+}
+
+# read | take OWNER NOTE SECONDS | verify OWNER NOTE SECONDS | release OWNER
+q_lease() (
+  if [ "$1" != read ]; then
+    mkdir -p "$q_lease_dir" && exec 9>"$q_lease_dir/lease.lock" || exit
+    ! command -v flock >/dev/null || flock 9
+  fi
+  q_read_lease
+  if [ "$q_until" -gt "$q_now" ] && [ "$q_owner" != "${2-}" ]; then
+    q_print_lease held
+    [ "$1" = read ] || [ "$1" = release ]
+    exit
+  fi
+  case $1 in
+    read) exit ;;
+    release) rm -f "$q_lease_dir/lease"; exit ;;
+    verify) # A node that has rebooted has no lease, and gets it again.
+      [ -n "$2" ] || exit 0
+      if [ "$q_owner" = "$2" ] && [ "$q_until" -le "$q_now" ]; then echo expired; exit 1; fi ;;
+  esac
+  [ "$q_owner" = "$2" ] || q_since=$q_now
+  printf '%s %s %s\n%s\n%s\n' "$q_boot" "$q_since" $((q_now + $4)) "$2" "$3" >"$q_lease_dir/lease.new" &&
+    mv "$q_lease_dir/lease.new" "$q_lease_dir/lease"
+)
+
+# ---- Jobs. See job.sh for the files in a job's folder.
+
+q_nap() { sleep 0.02 2>/dev/null || sleep 1; }
+
+q_is_alive() { # FOLDER
+  q_claim=$(readlink "$1/claim") && [ "${q_claim%:*}" = "$q_boot" ] && kill -0 "${q_claim##*:}" 2>/dev/null &&
+    { [ ! -d /proc/self ] || grep -qF "$1" "/proc/${q_claim##*:}/cmdline" 2>/dev/null; }
+}
+
+q_read_result() { # FOLDER
+  q_result=-
+  for q_file in "$1"/result.*; do [ ! -e "$q_file" ] || q_result=${q_file##*.}; done
+}
+
+q_put() { # FILE TEXT
+  printf '%s\n' "$2" >"$1.new" && mv "$1.new" "$1"
+}
+
+q_start() { # ID JOB.SH VARIABLES RUN CHECK
+  q_job=$QUORATE_DIR/jobs/$1
+  [ ! -L "$q_job/claim" ] || return 0
+  if q_other=$(readlink "$QUORATE_DIR/jobs/current") && q_is_alive "$q_other"; then
+    q_read_result "$q_other"
+    if [ "$q_result" = - ]; then printf 'busy %s\n' "$q_other"; return 1; fi
+  fi
+  if ! q_said=$({
+    mkdir -p "$QUORATE_DIR" && umask 077 && mkdir -p "$q_job" "$QUORATE_DIR/backups" &&
+      q_put "$q_job/job.sh" "$2" && q_put "$q_job/variables.sh" "$3" && q_put "$q_job/run.sh" "$4" &&
+      q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" && ln -sfn "$q_job" "$QUORATE_DIR/jobs/current"
+  } 2>&1); then
+    printf 'unwritable %s\n' "$q_said"
+    q_df
+    return 1
+  fi
+  # logind can kill everything that a session started, even after setsid. A unit of its own is safe from that.
+  if [ -d /run/systemd/system ] && [ "$q_lease_dir" = /run/quorate ]; then
+    systemd-run --quiet --collect --unit="quorate-$1" --property=KillMode=process /bin/sh "$q_job/job.sh" "$q_job" "$q_boot"
+  else
+    $(command -v setsid) nohup sh "$q_job/job.sh" "$q_job" "$q_boot" >/dev/null 2>&1 &
+  fi
+  q_until=$(($(date +%s) + 10))
+  until [ -L "$q_job/claim" ]; do
+    [ "$(date +%s)" -le "$q_until" ] || return 1
+    q_nap
+  done
+}
+
+# ID BYTES. Prints "none", or "same-boot|rebooted alive|gone RESULT" and the end of the output.
+q_status() {
+  q_job=$QUORATE_DIR/jobs/$1
+  if [ ! -L "$q_job/claim" ]; then echo none; return; fi
+  # The process is checked first: if it is gone, then its result cannot appear afterwards.
+  if q_is_alive "$q_job"; then q_state=alive; else q_state=gone; fi
+  if [ "${q_claim%:*}" = "$q_boot" ]; then q_since=same-boot; else q_since=rebooted; fi
+  q_read_result "$q_job"
+  for _ in 1 2 3 4 5; do # for the last of the output; a daemon that the job started may hold the pipe for good
+    if [ "$q_result" != - ] && q_is_alive "$q_job"; then q_nap; fi
+  done
+  echo "$q_since $q_state $q_result"
+  { tail -c "$2" "$q_job/output.previous"; tail -c "$2" "$q_job/output"; } 2>/dev/null | tail -c "$2"
+}
+
+# ---- Files. Each transfer has a connection of its own.
+
+q_receive() { # FOLDER NAME BYTES SHA256
+  mkdir -p "$QUORATE_DIR/$1" && cd "$QUORATE_DIR/$1" || return
+  if [ -f "$2" ] && [ "$(q_sha256 <"$2")" = "$4" ]; then
+    echo "offset $3"
+    return
+  fi
+  rm -f "./$2" .staged
+  q_part=./.$2.part
+  touch "$q_part" || return
+  [ "$(wc -c <"$q_part")" -le "$3" ] || : >"$q_part"
+  q_have=$(($(wc -c <"$q_part")))
+  q_free=$(q_df | awk 'NR == 2 { print $4 }')
+  if [ "$q_free" -lt $((($3 - q_have) / 1024)) ]; then
+    echo "No space left in $QUORATE_DIR: $q_free KiB are free, $((($3 - q_have) / 1024)) KiB are needed"
+    return 1
+  fi
+  echo "offset $q_have"
+  cat >>"$q_part" && [ "$(wc -c <"$q_part")" -ge "$3" ] || return
+  if [ "$(q_sha256 <"$q_part")" != "$4" ]; then
+    rm -f "$q_part"
+    echo "The SHA-256 of $2 differs after the upload; the copy was deleted"
+    return 1
+  fi
+  mv "$q_part" "./$2"
+}
+
+q_seal() { # LISTING RECORD CHECK VERIFY KEEP-DAYS; in the package's folder
+  rm -f .staged
+  q_put .sha256sums "$1" && sh -ec "$3" </dev/null && sh -ec "$4" </dev/null && q_put .staged "$2" || return
+  for q_dir in packages jobs; do
+    find "$QUORATE_DIR/$q_dir" -mindepth 1 -maxdepth 1 -type d -mtime +"$5" -exec rm -rf {} + 2>/dev/null
+  done
+  return 0
+}
+
+q_send() { # FILE, relative to Quorate's folder
+  [ -s "$QUORATE_DIR/$1" ] || { echo "$QUORATE_DIR/$1 is missing or empty"; return 1; }
+  echo "file $(($(wc -c <"$QUORATE_DIR/$1"))) $(q_sha256 <"$QUORATE_DIR/$1")"
+  cat "$QUORATE_DIR/$1"
+}
