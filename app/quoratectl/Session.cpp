@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/SystemCommands.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/service/Account.h"
 #include "core/service/KnownClusters.h"
 

@@ -2,6 +2,7 @@
 #include "app/quoratectl/SystemCommands.h"
 
 #include "app/quoratectl/Output.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/service/Systems.h"
 #include "core/system/Folders.h"
 #include "core/system/Jq.h"

@@ -78,6 +78,11 @@ private:
         step.opensObligation = obligation(from.opensObligation, node);
         step.closesObligation = obligation(from.closesObligation, node);
         step.waitsFor = waitsFor(from, step.node);
+        const bool waits = from.kind == StepKind::WaitBack || from.kind == StepKind::WaitAllReady;
+        if (waits && !m_procedure.stabilisationFrom.isEmpty()) { // the operator chose the time
+            step.expected = m_plan.stabilisation;
+            step.limit += m_plan.stabilisation;
+        }
         if (from.act) {
             setAct(step, concrete(from, step.node), from.takesNodeAway);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/ClusterLink.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/service/KeptPassword.h"
 #include "core/service/NodeChanges.h"
 #include "core/service/StatusWords.h"

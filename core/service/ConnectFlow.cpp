@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/ConnectFlow.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/service/KeptPassword.h"
 #include "core/service/KnownClusters.h"
 #include "core/service/StatusWords.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/Systems.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/service/Context.h"
 #include "core/system/Folders.h"
 
