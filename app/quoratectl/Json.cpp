@@ -151,7 +151,16 @@ QJsonObject toJson(const Package& package)
     for (const VersionRange& range : package.manifest.from) {
         from.append(range.toString());
     }
+    QJsonArray files;
+    for (const VendorFile& file : package.files) {
+        files.append(
+            QJsonObject{{QStringLiteral("name"), file.name},
+                        {QStringLiteral("path"), file.path},
+                        {QStringLiteral("sizeBytes"), double(file.sizeBytes)},
+                        {QStringLiteral("sha256"), QString::fromLatin1(file.sha256.toHex())}});
+    }
     return {{QStringLiteral("id"), package.id().value},
+            {QStringLiteral("files"), files},
             {QStringLiteral("name"), package.manifest.name},
             {QStringLiteral("system"), toString(package.manifest.system)},
             {QStringLiteral("version"), package.manifest.version.toString()},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/PackageOptions.h"
 #include "core/base/Text.h"
 
 namespace quorate::ctl {
@@ -18,10 +19,17 @@ void showPackage(Session& session, const Package& package)
     }
     printHead(package.id().value, QStringLiteral(" · ") + displayName(package.manifest.system));
     print(QStringLiteral("  version    %1").arg(package.manifest.version.toString()));
-    print(QStringLiteral("  for        %1").arg(from.join(QStringLiteral(", "))));
+    if (package.files.empty()) {
+        print(QStringLiteral("  for        %1").arg(from.join(QStringLiteral(", "))));
+    }
+    for (const VendorFile& file : package.files) {
+        print(QStringLiteral("  file       %1").arg(file.name));
+    }
     print(QStringLiteral("  size       %1").arg(toBytesText(package.sizeBytes)));
     print(QStringLiteral("  SHA-256    %1").arg(QString::fromLatin1(package.sha256.toHex())));
-    print(QStringLiteral("  signed by  %1").arg(package.signedBy));
+    print((package.files.empty() ? QStringLiteral("  signed by  %1")
+                                 : QStringLiteral("  proof      %1"))
+              .arg(package.signedBy));
 }
 
 /// Prints one line per 10% of progress, to keep logs readable.
@@ -78,15 +86,25 @@ void stageOn(Session& session, service::ClusterService& cluster, const Package& 
 
 } // namespace
 
+Async<Package> inspectGiven(Session& session, const QStringList& paths,
+                            const std::optional<ClusterId>& cluster)
+{
+    const Arguments& given = session.arguments();
+    return session.services().upgrades().inspectFiles({paths, given.values("--sha256"),
+                                                       given.value("--keyring"),
+                                                       given.value("--package-version")},
+                                                      cluster, {}, {});
+}
+
 void inspectPackage(Session& session)
 {
     const auto inspect = [&session](const std::optional<ClusterId>& cluster) {
-        session.whenReady<Package>(session.services().upgrades().inspect(
-                                       session.arguments().positional(0), cluster, {}, {}),
-                                   [&session](const Package& package) {
-                                       showPackage(session, package);
-                                       session.end(kDone);
-                                   });
+        session.whenReady<Package>(
+            inspectGiven(session, session.arguments().positionals(), cluster),
+            [&session](const Package& package) {
+                showPackage(session, package);
+                session.end(kDone);
+            });
     };
     if (session.arguments().has("--cluster")) {
         session.withCluster([inspect](service::ClusterService& cluster) {
@@ -102,8 +120,7 @@ void stagePackage(Session& session)
     session.withFreshStatus([&session](service::ClusterService& cluster,
                                        const service::StatusPtr& status) {
         session.whenReady<Package>(
-            session.services().upgrades().inspect(session.arguments().positional(0),
-                                                  status->identity.id, {}, {}),
+            inspectGiven(session, session.arguments().positionals(), status->identity.id),
             [&session, &cluster](const Package& package) { stageOn(session, cluster, package); });
     });
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/PackageOptions.h"
 #include "app/quoratectl/PlanFile.h"
 #include "core/base/PlainFile.h"
 #include "core/procedure/Planner.h"
 #include "core/procedure/Words.h"
+#include "core/service/Systems.h"
 
 #include <QJsonArray>
 
@@ -196,7 +198,11 @@ void listProcedures(Session& session)
             show({cluster.status()->identity.system});
         });
     } else {
-        show({SystemKind::Mss, SystemKind::Cm, SystemKind::Generic});
+        std::vector all{SystemKind::Mss, SystemKind::Cm, SystemKind::Generic};
+        for (const auto& entry : session.services().systems().list()) {
+            all.push_back({entry.id});
+        }
+        show(all);
     }
 }
 
@@ -213,8 +219,7 @@ void makePlan(Session& session)
             return;
         }
         session.whenReady<Package>(
-            session.services().upgrades().inspect(session.arguments().value("--package"), id, {},
-                                                  {}),
+            inspectGiven(session, session.arguments().values("--package"), id),
             [&session, id](Package package) { planWith(session, id, std::move(package)); });
     });
 }

@@ -4,6 +4,7 @@
 #include "app/quoratectl/PlanFile.h"
 #include "core/run/Machine.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QTimer>
 
@@ -11,6 +12,21 @@
 
 namespace quorate::ctl {
 namespace {
+
+/// Points a plan at files that were moved. A file that is not among `paths` is expected next to the
+/// first of them; a package's only file may also have been renamed.
+void relocate(procedure::PlanPackage& package, const QStringList& paths)
+{
+    const QFileInfo first(package.files.empty() ? paths.last() : paths.first());
+    for (VendorFile& file : package.files) {
+        const auto named = std::ranges::find(
+            paths, file.name, [](const QString& path) { return QFileInfo(path).fileName(); });
+        file.path = named != paths.end()        ? QFileInfo(*named).absoluteFilePath()
+                    : package.files.size() == 1 ? first.absoluteFilePath()
+                                                : first.absoluteDir().filePath(file.name);
+    }
+    package.path = package.files.empty() ? first.absoluteFilePath() : package.files.front().path;
+}
 
 constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
 
@@ -206,7 +222,7 @@ void startUpgrade(Session& session)
         return;
     }
     if (session.arguments().has("--package") && plan->package) {
-        plan->package->path = QFileInfo(session.arguments().value("--package")).absoluteFilePath();
+        relocate(*plan->package, session.arguments().values("--package"));
     }
     if (!namesCluster(session.arguments())) {
         startPlan(session, *plan);

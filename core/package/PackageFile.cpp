@@ -13,8 +13,6 @@
 namespace quorate::package {
 namespace {
 
-/// Our own limit; a CMS with a long chain is 10 KB.
-constexpr qint64 kSignatureBytesMax = 1024 * 1024;
 constexpr qint64 kChunkBytes = 1024 * 1024;
 constexpr char kUnreadable[] = "package-unreadable";
 
@@ -41,7 +39,7 @@ Result<QByteArray> readSignature(const QString& path)
                     QStringLiteral("The package has no signature: %1 is missing").arg(beside),
                     QStringLiteral("Put the publisher's .p7s file beside the package"));
     }
-    return readPlainFile(beside, kSignatureBytesMax, kUnreadable);
+    return readPlainFile(beside, detail::kSignatureBytesMax, kUnreadable);
 }
 
 Result<void> checkLength(const detail::Head& head, qint64 bytes)
@@ -84,6 +82,7 @@ public:
             m_other.emplace(kind);
         }
     }
+    void passChunksTo(ChunkSink sink) { m_sink = std::move(sink); }
     /// Reads the next chunk. Returns false at the end or on error.
     bool next()
     {
@@ -101,6 +100,9 @@ public:
         m_sha256.add(chunk);
         if (m_other) {
             m_other->add(chunk);
+        }
+        if (m_sink) {
+            m_sink(chunk);
         }
         m_bytes += chunk.size();
         if (m_head.size() < kHeadBytesMax) {
@@ -136,6 +138,7 @@ private:
     const std::stop_token& m_stop;
     Digest m_sha256{DigestKind::Sha256};
     std::optional<Digest> m_other;
+    ChunkSink m_sink;
     QByteArray m_head;
     qint64 m_bytes = 0;
     std::optional<Error> m_error;
@@ -238,11 +241,18 @@ Result<FileStamp> stampOf(const QString& path)
 Result<QByteArray> rehash(const QString& path, const std::function<void(qint64, qint64)>& progress,
                           std::stop_token stop)
 {
+    return detail::hashFile(path, {}, progress, stop);
+}
+
+Result<QByteArray> detail::hashFile(const QString& path, const ChunkSink& sink,
+                                    const Progress& progress, const std::stop_token& stop)
+{
     QFile file(path);
     if (auto opened = openPlainFile(file, kUnreadable, QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
     }
     detail::OnePass pass(file, file.size(), progress, stop);
+    pass.passChunksTo(sink);
     if (!pass.toEnd()) {
         return fail(*pass.error());
     }

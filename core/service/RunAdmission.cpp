@@ -91,20 +91,19 @@ Async<RunId> RunAdmission::start(StartRequest request)
 void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<RunId>& out)
 {
     const procedure::PlanPackage planned = *request.plan.package;
-    deliver(
-        inspectOnPool(m_pool, m_context, m_registry, planned.path, request.plan.cluster.id, {}, {}),
-        this, [this, request, out, planned](Result<Package> package) {
-            if (!package) {
-                out.resolve(fail(std::move(package).error()));
-            } else if (package->sha256 != planned.sha256) {
-                out.resolve(
-                    fail(ErrorKind::Precondition, QStringLiteral("package-changed"),
-                         QStringLiteral("%1 is not the file that was planned").arg(planned.path),
-                         QStringLiteral("Bring the planned file back, or make a new plan")));
-            } else {
-                runChecks(request, *std::move(package), out);
-            }
-        });
+    deliver(inspectPlanned(m_pool, m_context, m_registry, planned, request.plan.cluster.id), this,
+            [this, request, out, planned](Result<Package> package) {
+                if (!package) {
+                    out.resolve(fail(std::move(package).error()));
+                } else if (package->sha256 != planned.sha256) {
+                    out.resolve(fail(
+                        ErrorKind::Precondition, QStringLiteral("package-changed"),
+                        QStringLiteral("%1 is not the file that was planned").arg(planned.path),
+                        QStringLiteral("Bring the planned file back, or make a new plan")));
+                } else {
+                    runChecks(request, *std::move(package), out);
+                }
+            });
 }
 
 void RunAdmission::runChecks(const StartRequest& request, std::optional<Package> package,

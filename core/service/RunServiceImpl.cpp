@@ -289,8 +289,8 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
         return takeOverNow(row, *plan, std::nullopt, command, step);
     }
     // Re-read the package first; later errors are reported through `commandFailed`.
-    deliver(inspectOnPool(m_pool, m_context, m_registry, plan->package->path, row.cluster, {}, {}),
-            this, [this, row, plan = *plan, command, step](Result<Package> package) {
+    deliver(inspectPlanned(m_pool, m_context, m_registry, *plan->package, row.cluster), this,
+            [this, row, plan = *plan, command, step](Result<Package> package) {
                 std::optional<Package> file;
                 if (package && package->sha256 == plan.package->sha256) {
                     file = *std::move(package);

@@ -2,9 +2,13 @@
 #include "core/service/UpgradeServiceImpl.h"
 
 #include "core/base/PlainFile.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/procedure/Loader.h"
+#include "core/procedure/Paths.h"
 #include "core/service/PlanNow.h"
 #include "core/service/StatusWords.h"
+#include "core/service/VendorPackages.h"
+#include "core/system/Folders.h"
 
 #include <QDir>
 
@@ -34,15 +38,7 @@ std::function<void(qint64, qint64)> throttled(Pool& pool, const Clock& clock,
     };
 }
 
-} // namespace
-
-Error unknownCluster(const ClusterId& id)
-{
-    return makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
-                     QStringLiteral("There is no cluster \"%1\" here").arg(id.value),
-                     QStringLiteral("Connect it first"));
-}
-
+/// Checks a package in our own format against the publisher of one cluster, or of all known ones.
 Async<Package> inspectOnPool(Pool& pool, const Context& context,
                              const ClusterRegistryImpl& registry, const QString& path,
                              const std::optional<ClusterId>& cluster,
@@ -63,6 +59,25 @@ Async<Package> inspectOnPool(Pool& pool, const Context& context,
     return pool.run<Package>(std::move(work), std::move(stop));
 }
 
+} // namespace
+
+Error unknownCluster(const ClusterId& id)
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
+                     QStringLiteral("There is no cluster \"%1\" here").arg(id.value),
+                     QStringLiteral("Connect it first"));
+}
+
+Async<Package> inspectPlanned(Pool& pool, Context& context, const ClusterRegistryImpl& registry,
+                              const procedure::PlanPackage& planned, const ClusterId& cluster)
+{
+    const store::ClusterProfile* profile = registry.profile(cluster);
+    if (profile && factsOf(profile->file.platform).usesSsh) {
+        return inspectVendorFiles(pool, context, profile->file, {}, planned, {}, {});
+    }
+    return inspectOnPool(pool, context, registry, planned.path, cluster, {}, {});
+}
+
 UpgradeServiceImpl::UpgradeServiceImpl(Context& context, ClusterRegistryImpl& registry, Pool& pool)
     : m_context(context)
     , m_registry(registry)
@@ -71,7 +86,24 @@ UpgradeServiceImpl::UpgradeServiceImpl(Context& context, ClusterRegistryImpl& re
 
 namespace {
 
-void addFolder(const QString& path, ProcedureLibrary& library)
+void addProcedure(Result<procedure::Procedure> parsed, const QString& file,
+                  ProcedureLibrary& library)
+{
+    if (!parsed) {
+        library.errors.push_back(std::move(parsed).error());
+    } else if (library.find(parsed->id)) {
+        const Error& taken = library.errors.emplace_back(makeError(
+            ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
+            QStringLiteral("%1: the id \"%2\" is taken already").arg(file, parsed->id.value),
+            QStringLiteral("Give the copy an id of its own")));
+        library.shared.emplace(parsed->id, taken);
+    } else {
+        library.procedures.push_back(*std::move(parsed));
+    }
+}
+
+void addFolder(const QString& path, const procedure::SystemLookup& systems,
+               ProcedureLibrary& library)
 {
     const QDir folder(path);
     // Include non-regular files, so the user learns why they are ignored.
@@ -83,19 +115,38 @@ void addFolder(const QString& path, ProcedureLibrary& library)
             library.errors.push_back(text.error());
             continue;
         }
-        auto parsed = procedure::parseProcedure(*text, file);
-        if (!parsed) {
-            library.errors.push_back(std::move(parsed).error());
-        } else if (library.find(parsed->id)) {
-            const Error& taken = library.errors.emplace_back(makeError(
-                ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
-                QStringLiteral("%1: the id \"%2\" is taken already").arg(file, parsed->id.value),
-                QStringLiteral("Give the copy an id of its own")));
-            library.shared.emplace(parsed->id, taken);
-        } else {
-            library.procedures.push_back(*std::move(parsed));
+        addProcedure(procedure::parseProcedure(*text, file, systems), file, library);
+    }
+}
+
+/// Returns the definitions that could be read.
+std::map<QString, systems::DefinitionPtr> addDefinitions(const QString& home,
+                                                         ProcedureLibrary& library)
+{
+    std::map<QString, systems::DefinitionPtr> definitions;
+    for (const auto& [id, folder] : systems::definitionFolders(home)) {
+        const auto definition = systems::readDefinition(folder);
+        if (!definition) {
+            library.errors.push_back(definition.error());
+        } else if ((*definition)->id == id) { // otherwise no cluster can use it
+            definitions[id] = *definition;
+            for (auto& each : systems::readProcedures(**definition)) {
+                addProcedure(std::move(each), folder, library);
+            }
         }
     }
+    return definitions;
+}
+
+/// The version that the procedure's parameter pins, where it installs no file.
+Result<Version> pinnedVersion(const procedure::Procedure& procedure, const PlanRequest& request)
+{
+    const auto given = request.parameters.find(procedure.targetFrom);
+    const auto spec = std::ranges::find(procedure.parameters, procedure.targetFrom,
+                                        &procedure::ParameterSpec::id);
+    const QString fallback = spec == procedure.parameters.end() ? QString() : spec->defaultValue;
+    return procedure::runningVersionOf(given == request.parameters.end() ? fallback : given->second,
+                                       procedure.runningVersion);
 }
 
 } // namespace
@@ -108,7 +159,12 @@ ProcedureLibrary readProcedures(const Context& context)
     } else {
         library.errors.push_back(std::move(shipped).error());
     }
-    addFolder(context.home + QStringLiteral("/procedures"), library);
+    const auto definitions = addDefinitions(context.home, library);
+    const auto lookUp = [&definitions](const QString& id) {
+        const auto found = definitions.find(id);
+        return found == definitions.end() ? nullptr : found->second.get();
+    };
+    addFolder(context.home + QStringLiteral("/procedures"), lookUp, library);
     return library;
 }
 
@@ -148,8 +204,34 @@ Async<Package> UpgradeServiceImpl::inspect(QString path, std::optional<ClusterId
                                            std::function<void(qint64, qint64)> progress,
                                            std::stop_token stop)
 {
-    return inspectOnPool(m_pool, m_context, m_registry, path, cluster, std::move(progress),
-                         std::move(stop));
+    return inspectFiles({.paths = {std::move(path)}}, std::move(cluster), std::move(progress),
+                        std::move(stop));
+}
+
+Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
+                                                std::optional<ClusterId> cluster,
+                                                std::function<void(qint64, qint64)> progress,
+                                                std::stop_token stop)
+{
+    const std::vector<ClusterId> candidates =
+        cluster ? std::vector{*cluster} : m_registry.clusters();
+    const store::ClusterProfile* profile =
+        candidates.size() == 1 ? m_registry.profile(candidates.front()) : nullptr;
+    if (profile && factsOf(profile->file.platform).usesSsh) {
+        return inspectVendorFiles(m_pool, m_context, profile->file, request, std::nullopt,
+                                  throttled(m_pool, *m_context.clock, std::move(progress)),
+                                  std::move(stop));
+    }
+    if (request.paths.size() > 1 || !request.sha256.isEmpty() || !request.keyring.isEmpty()
+        || !request.version.isEmpty()) {
+        return ready<Package>(fail(
+            ErrorKind::Validation, QStringLiteral("package-needs-system"),
+            QStringLiteral("Several files, a checksum, a keyring and a package version apply only "
+                           "to hosts over SSH"),
+            QStringLiteral("Choose a cluster of that kind, or give only the signed package file")));
+    }
+    return inspectOnPool(m_pool, m_context, m_registry, request.paths.value(0), cluster,
+                         std::move(progress), std::move(stop));
 }
 
 Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest request)
@@ -165,11 +247,14 @@ Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest
                          : service.error()));
     }
     return andThen((*service)->refresh(),
-                   [request, specs = found->checks,
+                   [request, specs = found->checks, pinned = pinnedVersion(*found, request),
                     clock = m_context.clock](const StatusPtr& status) -> Result<Results> {
                        procedure::CheckContext context;
                        context.now = clock->now();
                        context.policy.reserve = request.reserve;
+                       if (pinned) { // planning reports a bad value
+                           context.targetVersion = *pinned;
+                       }
                        if (request.package) {
                            context.package = request.package->id();
                            context.packageSha256 = request.package->sha256;

@@ -9,7 +9,8 @@
 
 namespace quorate::service {
 
-/// The built-in procedures, then those in `<home>/procedures`.
+/// The built-in procedures, then those of the system definitions, then those in
+/// `<home>/procedures`.
 struct ProcedureLibrary {
     std::vector<procedure::Procedure> procedures{};
     std::vector<Error> errors{};           ///< from files that were skipped
@@ -29,6 +30,10 @@ public:
     [[nodiscard]] Async<Package> inspect(QString path, std::optional<ClusterId> cluster,
                                          std::function<void(qint64, qint64)> progress,
                                          std::stop_token stop) override;
+    [[nodiscard]] Async<Package> inspectFiles(const PackageRequest& request,
+                                              std::optional<ClusterId> cluster,
+                                              std::function<void(qint64, qint64)> progress,
+                                              std::stop_token stop) override;
     [[nodiscard]] Async<std::vector<procedure::CheckResult>> check(PlanRequest request) override;
     [[nodiscard]] Async<procedure::Plan> plan(PlanRequest request) override;
     [[nodiscard]] Async<simulate::Summary> simulate(procedure::Plan plan, simulate::Options options,
@@ -49,13 +54,11 @@ private:
     mutable std::optional<ProcedureLibrary> m_library;
 };
 
-/// Reads and verifies a package on the pool, against the publisher of one cluster, or of all known
-/// ones.
-[[nodiscard]] Async<Package> inspectOnPool(Pool& pool, const Context& context,
-                                           const ClusterRegistryImpl& registry, const QString& path,
-                                           const std::optional<ClusterId>& cluster,
-                                           std::function<void(qint64, qint64)> progress,
-                                           std::stop_token stop);
+/// Reads and verifies the package of a plan again, on the pool.
+[[nodiscard]] Async<Package> inspectPlanned(Pool& pool, Context& context,
+                                            const ClusterRegistryImpl& registry,
+                                            const procedure::PlanPackage& planned,
+                                            const ClusterId& cluster);
 Error unknownCluster(const ClusterId& id);
 
 } // namespace quorate::service
