@@ -87,10 +87,6 @@ steps:
           title: Reboot the node
           expected: 2 min
           limit: 20 min
-        - do: wait-back
-          title: Wait until the node is back
-          expected: 3 min
-          limit: 20 min
         # keepalived has started with the host. This step starts it if the run is cancelled before the reboot.
         - do: run
           action: start-keepalived
@@ -98,6 +94,10 @@ steps:
           closes: keepalived-stopped
           expected: 2 s
           limit: 3 min
+        - do: wait-back
+          title: Wait until the node is back
+          expected: 3 min
+          limit: 20 min
   - once:
       steps:
         - do: wait-all-ready
