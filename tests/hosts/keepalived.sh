@@ -1,0 +1,80 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The keepalived definition on a real pair of hosts.
+source "$(dirname "$0")/lib.sh"
+
+start_pair() {
+  deb=$(packages haproxy)
+  [[ ${deb##*/} != "$(basename "$(packages haproxy-old)")" ]] || skip "Debian 12 currently offers only one version of HAProxy"
+  start_lab 2 keepalived
+  trace_install
+  connect keepalived
+  owner=$(lab leader)
+  standby=$((3 - owner))
+  stage "$deb"
+  plan keepalived-upgrade --package "$deb"
+}
+
+case_upgrade() {
+  start_pair
+  lab load
+  ctl upgrade --plan plan.yaml --yes
+  expect_once_each install "$owner"
+  expect_equal "the owner afterwards" "$(lab leader)" "$standby"
+  for host in $hosts; do
+    on "$host" 'systemctl is-active keepalived; /proc/$(systemctl show -p MainPID --value haproxy)/exe -v' |
+      grep -F "version $(dpkg-deb --field "$deb" Version) " || fail "host-$host does not run the new version"
+  done
+  expect_unharmed
+}
+
+is_unhealthy() { ! is_healthy; }
+
+expect_no_upgrade() { # pattern of the cause
+  refused upgrade --plan plan.yaml --yes
+  expect_output "$1"
+  expect_equal "installations" "$(events install)" ""
+  [[ $(run_json | jq -r .phase) != paused ]] || ctl run cancel
+}
+
+case_unfit_pair() {
+  start_pair
+  note "the standby is held in the FAULT state"
+  on "$standby" 'echo 1 >/etc/keepalived/hold'
+  await "the fault to be seen" is_unhealthy
+  expect_no_upgrade "host-$standby"
+  refused node reboot "host-$owner" --yes
+  on "$standby" 'echo 0 >/etc/keepalived/hold'
+  await_healthy
+
+  note "the owner has the address, but its neighbours cannot reach it"
+  on "$standby" 'ip neigh replace 10.78.0.100 lladdr 02:00:00:00:00:fe dev eth0 nud permanent'
+  expect_no_upgrade 'virtual address 10.78.0.100 does not answer'
+  on "$standby" 'ip neigh del 10.78.0.100 dev eth0'
+
+  note "a killed keepalived leaves the address behind"
+  on "$owner" 'systemctl kill -s KILL keepalived'
+  await "a second owner" on "$standby" 'ip address show | grep -F 10.78.0.100/'
+  ctl status && fail "two owners are reported as healthy"
+  expect_output 'left the virtual address behind'
+  expect_no_upgrade "host-$owner"
+}
+
+# keepalived is started again when a run is cancelled after a failed installation.
+case_cancel() {
+  start_pair
+  lab load
+  repack "$deb" "$folder/failing/${deb##*/}" "printf '#!/bin/sh\necho The preinst script gave up. >&2; exit 1\n' >DEBIAN/preinst; chmod 755 DEBIAN/preinst"
+  stage "$folder"/failing/*.deb
+  plan keepalived-upgrade --package "$folder"/failing/*.deb
+  refused upgrade --plan plan.yaml --yes
+  expect_stop operation-failed 'preinst script gave up|pre-installation script'
+  expect_output 'keepalived is stopped'
+  on "$standby" '! systemctl is-active keepalived' || fail "keepalived was not stopped for the installation"
+  ctl run cancel
+  on "$standby" 'systemctl is-active keepalived' || fail "keepalived was not started again"
+  expect_equal "installations" "$(events install)" "$standby"
+  expect_unharmed
+}
+
+run_case "$@"

@@ -1,0 +1,235 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
+# Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
+set -euo pipefail
+
+readonly source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
+readonly lab_script=$source_dir/tests/lab/hosts.sh
+readonly patience=180 # seconds; generous, because the tests share the machine with others
+ssh_options=('Host *' '  KexAlgorithms curve25519-sha256') # the default key exchange costs far more processor time
+
+note() { printf '[%3d s] %s\n' "$SECONDS" "$*"; }
+fail() {
+  note "FAILED: $*" >&2
+  exit 1
+}
+skip() {
+  echo "skipped: $*"
+  exit 77
+}
+
+# ---------------------------------------------------------------------------------------------------- the lab
+
+lab() { "$lab_script" "$1" "$folder/lab" "${@:2}"; }
+on() { lab run "$1" sh -ec "$2" </dev/null; } # host script
+host_file() { echo "$folder/lab/host-$1/upper$2"; } # host path; for reading only
+packages() { "$lab_script" packages "$1"; }
+sha256() { sha256sum <"$1" | cut -c 1-64; }
+
+start_lab() { # hosts [system]
+  hosts=$(seq "$1")
+  lab up "$1" --owner $$
+  printf '%s\n' "${ssh_options[@]}" >>"$folder/lab/ssh_config"
+  [[ -z ${2:-} ]] || lab setup "$2"
+  note "the lab is up"
+}
+
+# Prints the hosts other than the leader.
+followers() { grep -vx "$(lab leader)" <<<"$hosts"; }
+
+# Makes a program record each call whose arguments match a pattern as an event, and wait while that event is held.
+# The record is the evidence, independent of Quorate, of what ran how often and in which order.
+trace() { # event program pattern
+  local host
+  for host in $hosts; do
+    lab run "$host" sh -es "$@" <<'SCRIPT'
+path=$(command -v "$2")
+if [ ! -e "/opt/traced/$2" ]; then
+  mkdir -p /opt/traced
+  cp "$path" /opt/traced/
+  printf '#!/bin/sh\n. /opt/traced/%s.rules\nexec /opt/traced/%s "$@"\n' "$2" "$2" >"$path.new"
+  chmod 755 "$path.new"
+  : >"/opt/traced/$2.rules"
+  mv "$path.new" "$path"
+fi
+cat >>"/opt/traced/$2.rules" <<RULE
+case "\$*" in $3)
+  echo "\$(date +%s.%N) $1 \$(uname -n)" >>/var/log/trace
+  while [ -e /run/hold-$1 ]; do sleep 0.1; done ;;
+esac
+RULE
+SCRIPT
+  done
+}
+trace_install() { trace install dpkg '*--install\ *'; }
+
+hold() { for host in $hosts; do on "$host" "touch /run/hold-$1"; done; }
+release() { for host in ${2:-$hosts}; do on "$host" "rm -f /run/hold-$1"; done; } # event [hosts]
+
+# Prints the numbers of the hosts on which an event occurred, in order of time.
+events() {
+  { cat "$folder"/lab/host-*/upper/var/log/trace 2>/dev/null || true; } | sort -n |
+    awk -v event="$1" '$2 == event { sub(/host-/, "", $3); printf "%s%s", gap, $3; gap = " " }'
+}
+has_occurred() { (($(events "$1" | wc -w) >= ${2:-1})); } # event [times]
+
+# Copies a deb file, after running a script in its unpacked tree.
+repack() { # source target script
+  local tree
+  tree=$(mktemp -d "$folder/tree.XXXXXX")
+  dpkg-deb --raw-extract "$1" "$tree/deb"
+  (cd "$tree/deb" && rm -f DEBIAN/md5sums && bash -ec "$3")
+  mkdir -p "${2%/*}"
+  dpkg-deb -Znone --build "$tree/deb" "$2" >/dev/null
+}
+
+# ---------------------------------------------------------------------------------------------------- quoratectl
+
+# Runs quoratectl. Its output goes to the test's log and to the file $output.
+ctl() {
+  local status=0
+  note "quoratectl $*"
+  lab in "$quoratectl" --home "$home" "$@" >"$output" 2>&1 || status=$?
+  grep -v 'B/s$\|bytes/s$' "$output" | cut -c 1-600 | tail -n 60 | sed 's/^/        /' || true
+  return "$status"
+}
+ctl_json() { lab in "$quoratectl" --home "$home" --json "$@"; }
+refused() { ! ctl "$@" || fail "this should have been refused"; }
+
+# Starts quoratectl in the background; $driver is its process ID.
+ctl_start() {
+  note "quoratectl $* &"
+  "$lab_script" in "$folder/lab" "$quoratectl" --home "$home" "$@" >"$folder/driver.log" 2>&1 </dev/null &
+  driver=$!
+}
+ctl_wait() {
+  local status=0
+  wait "$driver" 2>/dev/null || status=$?
+  driver=
+  cp "$folder/driver.log" "$output"
+  cut -c 1-400 "$output" | sed 's/^/        /'
+  return "$status"
+}
+ctl_kill() {
+  note "kill -9"
+  kill -9 "$driver"
+  ctl_wait || true
+}
+
+host_names() { for host in $hosts; do echo "host-$host"; done; }
+is_healthy() { ctl_json status | jq -e '[.nodes[].state] | unique == ["ready"]'; }
+await_healthy() { await "all nodes to be ready" is_healthy; }
+
+connect() { # system [options…]
+  # shellcheck disable=SC2046
+  ctl connect --system "$1" --ssh-config "$folder/lab/ssh_config" --environment test "${@:2}" $(host_names)
+  await_healthy
+}
+stage() { ctl package stage "$1" --sha256 "$(sha256 "$1")" "${@:2}"; }
+plan() { ctl plan --procedure "$@" --param stabilisation="10 s" -o plan.yaml; }
+
+# Makes an editable copy of a shipped definition, which replaces the shipped one, and prints its folder.
+copy_definition() {
+  mkdir -p "$home/systems"
+  cp -r "$source_dir/resources/systems/$1" "$home/systems/"
+  echo "$home/systems/$1"
+}
+
+# ---------------------------------------------------------------------------------------------------- assertions
+
+await() { # what command…
+  local limit=$((SECONDS + patience))
+  until "${@:2}" >"$folder/await.log" 2>&1; do
+    ((SECONDS < limit)) || fail "timed out waiting for $1: $(tail -n 5 "$folder/await.log")"
+    sleep 0.3
+  done
+}
+
+has_occurred_or_driver_ended() { has_occurred "$@" || ! kill -0 "$driver"; }
+await_event() { # event [times]
+  await "the event '$1'" has_occurred_or_driver_ended "$@"
+  has_occurred "$@" || { ctl_wait || true; fail "quoratectl ended before the event '$1'"; }
+  note "$1 is in progress: $(events "$1")"
+}
+
+expect_equal() { [[ $2 == "$3" ]] || fail "$1: expected '$3', got '$2'"; } # what actual expected
+expect_output() { grep -qiE -- "$1" "$output" || fail "the output does not match '$1'"; }
+
+# The event occurred exactly once on every host, and last on the given one.
+expect_once_each() { # event [last host]
+  local order
+  order=$(events "$1")
+  expect_equal "hosts with the event '$1'" "$(tr ' ' '\n' <<<"$order" | sort -n | xargs)" "$(xargs <<<"$hosts")"
+  [[ -z ${2:-} ]] || expect_equal "the last host with the event '$1'" "${order##* }" "$2"
+}
+
+run_json() { ctl_json run show | jq .run; }
+expect_phase() { expect_equal "the run's phase" "$(run_json | jq -r .phase)" "$1"; }
+
+# The run is paused, and says why and what to do next.
+expect_stop() { # pattern of the code, pattern of the cause
+  expect_phase paused
+  run_json | jq -e --arg code "^($1)\$" '.attention | (.code | test($code)) and .next != ""' >/dev/null ||
+    fail "expected a stop with the code $1: $(run_json | jq -c .attention)"
+  ctl run show
+  expect_output "$2"
+}
+
+# The writer lost nothing, the rule held, and no more than the given number of hosts (default 1) were down at once.
+expect_unharmed() {
+  lab verdict || fail "a write was lost or the availability rule was broken"
+  (($(jq .mostDown "$folder/lab/load.json") <= ${1:-1})) || fail "too many hosts were down at the same time"
+}
+
+expect_etcd_version() { # prefix [hosts]
+  local host version
+  for host in ${2:-$hosts}; do
+    version=$(on "$host" 'curl -sS -m 10 127.0.0.1:2379/version' | jq -r .etcdserver)
+    [[ $version == "$1"* ]] || fail "host-$host runs etcd $version, not $1"
+  done
+}
+
+# ---------------------------------------------------------------------------------------------------- running
+
+clean_up() {
+  local status=$?
+  [[ -z ${driver:-} ]] || { kill -9 "$driver" 2>/dev/null; cat "$folder/driver.log"; } || true
+  ((status == 0)) || cat "$folder/lab/load.log" 2>/dev/null || true
+  [[ ! -e $folder/lab/settings ]] || lab down
+  if [[ -n ${QUORATE_KEEP_LAB:-} ]]; then echo "kept $folder"; else rm -rf --one-file-system "$folder"; fi
+}
+
+# Creates a temporary folder for the lab and the console, and changes into it.
+enter_folder() { # quoratectl
+  quoratectl=$(readlink -f "$1")
+  folder=$(mktemp -d "${TMPDIR:-/tmp}/quorate-hosts.XXXXXX")
+  home=$folder/console
+  output=$folder/output
+  export LC_ALL=C.UTF-8 DBUS_SESSION_BUS_ADDRESS=disabled:
+  unset SSH_AUTH_SOCK
+  trap clean_up EXIT
+  trap 'exit 143' INT TERM
+  trap '((BASH_SUBSHELL > 0)) || note "FAILED at line $LINENO: $BASH_COMMAND" >&2' ERR
+  set -E
+  cd "$folder"
+}
+
+# A node that has to wait for a processor misses its polls, so these tests take precedence over others. Linux shares the
+# processors among sessions first (see autogroup in sched(7)), which is why the test starts again in one of its own.
+take_precedence() { # arguments of the script
+  if [[ -z ${QUORATE_HAS_PRECEDENCE:-} ]]; then
+    QUORATE_HAS_PRECEDENCE=1 exec setsid --wait setpriv --pdeathsig TERM nice -n -10 bash "$0" "$@"
+  fi
+  { echo -10 >/proc/self/autogroup; } 2>/dev/null || true
+}
+
+run_case() { # quoratectl name
+  local reason
+  (($# == 2)) && declare -F "case_$2" >/dev/null ||
+    fail "usage: $0 QUORATECTL CASE, where CASE is one of: $(compgen -A function case_ | cut -c 6- | xargs)"
+  reason=$("$lab_script" check 2>&1) || skip "${reason#lab: }"
+  take_precedence "$@"
+  enter_folder "$1"
+  "case_$2"
+  note "passed"
+}

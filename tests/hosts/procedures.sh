@@ -1,0 +1,76 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The rolling restart and the operating system update of every shipped system, and the template for new ones.
+source "$(dirname "$0")/lib.sh"
+
+rolling_restart() { # system hosts service most-down
+  start_lab "$2" "$1"
+  trace restart systemctl "restart\\ $3"
+  connect "$1"
+  lab load
+  local leader
+  leader=$(lab leader)
+  plan "$1-restart"
+  ctl upgrade --plan plan.yaml --yes
+  expect_once_each restart "$leader"
+  expect_unharmed "$4"
+}
+
+boot_id() { on "$1" 'cat /proc/sys/kernel/random/boot_id'; }
+
+# The repository offers an update of an ordinary package, which is installed, and one of the cluster's software, which is not.
+patch_os() { # system hosts package most-down
+  local leader before boots=()
+  start_lab "$2" "$1"
+  mkdir -p updates/DEBIAN
+  for name in supervisor "$3"; do
+    printf 'Package: %s\nVersion: 99\nArchitecture: all\nMaintainer: Test\nDescription: An update\n' "$name" >updates/DEBIAN/control
+    dpkg-deb --build updates "$name.deb" >/dev/null
+  done
+  lab repository supervisor.deb "$3.deb"
+  trace reboot systemctl reboot
+  for host in $hosts; do
+    boots[host]=$(boot_id "$host")
+    # The host keeps answering for a while after the reboot command. That must not count as being back.
+    on "$host" 'systemd-run -q --unit slow-stop -p RemainAfterExit=yes -p After="ssh.service etcd.service" -p ExecStop="/bin/sleep 12" true'
+  done
+  before=$(on 1 "dpkg-query -W $3")
+  connect "$1"
+  lab load
+  leader=$(lab leader)
+  plan "$1-patch-os"
+  ctl upgrade --plan plan.yaml --yes
+  expect_once_each reboot "$leader"
+  for host in $hosts; do
+    [[ $(boot_id "$host") != "${boots[host]}" ]] || fail "host-$host was not rebooted"
+    expect_equal "the updated package" "$(on "$host" 'dpkg-query -W supervisor')" $'supervisor\t99'
+    expect_equal "the cluster's software" "$(on "$host" "dpkg-query -W $3")" "$before"
+  done
+  expect_unharmed "$4"
+}
+
+case_etcd_restart() { rolling_restart etcd 3 etcd 1; }
+case_keepalived_restart() { rolling_restart keepalived 2 haproxy 1; }
+case_patroni_restart() { rolling_restart patroni 3 patroni 2; }
+case_etcd_patch_os() { patch_os etcd 3 etcd-server 1; }
+case_keepalived_patch_os() { patch_os keepalived 2 haproxy 1; }
+case_patroni_patch_os() { patch_os patroni 3 patroni 2; }
+
+# The output of `system new` works without an edit for a plain systemd service.
+case_template() {
+  start_lab 2
+  for host in $hosts; do on "$host" 'systemctl start nginx'; done
+  trace restart systemctl 'restart\ nginx'
+  ctl system new nginx
+  ctl system check "$home/systems/nginx"
+  ctl system try "$home/systems/nginx" host-1 --ssh-config lab/ssh_config --accept-system
+  expect_output 'ActiveState=active'
+  connect nginx --accept-system
+  plan nginx-restart
+  ctl upgrade --plan plan.yaml --yes
+  expect_once_each restart
+  on 1 'systemctl stop nginx'
+  refused node reboot host-2 --yes
+}
+
+run_case "$@"
