@@ -83,11 +83,11 @@ bool Driver::waits() const
            || (m_state.stage == run::Stage::Ask && !isDoneByHand());
 }
 
-/// Manual steps are simulated only for plans without a package. If a manual step replaces an act on
-/// a package, the model cannot tell its outcome.
+/// Manual steps are not simulated where they may replace an act on a package, because the model
+/// cannot tell their outcome.
 bool Driver::isDoneByHand() const
 {
-    return !m_plan.package && m_state.stage == run::Stage::Ask
+    return (!m_plan.package || m_cluster.hasDefinition()) && m_state.stage == run::Stage::Ask
            && m_state.phase != run::RunPhase::Paused;
 }
 
@@ -310,6 +310,9 @@ void Driver::giveCommand()
     ++m_commands;
     const run::CommandOffer& chosen = offers[m_random() % offers.size()];
     trace(QStringLiteral("a person says: %1").arg(run::toString(chosen.command)));
+    if (chosen.command == run::RunCommand::RetryStep) {
+        m_cluster.allowRerun();
+    }
     feed(run::event::Commanded{chosen.command, QStringLiteral("simulator")});
 }
 
@@ -477,16 +480,8 @@ Outcome Driver::outcome()
     if (m_differs) {
         out.violations.push_back(QStringLiteral("resume-differs"));
     }
-    if (m_state.phase == run::RunPhase::Succeeded) { // must hold whatever the operator did
-        for (const ModelNode& node : m_cluster.nodes()) {
-            const bool old = m_plan.package && node.version != m_plan.targetVersion;
-            if (old || node.verificationFailed) {
-                out.violations.push_back(QStringLiteral("false-success"));
-            }
-            if (node.cordoned) {
-                out.violations.push_back(QStringLiteral("left-cordoned"));
-            }
-        }
+    if (m_state.phase == run::RunPhase::Succeeded) {
+        std::ranges::move(m_cluster.judgeSuccess(), std::back_inserter(out.violations));
     }
     out.essence = m_cluster.essence();
     out.trace = m_trace;

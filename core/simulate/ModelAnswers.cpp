@@ -26,6 +26,9 @@ void ModelAnswers::view(TimePoint now, ClusterView& seen) const
             seen.members.push_back({.id = peer.id, .name = peer.id.value, .voter = true});
         }
     }
+    if (m_cluster.hasDefinition()) {
+        return;
+    }
     seen.leader = m_cluster.leader();
     seen.term = m_cluster.term();
     for (std::size_t index = 0; index < m_cluster.nodes().size(); ++index) {
@@ -69,7 +72,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
     if (self.bootId.constData() != node.bootId.constData()) {
         self.bootId = node.bootId;
     }
-    self.appliedIndex = node.applied;
+
     self.diskFreeBytes = node.diskFull ? 0 : kDiskFree;
     self.updatesAvailable = node.updatesAvailable;
     self.rebootNeeded = node.rebootNeeded;
@@ -95,6 +98,15 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.conditions.push_back({QStringLiteral("verification-failed"), Severity::Error,
                                    QStringLiteral("the verification of the installation failed")});
     }
+    if (m_cluster.hasDefinition()) {
+        self.state = node.serves() ? NodeState::Ready : NodeState::NotReady;
+        self.version = node.state == NodeState::NotReady ? Version{} : node.version;
+        self.roles = m_cluster.rolesOf(node);
+        self.updatesAvailable = true;
+        self.verification.clear();
+        return;
+    }
+    self.appliedIndex = node.applied;
     if (answer.cluster.leader != seen.leader) {
         answer.cluster.leader = seen.leader;
     }
@@ -125,8 +137,12 @@ Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const Oper
     }
     OperationStatus status{id, known->state, 0.5, {}, {}};
     if (known->state == OperationStatus::State::Failed) {
-        status.error = makeError(ErrorKind::Server, QStringLiteral("model-failure"),
-                                 QStringLiteral("The node reports a failure"));
+        status.error =
+            known->isLost
+                ? makeError(ErrorKind::Server, QStringLiteral("job-lost"),
+                            QStringLiteral("The job was killed before it had recorded a result"))
+                : makeError(ErrorKind::Server, QStringLiteral("model-failure"),
+                            QStringLiteral("The node reports a failure"));
     }
     return status;
 }

@@ -15,11 +15,6 @@ constexpr Millis kWork = std::chrono::minutes(3);
 /// Time from boot until a node reports ready.
 constexpr Millis kStarting = Seconds(20);
 
-bool isRefused(const ModelNode& node, const Act& act)
-{
-    return std::holds_alternative<act::InstallPackage>(act) && node.diskFull;
-}
-
 } // namespace
 
 Error silent(const ActTarget& target)
@@ -65,10 +60,10 @@ ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64
         }
     }
     m_majority = static_cast<int>(m_nodes.size()) / 2 + 1;
-    m_marginLowest = static_cast<int>(m_nodes.size()) - m_majority;
     if (!plan.order.empty()) {
         m_leader = plan.order.back();
     }
+    m_marginLowest = margin();
 }
 
 void ModelCluster::startNode(ModelNode& node)
@@ -106,9 +101,9 @@ void ModelCluster::setState(ModelNode& node, NodeState state, TimePoint now)
     } else {
         node.downAt = node.downAt.value_or(now);
     }
-    m_marginLowest = std::min(m_marginLowest, ready() - m_majority);
     m_changedAt = std::max(m_changedAt, now);
     electLeader();
+    m_marginLowest = std::min(m_marginLowest, margin());
 }
 
 void ModelCluster::setRunning(ModelNode& node, const QString& service, bool runs, TimePoint now)
@@ -125,9 +120,7 @@ void ModelCluster::setRunning(ModelNode& node, const QString& service, bool runs
 
 void ModelCluster::electLeader()
 {
-    const auto able = [](const ModelNode& node) {
-        return node.answersPeers() && node.state == NodeState::Ready;
-    };
+    const auto able = [this](const ModelNode& node) { return canLead(node); };
     if (m_leader) {
         const ModelNode* leader = node(*m_leader);
         if (leader != nullptr && able(*leader)) {
@@ -162,8 +155,13 @@ Millis ModelCluster::durationOf(const Act& act)
             break;
         }
     }
-    std::uniform_real_distribution<double> spread(0.8, 1.2);
-    return Millis(static_cast<qint64>(static_cast<double>(nominal.count()) * spread(m_random)));
+    return spread(nominal);
+}
+
+Millis ModelCluster::spread(Millis nominal)
+{
+    std::uniform_real_distribution<double> factor(0.8, 1.2);
+    return Millis(static_cast<qint64>(static_cast<double>(nominal.count()) * factor(m_random)));
 }
 
 const ModelOperation* ModelCluster::operation(const QString& key) const
@@ -177,9 +175,7 @@ const ModelOperation* ModelCluster::operation(const QString& key) const
 void ModelCluster::judgeLeaving(const ModelNode& leaving, TimePoint now)
 {
     const bool isReady = leaving.serves();
-    if (isReady && m_nodes.size() > 1 && ready() - 1 < m_majority) {
-        m_violations.push_back(QStringLiteral("below-majority"));
-    }
+    judgeRules(leaving);
     for (const ModelNode& other : m_nodes) {
         if (other.id != leaving.id && other.takenByUs && !isBackLongEnough(other, now)) {
             m_violations.push_back(QStringLiteral("two-out"));
@@ -199,14 +195,33 @@ void ModelCluster::judgeLeaving(const ModelNode& leaving, TimePoint now)
 
 void ModelCluster::judgeTwice(const ModelOperation& operation)
 {
-    if (isRepeatable(operation.act) || operation.fails) {
+    if (isRepeatable(operation.act) || (operation.fails && !operation.isLost)) {
         return;
     }
-    const QString where =
-        operation.target.node ? operation.target.node->value : QStringLiteral("cluster");
-    const QString step = operation.key.left(operation.key.lastIndexOf(u'/')); // for any attempt
-    if (++m_executed[where + QLatin1Char('/') + step] > 1) {
+    if (++m_executed[operation.intent()] > 1) {
         m_violations.push_back(QStringLiteral("acted-twice"));
+    }
+}
+
+void ModelCluster::begin(const ModelOperation& operation, TimePoint now)
+{
+    ModelNode& own = *operation.own;
+    const Act& act = operation.act;
+    if (std::holds_alternative<act::Drain>(act)) {
+        own.cordoned = own.cordoned || drainsPods();
+        setState(own, drainsPods() ? own.state : NodeState::Draining, now);
+    } else if (std::holds_alternative<act::InstallPackage>(act)
+               || std::holds_alternative<act::InstallUpdates>(act)) {
+        setState(own, NodeState::Updating, now);
+    } else if (std::holds_alternative<act::Reboot>(act)) {
+        setState(own, NodeState::Restarting, now);
+        own.bootsAt = own.neverReturns ? std::nullopt : std::optional(operation.endsAt);
+    } else if (std::holds_alternative<act::Shutdown>(act)) {
+        setState(own, NodeState::Stopped, now);
+    } else if (const auto* stop = std::get_if<act::StopService>(&act)) {
+        setRunning(own, stop->service, false, now);
+    } else if (operation.step != nullptr) {
+        beginJob(operation, now);
     }
 }
 
@@ -227,27 +242,18 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
     }
     ModelOperation begun{OperationId{key}, key, target, own, act, now + durationOf(act), false, {}};
     if (own != nullptr) {
-        begun.fails = isRefused(*own, act) || std::exchange(own->failNext, 0) > 0;
+        begun.fails = (installs(act) && own->diskFull) || std::exchange(own->failNext, 0) > 0;
+    }
+    if (std::holds_alternative<act::Command>(act)) {
+        prepareJob(begun, now);
     }
     if (own != nullptr && takesVoterAway(act)) {
         judgeLeaving(*own, now);
+        judgeHandover(begun);
     }
     judgeTwice(begun);
     if (own != nullptr && !begun.fails) {
-        if (std::holds_alternative<act::Drain>(act)) {
-            own->cordoned = own->cordoned || drainsPods();
-            setState(*own, drainsPods() ? own->state : NodeState::Draining, now);
-        } else if (std::holds_alternative<act::InstallPackage>(act)
-                   || std::holds_alternative<act::InstallUpdates>(act)) {
-            setState(*own, NodeState::Updating, now);
-        } else if (std::holds_alternative<act::Reboot>(act)) {
-            setState(*own, NodeState::Restarting, now);
-            own->bootsAt = own->neverReturns ? std::nullopt : std::optional(begun.endsAt);
-        } else if (std::holds_alternative<act::Shutdown>(act)) {
-            setState(*own, NodeState::Stopped, now);
-        } else if (const auto* stop = std::get_if<act::StopService>(&act)) {
-            setRunning(*own, stop->service, false, now);
-        }
+        begin(begun, now);
     }
     if (own != nullptr && takesVoterAway(act)) {
         own->takenByUs = true; // set after the state change, which evaluates the period before it
@@ -295,8 +301,11 @@ void ModelCluster::boot(ModelNode& node, TimePoint now)
     node.readyAt = now + kStarting;
     std::erase_if(m_running, [&](std::size_t index) {
         ModelOperation& operation = m_operations[index];
-        if (operation.own != &node || !std::holds_alternative<act::Reboot>(operation.act)) {
+        if (operation.own != &node || !rebootsHost(operation.act)) {
             return false;
+        }
+        if (hasDefinition()) {
+            node.stopped.clear(); // its services start with the host
         }
         operation.state = OperationStatus::State::Succeeded;
         return true;
@@ -306,8 +315,8 @@ void ModelCluster::boot(ModelNode& node, TimePoint now)
 void ModelCluster::end(ModelOperation& operation, TimePoint now)
 {
     m_changedAt = std::max(m_changedAt, now);
-    operation.state =
-        operation.fails ? OperationStatus::State::Failed : OperationStatus::State::Succeeded;
+    operation.state = operation.fails || operation.isLost ? OperationStatus::State::Failed
+                                                          : OperationStatus::State::Succeeded;
     ModelNode* own = operation.own;
     if (operation.fails) {
         return;
@@ -337,6 +346,8 @@ void ModelCluster::end(ModelOperation& operation, TimePoint now)
         setState(*own, NodeState::Drained, now);
     } else if (const auto* started = std::get_if<act::StartService>(&operation.act)) {
         setRunning(*own, started->service, true, now);
+    } else if (operation.step != nullptr) {
+        endJob(operation, now);
     }
 }
 
@@ -451,18 +462,20 @@ void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Milli
     case FaultKind::DiskFull: hit->diskFull = true; break;
     case FaultKind::PeerDies:
         hit->dead = true;
+        loseJobs(*hit);
         setState(*hit, NodeState::Stopped, now);
         if (lasting > Millis(0)) {
             hit->revivesAt = now + lasting;
         }
         break;
     case FaultKind::LeaderMoves:
-        if (hit->answersPeers() && hit->state == NodeState::Ready) {
+        if (canLead(*hit)) {
             m_leader = id;
             ++m_term;
         }
         break;
     case FaultKind::AnswerLost: hit->loseNext = 1; break;
+    case FaultKind::JobLost: hit->losesJob = true; break;
     case FaultKind::CoordinatorKilled: break; // handled by the driver
     }
 }

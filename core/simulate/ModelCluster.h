@@ -15,6 +15,9 @@ inline constexpr Millis kGrace = Seconds(40);
 /// The error for a node or cluster that does not answer.
 Error silent(const ActTarget& target);
 
+[[nodiscard]] bool installs(const Act& act);
+[[nodiscard]] bool rebootsHost(const Act& act);
+
 /// One node of the model: its actual state, not what has been observed.
 struct ModelNode {
     NodeId id;
@@ -39,13 +42,14 @@ struct ModelNode {
     bool diskFull = false;
     qint64 applied = 1000;
     std::set<QString> services; ///< admin services that are running
-    std::set<QString> stopped;  ///< user-facing services that are stopped
+    std::set<QString> stopped;  ///< user-facing services that are stopped, or open obligations
     // Pending faults.
     bool neverReturns = false;
     bool returnsOld = false;
     bool verifyFails = false;
     int failNext = 0;
     int loseNext = 0;
+    bool losesJob = false;
     bool takenByUs = false; ///< from our act until it has been back for the stabilisation time
     bool hasLeft = false;   ///< we took it out at least once
     bool upgraded = false;  ///< one of our installs succeeded on it
@@ -70,11 +74,19 @@ struct ModelOperation {
     TimePoint endsAt;
     bool fails = false;
     OperationStatus::State state = OperationStatus::State::Running;
+    const procedure::PlanStep* step = nullptr; ///< set only for an action of a system definition
+    bool isLost = false; ///< it is reported as failed, whether or not it `fails`
 
+    /// "node/run/step": the same for every attempt.
+    [[nodiscard]] QString intent() const
+    {
+        return (target.node ? target.node->value : QStringLiteral("cluster")) + u'/'
+               + key.left(key.lastIndexOf(u'/'));
+    }
     /// A reboot ends when the node next starts. A shutdown never ends.
     [[nodiscard]] bool endsByItself() const
     {
-        return !std::holds_alternative<act::Reboot>(act)
+        return (!rebootsHost(act) || (step != nullptr && fails))
                && !std::holds_alternative<act::Shutdown>(act) && (own == nullptr || !own->dead);
     }
 };
@@ -95,6 +107,10 @@ public:
     /// Simulates the worst case of a manual step: a person works on the node and restarts it.
     void workOn(const NodeId& id, TimePoint now);
     void uncordon(const NodeId& id, TimePoint now);
+    /// A person asked for a retry, so a job that was lost may run again.
+    void allowRerun();
+    /// Checks what must hold after a run that reports success, whatever the operator did.
+    [[nodiscard]] std::vector<QString> judgeSuccess() const;
     void inject(FaultKind kind, const NodeId& node, TimePoint now, Millis lasting);
     [[nodiscard]] ModelNode* node(const NodeId& id);
     [[nodiscard]] const std::vector<ModelNode>& nodes() const { return m_nodes; }
@@ -104,6 +120,9 @@ public:
     [[nodiscard]] qint64 term() const { return m_term; }
     [[nodiscard]] const std::vector<StagedPackage>& staged() const { return m_staged; }
     [[nodiscard]] const std::set<QString>& services() const { return m_services; }
+    /// Whether this is a system with a definition, whose nodes report only about themselves.
+    [[nodiscard]] bool hasDefinition() const { return !m_plan->cluster.rules.empty(); }
+    [[nodiscard]] QStringList rolesOf(const ModelNode& node) const;
     /// When the nodes' answers last changed, ignoring timestamps.
     [[nodiscard]] TimePoint sameSince(TimePoint now) const;
     /// When the answers will next change on their own; nullopt: never.
@@ -125,8 +144,25 @@ private:
     void electLeader();
     [[nodiscard]] bool isBackLongEnough(const ModelNode& node, TimePoint now) const;
     [[nodiscard]] Millis durationOf(const Act& act);
+    [[nodiscard]] Millis spread(Millis nominal);
     [[nodiscard]] bool drainsPods() const;
     void startNode(ModelNode& node);
+    void begin(const ModelOperation& operation, TimePoint now);
+    [[nodiscard]] bool canLead(const ModelNode& node) const;
+
+    // Actions of a system definition: ModelJobs.cpp.
+    void prepareJob(ModelOperation& job, TimePoint now);
+    void beginJob(const ModelOperation& job, TimePoint now);
+    void endJob(const ModelOperation& job, TimePoint now);
+    void loseJobs(const ModelNode& node);
+
+    // Availability rules: ModelRules.cpp.
+    [[nodiscard]] bool counts(const ModelNode& node, const AvailabilityRule& rule) const;
+    [[nodiscard]] int spare(const AvailabilityRule& rule) const;
+    [[nodiscard]] int margin() const;
+    [[nodiscard]] const ModelNode* standbyFor(const ModelNode& leaving) const;
+    void judgeRules(const ModelNode& leaving);
+    void judgeHandover(const ModelOperation& job);
 
     const procedure::Plan* m_plan;
     std::vector<ModelNode> m_nodes; ///< never resized: operations point into it

@@ -11,14 +11,15 @@ using procedure::StepKind;
 bool canMatter(FaultKind kind, const PlanStep& step)
 {
     const bool isAct = step.kind == StepKind::Act && step.act && step.node;
+    const act::Command* command = isAct ? commandIn(step.act) : nullptr;
     switch (kind) {
     case FaultKind::NeverReturns:
         return (isAct && std::holds_alternative<act::Reboot>(*step.act))
-               || (step.kind == StepKind::Manual && step.takesVoterAway);
+               || ((step.kind == StepKind::Manual || command != nullptr) && step.takesVoterAway);
     case FaultKind::ReturnsOld:
     case FaultKind::VerifyFails:
-    case FaultKind::DiskFull:
-        return isAct && std::holds_alternative<act::InstallPackage>(*step.act);
+    case FaultKind::DiskFull: return isAct && installs(*step.act);
+    case FaultKind::JobLost: return command != nullptr;
     case FaultKind::OperationFails:
     case FaultKind::AnswerLost: return isAct;
     case FaultKind::Unreachable:
@@ -42,6 +43,11 @@ NodeId victim(const procedure::Plan& plan, FaultKind kind, const PlanStep& step,
 
 } // namespace
 
+std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan)
+{
+    return std::span(kFaultKinds).first(kFaultKinds.size() - (plan.cluster.rules.empty() ? 1 : 0));
+}
+
 void addKills(std::vector<Scenario>& scenarios, quint64 seed, int records)
 {
     for (int record = 1; record <= records; ++record) {
@@ -63,7 +69,7 @@ std::vector<Scenario> singleFaults(const procedure::Plan& plan, quint64 seed, in
     }
     for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
         const PlanStep& planned = plan.steps[static_cast<std::size_t>(step)];
-        for (const FaultKind kind : kFaultKinds) {
+        for (const FaultKind kind : faultKindsOf(plan)) {
             if (!canMatter(kind, planned)
                 || (kind == FaultKind::PeerDies && plan.order.size() < 2)) {
                 continue;
@@ -71,6 +77,10 @@ std::vector<Scenario> singleFaults(const procedure::Plan& plan, quint64 seed, in
             const Millis lasting = kind == FaultKind::Unreachable ? kLastingShort : Millis(0);
             scenarios.push_back(
                 {.seed = seed, .faults = {{kind, step, victim(plan, kind, planned, 0), lasting}}});
+        }
+        if (planned.node && !plan.cluster.rules.empty()) { // it may undo a handover
+            scenarios.push_back(
+                {.seed = seed, .faults = {{FaultKind::LeaderMoves, step, *planned.node}}});
         }
     }
     addKills(scenarios, seed, records);
@@ -89,7 +99,7 @@ Scenario sampled(const procedure::Plan& plan, quint64 seed, int faultsMax, int r
                                   : below(static_cast<std::size_t>(faultsMax) + 1);
     while (scenario.faults.size() < count) {
         Fault fault;
-        fault.kind = kFaultKinds[below(kFaultKinds.size())];
+        fault.kind = kFaultKinds[below(faultKindsOf(plan).size())];
         fault.step = static_cast<int>(below(plan.steps.size()));
         fault.node = victim(plan, fault.kind, plan.steps[static_cast<std::size_t>(fault.step)],
                             below(plan.order.size()));

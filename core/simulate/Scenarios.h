@@ -4,14 +4,17 @@
 #include "core/simulate/Driver.h"
 
 #include <array>
+#include <span>
 
 namespace quorate::simulate {
 
-inline constexpr std::array kFaultKinds{FaultKind::NeverReturns, FaultKind::ReturnsOld,
-                                        FaultKind::VerifyFails,  FaultKind::OperationFails,
-                                        FaultKind::Unreachable,  FaultKind::DiskFull,
-                                        FaultKind::PeerDies,     FaultKind::LeaderMoves,
-                                        FaultKind::AnswerLost,   FaultKind::CoordinatorKilled};
+inline constexpr std::array kFaultKinds{
+    FaultKind::NeverReturns,      FaultKind::ReturnsOld,  FaultKind::VerifyFails,
+    FaultKind::OperationFails,    FaultKind::Unreachable, FaultKind::DiskFull,
+    FaultKind::PeerDies,          FaultKind::LeaderMoves, FaultKind::AnswerLost,
+    FaultKind::CoordinatorKilled, FaultKind::JobLost};
+/// The faults that can occur in a run of this plan. Only a system definition has jobs.
+[[nodiscard]] std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan);
 inline constexpr Millis kLastingShort = Seconds(90);
 inline constexpr Millis kLastingLong = std::chrono::minutes(20);
 

@@ -20,6 +20,7 @@ QString toString(FaultKind kind)
     case FaultKind::LeaderMoves: return QStringLiteral("leader-moves");
     case FaultKind::AnswerLost: return QStringLiteral("answer-lost");
     case FaultKind::CoordinatorKilled: return QStringLiteral("coordinator-killed");
+    case FaultKind::JobLost: return QStringLiteral("job-lost");
     }
     return {};
 }

@@ -17,8 +17,9 @@ enum class FaultKind {
     DiskFull,
     PeerDies, ///< another voter fails by itself
     LeaderMoves,
-    AnswerLost,       ///< the act was performed, but its response was lost
-    CoordinatorKilled ///< at a journal record; resumed from the prefix
+    AnswerLost,        ///< the act was performed, but its response was lost
+    CoordinatorKilled, ///< at a journal record; resumed from the prefix
+    JobLost ///< a job ends without recording a result; it may or may not have taken effect
 };
 QString toString(FaultKind kind);
 
@@ -31,7 +32,7 @@ struct Options {
 };
 
 struct Violation {
-    /// "below-majority", "two-out", "acted-twice", "never-ends", "resume-differs", "left-cordoned"
+    /// "below-majority", "two-out", "acted-twice" and the others in README.md
     QString invariant;
     quint64 seed = 0;
     QString trace; ///< the shortest run found that shows it, as text

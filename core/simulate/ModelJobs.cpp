@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the actions of a system definition do to a model node. Only their traits are known.
+#include "core/simulate/ModelCluster.h"
+
+#include <algorithm>
+
+namespace quorate::simulate {
+
+namespace {
+
+using Restarts = act::Command::Restarts;
+
+/// For a step without an expected time. Our own choice; shorter than any limit of an action.
+constexpr Millis kJobNominal = Seconds(10);
+
+bool hasRestart(const procedure::Plan& plan)
+{
+    return std::ranges::any_of(plan.steps, [](const procedure::PlanStep& step) {
+        const act::Command* command = commandIn(step.act);
+        return command != nullptr && command->restarts != Restarts::Nothing;
+    });
+}
+
+} // namespace
+
+bool installs(const Act& act)
+{
+    const auto* command = std::get_if<act::Command>(&act);
+    return command != nullptr ? command->installs
+                              : std::holds_alternative<act::InstallPackage>(act);
+}
+
+bool rebootsHost(const Act& act)
+{
+    const auto* command = std::get_if<act::Command>(&act);
+    return command != nullptr ? command->restarts == Restarts::Host
+                              : std::holds_alternative<act::Reboot>(act);
+}
+
+void ModelCluster::prepareJob(ModelOperation& job, TimePoint now)
+{
+    const StepId id{job.key.section(u'/', -2, -2)};
+    const auto step = std::ranges::find(m_plan->steps, id, &procedure::PlanStep::id);
+    if (step == m_plan->steps.end()) {
+        return;
+    }
+    job.step = &*step;
+    job.endsAt = now + spread(step->expected > Millis(0) ? step->expected : kJobNominal);
+    // A reboot is proved by the boot ID, so its outcome cannot be lost.
+    if (job.own != nullptr && !rebootsHost(job.act) && std::exchange(job.own->losesJob, false)) {
+        job.isLost = true;
+        job.fails = job.fails || m_random() % 2 == 0;
+    }
+}
+
+void ModelCluster::beginJob(const ModelOperation& job, TimePoint now)
+{
+    ModelNode& own = *job.own;
+    if (!takesVoterAway(job.act)) {
+        return;
+    }
+    own.readyAt.reset();
+    if (job.step->opensObligation) {
+        own.stopped.insert(*job.step->opensObligation);
+    }
+    if (!rebootsHost(job.act)) {
+        setState(own, NodeState::NotReady, now);
+        return;
+    }
+    if (installs(job.act)) {
+        own.installed = m_plan->targetVersion;
+        own.upgraded = true;
+    }
+    setState(own, NodeState::Restarting, now);
+    own.bootsAt = own.neverReturns ? std::nullopt : std::optional(job.endsAt);
+}
+
+void ModelCluster::endJob(const ModelOperation& job, TimePoint now)
+{
+    ModelNode& own = *job.own;
+    const auto& command = std::get<act::Command>(job.act);
+    if (job.step->closesObligation) {
+        own.stopped.erase(*job.step->closesObligation);
+    }
+    if (command.installs) {
+        own.installed = m_plan->targetVersion;
+        own.upgraded = own.upgraded || !job.isLost;
+    }
+    if (const ModelNode* standby = standbyFor(own);
+        command.handsOver && m_leader == own.id && standby != nullptr) {
+        m_leader = standby->id;
+    }
+    if (command.takesNodeAway && own.neverReturns) {
+        return;
+    }
+    // If no action claims to restart anything, the package manager does it.
+    if (command.restarts == Restarts::Service || (command.installs && !hasRestart(*m_plan))) {
+        boot(own, now);
+        return;
+    }
+    own.rebootNeeded = own.rebootNeeded || command.takesNodeAway;
+    setState(own, command.takesNodeAway ? NodeState::Ready : own.state, now);
+}
+
+void ModelCluster::loseJobs(const ModelNode& node)
+{
+    std::erase_if(m_running, [&](std::size_t index) {
+        ModelOperation& job = m_operations[index];
+        if (job.own != &node || job.step == nullptr || rebootsHost(job.act)) {
+            return false;
+        }
+        job.isLost = true;
+        job.state = OperationStatus::State::Failed;
+        return true;
+    });
+}
+
+void ModelCluster::allowRerun()
+{
+    if (!m_operations.empty() && m_operations.back().isLost) {
+        m_executed.erase(m_operations.back().intent());
+    }
+}
+
+} // namespace quorate::simulate

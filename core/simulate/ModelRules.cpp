@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The availability rules, counted on the model's true state. They share no logic with core/quorum,
+// whose gate they check.
+#include "core/simulate/ModelCluster.h"
+
+#include <algorithm>
+#include <span>
+
+namespace quorate::simulate {
+
+namespace {
+
+using RuleKind = AvailabilityRule::Kind;
+
+bool hasOwner(const procedure::Plan& plan)
+{
+    return std::ranges::count(plan.cluster.rules, RuleKind::ExactlyOne, &AvailabilityRule::kind)
+           > 0;
+}
+
+} // namespace
+
+bool ModelCluster::canLead(const ModelNode& node) const
+{
+    return hasDefinition() ? node.serves() : node.answersPeers() && node.state == NodeState::Ready;
+}
+
+const ModelNode* ModelCluster::standbyFor(const ModelNode& leaving) const
+{
+    const auto found = std::ranges::find_if(
+        m_nodes, [&](const ModelNode& other) { return &other != &leaving && other.serves(); });
+    return found == m_nodes.end() ? nullptr : &*found;
+}
+
+/// Where roles move with an owner, the plan cannot name them. A minimum then counts the owner's
+/// replicas, and a majority counts a separate service on every host.
+bool ModelCluster::counts(const ModelNode& node, const AvailabilityRule& rule) const
+{
+    if (rule.kind == RuleKind::ExactlyOne || rule.role.isEmpty()) {
+        return node.serves();
+    }
+    if (hasOwner(*m_plan)) {
+        return rule.kind == RuleKind::Majority ? node.answersPeers()
+                                               : node.serves() && m_leader != node.id;
+    }
+    const auto planned = m_plan->roles.find(node.id);
+    return node.serves() && planned != m_plan->roles.end() && planned->second.contains(rule.role);
+}
+
+QStringList ModelCluster::rolesOf(const ModelNode& node) const
+{
+    QStringList roles;
+    for (const AvailabilityRule& rule : m_plan->cluster.rules) {
+        if (rule.kind != RuleKind::ExactlyOne && !rule.role.isEmpty() && counts(node, rule)) {
+            roles.append(rule.role);
+        }
+    }
+    return roles;
+}
+
+/// How many of the nodes that count for the rule may fail.
+int ModelCluster::spare(const AvailabilityRule& rule) const
+{
+    const auto counted =
+        std::ranges::count_if(m_nodes, [&](const ModelNode& node) { return counts(node, rule); });
+    return static_cast<int>(counted) - (rule.kind == RuleKind::Majority ? m_majority : rule.count);
+}
+
+int ModelCluster::margin() const
+{
+    int lowest = hasDefinition() ? ready() : ready() - m_majority;
+    for (const AvailabilityRule& rule : m_plan->cluster.rules) {
+        lowest = std::min(lowest, spare(rule));
+    }
+    return lowest;
+}
+
+void ModelCluster::judgeRules(const ModelNode& leaving)
+{
+    static const AvailabilityRules majorityOnly(1);
+    if (m_nodes.size() < 2) {
+        return; // the plan announces the outage
+    }
+    const bool owns = hasOwner(*m_plan) && m_leader == leaving.id;
+    if (owns && standbyFor(leaving) == nullptr) {
+        m_violations.push_back(QStringLiteral("no-standby"));
+    }
+    for (const AvailabilityRule& rule : hasDefinition() ? m_plan->cluster.rules : majorityOnly) {
+        // When the owner leaves, one of its replicas is promoted.
+        if (rule.kind != RuleKind::ExactlyOne && (owns || counts(leaving, rule))
+            && spare(rule) < 1) {
+            m_violations.push_back(rule.kind == RuleKind::Majority
+                                       ? QStringLiteral("below-majority")
+                                       : QStringLiteral("below-minimum"));
+        }
+    }
+}
+
+void ModelCluster::judgeHandover(const ModelOperation& job)
+{
+    if (job.step == nullptr || m_leader != job.own->id || m_nodes.size() < 2) {
+        return;
+    }
+    bool isDue = false;
+    for (const procedure::PlanStep& earlier : std::span(m_plan->steps.data(), job.step)) {
+        const act::Command* command = commandIn(earlier.act);
+        isDue = earlier.node == job.own->id && earlier.kind != procedure::StepKind::WaitBack
+                && (isDue || (command != nullptr && command->handsOver));
+    }
+    if (isDue) {
+        m_violations.push_back(QStringLiteral("no-handover"));
+    }
+}
+
+std::vector<QString> ModelCluster::judgeSuccess() const
+{
+    std::vector<QString> found;
+    for (const ModelNode& node : m_nodes) {
+        if ((m_plan->installs() && node.version != m_plan->targetVersion)
+            || node.verificationFailed) {
+            found.push_back(QStringLiteral("false-success"));
+        }
+        if (node.cordoned) {
+            found.push_back(QStringLiteral("left-cordoned"));
+        }
+    }
+    return found;
+}
+
+} // namespace quorate::simulate
