@@ -167,9 +167,14 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
     QStringList refusing;
     QStringList unclear;
     int margin = a.voters;
+    const Observation* own = evidence.freshOf(request.leaving);
+    const bool owns =
+        own != nullptr && own->self.leader && std::ranges::any_of(a.rules, isOwnerRule);
     for (const RuleCount& count : a.rules) {
         const bool holds = std::ranges::find(count.holders, request.leaving) != count.holders.end();
-        const int after = count.margin - ((isOwnerRule(count) ? isReady || holds : holds) ? 1 : 0);
+        // The owner's successor gives up its present role, such as that of a replica.
+        const bool costs = holds || (isOwnerRule(count) ? isReady : owns);
+        const int after = count.margin - (costs ? 1 : 0);
         const int reserve = std::max(evidence.policy.reserve, 0);
         margin = std::min(margin, after);
         all.append(ruleText(evidence, count));
@@ -178,7 +183,10 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
         } else if (isOwnerRule(count) && holds && count.margin <= reserve) {
             refusing.append(QStringLiteral("%1: too few nodes are ready to take over from %2")
                                 .arg(roleText(count), name));
-        } else if (!isOwnerRule(count) && after < reserve && (holds || isReady)) {
+        } else if (isOwnerRule(count) && costs && after < reserve) {
+            refusing.append(QStringLiteral("%1: too few standby nodes would remain for the reserve")
+                                .arg(roleText(count)));
+        } else if (!isOwnerRule(count) && after < reserve && (costs || isReady)) {
             (after + silentNodes(evidence) < reserve ? refusing : unclear)
                 .append(QStringLiteral("%1: %2 would remain, %3 needed")
                             .arg(roleText(count), QString::number(after + count.needed),

@@ -124,9 +124,14 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
         }
     } else if (code == QLatin1String("job-lost")) {
         add(RunCommand::RetryStep, QStringLiteral("Run it again"),
-            QStringLiteral("The action runs again from the start, after a new quorum check"));
-        add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
-            QStringLiteral("The run goes on as if the node had said so; your name is recorded"));
+            detail::takesAway(*step)
+                ? QStringLiteral("The action runs again from the start, after a new quorum check")
+                : QStringLiteral("The action runs again from the start"));
+        if (!detail::takesBackup(*step)) { // the backup of a lost job has not been downloaded
+            add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
+                QStringLiteral(
+                    "The run goes on as if the node had said so; your name is recorded"));
+        }
     } else if (code == QLatin1String("warnings-not-accepted")) {
         add(RunCommand::Resume, QStringLiteral("Check again"),
             QStringLiteral("The checks run again"));

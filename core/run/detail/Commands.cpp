@@ -188,9 +188,7 @@ void Commands::skipCommanded(const QString& by)
         m_state.attention && m_state.attention->code == QLatin1String("warnings-not-accepted");
     m_state.attention.reset();
     m_flow.progress().leftOut = !accepted;
-    if (commandIn(m_flow.step().act) != nullptr && restarts(m_flow.step())) {
-        m_state.bootIdBeforeReboot.clear(); // the restart that was skipped is not waited for
-    }
+
     m_flow.finishStep(accepted ? StepState::Done : StepState::Skipped,
                       accepted ? QStringLiteral("warnings accepted by %1").arg(by)
                                : QStringLiteral("skipped by %1").arg(by));

@@ -149,7 +149,9 @@ bool Engine::handle(const event::Followed& followed)
     };
     if (!followed.answer) {
         if (followed.answer.error().kind == ErrorKind::NotFound) {
-            m_state.operation.reset();
+            if (commandIn(m_flow.step().act) == nullptr) {
+                m_state.operation.reset(); // a job that was accepted is not forgotten
+            }
             m_flow.startProbe(Millis(0)); // a node that lost its list of operations still knows
                                           // the keys, or shows the outcome
             return true;
@@ -197,16 +199,7 @@ bool Engine::handle(const event::Probed& probed)
         m_flow.checkDeadline();
         return true;
     }
-    // The details and the output of an action are kept under its key.
-    const act::Command* command = commandIn(m_flow.step().act);
-    const bool exists = *probed.answer == ProbeOutcome::Done
-                        || *probed.answer == ProbeOutcome::Running
-                        || (*probed.answer == ProbeOutcome::Failed && !m_state.newKey);
-    if (command != nullptr && exists) {
-        m_state.operation = OperationId{keyOf(m_state, m_flow.step())};
-        m_flow.enterStage(Stage::Follow);
-        m_flow.request(
-            effect::Follow{m_flow.target(), *m_state.operation, m_state.serial, Millis(0)});
+    if (commandIn(m_flow.step().act) != nullptr && m_flow.foundJob(*probed.answer)) {
         return true;
     }
     switch (*probed.answer) {

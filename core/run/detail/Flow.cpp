@@ -125,6 +125,10 @@ void Flow::finishStep(StepState outcome, const QString& result)
     if (!done.startedAt) {
         done.startedAt = m_at;
     }
+    if (outcome != StepState::Done && done.attempts > 0 && commandIn(step().act) != nullptr
+        && restarts(step())) {
+        m_state.bootIdBeforeReboot.clear(); // a restart that was given up is not waited for
+    }
     m_state.stage = Stage::Between;
     m_state.stageSince = m_at;
     ++m_state.serial;
@@ -281,6 +285,28 @@ void Flow::foundNotDone()
     } else {
         lookIn(Stage::Look);
     }
+}
+
+bool Flow::foundJob(ProbeOutcome outcome)
+{
+    if (outcome == ProbeOutcome::NotDone && m_state.operation && !m_state.newKey) {
+        failOperation(makeError(
+            ErrorKind::Server, QStringLiteral("job-lost"),
+            QStringLiteral("The node accepted the job, but no longer has a record of it")));
+        return true;
+    }
+    if (outcome != ProbeOutcome::Done && outcome != ProbeOutcome::Running
+        && (outcome != ProbeOutcome::Failed || m_state.newKey)) {
+        return false;
+    }
+    // The details and the output of a job are kept under its key.
+    m_state.operation = OperationId{keyOf(m_state, step())};
+    m_state.newKey = false;
+    m_state.limitFrom = outcome == ProbeOutcome::Running ? m_state.limitFrom : m_at;
+    progress().state = StepState::Running;
+    enterStage(Stage::Follow);
+    request(effect::Follow{target(), *m_state.operation, m_state.serial, Millis(0)});
+    return true;
 }
 
 void Flow::startProbe(Millis after)

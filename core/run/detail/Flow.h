@@ -30,6 +30,9 @@ public:
 
     void startProbe(Millis after);
     void foundNotDone();
+    /// Handles a probe of an action of a system definition. False: it is treated like any other
+    /// act.
+    bool foundJob(ProbeOutcome outcome);
     void failOperation(const Error& error);
     void operationSucceeded(const QString& text);
     void openObligation();

@@ -33,6 +33,22 @@ int nextNodesStep(const Plan& plan, int from, const NodeId& node)
     return index;
 }
 
+/// Skips the steps of an `on-one` block that directly precede a turn, such as a backup. Every turn
+/// has as many steps as the one that begins at `next`.
+int afterOnOne(const Plan& plan, int first, int next)
+{
+    if (plan.cluster.rules.empty() || next >= std::ssize(plan.steps)) {
+        return first; // older journals must replay as they ran
+    }
+    const auto countOwn = [&plan](int from) {
+        const NodeId& node = *stepAt(plan, from).node;
+        return std::ranges::count(plan.steps.begin() + from,
+                                  plan.steps.begin() + nextNodesStep(plan, from, node), node,
+                                  &procedure::PlanStep::node);
+    };
+    return first + static_cast<int>(std::max<std::ptrdiff_t>(countOwn(first) - countOwn(next), 0));
+}
+
 /// The end of the per-node part of the plan. It does not depend on the node order.
 int endOfTurns(const Plan& made, int from)
 {
@@ -57,8 +73,10 @@ void letOthersGoFirst(Flow& flow)
     RunState& state = flow.state();
     const NodeId node = *flow.step().node;
     state.postponed.push_back(node);
-    const int first = firstOfTurn(flow.plan(), state.current, node);
     const int middle = nextNodesStep(flow.plan(), state.current, node);
+    const int first =
+        std::min(state.current,
+                 afterOnOne(flow.plan(), firstOfTurn(flow.plan(), state.current, node), middle));
     const int last = endOfTurns(flow.planAsMade(), state.current);
     if (middle < last) {
         const auto rotate = [&](auto& steps) {

@@ -205,7 +205,11 @@ QString leftOutText(const Plan& plan, const RunState& state, int index)
     if (!progressAt(state, index).leftOut || isMadeGood(plan, state, index)) {
         return {};
     }
-    if (isOfUpdates(planned) && planned.node) {
+    // A skipped install is reported by its node, and a skipped handover leaves no work undone.
+    const act::Command* command = commandIn(planned.act);
+    const bool isWork =
+        command != nullptr && command->takesNodeAway && !command->installs && !command->handsOver;
+    if ((isWork || isOfUpdates(planned)) && planned.node) {
         return QStringLiteral("\"%1\" left out on %2").arg(planned.title, planned.node->value);
     }
     const bool scales = planned.act && std::holds_alternative<act::ScaleCluster>(*planned.act);
@@ -272,7 +276,11 @@ std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)
 
 QString keyOf(const RunState& state, const PlanStep& step)
 {
-    return QStringLiteral("%1/%2/%3")
+    // A postponed node repeats its turn. Under the old key, a health gate would return its old
+    // result.
+    const bool isRepeated = commandIn(step.act) != nullptr && step.repeatable && step.node
+                            && std::ranges::count(state.postponed, *step.node) > 0;
+    return (isRepeated ? QStringLiteral("%1/%2/%3-again") : QStringLiteral("%1/%2/%3"))
         .arg(state.id.value, step.id.value, QString::number(state.generation));
 }
 
