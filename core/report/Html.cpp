@@ -38,14 +38,71 @@ QString fact(const QString& name, const QString& value)
 
 QString heading(const QString& text) { return QStringLiteral("<h2>%1</h2>\n").arg(escaped(text)); }
 
-QString packageText(const procedure::Plan& plan)
+QString hashText(const QByteArray& sha256)
 {
-    if (!plan.package) {
-        return {};
+    return QStringLiteral("SHA-256 %1").arg(QString::fromLatin1(sha256.toHex()));
+}
+
+QString packageFacts(const procedure::PlanPackage& package)
+{
+    const QString title = package.name + u' ' + package.version.toString();
+    if (package.files.empty()) {
+        return fact(QStringLiteral("Package"),
+                    QStringLiteral("%1, signed by %2, %3")
+                        .arg(title, package.signedBy, hashText(package.sha256)));
     }
-    return QStringLiteral("%1 %2, signed by %3, SHA-256 %4")
-        .arg(plan.package->name, plan.package->version.toString(), plan.package->signedBy,
-             QString::fromLatin1(plan.package->sha256.toHex()));
+    QString out = fact(QStringLiteral("Package"), title);
+    for (const VendorFile& file : package.files) {
+        out += fact(QStringLiteral("File"),
+                    QStringLiteral("%1, %2").arg(file.name, hashText(file.sha256)));
+    }
+    return out + fact(QStringLiteral("Verified by"), package.signedBy);
+}
+
+QString definitionFacts(const ClusterIdentity& cluster)
+{
+    QString out = cluster.rules.empty() ? QString()
+                                        : fact(QStringLiteral("System definition"),
+                                               hashText(cluster.definitionSha256));
+    for (const AvailabilityRule& rule : cluster.rules) {
+        out += fact(QStringLiteral("Availability rule"), rule.toString());
+    }
+    return out;
+}
+
+QString preformatted(const QString& name, const QString& text)
+{
+    return text.isEmpty()
+               ? QString()
+               : QStringLiteral(
+                     "<dt>%1</dt><dd><pre style=\"margin:0;white-space:pre-wrap\">%2</pre></dd>\n")
+                     .arg(name, escaped(text));
+}
+
+/// The command and the output of every action that was started; empty if there is none.
+QString actionsList(const run::RunView& view, const procedure::Plan& plan)
+{
+    QString out;
+    for (const run::StepView& step : view.steps) {
+        const auto planned = std::ranges::find(plan.steps, step.id, &procedure::PlanStep::id);
+        const act::Command* command =
+            planned == plan.steps.end() ? nullptr : commandIn(planned->act);
+        if (command == nullptr || step.attempts == 0) {
+            continue;
+        }
+        QStringList variables;
+        for (const auto& [name, value] : command->variables) {
+            variables.append(name + u'=' + value);
+        }
+        out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
+                   .arg(escaped(step.id.value), escaped(step.title))
+               + fact(QStringLiteral("Node"), step.node.value_or(NodeId{}).value)
+               + preformatted(QStringLiteral("Variables"), variables.join(u'\n'))
+               + preformatted(QStringLiteral("Command"), command->run.text)
+               + preformatted(QStringLiteral("Check"), command->check.text)
+               + preformatted(QStringLiteral("Output"), step.output) + QStringLiteral("</dl>\n");
+    }
+    return out.isEmpty() ? out : heading(QStringLiteral("Commands and their output")) + out;
 }
 
 QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoint now)
@@ -57,7 +114,8 @@ QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoi
                  .arg(view.cluster.name, displayName(view.cluster.system), view.cluster.address));
     out += fact(QStringLiteral("Procedure"),
                 QStringLiteral("%1 (%2)").arg(plan.procedureTitle, plan.procedure.value));
-    out += fact(QStringLiteral("Package"), packageText(plan));
+    out += definitionFacts(plan.cluster);
+    out += plan.package ? packageFacts(*plan.package) : QString();
     out += fact(QStringLiteral("Started by"), view.startedBy);
     out += fact(QStringLiteral("Started"), timeText(view.startedAt));
     out += fact(QStringLiteral("Ended"),
@@ -110,11 +168,14 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     out += factsList(view, plan, now);
     out += attentionText(view);
     out += heading(QStringLiteral("Versions")) + nodesTable(nodeLines(plan, history));
-    out += heading(QStringLiteral("Voters ready")) + votersChart(view, now);
+    out += heading(countsVoters(plan.cluster.rules) ? QStringLiteral("Voters ready")
+                                                    : QStringLiteral("Nodes ready"))
+           + votersChart(view, now);
     out += heading(QStringLiteral("Steps")) + stepsTable(view, now);
     out += heading(QStringLiteral("What had to be undone")) + obligationsTable(view);
     out += heading(QStringLiteral("Warnings that were accepted")) + warningsList(view, plan);
     out += heading(QStringLiteral("People")) + momentsTable(history);
+    out += actionsList(view, plan);
     return out + QStringLiteral("</body></html>\n");
 }
 

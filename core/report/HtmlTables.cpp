@@ -74,7 +74,9 @@ std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& hist
         line.before = version;
         line.isUpgraded = std::ranges::find(plan.order, id) != plan.order.end();
         const NodeRecord* record = history.seen ? history.seen->node(id) : nullptr;
-        if (record != nullptr && record->last) {
+        // A node whose service is down has no running version.
+        if (record != nullptr && record->last
+            && (plan.cluster.rules.empty() || !record->last->self.version.isNull())) {
             line.after = record->last->self.version;
             line.seenAt = record->last->observedAt;
         }

@@ -41,11 +41,20 @@ QJsonValue packageJson(const std::optional<procedure::PlanPackage>& package)
     if (!package) {
         return {};
     }
-    return QJsonObject{{QStringLiteral("name"), package->name},
-                       {QStringLiteral("version"), package->version.toString()},
-                       {QStringLiteral("bytes"), package->sizeBytes},
-                       {QStringLiteral("sha256"), QString::fromLatin1(package->sha256.toHex())},
-                       {QStringLiteral("signedBy"), package->signedBy}};
+    QJsonObject out{{QStringLiteral("name"), package->name},
+                    {QStringLiteral("version"), package->version.toString()},
+                    {QStringLiteral("bytes"), package->sizeBytes},
+                    {QStringLiteral("sha256"), QString::fromLatin1(package->sha256.toHex())},
+                    {QStringLiteral("signedBy"), package->signedBy}};
+    if (!package->files.empty()) {
+        out[QLatin1String("files")] = arrayOf(package->files, [](const VendorFile& file) {
+            return QJsonObject{
+                {QStringLiteral("name"), file.name},
+                {QStringLiteral("bytes"), file.sizeBytes},
+                {QStringLiteral("sha256"), QString::fromLatin1(file.sha256.toHex())}};
+        });
+    }
+    return out;
 }
 
 QJsonObject nodeJson(const NodeLine& node)
@@ -61,17 +70,23 @@ QJsonObject nodeJson(const NodeLine& node)
 QJsonObject stepJson(const run::StepView& step, const QString& word)
 {
     const bool isOver = step.startedAt && step.endedAt;
-    return {{QStringLiteral("id"), step.id.value},
-            {QStringLiteral("kind"), word},
-            {QStringLiteral("title"), step.title},
-            {QStringLiteral("node"), step.node ? QJsonValue(step.node->value) : QJsonValue()},
-            {QStringLiteral("state"), run::toString(step.state)},
-            {QStringLiteral("startedAt"), timeJson(step.startedAt)},
-            {QStringLiteral("endedAt"), timeJson(step.endedAt)},
-            {QStringLiteral("tookMs"),
-             isOver ? QJsonValue(qint64((*step.endedAt - *step.startedAt).count())) : QJsonValue()},
-            {QStringLiteral("attempts"), step.attempts},
-            {QStringLiteral("result"), step.result}};
+    QJsonObject out{
+        {QStringLiteral("id"), step.id.value},
+        {QStringLiteral("kind"), word},
+        {QStringLiteral("title"), step.title},
+        {QStringLiteral("node"), step.node ? QJsonValue(step.node->value) : QJsonValue()},
+        {QStringLiteral("state"), run::toString(step.state)},
+        {QStringLiteral("startedAt"), timeJson(step.startedAt)},
+        {QStringLiteral("endedAt"), timeJson(step.endedAt)},
+        {QStringLiteral("tookMs"),
+         isOver ? QJsonValue(qint64((*step.endedAt - *step.startedAt).count())) : QJsonValue()},
+        {QStringLiteral("attempts"), step.attempts},
+        {QStringLiteral("result"), step.result}};
+    if (!step.command.isEmpty()) {
+        out[QLatin1String("command")] = step.command;
+        out[QLatin1String("output")] = step.output;
+    }
+    return out;
 }
 
 QJsonObject obligationJson(const run::ObligationView& obligation)
@@ -134,28 +149,36 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
         return QJsonObject{{QStringLiteral("id"), accepted.first},
                            {QStringLiteral("text"), accepted.second}};
     };
-    return {{QStringLiteral("format"), QString::fromLatin1(kRunReportFormat)},
-            {QStringLiteral("run"), view.id.value},
-            {QStringLiteral("title"), view.title},
-            {QStringLiteral("result"), run::toString(view.phase)},
-            {QStringLiteral("ended"), run::isEnded(view.phase)},
-            {QStringLiteral("sentence"), view.sentence},
-            {QStringLiteral("startedBy"), view.startedBy},
-            {QStringLiteral("startedAt"), timeJson(view.startedAt)},
-            {QStringLiteral("endedAt"), timeJson(view.endedAt)},
-            {QStringLiteral("madeAt"), toIso(now)},
-            {QStringLiteral("planHash"), view.planHash},
-            {QStringLiteral("procedure"), procedure},
-            {QStringLiteral("cluster"), clusterJson(view.cluster)},
-            {QStringLiteral("package"), packageJson(plan.package)},
-            {QStringLiteral("targetVersion"), plan.targetVersion.toString()},
-            {QStringLiteral("nodes"), arrayOf(nodeLines(plan, history), nodeJson)},
-            {QStringLiteral("voters"), votersJson(view)},
-            {QStringLiteral("steps"), steps},
-            {QStringLiteral("obligations"), arrayOf(view.obligations, obligationJson)},
-            {QStringLiteral("acceptedWarnings"), arrayOf(acceptedWarnings(plan, view), warning)},
-            {QStringLiteral("attention"), attentionJson(view.attention)},
-            {QStringLiteral("moments"), arrayOf(history.moments, momentJson)}};
+    QJsonObject out{
+        {QStringLiteral("format"), QString::fromLatin1(kRunReportFormat)},
+        {QStringLiteral("run"), view.id.value},
+        {QStringLiteral("title"), view.title},
+        {QStringLiteral("result"), run::toString(view.phase)},
+        {QStringLiteral("ended"), run::isEnded(view.phase)},
+        {QStringLiteral("sentence"), view.sentence},
+        {QStringLiteral("startedBy"), view.startedBy},
+        {QStringLiteral("startedAt"), timeJson(view.startedAt)},
+        {QStringLiteral("endedAt"), timeJson(view.endedAt)},
+        {QStringLiteral("madeAt"), toIso(now)},
+        {QStringLiteral("planHash"), view.planHash},
+        {QStringLiteral("procedure"), procedure},
+        {QStringLiteral("cluster"), clusterJson(view.cluster)},
+        {QStringLiteral("package"), packageJson(plan.package)},
+        {QStringLiteral("targetVersion"), plan.targetVersion.toString()},
+        {QStringLiteral("nodes"), arrayOf(nodeLines(plan, history), nodeJson)},
+        {QStringLiteral("voters"), votersJson(view)},
+        {QStringLiteral("steps"), steps},
+        {QStringLiteral("obligations"), arrayOf(view.obligations, obligationJson)},
+        {QStringLiteral("acceptedWarnings"), arrayOf(acceptedWarnings(plan, view), warning)},
+        {QStringLiteral("attention"), attentionJson(view.attention)},
+        {QStringLiteral("moments"), arrayOf(history.moments, momentJson)}};
+    if (!plan.cluster.rules.empty()) {
+        out[QLatin1String("definition")] = QJsonObject{
+            {QStringLiteral("sha256"), QString::fromLatin1(plan.cluster.definitionSha256.toHex())},
+            {QStringLiteral("rules"),
+             arrayOf(plan.cluster.rules, std::mem_fn(&AvailabilityRule::toString))}};
+    }
+    return out;
 }
 
 } // namespace quorate::report

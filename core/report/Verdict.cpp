@@ -22,20 +22,19 @@ namespace {
 const QStringList& factFields()
 {
     static const QStringList list = {
-        QStringLiteral("run"),         QStringLiteral("result"),
-        QStringLiteral("ended"),       QStringLiteral("startedBy"),
-        QStringLiteral("startedAt"),   QStringLiteral("endedAt"),
-        QStringLiteral("planHash"),    QStringLiteral("nodes"),
-        QStringLiteral("voters"),      QStringLiteral("package"),
-        QStringLiteral("obligations"), QStringLiteral("targetVersion")};
+        QStringLiteral("run"),       QStringLiteral("result"),      QStringLiteral("ended"),
+        QStringLiteral("startedBy"), QStringLiteral("startedAt"),   QStringLiteral("endedAt"),
+        QStringLiteral("planHash"),  QStringLiteral("nodes"),       QStringLiteral("voters"),
+        QStringLiteral("package"),   QStringLiteral("obligations"), QStringLiteral("targetVersion"),
+        QStringLiteral("definition")};
     return list;
 }
 const QStringList& stepFacts()
 {
-    static const QStringList list = {QStringLiteral("id"),        QStringLiteral("kind"),
-                                     QStringLiteral("node"),      QStringLiteral("state"),
-                                     QStringLiteral("startedAt"), QStringLiteral("endedAt"),
-                                     QStringLiteral("attempts")};
+    static const QStringList list = {
+        QStringLiteral("id"),       QStringLiteral("kind"),      QStringLiteral("node"),
+        QStringLiteral("state"),    QStringLiteral("startedAt"), QStringLiteral("endedAt"),
+        QStringLiteral("attempts"), QStringLiteral("command"),   QStringLiteral("output")};
     return list;
 }
 
@@ -266,7 +265,9 @@ void Verifier::judgeRun()
         pass(id,
              QStringLiteral("Replayed record by record, the plan ends with \"%1\"").arg(result));
     }
-    const Result<QJsonObject> said = parseJsonObject(contentOr(kReportName));
+    // With the output of many actions, a report is larger than other JSON may be.
+    const Result<QJsonObject> said =
+        parseJsonObject(contentOr(kReportName), {.bytesMax = EvidenceLimits{}.fileBytesMax});
     const QString wrong =
         said ? firstDifference(*said, runJson(run->view, *m_plan, m_manifest.madeAt, run->history))
              : QStringLiteral("text");

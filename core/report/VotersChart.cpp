@@ -76,7 +76,10 @@ QString wordsOf(const run::RunView& view)
             seen += QStringLiteral(" while it was known, for some time it was not");
         }
     }
-    return QStringLiteral("Ready voters over the run: %1; %2 are a majority")
+    return (countsVoters(view.cluster.rules)
+                ? QStringLiteral("Ready voters over the run: %1; %2 are a majority")
+                : QStringLiteral(
+                    "Ready nodes over the run: %1; the availability rules need at least %2"))
         .arg(seen)
         .arg(view.majority);
 }
@@ -103,7 +106,9 @@ const run::VotersPoint* lowestKnown(const run::RunView& view)
 QString votersChart(const run::RunView& view, TimePoint now)
 {
     if (view.votersSeen.empty()) {
-        return QStringLiteral("<p>The voters were not observed.</p>");
+        return countsVoters(view.cluster.rules)
+                   ? QStringLiteral("<p>The voters were not observed.</p>")
+                   : QStringLiteral("<p>The nodes were not observed.</p>");
     }
     const Scale scale = scaleOf(view, now);
     const QString words = wordsOf(view);
@@ -118,7 +123,8 @@ QString votersChart(const run::RunView& view, TimePoint now)
     svg += QStringLiteral("<line class=\"majority\" x1=\"%1\" x2=\"%2\" y1=\"%3\" y2=\"%3\"/>")
                .arg(number(kLeft), number(kWidth - kRight), number(scale.y(view.majority)));
     svg += label(kWidth - kRight, scale.y(view.majority) - 4, QStringLiteral("end"),
-                 QStringLiteral("majority"));
+                 countsVoters(view.cluster.rules) ? QStringLiteral("majority")
+                                                  : QStringLiteral("minimum"));
     svg += QStringLiteral("<path class=\"ready\" d=\"%1\"/>").arg(stepPath(view, scale));
     svg += label(kLeft, kHeight - 10, QStringLiteral("start"), timeText(scale.from));
     svg += label(kWidth - kRight, kHeight - 10, QStringLiteral("end"),
