@@ -2,6 +2,7 @@
 #include "app/quorate/DemoDriver.h"
 
 #include "core/base/VisibleText.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
@@ -10,6 +11,7 @@
 #include <QDir>
 #include <QLineEdit>
 #include <QPixmap>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTextStream>
 
@@ -132,7 +134,13 @@ bool DemoDriver::isThere()
         && status->assessment.state != wanted) {
         return false;
     }
-    if (!status->practice) {
+    const bool isReal = !m_options.sha256.isEmpty();
+    if (isReal
+        && (!ui::usesSsh(status->identity) || status->identity.environment != Environment::Test)) {
+        end(2, QStringLiteral("demo: this is not a test cluster over SSH; nothing was done"));
+        return false;
+    }
+    if (!isReal && !status->practice) {
         end(2, QStringLiteral("demo: this is no practice cluster; nothing was done"));
         return false;
     }
@@ -162,10 +170,39 @@ bool DemoDriver::startOver()
 bool DemoDriver::openWizard()
 {
     window().upgradePane().startWizard();
+    if (!m_options.sha256.isEmpty()) {
+        auto* wizard = window().upgradePane().wizard();
+        if (wizard == nullptr || wizard->controller().methods().empty()) {
+            return false;
+        }
+        // The methods that take files come first.
+        return press(
+            QStringLiteral("method-%1").arg(wizard->controller().methods().front().id.value));
+    }
     if (auto* edit = window().findChild<QLineEdit*>(QStringLiteral("packageEdit"))) {
         edit->setText(m_options.packageFile);
     }
     return press(QStringLiteral("packageReadButton"));
+}
+
+void DemoDriver::fillVendorPages(const ui::UpgradeController& controller)
+{
+    const QString parameter =
+        controller.method() != nullptr ? controller.method()->stabilisationFrom : QString();
+    auto* wait = window().findChild<QLineEdit*>(QStringLiteral("parameter-%1").arg(parameter));
+    if (wait != nullptr && wait->isVisible()) {
+        wait->selectAll();
+        wait->insert(QStringLiteral("10 s"));
+    }
+    auto* files = window().findChild<QPlainTextEdit*>(QStringLiteral("packageFilesEdit"));
+    auto* sums = window().findChild<QPlainTextEdit*>(QStringLiteral("packageSumsEdit"));
+    if (files != nullptr && sums != nullptr && files->isVisible()
+        && files->toPlainText().isEmpty()) {
+        files->setPlainText(m_options.packageFile);
+        sums->setPlainText(m_options.sha256);
+        press(QStringLiteral("packageReadButton"));
+        m_stageClock.restart();
+    }
 }
 
 bool DemoDriver::driveWizard()
@@ -179,6 +216,9 @@ bool DemoDriver::driveWizard()
         picture(QStringLiteral("problem"));
         end(1, QStringLiteral("demo: %1").arg(describe(*controller.problem())));
         return false;
+    }
+    if (controller.takesVendorFiles()) {
+        fillVendorPages(controller);
     }
     if (m_stage == Stage::Plan) {
         for (const auto& warning : controller.warnings()) {
@@ -206,7 +246,7 @@ bool DemoDriver::driveWizard()
     static const QStringList names{QStringLiteral("package"), QStringLiteral("method"),
                                    QStringLiteral("checks"), QStringLiteral("plan"),
                                    QStringLiteral("staged")};
-    picture(names.at(static_cast<int>(m_stage) - static_cast<int>(Stage::Package)));
+    picture(names.at(static_cast<int>(controller.page())));
     m_picturedStep = 0;
     return press(QStringLiteral("wizardNextButton"));
 }

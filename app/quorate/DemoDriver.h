@@ -7,11 +7,16 @@
 #include <QElapsedTimer>
 #include <QTimer>
 
+namespace quorate::ui {
+class UpgradeController;
+}
+
 namespace quorate::app {
 
 /// Automates the guided upgrade of a practice cluster: clicks the buttons of the real window, saves
 /// a screenshot of each stage and the run's report, then quits. Resumes a run that was cut short,
-/// if there is one. Refuses any other kind of cluster.
+/// if there is one. With a checksum it upgrades a real cluster over SSH instead, but only one whose
+/// environment is "test". Refuses any other kind of cluster.
 class DemoDriver final : public QObject {
     Q_OBJECT
 
@@ -19,6 +24,7 @@ public:
     struct Options {
         QString folder; ///< for the screenshots and the report
         QString packageFile;
+        QString sha256;    ///< of a vendor's file; empty for a practice cluster
         Millis look{1500}; ///< delay that mimics a user reading the screen
     };
     DemoDriver(Options options, const WindowHolder& holder, service::Services& services,
@@ -33,7 +39,7 @@ private:
         Connect,
         Overview,
         Nodes,
-        Package,
+        Package, ///< over SSH the wizard has these two pages in the other order
         Method,
         Checks,
         Plan,
@@ -47,6 +53,7 @@ private:
     [[nodiscard]] bool startOver(); ///< opens the wizard, or the run that was cut short
     [[nodiscard]] bool openWizard();
     [[nodiscard]] bool driveWizard();
+    void fillVendorPages(const ui::UpgradeController& controller);
     [[nodiscard]] bool watchRun();
     void saveReport();
     void exportReport(const run::RunView& view);

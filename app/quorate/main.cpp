@@ -5,6 +5,7 @@
 #include "core/language/Languages.h"
 #include "core/language/ShownText.h"
 #include "ui/common/WidgetDialogs.h"
+#include "ui/connect/PromptDialog.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -34,6 +35,7 @@ struct Arguments {
     QString clusterFile;
     QString demoFolder;
     QString package;
+    QString sha256;
     Millis demoLook{0};
     bool firstPaint = false;
 };
@@ -53,13 +55,18 @@ Arguments parseArguments(const QCoreApplication& app)
     const QCommandLineOption open(QStringLiteral("open"),
                                   QStringLiteral("Connect the cluster of this cluster file."),
                                   QStringLiteral("FILE"));
-    const QCommandLineOption demo(QStringLiteral("demo-drive"),
-                                  QStringLiteral("Play the guided upgrade of a practice cluster by "
-                                                 "itself; pictures and report go into DIR."),
-                                  QStringLiteral("DIR"));
+    const QCommandLineOption demo(
+        QStringLiteral("demo-drive"),
+        QStringLiteral("Play the guided upgrade of a practice cluster, or with --sha256 of a test "
+                       "cluster over SSH; pictures and report go into DIR."),
+        QStringLiteral("DIR"));
     const QCommandLineOption package(QStringLiteral("package"),
                                      QStringLiteral("The package for --demo-drive."),
                                      QStringLiteral("FILE"));
+    const QCommandLineOption sha256(
+        QStringLiteral("sha256"),
+        QStringLiteral("The checksum of a vendor's file given with --package."),
+        QStringLiteral("HEX"));
     const QCommandLineOption look(
         QStringLiteral("demo-look"),
         QStringLiteral("How long --demo-drive looks at each page before it goes on."),
@@ -67,7 +74,7 @@ Arguments parseArguments(const QCoreApplication& app)
     const QCommandLineOption firstPaint(
         QStringLiteral("exit-after-first-paint"),
         QStringLiteral("End once the window is painted (for measuring the start)."));
-    parser.addOptions({home, open, demo, package, look, firstPaint});
+    parser.addOptions({home, open, demo, package, sha256, look, firstPaint});
     parser.process(app);
     Arguments arguments;
     arguments.home = parser.isSet(home)
@@ -77,6 +84,7 @@ Arguments parseArguments(const QCoreApplication& app)
         parser.isSet(open) ? QDir().absoluteFilePath(parser.value(open)) : QString();
     arguments.demoFolder = parser.value(demo);
     arguments.package = parser.value(package);
+    arguments.sha256 = parser.value(sha256);
     arguments.demoLook = Millis(parser.value(look).toInt());
     arguments.firstPaint = parser.isSet(firstPaint);
     return arguments;
@@ -116,7 +124,8 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .alerts = &all.alerts(),
             .certificates = &all.certificates(),
             .exchanges = &all.exchanges(),
-            .requests = &all.requests()};
+            .requests = &all.requests(),
+            .systems = &all.systems()};
 }
 
 int showFailure(const ui::Theme& theme, const Error& error)
@@ -137,6 +146,16 @@ void prepareFonts()
         reinterpret_cast<int (*)()>(init)();
     }
 #endif
+}
+
+void startDemo(const Arguments& arguments, app::WindowHolder& holder, service::Services& all)
+{
+    auto* driver = new app::DemoDriver(
+        {arguments.demoFolder, arguments.package, arguments.sha256, arguments.demoLook}, holder,
+        all, &holder);
+    QObject::connect(driver, &app::DemoDriver::finished, driver, &QApplication::exit,
+                     Qt::QueuedConnection);
+    driver->start();
 }
 
 /// Help and version output needs no window, so it must work without a display.
@@ -188,6 +207,7 @@ int main(int argc, char** argv)
     const ui::UiContext context = contextOf(all, theme, dialogs, settings, options);
     app::WindowHolder holder(context);
     shown = &holder;
+    all.setPrompter(ui::makePrompter(theme, &holder));
     theme.applySheet();
     const auto takeDialogs = [&] { dialogs.setParent(&holder.window()); };
     takeDialogs();
@@ -204,13 +224,8 @@ int main(int argc, char** argv)
     if (!arguments.clusterFile.isEmpty()) {
         holder.window().openConnectDialog(arguments.clusterFile);
     }
-    app::DemoDriver driver({arguments.demoFolder, arguments.package, arguments.demoLook}, holder,
-                           all, nullptr);
     if (!arguments.demoFolder.isEmpty()) {
-        QObject::connect(
-            &driver, &app::DemoDriver::finished, &app, [](int code) { QApplication::exit(code); },
-            Qt::QueuedConnection);
-        driver.start();
+        startDemo(arguments, holder, all);
     }
     if (arguments.firstPaint) {
         QTimer::singleShot(0, &holder, [&holder] {

@@ -12,6 +12,8 @@
 #include <QApplication>
 #include <QDialog>
 #include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
 
 #include <algorithm>
 #include <iterator>
@@ -271,6 +273,28 @@ QWidget* connectDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme, bool tru
     return dialog;
 }
 
+QWidget* hostsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
+{
+    QWidget* dialog = nullptr;
+    stage = std::make_unique<Stage>(theme, fleet(gatewayProd()));
+    stage->folder = std::make_unique<QTemporaryDir>();
+    if (auto services =
+            service::Services::open({.home = stage->folder->path(), .useKeychain = false})) {
+        stage->services = *std::move(services);
+        stage->context.systems = &stage->services->systems();
+        dialog = new ui::ConnectDialog(stage->context, stage->window.get());
+        dialog->setAttribute(Qt::WA_DontShowOnScreen);
+        dialog->show();
+        dialog->findChild<QPushButton*>(QStringLiteral("hostsButton"))->click();
+        dialog->findChild<QPlainTextEdit*>(QStringLiteral("hostsEdit"))
+            ->setPlainText(
+                QStringLiteral("etcd-1.example.com\netcd-2.example.com\netcd-3.example.com"));
+    }
+    return dialog;
+}
+
+service::ClusterStatus proxyPairDegraded() { return fixtures::proxyPair(true); }
+
 } // namespace
 
 std::vector<service::ClusterStatus> fleet(service::ClusterStatus first)
@@ -339,6 +363,8 @@ std::vector<Scene> catalogue()
         runScene("run", fixtures::runAtNodeTwo, fixtures::gatewayProdUpgrading),
         runScene("run-paused", fixtures::runPausedWrongVersion, gatewayProd),
         runScene("run-report", fixtures::runSucceeded, gatewayProd),
+        runScene("run-output", fixtures::runWithFailedCommand, proxyPairDegraded),
+        {QStringLiteral("connect-hosts"), hostsDialog},
     };
     scenes.push_back(
         {QStringLiteral("home"), [](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {

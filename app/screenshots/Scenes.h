@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/service/Services.h"
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
@@ -30,6 +31,7 @@ struct Stage {
     std::unique_ptr<QTemporaryDir> folder; ///< for scenes that need a store
     std::unique_ptr<store::Store> store;
     std::unique_ptr<service::Alerts> alerts;
+    std::unique_ptr<service::Services> services; ///< for scenes that need system definitions
     std::unique_ptr<ui::MainWindow> window;
 
     Stage(ui::Theme& shown, std::vector<service::ClusterStatus> statuses);

@@ -172,9 +172,11 @@ void NodeActions::refreshEnabled()
         m_actions[index]->setStatusTip(reason);
         const bool isRare =
             std::holds_alternative<act::Cordon>(act) || std::holds_alternative<act::ClearLogs>(act);
-        if (isRare) { // only some platforms support these
-            m_actions[index]->setVisible(able.can(act) || able.forbidden.contains(actName(act)));
-        }
+        // Only some platforms have the rare acts, and a system definition has only its own.
+        const bool isOptional =
+            isRare || (m_cluster != nullptr && usesSsh(m_cluster->status()->identity));
+        m_actions[index]->setVisible(!isOptional || able.can(act)
+                                     || able.forbidden.contains(actName(act)));
     }
     refreshStop();
     if (!able.forbidden.empty()) {

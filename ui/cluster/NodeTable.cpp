@@ -17,7 +17,7 @@ Version commonVersion(const ClusterSnapshot& snapshot)
 {
     std::map<Version, int> counts;
     for (const NodeRecord& record : snapshot.nodes) {
-        if (record.last) {
+        if (record.last && !record.last->self.version.isNull()) {
             ++counts[record.last->self.version];
         }
     }
@@ -51,23 +51,39 @@ private:
     size_t m_next = 0;
 };
 
-void showAnswer(const NodeRecord& record, const quorum::VoterVerdict* verdict,
-                const Version& common, TimePoint now, NodeRow& row)
+QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRules& rules)
+{
+    const NodeSelf& self = record.last->self;
+    QStringList roles;
+    if (countsVoters(rules)) {
+        roles.append(self.learner ? tr("learner") : self.voter ? tr("voter") : tr("no voter"));
+    }
+    // Show every owner: there should be only one, and the user must see it if there are two.
+    if (isLeader || (ownerRule(rules) != nullptr && record.isReachable() && self.leader)) {
+        roles.append(leaderWord(rules));
+    }
+    if (record.isReachable()) {
+        roles.append(self.roles);
+    }
+    roles.removeDuplicates();
+    return roles.join(QStringLiteral(", "));
+}
+
+void showAnswer(const ClusterIdentity& cluster, const NodeRecord& record,
+                const quorum::VoterVerdict* verdict, const Version& common, TimePoint now,
+                NodeRow& row)
 {
     row.state = markOf(record, verdict);
     row.stateDetail = verdict != nullptr ? verdict->text : QString();
     row.address = record.address;
     if (record.last) {
         const NodeSelf& self = record.last->self;
-        QStringList roles{self.learner ? tr("learner") : self.voter ? tr("voter") : tr("no voter")};
-        if (row.leader) {
-            roles.append(tr("leader"));
-        }
-        row.role = roles.join(QStringLiteral(", "));
+        row.role = rolesText(record, row.leader, cluster.rules);
         row.version = self.version;
-        row.versionDiffers = self.version != common;
+        row.versionDiffers = !self.version.isNull() && self.version != common;
         row.diskFreeBytes = self.diskFreeBytes;
-        row.diskLow = self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes;
+        row.diskLow =
+            self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes && !usesSsh(cluster);
         row.load = self.load;
         row.answeredAt = record.last->observedAt;
         // Round to whole seconds, as displayed, so rows that look the same compare equal and are
@@ -225,7 +241,9 @@ std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint no
 {
     const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
     const Version common = commonVersion(*status.snapshot);
-    const std::vector<PeerCount> peers = seenByPeers(*status.snapshot);
+    const std::vector<PeerCount> peers = reportsPeers(*status.snapshot)
+                                             ? seenByPeers(*status.snapshot)
+                                             : std::vector<PeerCount>(nodes.size());
     const WorkerViews workers = workersIn(*status.snapshot);
     Verdicts verdicts(status.assessment);
     WorkerWords words;
@@ -239,7 +257,7 @@ std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint no
         if (const PeerView* view = workers.views[node]) {
             showWorker(*view, *workers.by, words, now, row);
         } else {
-            showAnswer(nodes[node], verdicts.of(nodes[node].id), common, now, row);
+            showAnswer(status.identity, nodes[node], verdicts.of(nodes[node].id), common, now, row);
         }
     }
     return rows;
@@ -257,7 +275,7 @@ std::vector<NodeRow> withLastKnown(std::vector<NodeRow> rows, const service::Clu
         row.state.word = tr("%1 (was %2)").arg(row.state.word, last->state);
         row.answeredAt = last->at;
         row.age = std::chrono::floor<std::chrono::seconds>(now - last->at);
-        row.version = Version::parse(last->version).value_or(Version{});
+        row.version = Version::parseVendor(last->version).value_or(Version{});
     }
     return rows;
 }

@@ -75,7 +75,11 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
     const NodeSelf& self = record.last->self;
     items.push_back({NodesPane::tr("Last answer"),
                      NodesPane::tr("%1 ago").arg(durationText(now - record.last->observedAt))});
-    items.push_back({NodesPane::tr("Version"), self.version.toString()});
+    items.push_back({NodesPane::tr("Version"),
+                     self.version.isNull() ? NodesPane::tr("not known") : self.version.toString()});
+    if (!self.roles.isEmpty() && record.isReachable()) {
+        items.push_back({NodesPane::tr("Roles"), self.roles.join(QStringLiteral(", "))});
+    }
     if (self.startedAt) {
         items.push_back({NodesPane::tr("Started"), dateTimeText(*self.startedAt)});
     }
@@ -252,8 +256,9 @@ QWidget* NodesPane::makeDetail()
         connect(action, &QAction::changed, this, &NodesPane::refreshWhyNot);
     }
     m_detailCard->add(m_facts);
-    m_detailCard->add(new TextLabel(theme, TextStyle::CardTitle, tr("What its peers say"),
-                                    m_detailCard, Tone::Muted));
+    m_peersTitle = new TextLabel(theme, TextStyle::CardTitle, tr("What its peers say"),
+                                 m_detailCard, Tone::Muted);
+    m_detailCard->add(m_peersTitle);
     m_detailCard->add(m_peers);
     m_detailCard->content()->addStretch(1);
     return makeScrollingCard(theme, m_detailCard, this);
@@ -316,7 +321,9 @@ void NodesPane::refreshDetail()
     if (facts != m_facts->items()) {
         m_facts->setItems(facts);
     }
-    const auto peers = peersOf(*status->snapshot, id, now);
+    const bool hasPeers = reportsPeers(*status->snapshot);
+    m_peersTitle->setVisible(hasPeers);
+    const auto peers = hasPeers ? peersOf(*status->snapshot, id, now) : std::vector<KeyValueItem>();
     if (peers != m_peers->items()) {
         m_peers->setItems(peers);
     }

@@ -42,6 +42,7 @@ private:
     NodeChoice* m_choice = nullptr;
     Card* m_detailCard = nullptr;
     KeyValueList* m_facts = nullptr;
+    TextLabel* m_peersTitle = nullptr;
     KeyValueList* m_peers = nullptr;
     TextLabel* m_whyNot = nullptr; ///< below the buttons: which are disabled, and why
 };

@@ -39,6 +39,14 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
 {
     using service::ConnectionState;
     const StateMark bad{Glyph::Cross, Tone::Bad, {}};
+    if (usesSsh(status.identity) && status.connectionError
+        && needsReconnect(*status.connectionError)) {
+        items.push_back(
+            item("trust", bad,
+                 sentences({status.connectionError->message, status.connectionError->cure}),
+                 tr("Reconnect…")));
+        return;
+    }
     switch (status.connection) {
     case ConnectionState::NeedsPassword:
         items.push_back(item("sign-in", bad, tr("The password is missing or was not accepted."),
@@ -89,7 +97,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
                 item("nodes", mark, QStringLiteral("%1: %2").arg(record.name, condition.text)));
         }
         const auto disk = record.last->self.diskFreeBytes;
-        if (disk && *disk < kDiskLowBytes) {
+        if (disk && *disk < kDiskLowBytes && !usesSsh(status.identity)) {
             items.push_back(
                 item("nodes", {Glyph::Triangle, Tone::Warn, {}},
                      tr("%1: %2 free, an upgrade needs 12 GB").arg(record.name, bytesText(*disk))));
@@ -109,8 +117,8 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
         ++reachable;
         running = std::max(running, record.last->self.version);
         for (const StagedPackage& staged : record.last->self.stagedPackages) {
-            holders[staged.id] +=
-                staged.verified && staged.version > record.last->self.version ? 1 : 0;
+            const Version& own = record.last->self.version;
+            holders[staged.id] += staged.verified && !own.isNull() && staged.version > own ? 1 : 0;
         }
     }
     for (const auto& [id, count] : holders) {
@@ -124,6 +132,20 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
                                  tr("All nodes hold package %1").arg(id.value), tr("Upgrade…")));
         }
     }
+}
+
+QString ruleText(const quorum::RuleCount& count)
+{
+    const QString& role = count.rule.role;
+    if (count.rule.kind != AvailabilityRule::Kind::ExactlyOne) {
+        return tr("%1: %2 (%3 needed)")
+            .arg(role.isEmpty() ? tr("ready nodes") : role, QString::number(count.holders.size()),
+                 QString::number(count.needed));
+    }
+    QStringList names;
+    std::ranges::transform(count.holders, std::back_inserter(names), &NodeId::value);
+    return tr("%1: %2 (exactly one needed)")
+        .arg(role, names.isEmpty() ? tr("none") : names.join(QStringLiteral(", ")));
 }
 
 int rank(Tone tone)
@@ -153,6 +175,12 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
         data.nodes.push_back({record.id.value, record.name, mark.word, mark.tone, mark.glyph,
                               status.assessment.leader == record.id, !learner});
     }
+    if (const AvailabilityRule* owner = ownerRule(status.identity.rules)) {
+        data.leaderRole = owner->role;
+    }
+    if (!reportsPeers(*status.snapshot)) {
+        return data;
+    }
     for (size_t from = 0; from < nodes.size(); ++from) {
         for (size_t to = from + 1; to < nodes.size(); ++to) {
             const bool ok = hear(nodes[from], nodes[to]) && hear(nodes[to], nodes[from])
@@ -167,6 +195,11 @@ RingData ringOf(const service::ClusterStatus& status, const QString& selectedId)
 QString ringCaption(const service::ClusterStatus& status)
 {
     const auto& assessment = status.assessment;
+    if (!assessment.rules.empty()) {
+        QStringList lines;
+        std::ranges::transform(assessment.rules, std::back_inserter(lines), ruleText);
+        return lines.join(u'\n');
+    }
     QString caption = tr("needs %1 of %2").arg(assessment.majority).arg(assessment.voters);
     caption += QStringLiteral(" · ");
     caption +=
@@ -196,6 +229,7 @@ StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
     data.end = std::chrono::ceil<std::chrono::minutes>(now);
     data.start = data.end - kHistorySpan;
     data.majority = status.assessment.majority;
+    data.countsVoters = countsVoters(status.identity.rules);
     data.voters = std::max(1, status.assessment.voters);
     for (const auto& point : status.history) {
         data.observed.push_back(
@@ -223,6 +257,13 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
     if (status.history.empty()) {
         return tr("Nothing recorded yet.");
     }
+    if (!countsVoters(status.identity.rules)) {
+        return dips == 0   ? tr("All nodes were ready whenever Quorate was monitoring them.")
+               : dips == 1 ? tr("A node was not ready once, for %1.").arg(durationText(below))
+                           : tr("A node was not ready %1 times, for %2 in total.")
+                                 .arg(dips)
+                                 .arg(durationText(below));
+    }
     if (dips == 0) {
         return tr("All voters were ready whenever Quorate watched.");
     }
@@ -236,7 +277,7 @@ QString versionsText(const ClusterSnapshot& snapshot)
 {
     std::map<Version, QStringList> byVersion;
     for (const NodeRecord& record : snapshot.nodes) {
-        if (record.last) {
+        if (record.last && !record.last->self.version.isNull()) {
             byVersion[record.last->self.version].append(record.name);
         }
     }

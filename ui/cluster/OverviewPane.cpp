@@ -65,14 +65,14 @@ QWidget* OverviewPane::makeTopRow()
 {
     const Theme& theme = m_context.theme;
     auto* row = new AdaptiveRow(theme, 720, this);
-    auto* ringCard = new Card(theme, tr("Quorum"), row);
-    m_ring = new QuorumRing(theme, ringCard);
+    m_ringCard = new Card(theme, tr("Quorum"), row);
+    m_ring = new QuorumRing(theme, m_ringCard);
     m_ring->setObjectName(QStringLiteral("quorumRing"));
-    m_ringCaption = new TextLabel(theme, TextStyle::Body, {}, ringCard, Tone::Muted);
+    m_ringCaption = new TextLabel(theme, TextStyle::Body, {}, m_ringCard, Tone::Muted);
     m_ringCaption->setWordWrap(true);
-    ringCard->add(m_ring, 1);
-    ringCard->add(m_ringCaption);
-    row->add(ringCard, 23);
+    m_ringCard->add(m_ring, 1);
+    m_ringCard->add(m_ringCaption);
+    row->add(m_ringCard, 23);
 
     m_historyCard = new Card(theme, tr("Voters ready, last 24 h"), row);
     m_history = new StepChart(theme, m_historyCard);
@@ -134,7 +134,12 @@ void OverviewPane::refresh()
     });
     m_ring->setData(ringOf(*status, m_actions.node()));
     m_ringCaption->setText(ringCaption(*status));
-    m_historyCard->setCaption(tr("majority %1").arg(status->assessment.majority));
+    const bool hasVoters = countsVoters(status->identity.rules);
+    m_ringCard->setTitle(hasVoters ? tr("Quorum") : tr("Availability"));
+    m_historyCard->setTitle(hasVoters ? tr("Voters ready, last 24 h")
+                                      : tr("Nodes ready, last 24 h"));
+    m_historyCard->setCaption(
+        (hasVoters ? tr("majority %1") : tr("%1 needed")).arg(status->assessment.majority));
     m_history->setData(historyOf(*status, now));
     m_historyCaption->setText(historyCaption(*status, now));
     m_versions->setText(

@@ -38,6 +38,7 @@ private:
     NodeActions& m_actions;
     QuorumRing* m_ring = nullptr;
     TextLabel* m_ringCaption = nullptr;
+    Card* m_ringCard = nullptr;
     Card* m_historyCard = nullptr;
     StepChart* m_history = nullptr;
     TextLabel* m_historyCaption = nullptr;

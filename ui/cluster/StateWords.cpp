@@ -2,6 +2,7 @@
 #include "ui/cluster/StateWords.h"
 
 #include "core/domain/NodePlaces.h"
+#include "core/domain/PlatformFacts.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -86,6 +87,30 @@ StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
     return {};
 }
 
+bool usesSsh(const ClusterIdentity& identity) { return factsOf(identity.platform).usesSsh; }
+
+bool reportsPeers(const ClusterSnapshot& snapshot)
+{
+    const auto isKnown = [](const PeerView& view) { return view.state != PeerState::Unknown; };
+    return !usesSsh(snapshot.identity)
+           || std::ranges::any_of(snapshot.nodes, [&isKnown](const NodeRecord& record) {
+                  return record.last && std::ranges::any_of(record.last->cluster.members, isKnown);
+              });
+}
+
+QString leaderWord(const AvailabilityRules& rules)
+{
+    const AvailabilityRule* owner = ownerRule(rules);
+    return owner != nullptr ? owner->role : tr("leader");
+}
+
+bool needsReconnect(const Error& error)
+{
+    return error.kind == ErrorKind::Tls || error.kind == ErrorKind::Unauthorized
+           || error.code.startsWith(QLatin1String("system-"))
+           || error.code == QLatin1String("bad-system");
+}
+
 StateMark markOf(Environment environment)
 {
     switch (environment) {
@@ -100,6 +125,10 @@ StateMark markOf(Environment environment)
 
 QString captionOf(const service::ClusterStatus& status, TimePoint now)
 {
+    if (usesSsh(status.identity) && status.nodesReachable == 0 && status.connectionError
+        && needsReconnect(*status.connectionError)) {
+        return tr("reconnect");
+    }
     if (status.connection == service::ConnectionState::NeedsPassword) {
         return tr("sign in");
     }

@@ -25,6 +25,14 @@ struct StateMark {
 [[nodiscard]] StateMark markOf(quorum::ClusterState state);
 /// "✓ Ready", "⟳ Updating", "◌ Cannot be reached", "✕ Down": what we know, and how.
 [[nodiscard]] StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict);
+
+[[nodiscard]] bool usesSsh(const ClusterIdentity& identity);
+/// False for hosts whose system definition does not say how they see each other.
+[[nodiscard]] bool reportsPeers(const ClusterSnapshot& snapshot);
+/// "leader", or the system's own word for it: "primary".
+[[nodiscard]] QString leaderWord(const AvailabilityRules& rules);
+/// Whether the error lasts until the user reconnects a cluster over SSH.
+[[nodiscard]] bool needsReconnect(const Error& error);
 [[nodiscard]] StateMark markOf(Environment environment); ///< for the tag
 /// "margin 1", "4 min old", "lost", "sign in": the right-hand caption of the cluster list.
 [[nodiscard]] QString captionOf(const service::ClusterStatus& status, TimePoint now);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME ui_common
   SOURCES
-    Card.cpp DialogParts.cpp ErrorText.cpp FilterBar.cpp FlowLayout.cpp Format.cpp Glyph.cpp Labels.cpp LaneChart.cpp
+    Card.cpp CodeView.cpp DialogParts.cpp ErrorText.cpp FilterBar.cpp FlowLayout.cpp Format.cpp Glyph.cpp Labels.cpp LaneChart.cpp
     LanePainter.cpp Lists.cpp Notices.cpp PageScroll.cpp QuorumBanner.cpp QuorumRing.cpp SceneRenderer.cpp StateDelegate.cpp
     StepChart.cpp TabOrder.cpp TableModel.cpp TableProxy.cpp TableText.cpp TableView.cpp Theme.cpp ThemedWidget.cpp Tokens.cpp
     WidgetDialogs.cpp

@@ -121,6 +121,15 @@ QString titleOf(const Error& error)
 {
     static const QStringList ofPackages{QStringLiteral("wrong-system"),
                                         QStringLiteral("unsupported-path")};
+    if (error.code == QLatin1String("package-unverified")) {
+        return ErrorWords::tr("The package has not been verified");
+    }
+    if (error.code.startsWith(QLatin1String("host-key-"))) {
+        return ErrorWords::tr("The host key is not trusted");
+    }
+    if (error.code == QLatin1String("prompt-declined")) {
+        return ErrorWords::tr("The login was cancelled");
+    }
     const bool isOfPackage =
         error.code.startsWith(QLatin1String("package-")) || ofPackages.contains(error.code);
     return isOfPackage ? ErrorWords::tr("This package can't be used") : kindText(error.kind).title;

@@ -94,7 +94,9 @@ QString LaneChart::textAlternative() const
                                                        : segments.join(QStringLiteral("; "))));
     }
     if (!m_view.data.voters.observed.empty()) {
-        parts.append(tr("Voters ready, seen: %1.").arg(stepsInWords(m_view.data.voters.observed)));
+        parts.append((m_view.data.voters.countsVoters ? tr("Voters ready, seen: %1.")
+                                                      : tr("Nodes ready, observed: %1."))
+                         .arg(stepsInWords(m_view.data.voters.observed)));
     }
     if (!m_view.data.voters.forecast.empty()) {
         parts.append(tr("Forecast: %1.").arg(stepsInWords(m_view.data.voters.forecast)));

@@ -95,7 +95,7 @@ double LanePainter::measureTitles() const
 {
     const QFontMetricsF metrics(m_theme.font(TextStyle::Body));
     double widest =
-        std::max(metrics.horizontalAdvance(tr("voters ready")), double(m_theme.px(kTitleMin)));
+        std::max(metrics.horizontalAdvance(votersTitle()), double(m_theme.px(kTitleMin)));
     for (const Lane& lane : m_view.data.lanes) {
         const double star = lane.leader ? m_theme.px(16) : 0;
         widest = std::max(widest, metrics.horizontalAdvance(lane.title) + star);
@@ -145,6 +145,11 @@ void LanePainter::paint(QPainter& painter) const
     for (int lane = 0; lane < int(m_view.data.lanes.size()); ++lane) {
         paintLane(painter, lane);
     }
+}
+
+QString LanePainter::votersTitle() const
+{
+    return m_view.data.voters.countsVoters ? tr("voters ready") : tr("nodes ready");
 }
 
 QRectF LanePainter::votersRect() const
@@ -297,7 +302,7 @@ void LanePainter::paintVoters(QPainter& painter) const
     painter.setFont(m_theme.font(TextStyle::Body));
     painter.setPen(m_theme.color(Tone::Plain));
     QRectF line = m_widget.visual(QRectF(0, area.top(), room, body.height()), m_widget.rect());
-    painter.drawText(line, side, body.elidedText(tr("voters ready"), Qt::ElideRight, room));
+    painter.drawText(line, side, body.elidedText(votersTitle(), Qt::ElideRight, room));
     painter.setFont(m_theme.font(TextStyle::Caption));
     painter.setPen(m_theme.color(Tone::Muted));
     line = line.translated(0, body.height() + m_theme.px(2));
@@ -317,7 +322,7 @@ void LanePainter::paintVoters(QPainter& painter) const
     const QRectF foot(area.left(), area.bottom(), area.width(), m_theme.px(kBottom));
     painter.drawText(
         foot, int(Qt::AlignVCenter | (m_widget.isRightToLeft() ? Qt::AlignLeft : Qt::AlignRight)),
-        tr("majority %1").arg(m_view.data.voters.majority));
+        (data.countsVoters ? tr("majority %1") : tr("%1 needed")).arg(data.majority));
 }
 
 void LanePainter::paintNow(QPainter& painter) const

@@ -84,6 +84,7 @@ public:
     [[nodiscard]] QRectF rectOf(const Position& position) const;
 
 private:
+    [[nodiscard]] QString votersTitle() const;
     [[nodiscard]] QRectF votersRect() const;
     [[nodiscard]] double titleWidth() const;
     [[nodiscard]] double x(TimePoint at) const;

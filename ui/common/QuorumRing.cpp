@@ -61,7 +61,8 @@ QString QuorumRing::textAlternative() const
     for (const RingNode& node : m_data.nodes) {
         QString role;
         if (node.leader) {
-            role = tr(", leader");
+            role = m_data.leaderRole.isEmpty() ? tr(", leader")
+                                               : QStringLiteral(", ") + m_data.leaderRole;
         } else if (!node.voter) {
             role = tr(", not a voter");
         }

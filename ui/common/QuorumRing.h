@@ -30,6 +30,7 @@ struct RingData {
     std::vector<RingNode> nodes{};
     std::vector<RingLink> links{};
     QString selectedId{};
+    QString leaderRole{}; ///< the system's own word, such as "primary"; may be empty
     bool operator==(const RingData&) const = default;
 };
 

@@ -127,6 +127,8 @@ void StepChart::setData(const StepChartData& data)
         return;
     }
     m_data = data;
+    setAccessibleName(data.countsVoters ? tr("Voters ready over time")
+                                        : tr("Nodes ready over time"));
     setAccessibleDescription(textAlternative());
     update();
 }
@@ -134,7 +136,10 @@ void StepChart::setData(const StepChartData& data)
 QString StepChart::textAlternative() const
 {
     QStringList parts;
-    parts.append(tr("Voters ready of %1, majority %2.").arg(m_data.voters).arg(m_data.majority));
+    parts.append((m_data.countsVoters ? tr("Voters ready of %1, majority %2.")
+                                      : tr("Ready nodes out of %1, with %2 needed."))
+                     .arg(m_data.voters)
+                     .arg(m_data.majority));
     if (!m_data.observed.empty()) {
         parts.append(tr("Seen: %1.").arg(stepsInWords(m_data.observed)));
     }

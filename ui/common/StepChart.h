@@ -24,7 +24,8 @@ struct StepChartData {
     TimePoint start{};
     TimePoint end{};
     int majority = 0;
-    int voters = 0; ///< top of the scale
+    int voters = 0;           ///< top of the scale
+    bool countsVoters = true; ///< false: it counts nodes, and `majority` is how many are needed
     bool operator==(const StepChartData&) const = default;
 };
 

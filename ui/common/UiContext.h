@@ -21,7 +21,8 @@ class QSettings;
 
 namespace quorate::service {
 class SigningRequests;
-}
+class Systems;
+} // namespace quorate::service
 
 namespace quorate::ui {
 
@@ -47,6 +48,7 @@ struct UiContext {
     service::CertificateService* certificates = nullptr;
     service::ExchangeService* exchanges = nullptr;
     service::SigningRequests* requests = nullptr;
+    service::Systems* systems = nullptr; ///< null: hosts cannot be connected over SSH
 };
 
 } // namespace quorate::ui

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/ConnectController.h"
 
+#include "core/domain/PlatformFacts.h"
+#include "ui/common/Format.h"
+
 #include <algorithm>
 
 namespace quorate::ui {
@@ -22,6 +25,8 @@ void ConnectController::setState(State state, std::optional<Error> problem)
 void ConnectController::begin()
 {
     m_access = nullptr;
+    m_origin = Origin::Source;
+    m_outcome = {};
     m_warnings.clear();
     m_request = {};
     m_request.acceptedBy = m_context.userName;
@@ -171,8 +176,121 @@ void ConnectController::useAddress(const QString& address)
     tryConnect();
 }
 
+void ConnectController::chooseHosts()
+{
+    ++m_testRound;
+    m_tests.clear();
+    m_warnings.clear();
+    setState(State::Hosts);
+}
+
+void ConnectController::testHosts(const QString& system, const service::HostList& list)
+{
+    beginHosts(Origin::Test, system, list);
+}
+
+void ConnectController::useHosts(const QString& system, const service::HostList& list)
+{
+    beginHosts(Origin::Hosts, system, list);
+}
+
+void ConnectController::beginHosts(Origin origin, const QString& system,
+                                   const service::HostList& list)
+{
+    auto file =
+        m_context.systems->find(system).and_then([&list](const systems::DefinitionPtr& found) {
+            return service::clusterOfHosts(*found, list);
+        });
+    if (!file) {
+        setState(State::Hosts, file.error());
+        return;
+    }
+    begin();
+    m_origin = origin;
+    m_request.file = *std::move(file);
+    tryConnect();
+}
+
+ConnectController::State ConnectController::stateAfterFailure() const
+{
+    if (m_origin != Origin::Source) {
+        return State::Hosts;
+    }
+    return m_request.known && factsOf(m_request.file.platform).usesSsh ? State::Failed
+                                                                       : State::Source;
+}
+
+/// Returns true if the system's commands may run. Otherwise the new state says why not.
+bool ConnectController::checkDefinition()
+{
+    const auto found = m_context.systems->find(m_request.file.system.id);
+    if (!found) {
+        setState(stateAfterFailure(), found.error());
+        return false;
+    }
+    m_definition = *found;
+    if (!m_context.systems->isAccepted(*m_definition)) {
+        setState(State::Commands);
+        return false;
+    }
+    return true;
+}
+
+void ConnectController::acceptDefinition()
+{
+    if (m_state != State::Commands) {
+        return;
+    }
+    if (const auto accepted = m_context.systems->accept(*m_definition); !accepted) {
+        setState(State::Commands, accepted.error());
+        return;
+    }
+    tryConnect();
+}
+
+void ConnectController::retry()
+{
+    if (m_state == State::Failed) {
+        tryConnect();
+    }
+}
+
+void ConnectController::startTests()
+{
+    auto opened = m_context.systems->open(m_definition, m_request.file);
+    if (!opened) {
+        setState(State::Hosts, opened.error());
+        return;
+    }
+    const int round = ++m_testRound;
+    m_tested = *std::move(opened);
+    m_tests.clear();
+    for (const ClusterFileNode& node : m_request.file.nodes) {
+        const size_t index = m_tests.size();
+        m_tests.push_back({node.id.value});
+        const auto ask = [id = node.id](platform::Trials& trials) { return trials.trial(id); };
+        deliver(platform::askOffered<platform::Trials>(*m_tested, ask), this,
+                [this, round, index](const Result<platform::Trial>& trial) {
+                    if (round == m_testRound) {
+                        m_tests[index].result = trial.and_then(
+                            [](const platform::Trial& of) { return of.observation; });
+                        Q_EMIT changed();
+                    }
+                });
+    }
+    setState(State::Hosts);
+}
+
 void ConnectController::tryConnect()
 {
+    if (m_context.systems != nullptr && factsOf(m_request.file.platform).usesSsh
+        && !checkDefinition()) {
+        return;
+    }
+    if (m_origin == Origin::Test) {
+        startTests();
+        return;
+    }
     setState(State::Working);
     service::ConnectRequest request = m_request;
     deliver(m_context.clusters.connectCluster(std::move(request)), this,
@@ -182,10 +300,14 @@ void ConnectController::tryConnect()
 void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
 {
     if (!outcome) {
-        setState(State::Source, outcome.error());
+        setState(stateAfterFailure(), outcome.error());
         return;
     }
     m_outcome = *std::move(outcome);
+    if (m_outcome.reason && factsOf(m_request.file.platform).usesSsh) {
+        m_warnings = {sentences(
+            {tr("Not every host answered."), m_outcome.reason->message, m_outcome.reason->cure})};
+    }
     switch (m_outcome.need) {
     case service::ConnectOutcome::Need::Trust: setState(State::Trust, m_outcome.reason); return;
     case service::ConnectOutcome::Need::Password:
@@ -250,6 +372,22 @@ void ConnectController::givePassword(const QString& user, Secret password, bool 
     m_request.password = std::make_shared<Secret>(std::move(password));
     m_request.remember = remember;
     tryConnect();
+}
+
+bool ConnectController::canGoBack() const
+{
+    const bool isBusyOrDone =
+        m_state == State::Working || m_state == State::Environment || m_state == State::Connected;
+    return m_state != State::Source && !isBusyOrDone && stateAfterFailure() != State::Failed;
+}
+
+void ConnectController::goBack()
+{
+    if (m_state == State::Commands && m_origin != Origin::Source) {
+        chooseHosts();
+    } else {
+        backToSource();
+    }
 }
 
 void ConnectController::backToSource()

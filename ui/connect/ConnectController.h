@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/Registration.h"
+#include "core/service/Systems.h"
 #include "ui/common/UiContext.h"
 
 #include <QObject>
@@ -9,14 +10,33 @@
 
 namespace quorate::ui {
 
+/// One host of a test before connecting.
+struct HostTest {
+    QString host;
+    std::optional<Result<Observation>> result{}; ///< nullopt: not answered yet
+};
+
 /// The steps of connecting, without widgets: source → (context → (program), for access data) →
 /// (trust) → (password) → (environment) → connected. Nothing is stored before the last two. Each
-/// response from the registry leads to exactly one state.
+/// response from the registry leads to exactly one state. Over SSH, the steps are hosts →
+/// (commands) → (environment) → connected.
 class ConnectController final : public QObject {
     Q_OBJECT
 
 public:
-    enum class State { Source, Working, Context, Program, Trust, Password, Environment, Connected };
+    enum class State {
+        Source,
+        Working,
+        Context,
+        Program,
+        Trust,
+        Password,
+        Environment,
+        Connected,
+        Hosts,
+        Commands, ///< a system definition must be accepted before anything runs
+        Failed    ///< a known cluster could not be reconnected over SSH
+    };
 
     ConnectController(const UiContext& context, QObject* parent);
     [[nodiscard]] State state() const { return m_state; }
@@ -42,6 +62,10 @@ public:
     /// Warnings about the file, as full sentences.
     [[nodiscard]] const QStringList& warnings() const { return m_warnings; }
     [[nodiscard]] QString user() const { return m_request.user; }
+    /// In state Commands: the definition to review.
+    [[nodiscard]] const systems::Definition& definition() const { return *m_definition; }
+    [[nodiscard]] const std::vector<HostTest>& tests() const { return m_tests; }
+    [[nodiscard]] bool canGoBack() const;
 
     /// Opens a cluster file or an access data file.
     void useFile(const QString& path);
@@ -60,17 +84,31 @@ public:
     /// the cluster counts as production.
     void giveEnvironment(std::optional<Environment> environment);
     void backToSource();
+    void goBack();
+    /// Enters state Hosts, and discards the last test.
+    void chooseHosts();
+    /// Polls each host once and returns to state Hosts. Nothing is stored.
+    void testHosts(const QString& system, const service::HostList& list);
+    void useHosts(const QString& system, const service::HostList& list);
+    void acceptDefinition(); ///< in state Commands: accepts what was shown, and continues
+    void retry();            ///< in state Failed
 
 Q_SIGNALS:
     void changed();
     void connected(const quorate::ClusterId& id);
 
 private:
+    enum class Origin { Source, Hosts, Test };
+
     void setState(State state, std::optional<Error> problem = std::nullopt);
     [[nodiscard]] bool useAccessData(const QString& path);
     void begin();
     void addKnownNamespaces();
     void openEntry();
+    void beginHosts(Origin origin, const QString& system, const service::HostList& list);
+    [[nodiscard]] bool checkDefinition();
+    void startTests();
+    [[nodiscard]] State stateAfterFailure() const;
     void tryConnect();
     void onOutcome(Result<service::ConnectOutcome> outcome);
     void end();
@@ -87,6 +125,11 @@ private:
     std::optional<platform::Question> m_question;
     QStringList m_warnings;
     std::optional<Error> m_problem;
+    Origin m_origin = Origin::Source;
+    systems::DefinitionPtr m_definition;
+    std::unique_ptr<platform::Platform> m_tested;
+    std::vector<HostTest> m_tests;
+    int m_testRound = 0; ///< used to drop the answers of an earlier test
 };
 
 } // namespace quorate::ui

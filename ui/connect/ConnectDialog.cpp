@@ -8,6 +8,8 @@
 #include "ui/common/PageScroll.h"
 #include "ui/connect/AccessPage.h"
 #include "ui/connect/CertificateView.h"
+#include "ui/connect/CommandsPage.h"
+#include "ui/connect/HostsPage.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -31,6 +33,9 @@ namespace {
 constexpr int kContextPage = 4; ///< page index, in the order the constructor adds pages
 constexpr int kProgramPage = 5;
 constexpr int kEnvironmentPage = 6;
+constexpr int kHostsPage = 7;
+constexpr int kCommandsPage = 8;
+constexpr int kEmptyPage = 9;
 
 /// Describes what can be opened besides cluster files, one sentence each.
 QString accessTexts()
@@ -75,26 +80,22 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
     m_pages->addWidget(m_access);
     m_pages->addWidget(makeProgramPage());
     m_pages->addWidget(makeEnvironmentPage());
+    m_hosts = new HostsPage(context, m_pages);
+    m_pages->addWidget(m_hosts);
+    m_commands = new CommandsPage(theme, m_pages);
+    m_pages->addWidget(m_commands);
+    m_pages->addWidget(new QWidget(m_pages));
     column->addWidget(new PageScroll(m_pages, this), 1);
 
-    auto* buttons = new QHBoxLayout;
-    m_back = new QPushButton(tr("Back"), this);
-    m_back->setObjectName(QStringLiteral("backButton"));
-    m_cancel = new QPushButton(this);
-    m_cancel->setObjectName(QStringLiteral("cancelButton"));
-    m_next = new QPushButton(this);
-    m_next->setObjectName(QStringLiteral("nextButton"));
-    m_next->setDefault(true);
-    m_next->setProperty("kind", QStringLiteral("primary"));
-    buttons->addWidget(m_back);
-    buttons->addStretch(1);
-    buttons->addWidget(m_cancel);
-    buttons->addWidget(m_next);
-    column->addLayout(buttons);
+    column->addLayout(makeButtons());
 
-    connect(m_back, &QPushButton::clicked, m_controller, &ConnectController::backToSource);
+    connect(m_back, &QPushButton::clicked, m_controller, &ConnectController::goBack);
+    connect(m_test, &QPushButton::clicked, this,
+            [this] { m_controller->testHosts(m_hosts->system(), m_hosts->hostList()); });
+    connect(m_hosts, &HostsPage::changed, m_controller, &ConnectController::chooseHosts);
     connect(m_cancel, &QPushButton::clicked, this, &ConnectDialog::cancel);
     connect(m_next, &QPushButton::clicked, this, &ConnectDialog::goOn);
+    connect(m_commands, &CommandsPage::changed, this, &ConnectDialog::refresh);
     connect(m_access, &AccessPage::changed, this, &ConnectDialog::refresh);
     connect(m_access, &AccessPage::activated, this, &ConnectDialog::goOn);
     connect(m_controller, &ConnectController::changed, this, &ConnectDialog::refresh);
@@ -103,6 +104,27 @@ ConnectDialog::ConnectDialog(const UiContext& context, QWidget* parent)
         accept();
     });
     refresh();
+}
+
+QLayout* ConnectDialog::makeButtons()
+{
+    auto* buttons = new QHBoxLayout;
+    m_back = new QPushButton(tr("Back"), this);
+    m_back->setObjectName(QStringLiteral("backButton"));
+    m_cancel = new QPushButton(this);
+    m_cancel->setObjectName(QStringLiteral("cancelButton"));
+    m_test = new QPushButton(tr("Test the hosts"), this);
+    m_test->setObjectName(QStringLiteral("testHostsButton"));
+    m_next = new QPushButton(this);
+    m_next->setObjectName(QStringLiteral("nextButton"));
+    m_next->setDefault(true);
+    m_next->setProperty("kind", QStringLiteral("primary"));
+    buttons->addWidget(m_back);
+    buttons->addStretch(1);
+    buttons->addWidget(m_cancel);
+    buttons->addWidget(m_test);
+    buttons->addWidget(m_next);
+    return buttons;
 }
 
 QWidget* ConnectDialog::makeSourcePage()
@@ -133,6 +155,23 @@ QWidget* ConnectDialog::makeSourcePage()
     column->addWidget(label);
     column->addLayout(row);
     column->addWidget(hint);
+    auto* hosts = new QPushButton(tr("Hosts over SSH…"), page);
+    hosts->setObjectName(QStringLiteral("hostsButton"));
+    auto* hostsHint =
+        new TextLabel(theme, TextStyle::Body,
+                      tr("For etcd, Patroni, keepalived or a system that you define yourself. "
+                         "Quorate uses your own SSH client, keys and known hosts."),
+                      page, Tone::Muted);
+    hostsHint->setWordWrap(true);
+    hosts->setVisible(m_context.systems != nullptr);
+    hostsHint->setVisible(m_context.systems != nullptr);
+    column->addSpacing(theme.px(16));
+    column->addWidget(hosts, 0, Qt::AlignLeft);
+    column->addWidget(hostsHint);
+    connect(hosts, &QPushButton::clicked, this, [this] {
+        m_hosts->loadSystems();
+        m_controller->chooseHosts();
+    });
     column->addStretch(1);
     connect(m_source, &QLineEdit::textChanged, this, &ConnectDialog::refresh);
     connect(browse, &QPushButton::clicked, this, [this] {
@@ -287,6 +326,9 @@ void ConnectDialog::goOn()
         m_controller->useContext(m_access->entry(), m_access->leaseNamespace(), m_access->files());
         break;
     case State::Program: m_controller->allowProgram(); break;
+    case State::Hosts: m_controller->useHosts(m_hosts->system(), m_hosts->hostList()); break;
+    case State::Commands: m_controller->acceptDefinition(); break;
+    case State::Failed: m_controller->retry(); break;
     case State::Trust: m_controller->acceptCertificates(); break;
     case State::Password: {
         QByteArray bytes = m_password->text().toUtf8();
@@ -307,8 +349,8 @@ void ConnectDialog::goOn()
 void ConnectDialog::refresh()
 {
     const State state = m_controller->state();
-    m_back->setVisible(state != State::Source && state != State::Working
-                       && state != State::Environment && state != State::Connected);
+    m_back->setVisible(m_controller->canGoBack());
+    m_test->setVisible(state == State::Hosts);
     m_cancel->setText(state == State::Environment ? tr("Say it later") : tr("Cancel"));
     if (m_controller->problem()) {
         m_notice->setError(*m_controller->problem());
@@ -342,6 +384,14 @@ void ConnectDialog::refresh()
         m_next->setEnabled(m_access->isComplete());
         break;
     case State::Program: showProgram(); break;
+    case State::Hosts: showHosts(); break;
+    case State::Commands: showCommands(); break;
+    case State::Failed:
+        m_title->setText(tr("Cannot reconnect to %1").arg(m_controller->clusterName()));
+        m_pages->setCurrentIndex(kEmptyPage);
+        m_next->setText(tr("Try again"));
+        m_next->setEnabled(true);
+        break;
     case State::Trust: showTrust(); break;
     case State::Password:
         m_title->setText(tr("Sign in to %1").arg(m_controller->clusterName()));
@@ -371,6 +421,31 @@ void ConnectDialog::showProgram()
     m_pages->setCurrentIndex(kProgramPage);
     m_next->setText(shownWord(question.yes));
     m_next->setEnabled(true);
+}
+
+void ConnectDialog::showHosts()
+{
+    m_title->setText(tr("Hosts over SSH"));
+    m_hosts->showTests(m_controller->tests());
+    if (m_pages->currentIndex() != kHostsPage) {
+        m_pages->setCurrentIndex(kHostsPage);
+        m_hosts->setFocus();
+        const QSize roomy(m_context.theme.px(720), m_context.theme.px(620));
+        resize(size().expandedTo(roomy).boundedTo(screen()->availableSize()));
+    }
+    m_next->setText(tr("Connect"));
+    m_next->setEnabled(m_hosts->isComplete());
+    m_test->setEnabled(m_hosts->isComplete());
+}
+
+void ConnectDialog::showCommands()
+{
+    m_title->setText(
+        tr("Allow the commands of %1 to run on your hosts?").arg(m_controller->definition().title));
+    m_commands->review(m_controller->definition());
+    m_pages->setCurrentIndex(kCommandsPage);
+    m_next->setText(tr("Accept and continue"));
+    m_next->setEnabled(m_commands->isReviewed());
 }
 
 void ConnectDialog::showTrust()

@@ -14,6 +14,8 @@ namespace quorate::ui {
 
 class AccessPage;
 class CertificateView;
+class CommandsPage;
+class HostsPage;
 class NoticeBar;
 class PageStack;
 class TextLabel;
@@ -44,10 +46,13 @@ private:
     QWidget* makePasswordPage();
     QWidget* makeProgramPage();
     QWidget* makeEnvironmentPage();
+    QLayout* makeButtons();
     void cancel();
     void refresh();
     void showProgram();
     void showTrust();
+    void showHosts();
+    void showCommands();
     void goOn();
 
     const UiContext& m_context;
@@ -65,6 +70,9 @@ private:
     TextLabel* m_program = nullptr;
     TextLabel* m_programHint = nullptr;
     QButtonGroup* m_environment = nullptr; ///< ids: int of Environment
+    HostsPage* m_hosts = nullptr;
+    CommandsPage* m_commands = nullptr;
+    QPushButton* m_test = nullptr;
     QPushButton* m_back = nullptr;
     QPushButton* m_cancel = nullptr;
     QPushButton* m_next = nullptr;

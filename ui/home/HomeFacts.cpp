@@ -29,8 +29,15 @@ StateMark standing(const service::ClusterStatus& status)
                                                   : tr("%1 may fail").arg(margin);
         return mark;
     case quorum::ClusterState::AtRisk: mark.word = tr("no spare"); return mark;
-    case quorum::ClusterState::Lost: mark.word = tr("majority lost"); return mark;
+    case quorum::ClusterState::Lost:
+        mark.word = countsVoters(status.identity.rules) ? tr("majority lost") : tr("rule broken");
+        return mark;
     case quorum::ClusterState::Unknown: break;
+    }
+    if (usesSsh(status.identity) && status.connectionError
+        && needsReconnect(*status.connectionError)) {
+        mark.word = tr("reconnect");
+        return mark;
     }
     switch (status.connection) {
     case service::ConnectionState::Connecting: mark.word = tr("being asked"); break;
@@ -91,6 +98,18 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
     return acts.join(QStringLiteral(", "));
 }
 
+/// For a list of clusters in which some have other rules than a majority of voters.
+QString rulesSummary(int broken, int unknown)
+{
+    if (broken > 0) {
+        return broken == 1 ? tr("One cluster violates an availability rule.")
+                           : tr("%1 clusters violate an availability rule.").arg(broken);
+    }
+    return unknown == 0   ? tr("All availability rules hold.")
+           : unknown == 1 ? tr("The state of one cluster is unknown.")
+                          : tr("The state of %1 clusters is unknown.").arg(unknown);
+}
+
 using Row = ClusterRow;
 
 void addStateColumns(std::vector<Column<Row>>& columns)
@@ -131,10 +150,12 @@ QString nameOf(service::ClusterRegistry& clusters, const ClusterId& id)
 
 Tone toneOf(const service::Outage& outage)
 {
-    return !outage.plannedBy.isEmpty()                                     ? Tone::Accent
-           : outage.isOfCluster() && outage.state == QLatin1String("lost") ? Tone::Bad
-           : outage.state == QLatin1String("out of reach")                 ? Tone::Unknown
-                                                                           : Tone::Warn;
+    const bool isLost =
+        outage.state == QLatin1String("lost") || outage.state == QLatin1String("rule broken");
+    return !outage.plannedBy.isEmpty()                     ? Tone::Accent
+           : outage.isOfCluster() && isLost                ? Tone::Bad
+           : outage.state == QLatin1String("out of reach") ? Tone::Unknown
+                                                           : Tone::Warn;
 }
 
 /// Only monitored periods are known to have been healthy.
@@ -183,7 +204,7 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns;
     addStateColumns(columns);
-    columns.push_back({.info = {.id = QStringLiteral("voters"), .title = tr("Voters ready")},
+    columns.push_back({.info = {.id = QStringLiteral("voters"), .title = tr("Ready")},
                        .text = [](const Row& row) { return row.voters; }});
     columns.push_back({.info = {.id = QStringLiteral("version"), .title = tr("Version")},
                        .text = [](const Row& row) { return row.versions; }});
@@ -216,6 +237,7 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     int unknown = 0;
     std::optional<TimePoint> oldest;
     int weakened = 0;
+    bool hasRules = false;
     for (const ClusterId& id : clusters.clusters()) {
         const auto* service = clusters.service(id);
         if (service == nullptr) {
@@ -225,6 +247,7 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
         lost += status->assessment.state == quorum::ClusterState::Lost ? 1 : 0;
         unknown += status->assessment.state == quorum::ClusterState::Unknown ? 1 : 0;
         weakened += status->assessment.state == quorum::ClusterState::AtRisk ? 1 : 0;
+        hasRules = hasRules || !countsVoters(status->identity.rules);
         const auto answered = status->snapshot->newestAnswer();
         oldest = oldest && answered ? std::min(oldest, answered) : oldest ? oldest : answered;
     }
@@ -238,8 +261,9 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                                     : tr("%1 things need you.").arg(needs.size());
     text.rest =
         QLatin1Char(' ')
-        + (lost == 1  ? tr("One cluster has lost its majority.")
-           : lost > 1 ? tr("%1 clusters have lost their majority.").arg(lost)
+        + (hasRules    ? rulesSummary(lost, unknown)
+           : lost == 1 ? tr("One cluster has lost its majority.")
+           : lost > 1  ? tr("%1 clusters have lost their majority.").arg(lost)
            : unknown == 1
                ? tr("The state of one cluster is not known; no other has lost its majority.")
            : unknown > 1

@@ -37,7 +37,7 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
     m_busy->setObjectName(QStringLiteral("welcomeNotice"));
     column->addWidget(m_busy);
     auto* first = addWay(column, tr("Connect a cluster…"),
-                         tr("By the address of one of its nodes, or by its file."),
+                         tr("By its hosts over SSH, by the address of a node, or by its file."),
                          QStringLiteral("welcomeConnectButton"));
     first->setProperty("kind", QStringLiteral("primary"));
     connect(first, &QPushButton::clicked, this, &WelcomePage::connectRequested);

@@ -48,8 +48,9 @@ std::vector<BackupColumn> backupColumns()
     columns.push_back(backupColumn("node", BackupsPage::tr("Node"),
                                    [](const product::Backup& each) { return each.nodeName; }));
     columns.push_back(
-        backupColumn("version", BackupsPage::tr("Version"),
-                     [](const product::Backup& each) { return each.version.toString(); }));
+        backupColumn("version", BackupsPage::tr("Version"), [](const product::Backup& each) {
+            return each.version.isNull() ? QString() : each.version.toString();
+        }));
     columns.push_back(
         backupColumn("size", BackupsPage::tr("Size"),
                      [](const product::Backup& each) { return toBytesText(each.sizeBytes); }));

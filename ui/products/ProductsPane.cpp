@@ -5,6 +5,7 @@
 #include "core/platform/Members.h"
 #include "core/platform/Products.h"
 #include "core/platform/Workloads.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/common/Notices.h"
 #include "ui/common/PageScroll.h"
 #include "ui/products/ActivationsPage.h"
@@ -38,7 +39,8 @@ bool replicates(service::ClusterService& cluster)
                       return service.id == QLatin1String("replication");
                   });
     };
-    return std::ranges::any_of(cluster.status()->snapshot->nodes, runsIt);
+    return !usesSsh(cluster.status()->identity)
+           && std::ranges::any_of(cluster.status()->snapshot->nodes, runsIt);
 }
 
 } // namespace
@@ -78,6 +80,12 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
             m_progress->setCancellable(false);
         }
     });
+}
+
+bool ProductsPane::hasPages(service::ClusterService& cluster)
+{
+    return offers<platform::Workloads>()(cluster) || offers<platform::Products>()(cluster)
+           || offers<platform::Members>()(cluster) || offers<platform::KeptBackups>()(cluster);
 }
 
 void ProductsPane::addPage(const char* name, const QString& title, Pane* page,
@@ -123,8 +131,10 @@ void ProductsPane::refreshTabs()
 {
     for (int index = 0; index < m_tabs->count(); ++index) {
         const Page& page = m_pages[static_cast<std::size_t>(index)];
+        const bool isDefault =
+            index == 0 && (cluster() == nullptr || !usesSsh(cluster()->status()->identity));
         m_tabs->setTabVisible(index,
-                              index == 0 || (cluster() != nullptr && page.isOffered(*cluster())));
+                              isDefault || (cluster() != nullptr && page.isOffered(*cluster())));
     }
 }
 

@@ -20,6 +20,8 @@ class ProductsPane final : public Pane {
 public:
     ProductsPane(const UiContext& context, QWidget* parent);
     void focusFilter() override;
+    /// Whether any of its pages has something to show for this cluster.
+    [[nodiscard]] static bool hasPages(service::ClusterService& cluster);
 
 protected:
     void refresh() override;

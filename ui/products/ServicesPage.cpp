@@ -9,6 +9,7 @@
 #include "core/service/ProductChanges.h"
 #include "core/service/StatusWords.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/common/Card.h"
 #include "ui/common/FilterBar.h"
 #include "ui/common/Labels.h"
@@ -242,7 +243,13 @@ void ServicesPage::refreshAge()
     const bool tells = isChosen && cluster()->platform().offered<platform::Properties>();
     m_logs->setEnabled(tells);
     m_properties->setEnabled(tells);
-    m_webServer->setVisible(cluster() != nullptr && hasServices(*cluster()->status()->snapshot));
+    // A system definition can only provide logs.
+    const bool isOverSsh = cluster() != nullptr && usesSsh(cluster()->status()->identity);
+    m_redeploy->setVisible(!isOverSsh);
+    m_properties->setVisible(!isOverSsh);
+    m_logs->setVisible(!isOverSsh || cluster()->platform().offered<platform::Properties>());
+    m_webServer->setVisible(cluster() != nullptr && !isOverSsh
+                            && hasServices(*cluster()->status()->snapshot));
     showAge(*m_age, m_inventory.readAt(), m_context.clock.now());
 }
 

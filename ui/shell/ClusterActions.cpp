@@ -40,6 +40,10 @@ void ClusterActions::askPassword()
     if (service == nullptr) {
         return;
     }
+    if (usesSsh(service->status()->identity)) { // ssh asks for what it needs
+        decideTrust();
+        return;
+    }
     const QString user = service->status()->user;
     m_context.dialogs.askText(
         {.title =

@@ -27,7 +27,8 @@ public:
         return m_context.clusters.service(m_current);
     }
     void openConnectDialog(const QString& clusterFile);
-    void decideTrust(); ///< asks about a certificate that is not, or no longer, trusted
+    /// Reconnects, and asks about any certificate or system definition that is not trusted.
+    void decideTrust();
     void askPassword();
     void removeCluster();
     void changeReadOnly(bool on);

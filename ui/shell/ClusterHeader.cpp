@@ -83,7 +83,10 @@ void ClusterHeader::refresh()
     m_tag->setTag(tag.word.toUpper(), tag.tone);
     m_tag->setVisible(!tag.word.isEmpty());
     const char* const platform = factsOf(status->identity.platform).title;
-    m_where->setText(dotted({status->identity.system == SystemKind::Generic && *platform != '\0'
+    const systems::DefinitionPtr definition =
+        usesSsh(status->identity) ? m_cluster->platform().capabilities().definition : nullptr;
+    m_where->setText(dotted({definition ? definition->title
+                             : status->identity.system == SystemKind::Generic && *platform != '\0'
                                  ? QString::fromUtf8(platform)
                                  : displayName(status->identity.system),
                              status->identity.address}));

@@ -137,6 +137,13 @@ void MainWindow::openConnectDialog(const QString& file) { m_actions->openConnect
 
 void MainWindow::refreshBars()
 {
+    // A pane that covers all clusters can still be opened from the menu.
+    for (int index = 0; index < m_stack->count(); ++index) {
+        const bool isListed = m_stack->isOffered(index) || index == m_stack->currentIndex();
+        if (m_header->tabs()->isTabVisible(index) != isListed) {
+            m_header->tabs()->setTabVisible(index, isListed);
+        }
+    }
     m_menus->refresh();
     m_strip->refresh(cluster());
 }
@@ -168,6 +175,9 @@ void MainWindow::showCluster(const ClusterId& id)
     m_nodeActions->setCluster(now);
     m_header->setCluster(now);
     m_stack->setCluster(now);
+    if (!m_stack->isOffered(m_stack->currentIndex())) {
+        m_header->tabs()->setCurrentIndex(0);
+    }
     m_menus->onOtherCluster();
     setWindowTitle(now != nullptr ? tr("%1 — Quorate")
                                         .arg(visibleText(clusterName(m_context.clusters,
@@ -181,6 +191,9 @@ void MainWindow::showCluster(const ClusterId& id)
 void MainWindow::showPane(const QString& name)
 {
     if (const int index = m_stack->indexOfName(name); index >= 0) {
+        if (!m_header->tabs()->isTabVisible(index)) {
+            m_header->tabs()->setTabVisible(index, true);
+        }
         m_header->tabs()->setCurrentIndex(index);
         m_stack->showPane(index); // in case the tab was already current
         m_needBar->refresh();

@@ -2,6 +2,7 @@
 #include "ui/shell/MenuBar.h"
 
 #include "ui/cluster/EvidenceText.h"
+#include "ui/cluster/StateWords.h"
 #include "ui/common/TableView.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/shell/ClusterActions.h"
@@ -138,8 +139,11 @@ void MenuBar::onOtherCluster()
     findChild<QAction*>(QStringLiteral("homeAction"))->setEnabled(isAny);
     for (int number = 0; number < m_panes.count(); ++number) {
         findChild<QAction*>(m_panes.entry(number).name + QStringLiteral("Action"))
-            ->setEnabled(isAny || m_panes.entry(number).worksAlone);
+            ->setEnabled((isAny && m_panes.isOffered(number)) || m_panes.entry(number).worksAlone);
     }
+    const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
+    findChild<QAction*>(QStringLiteral("signInAction"))
+        ->setText(reconnects ? tr("Reconnec&t…") : tr("&Sign in…"));
 }
 
 void MenuBar::refresh()

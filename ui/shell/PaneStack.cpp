@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/PaneStack.h"
 
+#include "ui/cluster/StateWords.h"
 #include "ui/common/PageScroll.h"
 
 #include <algorithm>
@@ -22,6 +23,13 @@ int PaneStack::indexOfName(const QString& name) const
 {
     const auto found = std::ranges::find(m_entries, name, &Entry::name);
     return found == m_entries.end() ? -1 : static_cast<int>(found - m_entries.begin());
+}
+
+bool PaneStack::isOffered(int index) const
+{
+    const auto& hasContent = entry(index).hasContent;
+    return m_cluster == nullptr || !hasContent || !usesSsh(m_cluster->status()->identity)
+           || hasContent(*m_cluster);
 }
 
 Pane* PaneStack::pane(int index)

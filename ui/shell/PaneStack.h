@@ -20,6 +20,8 @@ public:
         QString title;
         std::function<Pane*(QWidget* parent)> make{};
         bool worksAlone = false; ///< usable even if no cluster is known
+        /// For a cluster over SSH: whether the pane has anything to show. Empty: always.
+        std::function<bool(service::ClusterService&)> hasContent{};
     };
 
     explicit PaneStack(QWidget* parent = nullptr);
@@ -31,6 +33,8 @@ public:
         return m_entries[static_cast<size_t>(index)];
     }
     [[nodiscard]] int indexOfName(const QString& name) const; ///< -1: there is none
+    /// False if the pane has nothing to show for the current cluster.
+    [[nodiscard]] bool isOffered(int index) const;
     /// Creates the pane if needed.
     Pane* pane(int index);
     /// Creates the pane if needed and shows it.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/Panes.h"
 
+#include "core/platform/Certificates.h"
+#include "core/platform/Metering.h"
 #include "ui/activity/ActivityPane.h"
 #include "ui/certificates/CertificatesPane.h"
 #include "ui/cluster/NodesPane.h"
@@ -19,6 +21,12 @@ template <typename P>
 auto plainPane(const UiContext& context)
 {
     return [&context](QWidget* parent) { return new P(context, parent); };
+}
+
+template <typename Interface>
+bool isOfferedBy(service::ClusterService& cluster)
+{
+    return cluster.platform().offered<Interface>().has_value();
 }
 
 /// Returns a factory for a pane whose rows are nodes and have the node context menu.
@@ -52,12 +60,15 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
     add("overviewPane", Pane::tr("Overview"), paneOfNodes<OverviewPane>(context, nodes));
     add("nodesPane", Pane::tr("Nodes"), paneOfNodes<NodesPane>(context, nodes));
     add("productsPane", Pane::tr("Products && services"), plainPane<ProductsPane>(context));
+    panes.back().hasContent = ProductsPane::hasPages;
     add("meteringPane", Pane::tr("Metering"), plainPane<MeteringPane>(context), kWorksAlone);
+    panes.back().hasContent = isOfferedBy<platform::Metering>;
     add("upgradePane", Pane::tr("Packages && upgrade"), plainPane<UpgradePane>(context));
     add("activityPane", Pane::tr("Activity"), plainPane<ActivityPane>(context));
     if (context.certificates != nullptr) {
         add("certificatesPane", Pane::tr("Certificates"), plainPane<CertificatesPane>(context),
             kWorksAlone);
+        panes.back().hasContent = isOfferedBy<platform::Certificates>;
     }
     return panes;
 }

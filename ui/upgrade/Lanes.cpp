@@ -102,6 +102,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& lea
         data.voters.voters = std::max(data.voters.voters, point.ready);
     }
     data.voters.majority = view.majority;
+    data.voters.countsVoters = countsVoters(view.cluster.rules);
     data.voters.start = data.start;
     data.voters.end = data.end;
     return data;
@@ -128,7 +129,8 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
     for (const auto& point : procedure::forecast(plan)) {
         data.voters.forecast.push_back({start + point.at, point.ready});
     }
-    data.voters.majority = quorum::majorityOf(plan.voters);
+    data.voters.majority = nodesNeeded(plan.cluster.rules, plan.voters);
+    data.voters.countsVoters = countsVoters(plan.cluster.rules);
     data.voters.voters = plan.voters;
     data.voters.start = data.start;
     data.voters.end = data.end;

@@ -3,6 +3,7 @@
 
 #include "ui/upgrade/UpgradeController.h"
 
+#include "core/base/ShellQuote.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -64,7 +65,52 @@ StateMark markOf(run::StepState state)
     return {};
 }
 
+QString scriptOf(const act::Command& command, const QStringList& steps)
+{
+    QStringList lines{QLatin1String("# ")
+                      + (steps.size() == 1 ? tr("Step %1: %2") : tr("Steps %1: %2"))
+                            .arg(steps.join(QStringLiteral(", ")), command.action)};
+    for (const auto& [name, value] : command.variables) {
+        lines.append(name + u'=' + QString::fromUtf8(shellQuote(value)));
+    }
+    if (!command.run.isEmpty()) {
+        lines.append(command.run.text.trimmed());
+    }
+    if (!command.check.isEmpty()) {
+        lines.append(QLatin1String("# ")
+                     + tr("This check must pass within %1:")
+                           .arg(durationText(Seconds(command.checkSeconds))));
+        lines.append(command.check.text.trimmed());
+    }
+    return lines.join(u'\n');
+}
+
 } // namespace
+
+QString commandsOf(const procedure::Plan& plan, const StepId& step)
+{
+    using Use = std::pair<act::Command, QStringList>;
+    std::vector<Use> uses;
+    int number = 0;
+    for (const procedure::PlanStep& each : plan.steps) {
+        const QString position = QString::number(++number);
+        const act::Command* command = commandIn(each.act);
+        if (command == nullptr) {
+            continue;
+        }
+        if (each.id == step) {
+            return scriptOf(*command, {position});
+        }
+        const auto known = std::ranges::find(uses, *command, &Use::first);
+        (known != uses.end() ? *known : uses.emplace_back(*command, QStringList()))
+            .second.append(position);
+    }
+    QStringList scripts;
+    for (const auto& [command, steps] : uses) {
+        scripts.append(scriptOf(command, steps));
+    }
+    return scripts.join(QLatin1String("\n\n"));
+}
 
 bool waitsForPerson(const run::RunView& view, const run::StepView& step)
 {
@@ -101,8 +147,11 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
         row.number = static_cast<int>(rows.size()) + 1;
         row.title = step.title;
         row.node = step.node ? step.node->value : tr("cluster");
-        row.state = step.takesVoterAway ? StateMark{Glyph::Triangle, Tone::Warn, tr("voter out")}
-                                        : StateMark{Glyph::None, Tone::Muted, {}};
+        row.state =
+            step.takesVoterAway
+                ? StateMark{Glyph::Triangle, Tone::Warn,
+                            countsVoters(plan.cluster.rules) ? tr("voter out") : tr("node out")}
+                : StateMark{Glyph::None, Tone::Muted, {}};
         row.waitingFor = step.waitsFor;
         row.expected = step.expected;
         rows.push_back(std::move(row));

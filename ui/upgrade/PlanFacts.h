@@ -28,6 +28,10 @@ struct StepRow {
 [[nodiscard]] SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent);
 [[nodiscard]] SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent);
 
+/// The variables, command and check of the action of `step`. If that step has none, the same for
+/// every action of the plan.
+[[nodiscard]] QString commandsOf(const procedure::Plan& plan, const StepId& step);
+
 struct CheckRow {
     QString id;
     QString title;

@@ -3,6 +3,7 @@
 #include "core/language/ShownText.h"
 #include "core/procedure/Planner.h"
 #include "ui/common/Card.h"
+#include "ui/common/CodeView.h"
 #include "ui/common/Format.h"
 #include "ui/common/Labels.h"
 #include "ui/common/PageScroll.h"
@@ -20,7 +21,8 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kRowsShown = 10;    ///< rows of the plan; the page scrolls
+constexpr int kRowsShown = 10; ///< rows of the plan; the page scrolls
+constexpr int kCommandLines = 12;
 constexpr int kBesideTable = 900; ///< any narrower and step names would be clipped
 
 /// A wrapping label for a check box. Clicking it toggles the box, like the built-in label.
@@ -72,6 +74,14 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     row->add(tableCard, 2);
     row->add(makeSide(), 1);
     m_column->addWidget(row, 5);
+    m_commandsCard = new Card(theme(), tr("Commands"), this);
+    m_commandsCard->setCaption(tr("Select a step to see only its commands"));
+    m_commands = new CodeView(theme(), CodeView::Mode::Text, kCommandLines, m_commandsCard);
+    m_commands->setObjectName(QStringLiteral("planCommands"));
+    m_commands->setAccessibleName(tr("Commands"));
+    m_commandsCard->add(m_commands, 1);
+    m_column->addWidget(m_commandsCard, 4);
+    connect(m_table, &TableView::selectedIdsChanged, this, &PlanPage::refreshCommands);
 }
 
 QWidget* PlanPage::makeDecisions()
@@ -140,8 +150,17 @@ void PlanPage::exportPlan()
                                   });
 }
 
+void PlanPage::refreshCommands()
+{
+    const auto& plan = m_controller.plan();
+    const QString text = plan ? commandsOf(*plan, StepId{m_table->chosenId()}) : QString();
+    m_commands->showText(text);
+    m_commandsCard->setVisible(!text.isEmpty());
+}
+
 void PlanPage::refresh()
 {
+    refreshCommands();
     const auto& plan = m_controller.plan();
     if (!plan) {
         m_model->setRows({});
@@ -159,10 +178,11 @@ void PlanPage::refresh()
     m_model->setRows(stepRows(*plan));
     QStringList order;
     for (const NodeId& node : plan->order) {
-        order.append(node == leader ? tr("%1 (leader)").arg(node.value) : node.value);
+        order.append(node == leader ? tr("%1 (%2)").arg(node.value, leaderWord(plan->cluster.rules))
+                                    : node.value);
     }
     std::vector<KeyValueItem> facts;
-    if (m_controller.needsPackage()) {
+    if (plan->installs()) {
         facts.push_back({tr("Target"), plan->targetVersion.toString(), TextStyle::Strong});
     }
     facts.insert(facts.end(),
@@ -173,6 +193,10 @@ void PlanPage::refresh()
                       plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
                      {tr("Plan"), procedure::planHash(*plan).left(16), TextStyle::Fixed},
                  });
+    if (const QByteArray& sha256 = plan->cluster.definitionSha256; !sha256.isEmpty()) {
+        facts.push_back(
+            {tr("Definition"), QString::fromLatin1(sha256.toHex().left(16)), TextStyle::Fixed});
+    }
     m_facts->setItems(facts);
     const auto& summary = m_controller.simulation();
     m_simulation->setText(summary ? summary->sentence : tr("Simulating the plan with faults…"));

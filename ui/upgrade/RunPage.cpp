@@ -11,6 +11,7 @@
 #include "ui/common/Notices.h"
 #include "ui/common/PageScroll.h"
 #include "ui/common/TableView.h"
+#include "ui/upgrade/StepOutput.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
@@ -22,6 +23,8 @@
 
 namespace quorate::ui {
 namespace {
+
+constexpr int kBesideSteps = 900; ///< any narrower and the output goes below the steps
 
 /// Once a run has ended, its steps can no longer close obligations.
 QString stateText(const run::ObligationView& obligation, bool ended)
@@ -90,7 +93,12 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     m_table->setSortingEnabled(false);
     m_table->rememberLayout(context.settings, QStringLiteral("runSteps"));
     tableCard->add(m_table, 1);
-    column->addWidget(tableCard, 5); // the whole width: outcomes are sentences
+    auto* steps = new AdaptiveRow(theme, kBesideSteps, this);
+    steps->add(tableCard, 4);
+    m_output = new StepOutput(theme, this);
+    steps->add(m_output, 3);
+    column->addWidget(steps, 5);
+    connect(m_table, &TableView::selectedIdsChanged, this, &RunPage::refreshOutput);
     connect(m_lanes, &LaneChart::segmentChosen, m_table, &TableView::selectId);
     connect(&context.runs, &service::RunService::commandFailed, this,
             [this](const RunId& id, const Error& error) {
@@ -226,9 +234,25 @@ void RunPage::refreshSteps(const run::RunView& view)
 {
     m_model->setRows(stepRows(view, m_context.clock.now()));
     const QString current = run::currentStepId(view).value;
-    if (!current.isEmpty() && current != m_followed) {
+    const bool hasStopped =
+        !std::exchange(m_neededAttention, view.attention.has_value()) && m_neededAttention;
+    if (!current.isEmpty() && (current != m_followed || hasStopped)) {
+        // Someone who reads another step's output is interrupted only if the run needs them.
+        const QString chosen = m_table->chosenId();
+        const bool isReading = !m_output->isHidden() && !m_followed.isEmpty() && !chosen.isEmpty()
+                               && chosen != m_followed;
         m_followed = current;
-        m_table->selectId(current);
+        if (!isReading || hasStopped) {
+            m_table->selectId(current);
+        }
+    }
+    refreshOutput();
+}
+
+void RunPage::refreshOutput()
+{
+    if (const auto view = m_run ? m_context.runs.view(*m_run) : nullptr) {
+        m_output->showStep(*view, StepId{m_table->chosenId()});
     }
 }
 

@@ -16,6 +16,7 @@ class Card;
 class FlowLayout;
 class KeyValueList;
 class NoticeBar;
+class StepOutput;
 class TableView;
 class TextLabel;
 
@@ -43,6 +44,7 @@ private:
     void refreshAttention(const run::RunView& view);
     void refreshSide(const run::RunView& view);
     void refreshSteps(const run::RunView& view);
+    void refreshOutput();
     void offer(const run::CommandOffer& offer);
     void send(const RunId& id, run::RunCommand command);
     void confirmRestored();
@@ -59,6 +61,7 @@ private:
     LaneChart* m_lanes = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;
+    StepOutput* m_output = nullptr;
     Card* m_nowCard = nullptr;
     TextLabel* m_now = nullptr;
     KeyValueList* m_obligations = nullptr;
@@ -67,6 +70,7 @@ private:
     QPushButton* m_report = nullptr;
     QPushButton* m_planAgain = nullptr;
     QString m_followed; ///< the step that the table was scrolled to
+    bool m_neededAttention = false;
 };
 
 } // namespace quorate::ui

@@ -234,8 +234,9 @@ void StartPage::refresh()
             staged.append(package.verified ? tr("holds %1").arg(package.id.value)
                                            : tr("holds %1, not verified").arg(package.id.value));
         }
-        items.push_back(
-            {record.name, dotted(QStringList{record.last->self.version.toString()} + staged)});
+        const Version& version = record.last->self.version;
+        staged.prepend(version.isNull() ? tr("not known") : version.toString());
+        items.push_back({record.name, dotted(staged)});
     }
     if (items != m_packages->items()) {
         m_packages->setItems(items);

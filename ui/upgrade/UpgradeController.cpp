@@ -3,6 +3,7 @@
 
 #include "core/procedure/Paths.h"
 #include "core/procedure/Planner.h"
+#include "ui/cluster/StateWords.h"
 
 #include <QPointer>
 
@@ -51,6 +52,11 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     std::erase_if(m_methods, [&identity](const procedure::Procedure& each) {
         return !each.platform.isEmpty() && each.platform != identity.platform;
     });
+    if (takesVendorFiles()) { // upgrades first
+        std::ranges::stable_sort(m_methods, std::greater(), [](const procedure::Procedure& each) {
+            return std::pair(each.needsPackage, !each.targetFrom.isEmpty());
+        });
+    }
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_page = firstPage();
 }
@@ -119,9 +125,25 @@ bool UpgradeController::needsPackage() const
                      || std::ranges::any_of(m_methods, &procedure::Procedure::needsPackage);
 }
 
-UpgradeController::Page UpgradeController::firstPage() const
+bool UpgradeController::takesVendorFiles() const { return usesSsh(m_cluster.status()->identity); }
+
+std::vector<UpgradeController::Page> UpgradeController::pages() const
 {
-    return needsPackage() ? Page::Package : Page::Method;
+    if (!needsPackage()) {
+        return {Page::Method, Page::Checks, Page::Plan};
+    }
+    std::vector<Page> all{Page::Package, Page::Method, Page::Checks, Page::Plan, Page::Staging};
+    if (takesVendorFiles()) {
+        std::swap(all[0], all[1]);
+    }
+    return all;
+}
+
+std::optional<UpgradeController::Page> UpgradeController::nextPage() const
+{
+    const std::vector<Page> all = pages();
+    const auto found = std::ranges::find(all, m_page);
+    return all.end() - found > 1 ? std::optional(*(found + 1)) : std::nullopt;
 }
 
 QString UpgradeController::parameter(const procedure::ParameterSpec& spec) const
@@ -163,7 +185,17 @@ QString UpgradeController::whyNot() const
     }
     switch (m_page) {
     case Page::Package: return m_package ? QString() : tr("Choose a package first.");
-    case Page::Method: return method() != nullptr ? QString() : tr("Choose a method first.");
+    case Page::Method:
+        if (method() == nullptr) {
+            return tr("Choose a method first.");
+        }
+        return std::ranges::any_of(method()->parameters,
+                                   [this](const procedure::ParameterSpec& spec) {
+                                       return spec.id == method()->targetFrom
+                                              && parameter(spec).trimmed().isEmpty();
+                                   })
+                   ? tr("Enter the version to install first.")
+                   : QString();
     case Page::Checks:
         if (!m_checked) {
             return tr("Run the checks first.");
@@ -177,7 +209,10 @@ QString UpgradeController::whyNot() const
             return tr("The simulation is still running.");
         }
         if (!m_simulation->violations.empty()) {
-            return tr("The simulation found a way to lose the majority. Don't use this plan.");
+            return countsVoters(m_plan->cluster.rules)
+                       ? tr("The simulation found a way to lose the majority. Don't use this plan.")
+                       : tr("The simulation found a way to violate an availability rule. Do not "
+                            "use this plan.");
         }
         for (const auto& warning : warnings()) {
             if (!isAccepted(warning.id)) {
@@ -197,24 +232,16 @@ void UpgradeController::goOn()
         return;
     }
     m_problem.reset();
-    switch (m_page) {
-    case Page::Package: m_page = Page::Method; break;
-    case Page::Method:
-        m_page = Page::Checks;
+    const std::optional<Page> next = nextPage();
+    if (!next) {
+        startRun();
+        return;
+    }
+    m_page = *next;
+    if (m_page == Page::Checks) {
         runChecks();
-        break;
-    case Page::Checks:
-        m_page = Page::Plan;
+    } else if (m_page == Page::Plan) {
         makePlan();
-        break;
-    case Page::Plan:
-        if (!needsPackage()) {
-            startRun();
-            return;
-        }
-        m_page = Page::Staging;
-        break;
-    case Page::Staging: startRun(); return;
     }
     Q_EMIT changed();
 }
@@ -226,14 +253,24 @@ void UpgradeController::goBack()
     }
     m_problem.reset();
     m_busy = false;
-    m_page = static_cast<Page>(static_cast<int>(m_page) - 1);
+    const std::vector<Page> all = pages();
+    m_page = *(std::ranges::find(all, m_page) - 1);
     Q_EMIT changed();
 }
 
-void UpgradeController::choosePackage(const QString& path)
+void UpgradeController::choosePackage(const QString& path) { chooseFiles({.paths = {path}}); }
+
+void UpgradeController::forgetPackage()
 {
     dropFrom(Page::Package);
-    m_path = path;
+    m_package.reset();
+    setBusy(false);
+}
+
+void UpgradeController::chooseFiles(const service::PackageRequest& files)
+{
+    dropFrom(Page::Package);
+    m_path = files.paths.value(0);
     m_package.reset();
     m_read = {0, 0};
     setBusy(true);
@@ -245,8 +282,8 @@ void UpgradeController::choosePackage(const QString& path)
             Q_EMIT stagingChanged();
         }
     };
-    deliver(m_context.upgrades.inspect(path, m_cluster.status()->identity.id, progress,
-                                       m_work.get_token()),
+    deliver(m_context.upgrades.inspectFiles(files, m_cluster.status()->identity.id, progress,
+                                            m_work.get_token()),
             this, [this, generation](Result<Package> package) {
                 if (generation != m_generation) {
                     return;
@@ -268,10 +305,20 @@ void UpgradeController::choosePackage(const QString& path)
 
 void UpgradeController::beginWith(const QString& path)
 {
-    if (!m_staging) {
-        m_page = firstPage();
-        choosePackage(path);
+    if (m_staging) {
+        return;
     }
+    if (takesVendorFiles()) {
+        const auto found = std::ranges::find_if(m_methods, &procedure::Procedure::needsPackage);
+        if (found == m_methods.end()) {
+            return;
+        }
+        if (method() == nullptr || !method()->needsPackage) {
+            chooseMethod(found->id);
+        }
+    }
+    m_page = takesVendorFiles() ? Page::Package : firstPage();
+    choosePackage(path);
 }
 
 void UpgradeController::chooseMethod(const ProcedureId& id)

@@ -36,6 +36,10 @@ public:
     /// Reads and verifies it. One that this cluster cannot take is refused at once, with the
     /// reason.
     void choosePackage(const QString& path);
+    void chooseFiles(const service::PackageRequest& files);
+    void forgetPackage(); ///< because what it was verified with has changed
+    /// Whether packages are the vendor's own files. Then the method is chosen first.
+    [[nodiscard]] bool takesVendorFiles() const;
     /// Starts over with this package, unless one is being staged.
     void beginWith(const QString& path);
     [[nodiscard]] const std::optional<Package>& package() const { return m_package; }
@@ -47,7 +51,9 @@ public:
     [[nodiscard]] const procedure::Procedure* method() const;
     /// If false, the Package and Staging pages are skipped.
     [[nodiscard]] bool needsPackage() const;
-    [[nodiscard]] Page firstPage() const;
+    [[nodiscard]] std::vector<Page> pages() const; ///< those that are shown, in order
+    [[nodiscard]] Page firstPage() const { return pages().front(); }
+    [[nodiscard]] std::optional<Page> nextPage() const; ///< nullopt: the run starts
     [[nodiscard]] QString
     parameter(const procedure::ParameterSpec& spec) const; ///< its default until it is set
     void setParameter(const QString& id, const QString& value);

@@ -148,6 +148,8 @@ void UpgradePane::openWizard()
     m_stack->addWidget(wizard);
     connect(wizard, &UpgradeWizard::started, this,
             [this, id](const RunId& run) { onStarted(id, run); });
+    connect(wizard, &UpgradeWizard::reconnectRequested, this,
+            [this] { Q_EMIT linkChosen(QStringLiteral("trust")); });
     connect(wizard, &UpgradeWizard::closed, this, [this, id] { closeWizard(id); });
     connect(&wizard->controller(), &UpgradeController::changed, this, [this] {
         const bool stages = isStaging();
@@ -164,7 +166,7 @@ void UpgradePane::offerPackage(const QString& path)
     if (open == nullptr || m_stack->currentWidget() != open) {
         return; // a run is active or unreadable; the current page says so
     }
-    if (!open->controller().needsPackage()) {
+    if (!open->controller().needsPackage() && !open->controller().takesVendorFiles()) {
         m_context.dialogs.showMessage(
             {.tone = Tone::Plain,
              .title = tr("This cluster takes no packages"),

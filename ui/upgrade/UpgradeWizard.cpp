@@ -2,9 +2,11 @@
 #include "ui/upgrade/UpgradeWizard.h"
 
 #include "ui/common/FlowLayout.h"
+#include "ui/common/Format.h"
 #include "ui/common/Labels.h"
 #include "ui/common/Notices.h"
 #include "ui/common/PageScroll.h"
+#include "ui/upgrade/VendorFilesPage.h"
 #include "ui/upgrade/WizardPages.h"
 
 #include <QApplication>
@@ -48,7 +50,9 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
     m_notice->setObjectName(QStringLiteral("wizardNotice"));
     column->addWidget(m_notice);
     m_stack = new PageStack(this);
-    m_pages = {new PackagePage(context, *m_controller, m_stack),
+    m_pages = {m_controller->takesVendorFiles()
+                   ? static_cast<WizardPage*>(new VendorFilesPage(context, *m_controller, m_stack))
+                   : new PackagePage(context, *m_controller, m_stack),
                new MethodPage(context, *m_controller, m_stack),
                new ChecksPage(context, *m_controller, m_stack),
                new PlanPage(context, *m_controller, m_stack),
@@ -59,6 +63,7 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
     column->addWidget(new PageScroll(m_stack, this), 1); // the buttons stay visible
     column->addWidget(makeFooter());
     connect(m_controller, &UpgradeController::changed, this, &UpgradeWizard::refresh);
+    connect(m_notice, &NoticeBar::actionChosen, this, &UpgradeWizard::reconnectRequested);
     connect(m_controller, &UpgradeController::started, this, &UpgradeWizard::started);
     refresh();
 }
@@ -108,8 +113,11 @@ QWidget* UpgradeWizard::makeFooter()
 QString UpgradeWizard::nextText() const
 {
     switch (m_controller->page()) {
-    case Page::Package: return tr("Choose the method");
-    case Page::Method: return tr("Run the checks");
+    case Page::Package:
+    case Page::Method:
+        return m_controller->nextPage() == Page::Method    ? tr("Choose the method")
+               : m_controller->nextPage() == Page::Package ? tr("Choose the package")
+                                                           : tr("Run the checks");
     case Page::Checks: return tr("Make the plan");
     case Page::Plan:
         return m_controller->needsPackage() ? tr("Go to staging") : tr("Start the run");
@@ -144,20 +152,36 @@ void UpgradeWizard::close()
 
 void UpgradeWizard::refreshSteps()
 {
-    const auto index = static_cast<size_t>(m_controller->page());
-    int number = 0;
+    const std::vector<Page> pages = m_controller->pages();
+    const auto index =
+        static_cast<size_t>(std::ranges::find(pages, m_controller->page()) - pages.begin());
     for (size_t step = 0; step < m_stepNames.size(); ++step) {
-        const bool isOfPackage = step == static_cast<size_t>(Page::Package)
-                                 || step == static_cast<size_t>(Page::Staging);
-        const bool isShown = m_controller->needsPackage() || !isOfPackage;
-        number += isShown ? 1 : 0;
-        m_stepNames[step]->setVisible(isShown);
-        m_stepNames[step]->setText(
-            QStringLiteral("%1 %2").arg(number).arg(stepTitles().at(static_cast<qsizetype>(step))));
+        m_stepNames[step]->setVisible(step < pages.size());
+        if (step >= pages.size()) {
+            continue;
+        }
+        m_stepNames[step]->setText(QStringLiteral("%1 %2").arg(step + 1).arg(
+            stepTitles().at(static_cast<qsizetype>(pages[step]))));
         m_stepNames[step]->setTextStyle(step == index ? TextStyle::Strong : TextStyle::Body);
         m_stepNames[step]->setTone(step == index  ? Tone::Accent
                                    : step < index ? Tone::Plain
                                                   : Tone::Muted);
+    }
+}
+
+void UpgradeWizard::refreshNotice()
+{
+    const std::optional<Error>& problem = m_controller->problem();
+    if (!problem) {
+        m_notice->setNotice(Glyph::None, Tone::Plain, {});
+    } else if (problem->code == QLatin1String("package-unverified")) { // a normal step, not a fault
+        m_notice->setNotice(Glyph::Info, Tone::Accent,
+                            sentences({problem->message, problem->cure}));
+    } else if (m_controller->takesVendorFiles() && needsReconnect(*problem)) {
+        m_notice->setNotice(Glyph::Cross, Tone::Bad, sentences({problem->message, problem->cure}),
+                            tr("Reconnect…"));
+    } else {
+        m_notice->setError(*problem);
     }
 }
 
@@ -167,11 +191,7 @@ void UpgradeWizard::refresh()
     const bool hadFocus = focused != nullptr && isAncestorOf(focused);
     const int before = m_stack->currentIndex();
     refreshSteps();
-    if (m_controller->problem()) {
-        m_notice->setError(*m_controller->problem());
-    } else {
-        m_notice->setNotice(Glyph::None, Tone::Plain, {});
-    }
+    refreshNotice();
     const auto index = static_cast<size_t>(m_controller->page());
     m_pages[index]->refresh();
     m_stack->setCurrentIndex(static_cast<int>(index));

@@ -27,10 +27,12 @@ public:
 Q_SIGNALS:
     void started(const quorate::RunId& id);
     void closed();
+    void reconnectRequested();
 
 private:
     void refresh();
     void refreshSteps();
+    void refreshNotice();
     void close();
     [[nodiscard]] QString nextText() const;
     QWidget* makeFooter();

@@ -212,6 +212,7 @@ void MethodPage::showParameters(const procedure::Procedure* method)
     m_parameters = new QWidget(m_parametersCard);
     auto* form = new QFormLayout(m_parameters);
     form->setContentsMargins(0, 0, 0, 0);
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     for (const auto& spec : method->parameters) {
         const QString value = m_controller.parameter(spec);
         if (spec.type == procedure::ParameterType::Flag) {
@@ -249,15 +250,19 @@ void MethodPage::refresh()
             button->setChecked(true);
         }
     }
-    m_facts->setItems({
+    std::vector<KeyValueItem> facts{
         {tr("Users"), method->userImpact, TextStyle::Body,
          method->cutsUsersOff ? Tone::Warn : Tone::Plain,
          method->cutsUsersOff ? Glyph::Triangle : Glyph::None},
         {tr("For versions"), pathsText(*method)},
-        {tr("Steady for"), tr("%1 after each node").arg(durationText(method->stabilisation))},
+        {tr("Steady for"), method->stabilisationFrom.isEmpty()
+                               ? tr("%1 after each node").arg(durationText(method->stabilisation))
+                               : QString()},
         {tr("Way back"), method->undo},
         {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},
-    });
+    };
+    std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });
+    m_facts->setItems(facts);
 }
 
 QWidget* MethodPage::toDo()

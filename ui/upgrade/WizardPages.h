@@ -15,6 +15,7 @@ class QVBoxLayout;
 namespace quorate::ui {
 
 class Card;
+class CodeView;
 class EmptyState;
 class KeyValueList;
 class ProgressRow;
@@ -110,6 +111,7 @@ private:
     void forgetWarnings();
     void refreshConsent();
     void exportPlan();
+    void refreshCommands();
     LaneChart* m_lanes = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;
@@ -120,6 +122,8 @@ private:
     TextLabel* m_consentLabel = nullptr;
     QLineEdit* m_consent = nullptr;
     Card* m_decisions = nullptr;
+    Card* m_commandsCard = nullptr;
+    CodeView* m_commands = nullptr;
 };
 
 class StagingPage final : public WizardPage {

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/window/WindowFixture.h"
+
+#include "core/service/Services.h"
+#include "core/service/Systems.h"
+#include "core/system/Folders.h"
+#include "tests/support/TempDir.h"
+#include "ui/cluster/NodeTable.h"
+#include "ui/cluster/OverviewFacts.h"
+#include "ui/common/Notices.h"
+#include "ui/common/TableView.h"
+#include "ui/connect/ConnectDialog.h"
+#include "ui/connect/PromptDialog.h"
+#include "ui/shell/Links.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
+
+#include <QAction>
+#include <QComboBox>
+#include <QFile>
+#include <QPlainTextEdit>
+#include <QTest>
+
+namespace quorate::ui {
+namespace {
+
+/// The window with real system definitions, and an ssh that notes each call and denies the login.
+class SshHosts : public WindowFixture {
+protected:
+    void SetUp() override
+    {
+        const QString ssh = home.write(
+            QStringLiteral("ssh"),
+            "#!/bin/sh\n: >\"$0.called\"\necho 'Permission denied (publickey).' >&2\nexit 255\n");
+        QFile::setPermissions(ssh, QFile::ReadOwner | QFile::ExeOwner);
+        qputenv("PATH", home.path().toLocal8Bit() + ':' + path);
+        services = service::Services::open({.home = home.path(), .useKeychain = false}).value();
+        open(fixtures::proxyPair(true));
+        context->systems = &services->systems();
+        clusters->at(0).offline().able.acts = {actName(act::Command{}), actName(act::Reboot{})};
+        clusters->nextOutcome = service::ConnectOutcome{.cluster = clusters->clusters().front()};
+    }
+    void TearDown() override
+    {
+        WindowFixture::TearDown();
+        qputenv("PATH", path);
+    }
+    /// Replaces the shipped definition with one that has not been accepted.
+    void define(const QByteArray& command)
+    {
+
+        home.write(QStringLiteral("systems/keepalived/system.yaml"),
+                   "format: 1\nid: keepalived\ntitle: Mine\nsettings:\n  - {id: port, title: Port, "
+                   "default: \"80\"}\n"
+                   "poll:\n  answers:\n    up: {run: "
+                       + command
+                       + "}\n  jq: '{ready: false}'\nrules:\n  - exactly-one: owner\n"
+                         "actions:\n  reboot: {run: reboot}\n");
+    }
+    void enterHosts(const char* hosts)
+    {
+        window->openConnectDialog({});
+        ASSERT_TRUE(press("hostsButton"));
+        auto* system = find<QComboBox>("systemCombo");
+        system->setCurrentIndex(system->findData(QStringLiteral("keepalived")));
+        find<QPlainTextEdit>("hostsEdit")->setPlainText(QString::fromLatin1(hosts));
+    }
+    QString textOf(const char* name) { return find<QPlainTextEdit>(name)->toPlainText(); }
+    [[nodiscard]] bool wasSshCalled() const
+    {
+        return QFile::exists(home.path() + QLatin1String("/ssh.called"));
+    }
+    static QDialog* prompt() { return qobject_cast<QDialog*>(QApplication::activeModalWidget()); }
+
+    QByteArray path = qgetenv("PATH");
+    test::TempDir home;
+    std::unique_ptr<service::Services> services;
+};
+
+TEST_F(SshHosts, PastedHostsAndSettingsAreConnectedWithoutAnAccount)
+{
+    enterHosts("lb-1, admin@lb-2:2222 # the standby\n\n\tlb-3\n");
+    find<QLineEdit>("setting-port")->setText(QStringLiteral("8080"));
+    ASSERT_TRUE(press("nextButton"));
+    ASSERT_EQ(clusters->requests.size(), 1U);
+    const service::ConnectRequest& request = clusters->requests.front();
+    ASSERT_EQ(request.file.nodes.size(), 3U);
+    EXPECT_EQ(request.file.nodes[1].address, QUrl(QStringLiteral("ssh://admin@lb-2:2222")));
+    EXPECT_EQ(request.file.settings, (Variables{{QStringLiteral("port"), QStringLiteral("8080")}}));
+    EXPECT_TRUE(request.user.isEmpty() && !request.password);
+}
+
+TEST_F(SshHosts, ATestRunsNothingUntilTheCommandsAreAccepted)
+{
+    define("uptime");
+    enterHosts("lb-1 lb-2");
+    ASSERT_TRUE(press("testHostsButton"));
+    EXPECT_TRUE(textOf("definitionCommands").contains(QLatin1String("uptime")));
+    EXPECT_FALSE(press("nextButton"));
+    EXPECT_FALSE(wasSshCalled());
+
+    ASSERT_TRUE(press("reviewedCheck") && press("nextButton"));
+    const auto& lines = find<KeyValueList>("hostTests")->items();
+    ASSERT_TRUE(
+        test::waitUntil([&lines] { return lines.size() == 2 && lines[1].tone == Tone::Bad; }));
+    EXPECT_TRUE(lines[1].value.contains(QLatin1String("lb-2 denied")))
+        << lines[1].value.toStdString();
+    EXPECT_TRUE(wasSshCalled());
+    EXPECT_TRUE(clusters->requests.empty());
+}
+
+TEST_F(SshHosts, AnInvalidDefinitionShowsItsErrorAndCannotBeUsed)
+{
+    define("[]");
+    enterHosts("lb-1");
+    EXPECT_TRUE(find<NoticeBar>("systemNotice")->text().contains(QLatin1String("system.yaml:")));
+    EXPECT_FALSE(press("testHostsButton") || press("nextButton"));
+}
+
+TEST_F(SshHosts, ADefinitionThatChangesDuringItsReviewIsShownAgain)
+{
+    define("uptime");
+    window->links().followLink(QStringLiteral("trust"));
+    define("halt");
+    ASSERT_TRUE(press("reviewedCheck") && press("nextButton"));
+    EXPECT_TRUE(textOf("definitionCommands").contains(QLatin1String("halt")));
+    EXPECT_FALSE(press("nextButton"));
+    EXPECT_TRUE(clusters->requests.empty());
+
+    ASSERT_TRUE(press("reviewedCheck") && press("nextButton"));
+    ASSERT_EQ(clusters->requests.size(), 1U);
+    EXPECT_EQ(clusters->requests.front().known, clusters->clusters().front());
+}
+
+TEST_F(SshHosts, ADeniedLoginIsShownAndRetriedWithoutAskingForAnAccount)
+{
+    const Error denied = makeError(ErrorKind::Unauthorized, QStringLiteral("ssh-denied"),
+                                   QStringLiteral("lb-1 denied the SSH login"));
+    clusters->nextOutcome = fail(denied);
+    window->links().followLink(QStringLiteral("sign-in"));
+    test::drainEvents();
+    EXPECT_TRUE(find<NoticeBar>("connectNotice")->text().contains(denied.message));
+    EXPECT_FALSE(find<QLineEdit>("passwordEdit")->isVisible());
+    ASSERT_TRUE(press("nextButton"));
+    EXPECT_EQ(clusters->requests.size(), 2U);
+}
+
+TEST_F(SshHosts, EnterDeclinesAHostKeyAndSendsAPassword)
+{
+    const Prompter ask = makePrompter(theme, window.get());
+    window->openConnectDialog({});
+    auto key = ask({.kind = Prompt::Kind::Confirmation,
+                    .host = QStringLiteral("lb-1"),
+                    .text = QStringLiteral("SHA256:abc")});
+    QTest::keyClick(prompt(), Qt::Key_Return);
+    const auto declined = test::waitFor(key);
+    ASSERT_FALSE(declined);
+    EXPECT_EQ(declined.error().code, QLatin1String("prompt-declined"));
+
+    auto password = ask({.host = QStringLiteral("lb-2"), .isRetry = true});
+    EXPECT_TRUE(prompt()->windowTitle().contains(QLatin1String("lb-2")));
+    EXPECT_TRUE(prompt()->accessibleDescription().contains(QLatin1String("rejected")));
+    find<ConnectDialog>("connectDialog")->reject();
+    test::drainEvents();
+    prompt()->findChild<QLineEdit*>()->setText(QStringLiteral("secret"));
+    QTest::keyClick(prompt(), Qt::Key_Return);
+    EXPECT_EQ(test::waitFor(password).value()->reveal(), "secret");
+}
+
+TEST_F(SshHosts, TheWindowSpeaksOfTheRulesAndOffersOnlyWhatTheSystemHas)
+{
+    const auto status = clusters->at(0).status();
+    clusters->at(0).setStatus(*status);
+    const auto rows = nodeRows(*status, clock.now());
+    EXPECT_EQ(rows[0].role, QLatin1String("owner"));
+    EXPECT_FALSE(rows[0].versionDiffers || rows[1].versionDiffers || rows[0].diskLow);
+    EXPECT_TRUE(ringOf(*status, {}).links.empty());
+    window->nodeActions().setNode(QStringLiteral("lb-2"));
+    for (const char* pane : {"overviewPane", "nodesPane", "upgradePane"}) {
+        window->showPane(QLatin1String(pane));
+        for (const QLabel* label : window->findChildren<QLabel*>()) {
+            static const QRegularExpression wrong(
+                QStringLiteral(R"([Vv]oter|majority|\b0\.0\.0\b(?!\.))"));
+            EXPECT_FALSE(label->isVisible() && label->text().contains(wrong))
+                << label->text().toStdString();
+        }
+    }
+    EXPECT_TRUE(find<QAction>("rebootAction")->isVisible());
+    EXPECT_FALSE(find<QAction>("drainAction")->isVisible());
+    const int metering =
+        window->findChild<PaneStack*>()->indexOfName(QStringLiteral("meteringPane"));
+    EXPECT_FALSE(find<QTabBar>("paneTabs")->isTabVisible(metering));
+}
+
+TEST_F(SshHosts, TheMethodComesFirstAndEditingAChecksumDiscardsTheVerification)
+{
+    for (const auto& read :
+         systems::readProcedures(*services->systems().find(QStringLiteral("keepalived")).value())) {
+        upgrades.shipped.push_back(read.value());
+    }
+    clusters->at(0).setStatus(fixtures::proxyPair());
+    upgrades.nextPackage = Package{.manifest = {.name = QStringLiteral("haproxy"),
+                                                .system = SystemKind{QStringLiteral("keepalived")},
+                                                .version = Version{2, 6, 22, 0}},
+                                   .files = {VendorFile{}}};
+    window->showPane(QStringLiteral("upgradePane"));
+    window->upgradePane().startWizard();
+    const UpgradeController& wizard = window->upgradePane().wizard()->controller();
+    ASSERT_TRUE(press("method-keepalived-restart"));
+    EXPECT_EQ(wizard.nextPage(), UpgradeController::Page::Checks);
+    ASSERT_TRUE(press("method-keepalived-upgrade") && press("wizardNextButton"));
+
+    const QString sum(64, u'a');
+    find<QPlainTextEdit>("packageFilesEdit")->setPlainText(QStringLiteral("a b.deb\nc.deb\n"));
+    find<QPlainTextEdit>("packageSumsEdit")->setPlainText(sum + QLatin1String("  a b.deb"));
+    ASSERT_TRUE(press("packageReadButton"));
+    EXPECT_EQ(upgrades.inspected.at(0).paths,
+              (QStringList{QStringLiteral("a b.deb"), QStringLiteral("c.deb")}));
+    EXPECT_EQ(upgrades.inspected.at(0).sha256, QStringList{sum});
+    EXPECT_TRUE(wizard.canGoOn()) << find<NoticeBar>("wizardNotice")->text().toStdString();
+    find<QPlainTextEdit>("packageSumsEdit")->clear();
+    EXPECT_FALSE(wizard.canGoOn());
+}
+
+TEST_F(SshHosts, AFailedStepShowsItsOutputAsPlainText)
+{
+    auto failed = fixtures::runWithFailedCommand();
+    failed.steps[1].output = QStringLiteral("<b>one</b>\r\n\x1b[2Jtwo");
+    auto running = failed;
+    running.attention.reset();
+    runs.add(running);
+    window->showPane(QStringLiteral("upgradePane"));
+    find<TableView>("stepTable")->selectId(failed.steps[0].id.value);
+    EXPECT_EQ(textOf("stepCommandText"), failed.steps[0].command);
+
+    runs.update(failed);
+    EXPECT_EQ(textOf("stepCommandText"), failed.steps[1].command);
+    EXPECT_EQ(textOf("stepOutputText"), QLatin1String("<b>one</b>\n\\x1b[2Jtwo"));
+}
+
+} // namespace
+} // namespace quorate::ui

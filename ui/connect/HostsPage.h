@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/connect/ConnectController.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QFormLayout;
+class QLineEdit;
+
+namespace quorate::ui {
+
+class CodeView;
+class KeyValueList;
+class NoticeBar;
+
+/// Asks for a system and its hosts, and shows what a test of them found.
+class HostsPage final : public QWidget {
+    Q_OBJECT
+
+public:
+    HostsPage(const UiContext& context, QWidget* parent);
+    /// Reads the definitions again; keeps what was entered.
+    void loadSystems();
+    void showTests(const std::vector<HostTest>& tests);
+    [[nodiscard]] QString system() const; ///< its id
+    [[nodiscard]] service::HostList hostList() const;
+    [[nodiscard]] bool isComplete() const;
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    QLineEdit* addField(QFormLayout* form, const QString& label, const QString& name);
+    QWidget* makeConfigRow();
+    void showSystem();
+    [[nodiscard]] systems::DefinitionPtr definition() const; ///< null if it is invalid
+
+    const UiContext& m_context;
+    std::vector<service::Systems::Entry> m_entries;
+    QComboBox* m_system = nullptr;
+    NoticeBar* m_invalid = nullptr;
+    CodeView* m_hosts = nullptr;
+    KeyValueList* m_tests = nullptr;
+    QLineEdit* m_name = nullptr;
+    QLineEdit* m_config = nullptr;
+    QFormLayout* m_settingsForm = nullptr;
+    std::map<QString, QLineEdit*> m_settings; ///< by id
+};
+
+} // namespace quorate::ui
