@@ -5,7 +5,7 @@ quorate_library(NAME quoratectl
     PackageCommands.cpp PlanCommands.cpp RunCommands.cpp ServiceCommands.cpp Session.cpp Signals.cpp StatusCommands.cpp StopWish.cpp
     BoardCommands.cpp CertificateText.cpp ExchangeCommands.cpp RequestCommands.cpp TrustCommands.cpp
     BackupCommands.cpp ChangeCommands.cpp MemberCommands.cpp ProductCommands.cpp PropertyCommands.cpp ReplicationCommands.cpp WebServerCommands.cpp
-    CommandList.cpp SystemCommands.cpp TerminalPrompter.cpp
+    CommandList.cpp JobLog.cpp SystemCommands.cpp TerminalPrompter.cpp
   LINKS quorate::service quorate::report quorate::certificate quorate::metering quorate::language)
 quorate_program(NAME quoratectl SOURCES main.cpp LINKS quorate::quoratectl)
 quorate_link_first(quoratectl)

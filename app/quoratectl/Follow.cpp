@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/JobLog.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
 #include "core/base/Text.h"
@@ -12,7 +13,6 @@ namespace {
 
 /// Our own choice: a lease request takes about 50 ms, and the lease eventually expires anyway.
 constexpr std::chrono::seconds kLeaveLimit{10};
-constexpr qsizetype kOutputLines = 20; ///< of a failed step; `run show --json` has more
 
 /// A new line is printed when one of these fields changes, not for every percent of progress.
 struct Shown {
@@ -99,7 +99,9 @@ private:
             return;
         }
         const Shown shown = shownOf(*view);
-        if (shown != m_shown) {
+        if (!json() && !view->cluster.rules.empty()) {
+            m_log.print(*view);
+        } else if (shown != m_shown) {
             m_shown = shown;
             sayLine(*view);
         }
@@ -197,15 +199,6 @@ private:
             line[QStringLiteral("files")] = QJsonArray::fromStringList(files);
             printJson(line);
         } else {
-            const run::StepView* step = run::currentStep(view);
-            if (step != nullptr && step->state == run::StepState::Failed
-                && !step->output.trimmed().isEmpty()) {
-                const QStringList lines = step->output.trimmed().split(u'\n');
-                print(QStringLiteral("The end of the step's output:"));
-                printLines(QLatin1String("  ")
-                           + lines.mid(std::max<qsizetype>(lines.size() - kOutputLines, 0))
-                                 .join(QLatin1String("\n  ")));
-            }
             printHead(view.sentence);
             if (view.attention) {
                 if (view.attention->title != view.sentence) {
@@ -261,6 +254,7 @@ private:
     Session& m_session;
     RunId m_id;
     Shown m_shown;
+    JobLog m_log;
     bool m_underWay = false; ///< Paused is reported only after another phase was seen
     bool m_cancels = false;
     bool m_interrupted = false;

@@ -18,6 +18,8 @@ constexpr Millis kRightsAfter{100}; ///< after the first poll; lets one-shot cal
 
 /// Pause between node searches while no node responds. Our own choice.
 constexpr Millis kSearchPause{60'000};
+/// Such a poll starts programs on a host that may be busy, and they have timeouts of their own.
+constexpr Millis kAnswerOverSsh = Seconds(8);
 
 } // namespace
 
@@ -293,9 +295,12 @@ void ClusterLink::makePlatform()
 
 void ClusterLink::makePolls()
 {
+    NodePolls::Limits limits{.foreground = m_context.pollForeground};
+    if (factsOf(m_profile.file.platform).usesSsh) {
+        limits.answer = kAnswerOverSsh;
+    }
     m_polls =
-        std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes,
-                                    NodePolls::Limits{.foreground = m_context.pollForeground});
+        std::make_unique<NodePolls>(m_platform, *m_context.clock, m_profile.file.nodes, limits);
     m_polls->setForeground(m_foreground);
     connect(m_polls.get(), &NodePolls::changed, this, &ClusterLink::changed);
 }

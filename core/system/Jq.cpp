@@ -64,8 +64,7 @@ QJsonValue losslessJson(const QByteArray& text)
         quoted.append(isLong ? "\"" : "").append(token).append(isLong ? "\"" : "");
         at += token.size();
     }
-    const auto parsed = parseJsonObject("{\"v\":" + quoted + "]}");
-    const QJsonArray values = parsed ? parsed->value(QLatin1String("v")).toArray() : QJsonArray();
+    const QJsonArray values = QJsonDocument::fromJson(quoted + ']').array();
     return values.size() == 1 ? values.first() : QJsonValue();
 }
 

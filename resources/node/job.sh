@@ -4,37 +4,38 @@
 #   result.N   the exit status of run.sh, or "check" or "package" if one of those failed. It is made by renaming an empty
 #              file, which also works on a full disk.
 #   output     what the job printed. At 4 MiB it becomes output.previous; the very first part stays as output.first.
-job=$1
-cd "$job" && ln -s "$2:$$" claim || exit
-flush() { sync "$job" "$job/.." "$job/../.." 2>/dev/null || sync; }
+# Its variables start with q_, which those of a definition cannot.
+q_job=$1
+cd "$q_job" && ln -s "$2:$$" claim || exit
+flush() { sync "$q_job" "$q_job/.." "$q_job/../.." 2>/dev/null || sync; }
 flush
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
-QUORATE_DIR=${job%/jobs/*}
+QUORATE_DIR=${q_job%/jobs/*}
 [ -n "${HOME-}" ] || HOME=~root
 export PATH QUORATE_DIR HOME
 umask 022
 
 perform() {
-  . "$job/variables.sh"
+  . "$q_job/variables.sh"
   cd / || return
   if [ -n "$q_staged" ] && ! (cd "$q_staged" && sha256sum -c .sha256sums); then
-    result=package
+    q_result=package
     return
   fi
-  sh -e "$job/run.sh"
-  result=$?
-  [ "$result" = 0 ] || return
-  deadline=$(($(date +%s) + q_check_seconds))
-  limit=
-  ! command -v timeout >/dev/null || limit="timeout $q_check_seconds"
-  until said=$($limit sh -e "$job/check.sh" 2>&1); do
-    if [ "$(date +%s)" -ge "$deadline" ]; then
-      result=check
+  sh -e "$q_job/run.sh"
+  q_result=$?
+  [ "$q_result" = 0 ] || return
+  q_deadline=$(($(date +%s) + q_check_seconds))
+  q_limit=
+  ! command -v timeout >/dev/null || q_limit="timeout $q_check_seconds"
+  until q_said=$($q_limit sh -e "$q_job/check.sh" 2>&1); do
+    if [ "$(date +%s)" -ge "$q_deadline" ]; then
+      q_result=check
       break
     fi
     sleep 0.2 2>/dev/null || sleep 1
   done
-  [ -z "$said" ] || printf '%s\n' "$said"
+  [ -z "$q_said" ] || printf '%s\n' "$q_said"
 }
 
 # dd passes on what it reads at once, so the output can be shown live. When the disk is full, the rest is discarded, and the
@@ -52,8 +53,8 @@ record() {
 }
 
 {
-  result=1
+  q_result=1
   perform </dev/null 2>&1
-  mv "$job/result" "$job/result.$result"
+  mv "$q_job/result" "$q_job/result.$q_result"
   flush
 } | record 2>/dev/null

@@ -43,3 +43,5 @@ quorate_fuzz(NAME kubeconfig SOURCES KubeconfigFuzz.cpp LINKS quorate::platform_
 quorate_fuzz(NAME kube_api SOURCES KubeApiFuzz.cpp LINKS quorate::platform_kubernetes)
 quorate_fuzz(NAME certificate SOURCES CertificateFuzz.cpp LINKS quorate::certificate)
 quorate_fuzz(NAME usage SOURCES UsageFuzz.cpp LINKS quorate::metering)
+quorate_fuzz(NAME shell_quote SOURCES ShellQuoteFuzz.cpp LINKS quorate::base)
+quorate_fuzz(NAME system SOURCES SystemFuzz.cpp LINKS quorate::platform_described)

@@ -91,8 +91,17 @@ Async<Lease> HostLeases::renew(const QString& owner)
                 return fail(heldBy(*other, m_hosts.now()));
             }
             m_owner = owner;
+            m_validUntil = at + kLeaseLife;
             return Lease{owner, at, at + kLeaseLife, m_note, true};
         });
+}
+
+Async<bool> HostLeases::catchUp(const QByteArray& output)
+{
+    if (!output.startsWith("expired") || m_hosts.now() >= m_validUntil) {
+        return ready<bool>(false);
+    }
+    return andThen(renew(m_owner), [](const Lease&) { return Result<bool>(true); });
 }
 
 Async<Lease> HostLeases::acquire(const QString& owner, const QString& note)

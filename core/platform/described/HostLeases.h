@@ -22,6 +22,9 @@ public:
 
     /// A command that fails unless the node's lease is ours or free.
     [[nodiscard]] QByteArray verifyCommand() const { return command("verify", m_owner); }
+    /// A node that was unreachable for a while has missed renewals. If that command says so while
+    /// our lease is still valid, renews it and returns true.
+    [[nodiscard]] Async<bool> catchUp(const QByteArray& output);
     /// The error for what that command printed; nullopt if it was not a refusal.
     [[nodiscard]] std::optional<Error> refusalIn(const QByteArray& output) const;
 
@@ -34,6 +37,7 @@ private:
     Hosts& m_hosts;
     QString m_owner; ///< empty while we hold none
     QString m_note;
+    TimePoint m_validUntil;
 };
 
 } // namespace quorate::platform::described

@@ -13,13 +13,6 @@ namespace {
 
 using State = OperationStatus::State;
 
-/// Safe as a file name and in the name of a systemd unit.
-QString plainName(QString text)
-{
-    static const QRegularExpression other(QStringLiteral("[^A-Za-z0-9._-]"));
-    return text.replace(other, QStringLiteral("-"));
-}
-
 QString backupName(const NodeId& node, const act::Command& command, const QString& key)
 {
     return plainName(node.value + u'-' + key + u'-' + command.backup);
@@ -60,6 +53,12 @@ Error startError(const NodeId& node, const QString& said)
 }
 
 } // namespace
+
+QString plainName(QString text)
+{
+    static const QRegularExpression other(QStringLiteral("[^A-Za-z0-9._-]"));
+    return text.replace(other, QStringLiteral("-"));
+}
 
 OperationStatus failedAction(const char* code, const QString& message, const QString& output)
 {
@@ -153,14 +152,21 @@ Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, 
                               + shellQuote(variablesScript(node, command, key)) + ' '
                               + shellQuote(command.run.text) + ' '
                               + shellQuote(reboots ? QString() : command.check.text);
-    return andThen(m_hosts.run(node, script, kRequestTimeout, std::move(stop)),
-                   [this, node, key](const ssh::Output& output) -> Result<OperationId> {
-                       if (output.status == 0) {
-                           return OperationId{key};
-                       }
-                       return fail(m_leases.refusalIn(output.text)
-                                       .value_or(startError(node, QString::fromUtf8(output.text))));
-                   });
+    const auto send = [this, node, script, stop = std::move(stop)] {
+        return m_hosts.run(node, script, kRequestTimeout, stop);
+    };
+    auto sent = andThen(send(), [this, send](const ssh::Output& first) {
+        return andThen(m_leases.catchUp(first.text), [send, first](bool isRenewed) {
+            return isRenewed ? send() : ready<ssh::Output>(first);
+        });
+    });
+    return andThen(sent, [this, node, key](const ssh::Output& output) -> Result<OperationId> {
+        if (output.status == 0) {
+            return OperationId{key};
+        }
+        return fail(m_leases.refusalIn(output.text)
+                        .value_or(startError(node, QString::fromUtf8(output.text))));
+    });
 }
 
 Async<OperationStatus> Jobs::status(const NodeId& node, const act::Command& command,

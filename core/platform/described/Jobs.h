@@ -7,6 +7,9 @@ namespace quorate::platform::described {
 
 inline constexpr qsizetype kOutputKeptBytes = 32LL * 1024; ///< of each action, for the evidence
 
+/// Safe as a file name and in the name of a systemd unit.
+[[nodiscard]] QString plainName(QString text);
+
 /// The states of an action, for Jobs and DirectActions.
 [[nodiscard]] OperationStatus failedAction(const char* code, const QString& message,
                                            const QString& output);
@@ -21,7 +24,7 @@ inline constexpr qsizetype kOutputKeptBytes = 32LL * 1024; ///< of each action, 
 /// outlives the connection and this program, and its status survives a reboot.
 class Jobs {
 public:
-    Jobs(Hosts& hosts, const HostLeases& leases)
+    Jobs(Hosts& hosts, HostLeases& leases)
         : m_hosts(hosts)
         , m_leases(leases)
     {}
@@ -37,7 +40,7 @@ private:
                                                const act::Command& command, const QString& key);
 
     Hosts& m_hosts;
-    const HostLeases& m_leases;
+    HostLeases& m_leases;
     std::map<QString, std::optional<Result<QString>>> m_downloads; ///< by key; nullopt: under way
 };
 

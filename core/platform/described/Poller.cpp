@@ -8,7 +8,7 @@ namespace quorate::platform::described {
 namespace {
 
 constexpr Millis kPollTimeout = Seconds(10);       ///< then the connection is replaced
-constexpr Millis kPollRequestTimeout = Seconds(2); ///< within the time that a node has to answer
+constexpr Millis kPollRequestTimeout = Seconds(4); ///< within the time that a node has to answer
 
 } // namespace
 
@@ -106,27 +106,29 @@ Async<PollOutput> Poller::collect(const NodeId& node)
 Async<Trial> Poller::trial(NodeId node)
 {
     Async<PollOutput> collected = collect(node);
-    if (!m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
+    const bool usesJq = m_hosts.definition()->observe.isEmpty();
+    if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
         static_cast<void>(m_jq.compile()); // while ssh logs in; an error shows when it runs
     }
-    return andThen(collected, [this, node](const PollOutput& poll) {
+    return andThen(collected, [this, node, usesJq](const PollOutput& poll) {
         QJsonObject answers;
         for (const auto& [name, answer] : poll.answers) {
             answers[name] = answer.toJson();
         }
-        return m_hosts.then<Trial>(m_jq.run(answers, node.value, m_hosts.clusterVariables()),
-                                   [this, node, answers, facts = poll.facts,
-                                    at = m_hosts.now()](const Result<QJsonObject>& output) {
-                                       Trial trial{answers, output.value_or(QJsonObject()),
-                                                   output.and_then([&](const QJsonObject& of) {
-                                                       return observationFrom(of, facts, node,
-                                                                              m_hosts.file().nodes);
-                                                   })};
-                                       if (trial.observation) {
-                                           trial.observation->observedAt = at;
-                                       }
-                                       return trial;
-                                   });
+        auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.clusterVariables())
+                             : m_observer.ask(node, poll.facts);
+        return m_hosts.then<Trial>(judged, [this, node, answers, facts = poll.facts,
+                                            at = m_hosts.now()](const Result<QJsonObject>& output) {
+            Trial trial{answers, output.value_or(QJsonObject()),
+                        output.and_then([&](const QJsonObject& of) {
+                            return observationFrom(of, facts, node, m_hosts.file().nodes);
+                        })};
+            if (trial.observation) {
+                trial.observation->observedAt = at;
+                trial.observation->cluster.proofMissing = m_observer.proofMissing();
+            }
+            return trial;
+        });
     });
 }
 

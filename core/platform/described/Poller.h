@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/platform/Trials.h"
-#include "core/platform/described/Hosts.h"
+#include "core/platform/described/Observer.h"
 #include "core/system/Jq.h"
 
 namespace quorate::platform::described {
@@ -13,6 +13,7 @@ public:
     explicit Poller(Hosts& hosts)
         : m_hosts(hosts)
         , m_jq(hosts.definition())
+        , m_observer(hosts)
     {}
 
     [[nodiscard]] Async<Trial> trial(NodeId node) override;
@@ -31,6 +32,7 @@ private:
 
     Hosts& m_hosts;
     systems::Jq m_jq;
+    Observer m_observer; ///< instead of jq, if the definition has `observe`
     std::map<NodeId, Waiting> m_waiting;
     bool m_isCompiled = false;
 };

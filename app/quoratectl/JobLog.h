@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/run/RunView.h"
+
+namespace quorate::ctl {
+
+/// Prints a run whose steps are jobs: what each one waits for, its output as it arrives, and how
+/// it ended. A step that is skipped is never shown as running.
+class JobLog {
+public:
+    void print(const run::RunView& view);
+
+private:
+    void printOutput(const run::StepView& step);
+
+    std::optional<std::size_t> m_next; ///< the first step whose end has not been printed
+    QString m_status;                  ///< of that step, as last printed
+    QString m_output;                  ///< of that step, as far as it is printed
+};
+
+} // namespace quorate::ctl

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/Trials.h"
+#include "core/platform/described/Jobs.h"
+#include "tests/unit/system/LocalHosts.h"
+
+#include <QJsonDocument>
+
+namespace quorate::platform::described {
+namespace {
+
+using test::waitFor;
+
+Result<Observation> observed(const QByteArray& json)
+{
+    return observationFrom(QJsonDocument::fromJson(json).object(), {.bootId = u"boot"_qs},
+                           {u"a"_qs}, {{.id = {u"a"_qs}}});
+}
+
+TEST(Observations, AreValidatedStrictly)
+{
+    for (const char* json :
+         {"{}", R"({"ready":null})", R"({"ready":"true","version":"1"})", R"({"ready":true})",
+          R"({"ready":true,"version":"soon"})", R"({"ready":false,"leeder":true})",
+          R"({"ready":false,"leader":"yes"})", R"({"ready":false,"voters":0})",
+          R"({"ready":false,"roles":[1]})", R"({"ready":false,"services":[{"id":"x"}]})"}) {
+        EXPECT_FALSE(observed(json).has_value()) << json;
+    }
+    EXPECT_EQ(observed(R"({"ready":false,"version":null,"leader":null})").value().self.state,
+              NodeState::NotReady);
+}
+
+TEST(Observations, CountVotersThatWereNotListed)
+{
+    EXPECT_EQ(observed(R"({"ready":true,"version":"1","voters":3})").value().cluster.members.size(),
+              3U);
+}
+
+TEST(JobStatus, NoResultAndNoProcessIsUnknown)
+{
+    for (const char* report : {"same-boot gone -\n", "rebooted gone -\n"}) {
+        EXPECT_EQ(jobStatusFrom(report, {}).value().error.value_or(Error{}).code, u"job-lost"_qs);
+    }
+    EXPECT_EQ(jobStatusFrom("", {}).error().kind, ErrorKind::Protocol);
+}
+
+TEST(JobStatus, OnlyANewBootIdProvesAReboot)
+{
+    const act::Command reboot{.restarts = act::Command::Restarts::Host};
+    const auto outcome = [&](const char* report) {
+        return outcomeOf(jobStatusFrom(report, reboot).value());
+    };
+    EXPECT_EQ(outcome("same-boot gone 0\n"), ProbeOutcome::Running);
+    EXPECT_EQ(outcome("same-boot gone 143\n"), ProbeOutcome::Running);
+    EXPECT_EQ(outcome("rebooted gone -\n"), ProbeOutcome::Done);
+    EXPECT_EQ(outcome("rebooted gone 1\n"), ProbeOutcome::Failed);
+}
+
+TEST_F(LocalHosts, APollKeepsOutputErrorsAndStatusApart)
+{
+    const QString value = u"it's $(touch \"$HOST/ran\") `x` \\ \n\"ü\""_qs;
+    const auto platform = open(
+        definitionText(
+            "settings: [{id: my-text, title: T}]", "{ready: true, version: \"1.0\"}",
+            R"(a: {run: 'printf %s "$my_text"; echo oops >&2; exit 3'}, b: {run: 'yes'}, c: {run: 'if'}, d: {run: 'cat'})"),
+        {{u"my-text"_qs, value}});
+    const Trial trial = waitFor(platform->offered<Trials>().value()->trial(a)).value();
+    EXPECT_EQ(trial.answers[u"a"][u"text"].toString(), value);
+    EXPECT_EQ(trial.answers[u"a"][u"error"].toString(), u"oops"_qs);
+    EXPECT_EQ(trial.answers[u"a"][u"status"].toInt(), 3);
+    EXPECT_TRUE(trial.answers[u"b"][u"status"].isNull());
+    EXPECT_FALSE(trial.answers[u"c"][u"ok"].toBool());
+    EXPECT_TRUE(trial.answers[u"d"][u"ok"].toBool());
+    EXPECT_FALSE(QFile::exists(path("a/ran")));
+    EXPECT_GT(trial.observation.value().self.diskFreeBytes.value_or(0), 0);
+}
+
+} // namespace
+} // namespace quorate::platform::described

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Folders.h"
+#include "tests/unit/system/LocalHosts.h"
+
+#include <QJsonDocument>
+
+namespace quorate::platform::described {
+namespace {
+
+QString errorIn(const QByteArray& yaml)
+{
+    const auto read = systems::parseDefinition(yaml, u"s.yaml"_qs);
+    return read ? QString() : read.error().message;
+}
+
+TEST(Definition, AnActionIsDisruptiveAndNotRepeatableUnlessItSaysOtherwise)
+{
+    const auto definition =
+        definitionOf(definitionText("actions: {plain: {run: x}, gate: {check: y}}"));
+    EXPECT_EQ(definition->actions.at(u"plain"_qs).traits(),
+              (QStringList{u"job"_qs, u"takes-node-away"_qs}));
+    EXPECT_EQ(definition->actions.at(u"gate"_qs).traits(),
+              (QStringList{u"job"_qs, u"repeatable"_qs}));
+}
+
+TEST(Definition, ErrorsNameLineColumnAndField)
+{
+    const std::pair<const char*, const char*> cases[] = {
+        {"actions: {a: {rnu: x}}", "s.yaml:9:15: actions.a.rnu: unknown field"},
+        {"actions: {a: {repeatable: true}}", "s.yaml:9:14: actions.a.run: missing"},
+        {"actions: {a: {run: x, restarts: host, takes-node-away: false}}",
+         "s.yaml:9:56: actions.a.takes-node-away: must be true"},
+        {"actions: {a: {run: x, backup: ../x}}",
+         "s.yaml:9:31: actions.a.backup: must be a plain file name"},
+        {"actions: {a: {request: {url: 'ftp://x'}}}",
+         "s.yaml:9:30: actions.a.request.url: must start with"},
+        {"actions: {A b: {run: x}}", "s.yaml:9:11: actions: the name"},
+        {"settings: [{id: api-token, title: T}]",
+         "s.yaml:9:17: settings[0].id: looks like a secret"},
+        {"settings: [{id: package, title: T}]",
+         "s.yaml:9:17: settings[0].id: \"package\" is taken"},
+        {"package: {file-name: '(x)'}",
+         "s.yaml:9:22: package.file-name: must have a group named version"},
+        {"ssh: {shell: none}", "s.yaml:6:22: poll.answers.a.run: needs SSH"},
+    };
+    for (const auto& [more, start] : cases) {
+        EXPECT_THAT(errorIn(definitionText(more)).toStdString(), testing::StartsWith(start));
+    }
+    EXPECT_THAT(
+        errorIn(definitionText().replace("at-least: 1", "majority: voters, role: x")).toStdString(),
+        testing::StartsWith("s.yaml:4:9: rules[0]"));
+}
+
+TEST(Definition, TheReviewShowsEverythingThatCanRunAndHidesNothing)
+{
+    const QString text = systems::commandsText(*definitionOf(
+        definitionText("actions: {a: {run: \"one\\e[8m\", check: two}, b: {request: {url: "
+                       "'http://three'}}}\npackage: {check: four, verify: five}\nlogs: six")));
+    for (const char* part :
+         {"true", "one\\x1b[8m", "two", "GET http://three", "four", "five", "six"}) {
+        EXPECT_THAT(text.toStdString(), testing::HasSubstr(part));
+    }
+}
+
+TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
+{
+    const QTemporaryDir home;
+    ASSERT_TRUE(systems::createDefinition(home.path(), u"own"_qs, {}).has_value());
+    ASSERT_TRUE(systems::createDefinition(home.path(), u"copy"_qs,
+                                          systems::definitionFolders(home.path()).at(u"etcd"_qs))
+                    .has_value());
+    EXPECT_EQ(systems::createDefinition(home.path(), u"own"_qs, {}).error().code,
+              u"system-exists"_qs);
+    EXPECT_EQ(systems::createDefinition(home.path(), u"../x"_qs, {}).error().code,
+              u"bad-system-id"_qs);
+    const auto folders = systems::definitionFolders(home.path());
+    EXPECT_GE(folders.size(), 4U);
+    for (const auto& [id, folder] : folders) {
+        const auto definition = systems::readDefinition(folder);
+        ASSERT_TRUE(definition.has_value()) << describe(definition.error()).toStdString();
+        EXPECT_EQ((*definition)->id, id);
+        EXPECT_EQ((*definition)->isShipped, !folder.startsWith(home.path()));
+        const auto procedures = systems::readProcedures(**definition);
+        EXPECT_GE(procedures.size(), 2U);
+        for (const auto& read : procedures) {
+            ASSERT_TRUE(read.has_value()) << describe(read.error()).toStdString();
+            EXPECT_TRUE(read->id.value.startsWith(id + u'-'));
+        }
+    }
+}
+
+TEST(Definition, TheSchemaHasTheFieldsOfTheLoader)
+{
+    QFile file(test::sourcePath(u"resources/systems/system.schema.json"_qs));
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const QJsonObject schema = QJsonDocument::fromJson(file.readAll()).object();
+    const auto expectFields = [](const QJsonValue& part, const QByteArray& yaml) {
+        QStringList fields = errorIn(yaml)
+                                 .section(u"it may be "_qs, 1)
+                                 .replace(u" or "_qs, u", "_qs)
+                                 .split(u", "_qs);
+        fields.sort();
+        EXPECT_EQ(part[u"properties"].toObject().keys(), fields) << yaml.toStdString();
+    };
+    const QJsonValue top = schema[u"properties"];
+    expectFields(schema, definitionText("zz: 1"));
+    expectFields(top[u"ssh"], definitionText("ssh: {zz: 1}"));
+    expectFields(top[u"package"], definitionText("package: {zz: 1}"));
+    expectFields(top[u"settings"][u"items"], definitionText("settings: [{zz: 1}]"));
+    expectFields(top[u"poll"], definitionText("  zz: 1"));
+    expectFields(top[u"rules"][u"items"], definitionText().replace("at-least", "zz"));
+    expectFields(top[u"actions"][u"additionalProperties"], definitionText("actions: {a: {zz: 1}}"));
+    expectFields(schema[u"$defs"][u"request"], definitionText("actions: {a: {request: {zz: 1}}}"));
+}
+
+} // namespace
+} // namespace quorate::platform::described

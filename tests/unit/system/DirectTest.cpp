@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/unit/system/LocalHosts.h"
+
+#include <QTcpServer>
+#include <QTcpSocket>
+
+namespace quorate::platform::described {
+namespace {
+
+using test::waitFor;
+
+class Direct : public LocalHosts {
+protected:
+    void SetUp() override
+    {
+        LocalHosts::SetUp();
+        ASSERT_TRUE(server.listen(QHostAddress::LocalHost));
+        QObject::connect(&server, &QTcpServer::newConnection, &server, [this] {
+            QTcpSocket* socket = server.nextPendingConnection();
+            QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] {
+                received += socket->readAll();
+                if (received.endsWith("\r\n\r\n") && received.contains("Content-Length")) {
+                    return; // the body follows
+                }
+                socket->write(response);
+                socket->disconnectFromHost();
+            });
+        });
+    }
+
+    std::unique_ptr<Platform> openApi()
+    {
+        return open(
+            definitionText(
+                "ssh: {shell: none}\nsettings: [{id: api, title: A}]\n"
+                R"(actions: {stop-service: {request: {url: "$api/stop/$service", method: POST, body: '{"s": "$service"}'}}})",
+                "{ready: .a.ok, version: .a.json.v}", R"(a: {request: {url: "$api/health"}})"),
+            {{u"api"_qs, u"http://127.0.0.1:%1"_qs.arg(server.serverPort())}});
+    }
+
+    QTcpServer server;
+    QByteArray received;
+    QByteArray response = "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n{\"v\": \"9.1R18\"}";
+};
+
+TEST_F(Direct, ASystemCanBePolledByRequestsAlone)
+{
+    const auto platform = openApi();
+    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.version.toString(), u"9.1R18"_qs);
+    response.replace("200", "503");
+    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.state, NodeState::NotReady);
+    server.close();
+    EXPECT_EQ(waitFor(platform->observe(a, {})).error().kind, ErrorKind::Transport);
+    EXPECT_EQ(read("a/logins"), "");
+    EXPECT_FALSE(platform->capabilities().lease);
+}
+
+TEST_F(Direct, ValuesStayTextInARequest)
+{
+    EXPECT_EQ(carryOut(*openApi(), act::StopService{u"a\"b?$node"_qs}).state,
+              OperationStatus::State::Succeeded);
+    EXPECT_THAT(received.toStdString(), testing::StartsWith("POST /stop/a%22b%3F"));
+    EXPECT_THAT(received.toStdString(), testing::EndsWith(R"({"s": "a\"b?$node"})"));
+}
+
+TEST_F(Direct, ARequestWithoutAResponseIsUnknownAndIsNotSentAgain)
+{
+    response.clear();
+    const act::StopService stop{u"web"_qs};
+    const auto platform = openApi();
+    for (int again = 0; again < 2; ++again) {
+        EXPECT_EQ(codeOf(carryOut(*platform, stop)), u"job-lost"_qs);
+    }
+    const auto restarted = openApi();
+    EXPECT_EQ(waitFor(restarted->probe({a}, stop, {u"run/1"_qs}, {}, {})), ProbeOutcome::Failed);
+    EXPECT_EQ(received.count("POST"), 1);
+}
+
+TEST_F(Direct, BareCommandsAreSentAsTheyAreAndTakeOnlyPlainValues)
+{
+    const auto platform =
+        open(definitionText("ssh: {shell: bare}\nactions: {stop-service: {run: 'touch "
+                            "$HOST/$service', check: 'test -e $HOST/$service'}}",
+                            "{ready: true, version: .a.text}", "a: {run: 'printf 2.11'}"));
+    EXPECT_EQ(waitFor(platform->observe(a, {})).value().self.version.toString(), u"2.11"_qs);
+    EXPECT_EQ(carryOut(*platform, act::StopService{u"web"_qs}).state,
+              OperationStatus::State::Succeeded);
+    EXPECT_EQ(codeOf(carryOut(*platform, act::StopService{u"x y"_qs}, u"2"_qs)),
+              u"command-failed"_qs);
+    EXPECT_FALSE(QFile::exists(path("a/x")));
+}
+
+} // namespace
+} // namespace quorate::platform::described

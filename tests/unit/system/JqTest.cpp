@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system/Jq.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::platform::described {
+namespace {
+
+using test::waitFor;
+
+Result<QJsonObject> evaluated(const QByteArray& program, const QJsonObject& input = {})
+{
+    systems::Jq jq(definitionOf(definitionText({}, program)), nullptr, std::chrono::minutes(2));
+    return waitFor(jq.run(input, u"n"_qs, {{u"port"_qs, u"1"_qs}}), std::chrono::minutes(1));
+}
+
+TEST(Jq, SeesItsVariablesButNotOurEnvironment)
+{
+    qputenv("JQ_CANARY", "secret");
+    EXPECT_EQ(evaluated("def f: $node; {n: f, p: $settings.port, e: $ENV.JQ_CANARY} # comment")
+                  .value_or(QJsonObject()),
+              (QJsonObject{{u"n"_qs, u"n"_qs}, {u"p"_qs, u"1"_qs}, {u"e"_qs, QJsonValue()}}));
+}
+
+TEST(Jq, TellsLargeIdsApart)
+{
+    const QJsonValue ids = systems::losslessJson(
+        R"({"a":6016556745177796999,"b":6016556745177797000,"s":"\"12345678901234567","f":0.12345678901234567})");
+    const QJsonObject out = evaluated("{same: (.a == .b), a, s, type: (.f | type)}", ids.toObject())
+                                .value_or(QJsonObject());
+    EXPECT_EQ(out, (QJsonObject{{u"same"_qs, false},
+                                {u"a"_qs, u"6016556745177796999"_qs},
+                                {u"s"_qs, u"\"12345678901234567"_qs},
+                                {u"type"_qs, u"number"_qs}}));
+    EXPECT_TRUE(systems::losslessJson("not json").isNull());
+    EXPECT_TRUE(systems::losslessJson("1], \"v\": [2").isNull());
+}
+
+TEST(Jq, AnythingButOneObjectIsAnError)
+{
+    for (const char* program :
+         {"empty", "{}, {}", "repeat({})", "1", "error(\"x\")", "{}, error(\"x\")",
+          "import \"x\" as x; {}", "{a: (\"x\" * 2000000)}",
+          "{a: (reduce range(40) as $i (\"x\"; . + .) | length)}"}) {
+        const auto out = evaluated(program);
+        ASSERT_FALSE(out.has_value()) << program;
+        EXPECT_EQ(out.error().code, u"bad-observation"_qs) << program;
+    }
+}
+
+TEST(Jq, AnEndlessLoopIsStopped)
+{
+    systems::Jq jq(definitionOf(definitionText({}, "def f: f; f")), nullptr, Millis(300));
+    EXPECT_THAT(waitFor(jq.run({}, {}, {})).error().message.toStdString(),
+                testing::HasSubstr("did not finish"));
+}
+
+TEST(Jq, ASyntaxErrorHasItsLineInTheFile)
+{
+    systems::Jq jq(definitionOf(definitionText({}, "{a: 1,\n     b: nothing}")), nullptr,
+                   std::chrono::minutes(1));
+    EXPECT_THAT(waitFor(jq.compile()).error().message.toStdString(),
+                testing::HasSubstr("system.yaml:9:1: poll.jq: nothing/0 is not defined"));
+}
+
+} // namespace
+} // namespace quorate::platform::described

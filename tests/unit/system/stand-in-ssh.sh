@@ -1,0 +1,19 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A stand-in for ssh: every host is a folder below $STAND_IN_HOSTS, and commands run on this machine. tests/hosts uses the
+# real client against real servers. Files in the host's folder switch on its behaviour.
+for word; do host=$command command=$word; done
+folder=$STAND_IN_HOSTS/$host
+echo login >>"$folder/logins"
+if [ -e "$folder/refusal" ]; then
+  cat "$folder/refusal" >&2
+  exit 255
+fi
+if [ -e "$folder/prompt" ]; then
+  until [ "$answer" = right ]; do answer=$("$SSH_ASKPASS" "$(cat "$folder/prompt")" </dev/null) || exit 255; done
+fi
+echo $$ >"$folder/pid"
+[ "$command" != sh ] || printf 'A banner without a line end'
+# The stand-in for id keeps Quorate's files out of the system's folders.
+export XDG_STATE_HOME="$folder" HOST="$folder" PATH="$STAND_IN_HOSTS/remote:$PATH"
+exec sh -c "exec $command"
