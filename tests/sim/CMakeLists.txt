@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME sim_run LABEL sim PLACES 2 TIMEOUT 1500
-  SOURCES SimTest.cpp MaintenanceTest.cpp MutationTest.cpp SimRuns.cpp ../unit/run/RunPlans.cpp
-  LINKS quorate::simulate)
+  SOURCES SimTest.cpp MaintenanceTest.cpp MutationTest.cpp SystemsTest.cpp SimRuns.cpp ../unit/run/RunPlans.cpp
+  LINKS quorate::simulate quorate::system)

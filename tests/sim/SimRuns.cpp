@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/SimRuns.h"
 
+#include "core/procedure/Planner.h"
+#include "core/simulate/ModelAnswers.h"
+#include "core/system/Folders.h"
+
 #include "tests/unit/run/RunPlans.h"
 
 namespace quorate::test {
@@ -29,6 +33,7 @@ std::vector<Millis> lastings(FaultKind kind)
     case FaultKind::OperationFails:
     case FaultKind::DiskFull:
     case FaultKind::LeaderMoves:
+    case FaultKind::JobLost:
     case FaultKind::AnswerLost: return {Millis(0)};
     }
     return {};
@@ -41,7 +46,7 @@ std::vector<Scenario> allSingleFaults(const procedure::Plan& plan, quint64 seed,
     std::vector<Scenario> scenarios;
     for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
         for (const NodeId& node : plan.order) {
-            for (const FaultKind kind : kFaultKinds) {
+            for (const FaultKind kind : faultKindsOf(plan)) {
                 for (const Millis lasting : lastings(kind)) {
                     scenarios.push_back({.seed = seed, .faults = {{kind, step, node, lasting}}});
                 }
@@ -92,7 +97,65 @@ QString titleOf(const Fault& fault)
                      .arg(fault.lasting.count());
 }
 
+template <typename T>
+T required(Result<T> result)
+{
+    if (!result) {
+        qFatal("%s", qUtf8Printable(describe(result.error())));
+    }
+    return *std::move(result);
+}
+
+procedure::Plan planOfSystem(const systems::Definition& system, const procedure::Procedure& each)
+{
+    procedure::Plan like =
+        cmPlan(system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3);
+    like.cluster.system = each.system;
+    like.cluster.platform = each.platform;
+    like.cluster.rules = system.rules;
+    like.cluster.definitionSha256 = system.sha256;
+    Version target = each.paths.front().from.from;
+    for (auto& [node, version] : like.sourceVersions) {
+        version = target;
+    }
+    target = {target.major, target.minor + 1};
+    const ModelCluster model(like, like.plannedAt, 1);
+    ClusterSnapshot snapshot{.identity = like.cluster, .takenAt = like.plannedAt};
+    for (const ModelNode& node : model.nodes()) {
+        snapshot.nodes.push_back({.id = node.id,
+                                  .name = node.id.value,
+                                  .address = node.id.value,
+                                  .last = ModelAnswers(model).observe(node, like.plannedAt),
+                                  .attemptedAt = like.plannedAt});
+    }
+    procedure::PlanOptions options;
+    options.backupFolder = QStringLiteral("backups");
+    if (!each.targetFrom.isEmpty()) {
+        options.parameters[each.targetFrom] = target.toString();
+    }
+    const Package package{.manifest = {system.id, each.system, target},
+                          .sha256 = QByteArray(32, 'p'),
+                          .files = {{.name = QStringLiteral("package.deb")}}};
+    return required(procedure::makePlan(
+        each, snapshot, each.needsPackage ? std::optional(package) : std::nullopt, options));
+}
+
 } // namespace
+
+const std::vector<procedure::Plan>& systemPlans()
+{
+    static const std::vector<procedure::Plan> plans = [] {
+        std::vector<procedure::Plan> all;
+        for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/no-home"))) {
+            const systems::DefinitionPtr system = required(systems::readDefinition(folder));
+            for (const Result<procedure::Procedure>& each : systems::readProcedures(*system)) {
+                all.push_back(planOfSystem(*system, required(each)));
+            }
+        }
+        return all;
+    }();
+    return plans;
+}
 
 const std::vector<procedure::Plan>& simulatedPlans()
 {

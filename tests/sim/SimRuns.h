@@ -13,6 +13,10 @@ inline const run::detail::Guards kAll; ///< every guard is on
 /// such a run ends at its first gate.
 const std::vector<procedure::Plan>& simulatedPlans();
 
+/// A plan for each procedure of each shipped system definition, on three nodes, or on two where an
+/// owner is the only rule. Ends the program if one cannot be made.
+const std::vector<procedure::Plan>& systemPlans();
+
 /// What came of many simulated runs.
 struct SimTally {
     int runs = 0;

@@ -79,7 +79,9 @@ int main(int argc, char** argv)
     const SystemClock clock;
     bool isSafe = true;
     if (wanted.everySingleFault) {
-        for (const procedure::Plan& plan : test::simulatedPlans()) {
+        std::vector<procedure::Plan> plans = test::simulatedPlans();
+        plans.insert(plans.end(), test::systemPlans().begin(), test::systemPlans().end());
+        for (const procedure::Plan& plan : plans) {
             const TimePoint start = clock.now();
             const SimTally tally = test::runEverySingleFault(plan, wanted.part);
             isSafe = report(QStringLiteral("every single fault, %1 nodes, %2 steps")

@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME run_unit LABEL unit
-  SOURCES LeftOutTest.cpp MachineGateTest.cpp MachineTest.cpp ReplayTest.cpp RetryTest.cpp RunPlans.cpp TakeUpTest.cpp TraceTest.cpp
+  SOURCES JobsTest.cpp LeftOutTest.cpp MachineGateTest.cpp MachineTest.cpp ReplayTest.cpp RetryTest.cpp RunPlans.cpp TakeUpTest.cpp TraceTest.cpp
   LINKS quorate::run)

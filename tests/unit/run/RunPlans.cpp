@@ -116,6 +116,30 @@ Plan cmPlan(int nodes)
     return build.plan;
 }
 
+Plan primaryPlan(int nodes)
+{
+    Builder build(nodes);
+    Plan& plan = build.plan;
+    plan.cluster.system = SystemKind{QStringLiteral("db")};
+    plan.cluster.rules = {{AvailabilityRule::Kind::ExactlyOne, QStringLiteral("primary")}};
+    plan.cluster.definitionSha256 = QByteArray(32, 'd');
+    const auto run = [&build](const char* title, const NodeId& node, act::Command command,
+                              When when = When::Always) {
+        command.action = command.run.text = QString::fromLatin1(title).toLower();
+        build.add(StepKind::Act, title, node, command, when);
+    };
+    run("Backup", plan.order.front(), {.takesNodeAway = false, .backup = QStringLiteral("db")});
+    for (const NodeId& node : plan.order) {
+        run("Health", node, {.takesNodeAway = false, .repeatable = true});
+        build.add(StepKind::Gate, "Gate", node);
+        run("Switch", node, {.takesNodeAway = false, .handsOver = true}, When::Leader);
+        run("Install", node, {.installs = true, .restarts = act::Command::Restarts::Service},
+            When::NotOnTarget);
+        build.add(StepKind::WaitBack, "Wait", node);
+    }
+    return plan;
+}
+
 RunBench::RunBench(Plan made)
     : plan(std::move(made))
     , state(initialState(plan, RunId{QStringLiteral("r1")}))
@@ -182,7 +206,8 @@ SnapshotPtr RunBench::snapshot() const
         if (m_nodes[static_cast<std::size_t>(number - 1)].answers) {
             record.last = observation(number);
         } else {
-            record.error = makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
+            record.error = makeError(ErrorKind::Timeout,
+                                     m_nodes[static_cast<std::size_t>(number - 1)].errorCode,
                                      QStringLiteral("no answer"));
             record.failingSince = now;
         }
@@ -256,6 +281,10 @@ void RunBench::applyAct(const effect::Perform& performed)
         one.services = {{started->service, started->service, true}};
     } else if (std::holds_alternative<act::StopService>(performed.act)) {
         one.services.clear();
+    } else if (const auto* command = std::get_if<act::Command>(&performed.act)) {
+        one.version = command->installs ? kAfter : one.version;
+        one.boot += command->restarts == act::Command::Restarts::Nothing ? 0 : 1;
+        leader = command->handsOver ? planOf(plan, state).order.front() : leader;
     }
 }
 

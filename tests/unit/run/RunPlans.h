@@ -11,6 +11,9 @@ namespace quorate::test {
 procedure::Plan mssPlan(int nodes);
 /// Per node: gate, install, restart, wait.
 procedure::Plan cmPlan(int nodes);
+/// A system definition with a primary: a backup on the first node, then per node a health gate, the
+/// gate, a handover if it leads, an install that restarts the service, and the wait.
+procedure::Plan primaryPlan(int nodes);
 
 /// A cluster that tests set by hand, and a run that they feed.
 class RunBench {
@@ -29,6 +32,7 @@ public:
         QByteArray stagedSha;
         QString verification = QStringLiteral("passed");
         std::vector<ServiceState> services;
+        QString errorCode = QStringLiteral("no-answer"); ///< while it does not answer
     };
     Node& node(int number) { return m_nodes[static_cast<std::size_t>(number - 1)]; }
     NodeId leader{QStringLiteral("node-1")};

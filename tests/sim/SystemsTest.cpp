@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The procedures of the shipped system definitions, and a planted bug for each availability rule.
+#include "core/simulate/ModelAnswers.h"
+#include "tests/sim/SimRuns.h"
+#include "tests/support/Test.h"
+#include "tests/unit/run/RunPlans.h"
+
+namespace quorate::simulate {
+namespace {
+
+using run::detail::Guards;
+using test::kAll;
+
+std::string traceOf(const procedure::Plan& plan, Scenario scenario)
+{
+    scenario.traced = true;
+    return (plan.procedure.value + u'\n'
+            + test::describeOutcome(Driver(plan, kAll, scenario).run()))
+        .toStdString();
+}
+
+procedure::Plan planWithRule(int nodes, const char* rule, int holders)
+{
+    procedure::Plan plan = test::primaryPlan(nodes);
+    plan.cluster.rules = {AvailabilityRule::parse(QLatin1String(rule)).value()};
+    for (const NodeId& node : std::span(plan.order).first(static_cast<std::size_t>(holders))) {
+        plan.roles[node] = QStringList{plan.cluster.rules.front().role};
+    }
+    return plan;
+}
+
+bool isFoundBySingleFaults(const procedure::Plan& plan, const Guards& guards, const char* invariant)
+{
+    return std::ranges::any_of(singleFaults(plan, 1, 0), [&](const Scenario& scenario) {
+        return std::ranges::count(Driver(plan, guards, scenario).run().violations,
+                                  QLatin1String(invariant))
+               > 0;
+    });
+}
+
+TEST(Systems, EveryShippedProcedureSucceedsWithoutBreakingARule)
+{
+    ASSERT_FALSE(test::systemPlans().empty());
+    for (const procedure::Plan& plan : test::systemPlans()) {
+        const Outcome outcome = Driver(plan, kAll, {}).run();
+        EXPECT_TRUE(outcome.phase == run::RunPhase::Succeeded && outcome.violations.empty()
+                    && outcome.marginLowest == 0)
+            << traceOf(plan, {});
+    }
+}
+
+/// Each fault where it can matter. `./dev sim` tries each on every node at every step.
+TEST(Systems, EveryShippedProcedureSurvivesEverySingleFault)
+{
+    for (const procedure::Plan& plan : test::systemPlans()) {
+        const Outcome plain = Driver(plan, kAll, {}).run();
+        for (const Scenario& scenario : singleFaults(plan, 1, plain.records)) {
+            const Outcome outcome = Driver(plan, kAll, scenario).run();
+            const bool isKill = scenario.faults.front().kind == FaultKind::CoordinatorKilled;
+            ASSERT_TRUE(
+                outcome.violations.empty()
+                && (!isKill || (outcome.phase == plain.phase && outcome.essence == plain.essence)))
+                << traceOf(plan, scenario);
+        }
+    }
+}
+
+TEST(Systems, SeededFaultsAndCommandsBreakNoInvariant)
+{
+    const int runs = std::max(qEnvironmentVariableIntValue("QUORATE_SIM_RUNS") / 10, 12);
+    quint64 seed = 0;
+    for (const procedure::Plan& plan : test::systemPlans()) {
+        const int records = Driver(plan, kAll, {}).run().records;
+        for (int count = 0; count < runs; ++count) {
+            Scenario scenario = sampled(plan, ++seed, 3, records);
+            scenario.commandsMax = count % 2 == 0 ? 4 : 0;
+            scenario.throughJson = count % 3 == 0;
+            ASSERT_TRUE(Driver(plan, kAll, scenario).run().violations.empty())
+                << seed << " " << traceOf(plan, scenario);
+        }
+    }
+}
+
+TEST(Systems, ModelNodesSpeakOnlyOfThemselves)
+{
+    const procedure::Plan plan = test::primaryPlan(2);
+    ModelCluster model(plan, plan.plannedAt, 1);
+    const procedure::PlanStep& install = plan.steps[4];
+    const ModelNode& node = *model.node(*install.node);
+    const QString bootBefore = node.bootId;
+    ASSERT_TRUE(model.perform({install.node}, *install.act,
+                              QStringLiteral("run/%1/0").arg(install.id.value), plan.plannedAt));
+    ASSERT_TRUE(node.answers());
+    const Observation down = ModelAnswers(model).observe(node, plan.plannedAt);
+    EXPECT_EQ(down.self.state, NodeState::NotReady);
+    EXPECT_TRUE(down.self.version.isNull());
+    EXPECT_FALSE(down.cluster.leader || down.cluster.term != 0 || down.self.appliedIndex);
+    EXPECT_EQ(std::ranges::count(down.cluster.members, PeerState::Unknown, &PeerView::state), 2);
+
+    model.advance(plan.plannedAt + std::chrono::minutes(5));
+    EXPECT_TRUE(node.serves() && node.version == plan.targetVersion && node.bootId != bootBefore);
+}
+
+TEST(Systems, ALostJobWaitsForAPerson)
+{
+    const procedure::Plan plan = test::primaryPlan(2);
+    const Scenario lost{.faults = {{FaultKind::JobLost, 4, *plan.steps[4].node}}};
+    EXPECT_EQ(Driver(plan, kAll, lost).run().attention, QStringLiteral("job-lost"));
+}
+
+TEST(Mutation, RolesNotCounted)
+{
+    Guards guards;
+    guards.rules = false;
+    for (const auto& [rule, invariant] :
+         {std::pair("at-least 2 web", "below-minimum"), {"majority store", "below-majority"}}) {
+        const procedure::Plan tight = planWithRule(3, rule, 2);
+        const Outcome guarded = Driver(tight, kAll, {}).run();
+        EXPECT_EQ(guarded.attention, QStringLiteral("gate-refused")) << rule;
+        EXPECT_TRUE(guarded.violations.empty()) << rule;
+        EXPECT_GT(std::ranges::count(Driver(tight, guards, {}).run().violations,
+                                     QLatin1String(invariant)),
+                  0)
+            << rule;
+        const Outcome ample = Driver(planWithRule(3, rule, 3), guards, {}).run();
+        EXPECT_TRUE(ample.phase == run::RunPhase::Succeeded && ample.violations.empty()) << rule;
+    }
+}
+
+TEST(Mutation, OwnerLeavesWithoutAStandby)
+{
+    Guards guards;
+    guards.gate = false;
+    guards.handover = false;
+    EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(2), guards, "no-standby"));
+    guards.gate = true;
+    EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), guards, "no-standby"));
+}
+
+TEST(Mutation, HandoverNotChecked)
+{
+    Guards guards;
+    guards.handover = false;
+    EXPECT_TRUE(isFoundBySingleFaults(test::primaryPlan(2), guards, "no-handover"));
+    EXPECT_FALSE(isFoundBySingleFaults(test::primaryPlan(2), kAll, "no-handover"));
+}
+
+TEST(Mutation, JobSentAgainWithoutAsking)
+{
+    Guards guards;
+    guards.probeBeforeResend = false;
+    procedure::Plan plan = test::primaryPlan(2);
+    for (procedure::PlanStep& step : plan.steps) {
+        step.expected = Seconds(5); // over before the lost answer is missed
+    }
+    EXPECT_TRUE(isFoundBySingleFaults(plan, guards, "acted-twice"));
+}
+
+} // namespace
+} // namespace quorate::simulate

@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Runs whose steps are the actions of a system definition.
+#include "core/run/Replay.h"
+#include "tests/support/Test.h"
+#include "tests/unit/run/RunPlans.h"
+
+namespace quorate::run {
+namespace {
+
+using test::RunBench;
+
+/// A run that has just sent the first action with this title, and was told that it is accepted.
+RunBench benchAtJob(const char* title, procedure::Plan plan = test::primaryPlan(3))
+{
+    RunBench bench(std::move(plan));
+    bench.start();
+    bench.stepTo(QLatin1String(title));
+    bench.lookOn();
+    EXPECT_TRUE(bench.feed(event::Performed{bench.state.serial, OperationId{bench.acts.back().key}})
+                    .accepted);
+    return bench;
+}
+
+void failJob(RunBench& bench, const char* code)
+{
+    const OperationStatus status{
+        .state = OperationStatus::State::Failed,
+        .error = makeError(ErrorKind::Server, QLatin1String(code), QStringLiteral("It broke")),
+        .output = QStringLiteral("last words")};
+    EXPECT_TRUE(bench.feed(event::Followed{bench.state.serial, status}).accepted);
+}
+
+bool decide(RunBench& bench, RunCommand given)
+{
+    return bench.feed(event::Commanded{given, QStringLiteral("ops")}).accepted;
+}
+
+void runToEnd(RunBench& bench) { bench.stepTo(QStringLiteral("no such step")); }
+
+void resumeAfterCrash(RunBench& bench)
+{
+    bench.feed(event::Resumed{QStringLiteral("ops")});
+    bench.feed(event::LeaseAnswered{false, std::optional(bench.now + std::chrono::hours(8))});
+    bench.look();
+}
+
+QString jobsOf(const RunBench& bench)
+{
+    QStringList jobs;
+    for (const effect::Perform& each : bench.acts) {
+        jobs.append(std::get<act::Command>(each.act).action + each.target.node->value.back());
+    }
+    return jobs.join(u' ');
+}
+
+TEST(Jobs, OnlyTheLeaderHandsOver)
+{
+    RunBench bench(test::primaryPlan(3));
+    bench.start();
+    runToEnd(bench);
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+    EXPECT_EQ(jobsOf(bench),
+              QStringLiteral("backup3 health3 install3 health2 install2 health1 switch1 install1"));
+}
+
+TEST(Jobs, ANodeThatStillLeadsAfterItsHandoverStays)
+{
+    RunBench bench(test::primaryPlan(2));
+    bench.start();
+    while (!jobsOf(bench).endsWith(QLatin1String("switch1"))
+           && bench.state.phase == RunPhase::Running) {
+        bench.step();
+    }
+    bench.leader = NodeId{QStringLiteral("node-1")};
+    bench.lookOn();
+    ASSERT_EQ(bench.attention(), QStringLiteral("still-leader"));
+    EXPECT_FALSE(bench.state.nodeOut);
+    bench.leader = NodeId{QStringLiteral("node-2")};
+    EXPECT_TRUE(decide(bench, RunCommand::Resume));
+    runToEnd(bench);
+    EXPECT_EQ(jobsOf(bench), QStringLiteral("backup2 health2 install2 health1 switch1 install1"));
+}
+
+TEST(Jobs, APostponedNodeLeavesTheBackupFirstAndRepeatsItsHealthGate)
+{
+    RunBench bench(test::primaryPlan(3));
+    bench.start();
+    bench.stepTo(QStringLiteral("Gate"));
+    bench.leader = NodeId{QStringLiteral("node-3")};
+    runToEnd(bench);
+    EXPECT_EQ(bench.state.phase, RunPhase::Succeeded);
+    ASSERT_EQ(jobsOf(bench),
+              QStringLiteral(
+                  "backup3 health3 health2 install2 health1 install1 health3 switch3 install3"));
+    EXPECT_EQ(bench.progress(0).state, StepState::Done);
+    EXPECT_NE(bench.acts[1].key, bench.acts[6].key);
+}
+
+TEST(Jobs, ALostJobRunsAgainOnlyWhenAPersonAsks)
+{
+    RunBench bench = benchAtJob("Install");
+    failJob(bench, "job-lost");
+    resumeAfterCrash(bench);
+    ASSERT_EQ(bench.attention(), QStringLiteral("job-lost"));
+    EXPECT_FALSE(decide(bench, RunCommand::Resume));
+    EXPECT_FALSE(decide(bench, RunCommand::SkipStep));
+
+    RunBench confirmed = bench;
+    EXPECT_TRUE(decide(confirmed, RunCommand::ConfirmDone));
+    confirmed.lookOn();
+    EXPECT_EQ(confirmed.state.stage, Stage::WaitBack) << "the node has to prove it all the same";
+
+    EXPECT_TRUE(decide(bench, RunCommand::RetryStep));
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Failed});
+    bench.lookOn();
+    ASSERT_EQ(jobsOf(bench), QStringLiteral("backup3 health3 install3 install3"));
+    EXPECT_NE(bench.acts[2].key, bench.acts[3].key);
+}
+
+TEST(Jobs, AnAcceptedJobThatTheNodeForgetsIsLost)
+{
+    for (const bool crashes : {false, true}) {
+        RunBench bench = benchAtJob("Install");
+        if (crashes) {
+            resumeAfterCrash(bench);
+        } else {
+            bench.feed(event::Followed{
+                bench.state.serial,
+                fail(ErrorKind::NotFound, QStringLiteral("no-job"), QStringLiteral("none"))});
+        }
+        bench.feed(event::Probed{bench.state.serial, ProbeOutcome::NotDone});
+        bench.lookOn();
+        EXPECT_EQ(bench.attention(), QStringLiteral("job-lost"));
+        EXPECT_EQ(jobsOf(bench), QStringLiteral("backup3 health3 install3"));
+    }
+}
+
+TEST(Jobs, ALostBackupCannotBeConfirmed)
+{
+    RunBench bench = benchAtJob("Backup");
+    failJob(bench, "job-lost");
+    EXPECT_FALSE(decide(bench, RunCommand::ConfirmDone));
+    EXPECT_TRUE(decide(bench, RunCommand::RetryStep));
+}
+
+TEST(Jobs, AJobThatIsFoundDoneLateIsNotOverItsLimit)
+{
+    RunBench bench = benchAtJob("Install");
+    resumeAfterCrash(bench);
+    bench.wait(std::chrono::minutes(16));
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Done});
+    bench.feed(event::Woke{});
+    EXPECT_EQ(bench.state.phase, RunPhase::Running);
+    EXPECT_EQ(bench.state.stage, Stage::Follow);
+}
+
+TEST(Jobs, ARestartThatWasGivenUpIsNotWaitedFor)
+{
+    for (const RunCommand given : {RunCommand::Cancel, RunCommand::SkipStep}) {
+        procedure::Plan plan = test::primaryPlan(1);
+        std::get<act::Command>(*plan.steps[4].act).installs = false;
+        RunBench bench = benchAtJob("Install", plan);
+        failJob(bench, "command-failed");
+        EXPECT_TRUE(decide(bench, given));
+        runToEnd(bench);
+        EXPECT_FALSE(bench.state.nodeOut);
+        EXPECT_EQ(bench.state.phase, RunPhase::Failed) << "the node was not restarted";
+    }
+}
+
+TEST(Jobs, AChangedHostKeyPausesAtOnceAndTheJobIsFoundAgain)
+{
+    RunBench bench = benchAtJob("Install");
+    bench.node(3).answers = false;
+    bench.look();
+    EXPECT_EQ(bench.state.phase, RunPhase::Running);
+    bench.node(3).errorCode = QStringLiteral("host-key-changed");
+    bench.look();
+    ASSERT_EQ(bench.attention(), QStringLiteral("host-key-changed"));
+    bench.node(3).answers = true;
+    EXPECT_TRUE(decide(bench, RunCommand::Resume));
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Running});
+    EXPECT_EQ(bench.state.stage, Stage::Follow);
+    EXPECT_EQ(jobsOf(bench), QStringLiteral("backup3 health3 install3"));
+}
+
+TEST(Jobs, OutputIsShownLiveAndKeptInTheJournal)
+{
+    RunBench bench = benchAtJob("Install");
+    const auto shown = [&bench](const RunState& state) {
+        return *currentStep(viewOf(bench.plan, state, bench.now));
+    };
+    const Transition running = bench.feed(
+        event::Followed{bench.state.serial, OperationStatus{.output = QStringLiteral("so far")}});
+    EXPECT_FALSE(running.record);
+    EXPECT_EQ(shown(bench.state).command, QStringLiteral("install"));
+    EXPECT_EQ(shown(bench.state).output, QStringLiteral("so far"));
+    failJob(bench, "job-lost");
+
+    std::vector<JournalRecord> records;
+    for (const RunEvent& each : bench.journal) {
+        records.push_back(
+            recordsFor(records.empty() ? nullptr : &records.back(), each, {}).front());
+    }
+    const auto replayed = replay(bench.plan, bench.state.id, records);
+    ASSERT_TRUE(replayed) << describe(replayed.error()).toStdString();
+    EXPECT_TRUE(sameProgress(*replayed, bench.state));
+    EXPECT_EQ(shown(*replayed).output, QStringLiteral("last words"));
+}
+
+TEST(Jobs, TheJournalKeepsRulesRolesAndVendorVersions)
+{
+    auto snapshot = std::make_shared<ClusterSnapshot>(*RunBench(test::primaryPlan(2)).snapshot());
+    Observation& answer = *snapshot->nodes[0].last;
+    answer.self.version = Version::parseVendor(QStringLiteral("2.6.12-1+deb12u1")).value();
+    answer.self.roles = QStringList{QStringLiteral("replica in sync")};
+    answer.self.memberKey = QStringLiteral("m1");
+    answer.cluster.clusterKey = QStringLiteral("c1");
+    answer.cluster.voters = 2;
+    snapshot->nodes[1].last->self.version = {};
+    const RunEvent observed{snapshot->takenAt, event::Observed{snapshot}, Memory{}};
+    const auto read = eventFromJson(toJson(observed));
+    ASSERT_TRUE(read) << describe(read.error()).toStdString();
+    EXPECT_TRUE(*read == observed);
+}
+
+} // namespace
+} // namespace quorate::run
