@@ -62,4 +62,4 @@ steps:
         - {do: wait-back, title: Wait until the node is back, limit: 10 min}
   - once:
       steps:
-        - {do: wait-all-ready, title: Wait until all nodes are ready, limit: 10 min}
+        - {do: checks, title: Check the cluster one last time, limit: 2 min}

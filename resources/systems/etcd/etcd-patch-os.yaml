@@ -94,7 +94,7 @@ steps:
           limit: 20 min
   - once:
       steps:
-        - do: wait-all-ready
-          title: Wait until all nodes are ready
-          expected: 1 min
-          limit: 10 min
+        - do: checks
+          title: Check the cluster one last time
+          expected: 2 s
+          limit: 2 min

@@ -114,8 +114,12 @@ actions:
       # Debian's package restarts etcd, unless a local policy forbids that.
       [ "$(systemctl show -p InvocationID --value "$unit")" != "$before" ] || systemctl restart "$unit"
       # The installation also succeeds when etcd fails to start.
-      systemctl is-active "$unit" | grep -qx 'active\|activating' ||
-        { journalctl -q --no-pager -n 10 -u "$unit"; echo "The package is installed, but etcd did not start."; exit 1; }
+      if ! systemctl is-active "$unit" | grep -qx 'active\|activating'; then
+        journalctl -q --no-pager -n 10 -u "$unit"
+        echo "The package is installed, but etcd did not start. Its last message:"
+        journalctl -q -o cat -n 1 "_SYSTEMD_UNIT=$unit.service" | cut -c 1-300
+        exit 1
+      fi
     check: |
       curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
         -f "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
@@ -137,8 +141,12 @@ actions:
       # Debian's package restarts etcd, unless a local policy forbids that.
       [ "$(systemctl show -p InvocationID --value "$unit")" != "$before" ] || systemctl restart "$unit"
       # The installation also succeeds when etcd fails to start.
-      systemctl is-active "$unit" | grep -qx 'active\|activating' ||
-        { journalctl -q --no-pager -n 10 -u "$unit"; echo "The package is installed, but etcd did not start."; exit 1; }
+      if ! systemctl is-active "$unit" | grep -qx 'active\|activating'; then
+        journalctl -q --no-pager -n 10 -u "$unit"
+        echo "The package is installed, but etcd did not start. Its last message:"
+        journalctl -q -o cat -n 1 "_SYSTEMD_UNIT=$unit.service" | cut -c 1-300
+        exit 1
+      fi
     check: |
       curl -sS -m 2 --noproxy '*' ${ca_file:+--cacert "$ca_file"} ${cert_file:+--cert "$cert_file" --key "$key_file"} \
         -f "$endpoint/health" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }

@@ -21,7 +21,7 @@ poll:
         # Any reply counts, even one that is not HTTP. curl exits with 7 or 28 when there is none.
         answers() {
           case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
-          curl -gsS -m 2 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
+          curl -gsS -m 1.5 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
         }
         [ -n "$vip" ] || exit 1
         echo "Address=$vip"
@@ -114,7 +114,7 @@ actions:
       # Any reply counts, even one that is not HTTP. curl exits with 7 or 28 when there is none.
       answers() {
         case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
-        curl -gsS -m 2 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
+        curl -gsS -m 1.5 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
       }
       systemctl stop keepalived
       deadline=$(($(date +%s) + 10))
@@ -131,7 +131,7 @@ actions:
       # Any reply counts, even one that is not HTTP. curl exits with 7 or 28 when there is none.
       answers() {
         case $vip in *:*) host="[$vip]" ;; *) host=$vip ;; esac
-        curl -gsS -m 2 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
+        curl -gsS -m 1.5 --noproxy '*' -o /dev/null "http://$host:$port/" || case $? in 1 | 8 | 52 | 56) ;; *) return 1 ;; esac
       }
       if systemctl -q is-active keepalived; then echo "keepalived is still running."; exit 1; fi
       [ -z "$(ip -o address show to "$vip")" ] || { echo "This node still has the address $vip."; exit 1; }
