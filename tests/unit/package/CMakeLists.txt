@@ -2,3 +2,6 @@
 quorate_test(NAME package_unit LABEL unit
   SOURCES PackageTest.cpp Signer.cpp
   LINKS quorate::package OpenSSL::Crypto)
+quorate_test(NAME vendor_package_unit LABEL unit
+  SOURCES VendorPackageTest.cpp
+  LINKS quorate::service)
