@@ -166,7 +166,7 @@ void listProcedures(Session& session)
     const auto show = [&session](const std::vector<SystemKind>& systems) {
         QJsonArray list;
         std::vector<QStringList> rows;
-        for (const SystemKind system : systems) {
+        for (const SystemKind& system : systems) {
             for (const procedure::Procedure& one :
                  session.services().upgrades().procedures(system)) {
                 list.append(QJsonObject{

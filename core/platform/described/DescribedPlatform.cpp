@@ -3,12 +3,34 @@
 
 #include "core/platform/Probes.h"
 #include "core/platform/described/DirectActions.h"
+#include "core/platform/described/HostBackups.h"
+#include "core/platform/described/HostCertificates.h"
+#include "core/platform/described/HostServices.h"
 #include "core/platform/described/Jobs.h"
 #include "core/platform/described/Poller.h"
 #include "core/platform/described/Staging.h"
 
 namespace quorate::platform::described {
 namespace {
+
+/// A shell door runs `ssh [-l USER] HOST`, so it is offered only where that reaches every node.
+std::vector<NodeDoor> doorsFor(const systems::Definition& definition, const ClusterFile& file)
+{
+    const QString user = file.nodes.empty() ? QString() : file.nodes.front().address.userName();
+    const auto isPlain = [&user](const ClusterFileNode& node) {
+        return node.address.port() < 0 && node.address.userName() == user
+               && node.address.host() == node.id.value && !node.id.value.contains(u':');
+    };
+    std::vector<NodeDoor> doors;
+    if (definition.shell != systems::Shell::None && file.sshConfig.isEmpty()
+        && std::ranges::all_of(file.nodes, isPlain)) {
+        doors.push_back({.kind = NodeDoor::Kind::Shell, .user = user});
+    }
+    if (!definition.logs.isEmpty()) {
+        doors.push_back({.kind = NodeDoor::Kind::Logs});
+    }
+    return doors;
+}
 
 class DescribedPlatform final : public Platform {
 public:
@@ -22,12 +44,17 @@ public:
                           .lease = m_hosts.hasShell(),
                           .staging = m_hosts.hasShell()};
         for (const Act& act : everyAct()) {
-            if (m_hosts.definition()->actions.contains(actName(act))) {
+            // The gate is asked by the kind of act, so it must know if the action is disruptive.
+            const auto& actions = m_hosts.definition()->actions;
+            const auto found = actions.find(actName(act));
+            if (found != actions.end() && (takesVoterAway(act) || !found->second.takesNodeAway)) {
                 able.acts.insert(actName(act));
             }
         }
         able.definition = m_hosts.problem() ? nullptr : m_hosts.definition();
         able.variables = m_hosts.clusterVariables();
+        able.forbidden[actName(act::Redeploy{})] = HostServices::noRedeploy().message;
+        able.doors = doorsFor(*m_hosts.definition(), m_hosts.file());
         return able;
     }
 
@@ -106,7 +133,20 @@ public:
         if (type == typeid(Trials)) {
             return static_cast<Trials*>(&m_poller);
         }
-        return notOffered();
+        const systems::Definition& definition = *m_hosts.definition();
+        if (type == typeid(Workloads) && HostServices::areListedBy(definition)) {
+            return static_cast<Workloads*>(&m_services);
+        }
+        if (type == typeid(Properties) && !definition.logs.isEmpty()) {
+            return static_cast<Properties*>(&m_services);
+        }
+        if (type == typeid(Certificates) && !definition.tlsEndpoints.isEmpty()) {
+            return static_cast<Certificates*>(&m_certificates);
+        }
+        if (type == typeid(KeptBackups) && !HostBackups::namesIn(definition).isEmpty()) {
+            return static_cast<KeptBackups*>(&m_backups);
+        }
+        return m_hosts.problem() ? fail(*m_hosts.problem()) : notOffered();
     }
 
     [[nodiscard]] Async<Lease> acquireLease(QString owner, QString note, std::stop_token) override
@@ -170,6 +210,9 @@ private:
 
     Hosts m_hosts;
     Poller m_poller{m_hosts};
+    HostServices m_services{m_hosts, m_poller};
+    HostCertificates m_certificates{m_hosts};
+    HostBackups m_backups{m_hosts};
     HostLeases m_leases{m_hosts};
     Jobs m_jobs{m_hosts, m_leases};
     DirectActions m_direct{m_hosts};

@@ -27,7 +27,7 @@ QByteArray nodeScript(const char* name)
 
 Connections::Connections(const Surroundings& around)
     : QObject(around.root)
-    , m_clock(around.clock)
+    , m_around(around)
     , m_prompts(around.prompter, nullptr)
 {}
 
@@ -36,7 +36,7 @@ std::shared_ptr<ssh::Shell> Connections::shell(const ssh::Login& login)
     std::weak_ptr<ssh::Shell>& known = m_shells[login.key()];
     std::shared_ptr<ssh::Shell> shell = known.lock();
     if (!shell) {
-        shell = std::make_shared<ssh::Shell>(login, nodeScript(), m_prompts, m_clock, nullptr);
+        shell = std::make_shared<ssh::Shell>(login, nodeScript(), m_prompts, clock(), nullptr);
         known = shell;
     }
     shell->retryLogin();

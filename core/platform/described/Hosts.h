@@ -19,10 +19,11 @@ public:
 
     [[nodiscard]] std::shared_ptr<ssh::Shell> shell(const ssh::Login& login);
     [[nodiscard]] ssh::Prompts& prompts() { return m_prompts; }
-    [[nodiscard]] const std::shared_ptr<const Clock>& clock() const { return m_clock; }
+    [[nodiscard]] const std::shared_ptr<const Clock>& clock() const { return m_around.clock; }
+    [[nodiscard]] const Surroundings& around() const { return m_around; }
 
 private:
-    std::shared_ptr<const Clock> m_clock;
+    Surroundings m_around;
     ssh::Prompts m_prompts;
     std::map<QString, std::weak_ptr<ssh::Shell>> m_shells;
 };
@@ -43,6 +44,7 @@ public:
     [[nodiscard]] bool hasShell() const { return m_definition->shell == systems::Shell::Posix; }
     [[nodiscard]] const ClusterFile& file() const { return m_file; }
     [[nodiscard]] TimePoint now() const { return m_connections.clock()->now(); }
+    [[nodiscard]] const Surroundings& around() const { return m_connections.around(); }
     [[nodiscard]] bool isConnecting() const;
 
     /// The settings and `nodes`.

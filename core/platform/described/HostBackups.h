@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/KeptBackups.h"
+#include "core/platform/described/Hosts.h"
+
+namespace quorate::platform::described {
+
+/// The files that a definition's backup actions have left on the nodes. A backup's id is its file
+/// name, on the node and on this computer.
+class HostBackups final : public KeptBackups {
+public:
+    explicit HostBackups(Hosts& hosts)
+        : m_hosts(hosts)
+    {}
+
+    /// The `backup` of each action that has one.
+    [[nodiscard]] static QStringList namesIn(const systems::Definition& definition);
+
+    [[nodiscard]] Async<std::vector<product::Backup>> backups(NodeId node, QString folder,
+                                                              std::stop_token stop) override;
+    [[nodiscard]] Async<QString> fetchBackup(NodeId node, QString id, QString folder,
+                                             std::stop_token stop) override;
+    [[nodiscard]] Async<bool> removeBackup(NodeId node, QString id, IdempotencyKey key,
+                                           std::stop_token stop) override;
+
+private:
+    Hosts& m_hosts;
+};
+
+} // namespace quorate::platform::described

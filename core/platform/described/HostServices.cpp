@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/HostServices.h"
+
+#include "core/base/ShellQuote.h"
+#include "core/ssh/Diagnosis.h"
+
+#include <QRegularExpression>
+
+namespace quorate::platform::described {
+namespace {
+
+using LogLines = std::vector<product::LogLine>;
+
+constexpr int kLogLinesMax = 2000; ///< for each node
+constexpr int kLogBytesMax = 1024 * 1024;
+
+/// Keeps the end of the log, so that a long one is cut on the node, and the command's exit status.
+QString boundedLog(const QString& command)
+{
+    return QStringLiteral(
+               R"sh(q_log=$({ sh -c %3 2>&1 </dev/null; printf '\n%s' "$?"; } | tail -n %1 | tail -c %2)
+printf '%s\n' "$q_log" | sed '$d'
+exit "$(printf '%s\n' "$q_log" | tail -n 1)")sh")
+        .arg(QString::number(kLogLinesMax), QString::number(kLogBytesMax),
+             QString::fromUtf8(shellQuote(command)));
+}
+
+/// Fails only if no node has answered.
+template <typename T>
+Result<std::vector<T>> answersAmong(const std::vector<Result<T>>& results)
+{
+    std::vector<T> answers;
+    for (const Result<T>& result : results) {
+        if (result) {
+            answers.push_back(*result);
+        }
+    }
+    if (answers.empty() && !results.empty()) {
+        return fail(results.front().error());
+    }
+    return answers;
+}
+
+Inventory inventoryFrom(const std::vector<Observation>& observations, int nodes, TimePoint now)
+{
+    std::map<QString, Workload> services;
+    for (const Observation& observation : observations) {
+        for (const ServiceState& service : observation.self.services) {
+            Workload& workload = services[service.id];
+            if (service.running && !workload.nodes.contains(observation.node.value)) {
+                workload.nodes.append(observation.node.value);
+            }
+        }
+    }
+    Inventory inventory{.takenAt = now};
+    for (auto& [id, workload] : services) {
+        workload.kind = QStringLiteral("service");
+        workload.name = id;
+        workload.wanted = nodes;
+        workload.ready = workload.updated = int(workload.nodes.size());
+        workload.nodes.sort();
+        inventory.workloads.push_back(std::move(workload));
+    }
+    return inventory;
+}
+
+} // namespace
+
+LogLines logLinesFrom(const QByteArray& output, const QString& source, TimePoint now)
+{
+    static const QRegularExpression timed(QStringLiteral(R"(^(\d{9,11})(?:\.(\d+))?\s)"));
+    LogLines lines;
+    for (const QString& line :
+         QString::fromUtf8(output).remove(u'\r').split(u'\n', Qt::SkipEmptyParts)) {
+        const QRegularExpressionMatch time = timed.match(line);
+        if (!time.hasMatch()) {
+            lines.push_back({lines.empty() ? now : lines.back().at, source, line});
+            continue;
+        }
+        const TimePoint at(Millis(
+            (time.captured(1) + time.captured(2).leftJustified(3, u'0', true)).toLongLong()));
+        // Lines before the first time are the rest of an entry that was cut off.
+        for (auto earlier = lines.rbegin(); earlier != lines.rend() && earlier->at == now;
+             ++earlier) {
+            earlier->at = at;
+        }
+        lines.push_back({at, source, line.mid(time.capturedEnd())});
+    }
+    return lines;
+}
+
+bool HostServices::areListedBy(const systems::Definition& definition)
+{
+    static const QRegularExpression field(QStringLiteral(R"(\bservices\b)"));
+    return definition.jq.contains(field);
+}
+
+Error HostServices::noRedeploy()
+{
+    return makeError(
+        ErrorKind::Validation, QStringLiteral("not-offered"),
+        QStringLiteral("Services on hosts over SSH are restarted by a procedure, not redeployed"),
+        QStringLiteral("Run the system's rolling restart"));
+}
+
+Async<Inventory> HostServices::inventory(std::stop_token)
+{
+    std::vector<Async<Observation>> polls;
+    for (const ClusterFileNode& node : m_hosts.file().nodes) {
+        polls.push_back(m_poller.observe(node.id));
+    }
+    return m_hosts.thenAll<Inventory>(
+        std::move(polls), [this](const std::vector<Result<Observation>>& results) {
+            return answersAmong(results).map([&](const std::vector<Observation>& observations) {
+                return inventoryFrom(observations, int(results.size()), m_hosts.now());
+            });
+        });
+}
+
+Async<LogLines> HostServices::readLog(const NodeId& node, const QString& service, Millis last,
+                                      const std::stop_token& stop)
+{
+    Variables variables = m_hosts.variables(node);
+    variables[QStringLiteral("service")] = service;
+    variables[QStringLiteral("seconds")] =
+        QString::number(std::chrono::ceil<Seconds>(last).count());
+    const QString& command = m_hosts.definition()->logs;
+    return andThen(
+        m_hosts.execute(node, {m_hosts.hasShell() ? boundedLog(command) : command}, variables,
+                        kRequestTimeout, stop),
+        [node, now = m_hosts.now()](const Answer& answer) -> Result<LogLines> {
+            if (!answer.ok) {
+                return fail(ErrorKind::Server, QStringLiteral("logs-failed"),
+                            QStringLiteral("The log cannot be read on %1: %2")
+                                .arg(node.value,
+                                     ssh::lastLines(QString::fromUtf8(answer.text) + answer.error)),
+                            QStringLiteral("Check the logs command of the system definition"));
+            }
+            return logLinesFrom(answer.text, node.value, now);
+        });
+}
+
+Async<LogLines> HostServices::nodeLog(NodeId node, Millis last, std::stop_token stop)
+{
+    return readLog(node, {}, last, stop);
+}
+
+Async<LogLines> HostServices::serviceLog(product::ServiceId service, Millis last,
+                                         std::stop_token stop)
+{
+    std::vector<Async<LogLines>> logs;
+    for (const ClusterFileNode& node : m_hosts.file().nodes) {
+        logs.push_back(readLog(node.id, service.name, last, stop));
+    }
+    return m_hosts.thenAll<LogLines>(
+        std::move(logs), [](const std::vector<Result<LogLines>>& results) {
+            return answersAmong(results).map([](const std::vector<LogLines>& answers) {
+                LogLines merged;
+                for (const LogLines& lines : answers) {
+                    merged.insert(merged.end(), lines.begin(), lines.end());
+                }
+                std::ranges::stable_sort(merged, {}, &product::LogLine::at);
+                return merged;
+            });
+        });
+}
+
+} // namespace quorate::platform::described

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/Properties.h"
+#include "core/platform/Workloads.h"
+#include "core/platform/described/Poller.h"
+
+namespace quorate::platform::described {
+
+/// Parses the output of a definition's `logs`. A line without a time continues the previous entry.
+[[nodiscard]] std::vector<product::LogLine> logLinesFrom(const QByteArray& output,
+                                                         const QString& source, TimePoint now);
+
+/// The services that the polls report, and their logs. They have no properties.
+class HostServices final : public Workloads, public Properties {
+public:
+    HostServices(Hosts& hosts, Poller& poller)
+        : m_hosts(hosts)
+        , m_poller(poller)
+    {}
+
+    [[nodiscard]] static bool areListedBy(const systems::Definition& definition);
+    [[nodiscard]] static Error noRedeploy();
+
+    [[nodiscard]] Async<Inventory> inventory(std::stop_token stop) override;
+    [[nodiscard]] Async<std::vector<product::LogLine>>
+    serviceLog(product::ServiceId service, Millis last, std::stop_token stop) override;
+    [[nodiscard]] Async<std::vector<product::LogLine>> nodeLog(NodeId node, Millis last,
+                                                               std::stop_token stop) override;
+
+    [[nodiscard]] Async<std::vector<product::PropertySet>> propertySets(product::ServiceId,
+                                                                        std::stop_token) override
+    {
+        return ready<std::vector<product::PropertySet>>({});
+    }
+    [[nodiscard]] Async<product::PropertySet>
+    changeProperties(product::ServiceId, product::PropertySet, std::vector<product::PropertyChange>,
+                     bool, IdempotencyKey, std::stop_token) override
+    {
+        return ready<product::PropertySet>(
+            fail(ErrorKind::Validation, QStringLiteral("not-offered"),
+                 QStringLiteral("The services of this cluster have no properties")));
+    }
+    [[nodiscard]] Async<OperationStatus> redeploy(product::ServiceId, std::optional<NodeId>,
+                                                  IdempotencyKey, std::stop_token) override
+    {
+        return ready<OperationStatus>(fail(noRedeploy()));
+    }
+    [[nodiscard]] Async<OperationStatus> rollout(product::ServiceId, std::stop_token) override
+    {
+        return ready<OperationStatus>(fail(noRedeploy()));
+    }
+
+private:
+    [[nodiscard]] Async<std::vector<product::LogLine>>
+    readLog(const NodeId& node, const QString& service, Millis last, const std::stop_token& stop);
+
+    Hosts& m_hosts;
+    Poller& m_poller;
+};
+
+} // namespace quorate::platform::described

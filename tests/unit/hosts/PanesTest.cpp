@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/described/HostBackups.h"
+#include "core/platform/described/HostCertificates.h"
+#include "core/platform/described/HostServices.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::platform::described {
+namespace {
+
+using HostPanes = LocalHosts;
+
+TEST_F(HostPanes, AreOfferedOnlyIfTheDefinitionHasWhatTheyNeed)
+{
+    const auto platform = open();
+    EXPECT_FALSE(platform->offered<Workloads>());
+    EXPECT_FALSE(platform->offered<Properties>());
+    EXPECT_FALSE(platform->offered<Certificates>());
+    EXPECT_FALSE(platform->offered<KeptBackups>());
+    EXPECT_EQ(platform->capabilities().doors,
+              std::vector<NodeDoor>{{.kind = NodeDoor::Kind::Shell}});
+}
+
+TEST_F(HostPanes, CountWhereAServiceRuns)
+{
+    const auto platform = open(
+        definitionText({}, R"({ready: false, services: [{id: "shop", running: ($node == "b")}]})"));
+    const auto inventory = test::waitFor(
+        askOffered<Workloads>(*platform, [](Workloads& of) { return of.inventory({}); }));
+    ASSERT_TRUE(inventory);
+    const Workload shop{.kind = u"service"_qs,
+                        .name = u"shop"_qs,
+                        .wanted = 2,
+                        .ready = 1,
+                        .updated = 1,
+                        .nodes = {u"b"_qs}};
+    EXPECT_EQ(inventory->workloads, std::vector{shop});
+}
+
+TEST_F(HostPanes, MergeLogsByTimeAndKeepTheEndOfALongOne)
+{
+    const auto platform = open(definitionText(R"(logs: |
+  case $service-$node in
+    long-*) seq 1700000001 1700009000 | sed 's/$/ line/' ;;
+    shop-a) printf '1700000002.5 last %s s\n  continued\n' "$seconds" ;;
+    shop-b) printf '1700000001.250000 first' ;;
+    *) echo 'no such unit' >&2; exit 4 ;;
+  esac
+)"));
+    const auto logOf = [&platform](const QString& name) {
+        return test::waitFor(askOffered<Properties>(*platform, [&name](Properties& of) {
+            return of.serviceLog({.name = name}, Seconds(90), {});
+        }));
+    };
+    const TimePoint start(Seconds(1'700'000'000));
+    const std::vector<product::LogLine> expected{
+        {start + Millis(1250), u"b"_qs, u"first"_qs},
+        {start + Millis(2500), u"a"_qs, u"last 90 s"_qs},
+        {start + Millis(2500), u"a"_qs, u"  continued"_qs}};
+    EXPECT_EQ(logOf(u"shop"_qs), expected);
+
+    const auto cut = logOf(u"long"_qs);
+    ASSERT_TRUE(cut);
+    EXPECT_LE(cut->size(), 4000U);
+    EXPECT_EQ(cut->back().at, start + Seconds(9000));
+
+    const auto failed = logOf(u"other"_qs);
+    ASSERT_FALSE(failed);
+    EXPECT_TRUE(failed.error().message.endsWith(u"no such unit"_qs))
+        << describe(failed.error()).toStdString();
+}
+
+TEST_F(HostPanes, ListTlsEndpointsOfEveryNode)
+{
+    const auto platform =
+        open(definitionText("settings: [{id: port, title: Port, default: '1'}]\ntls-endpoints: "
+                            "['$address:$port', 'front.test:443']\n"),
+             {{u"port"_qs, u"2379"_qs}});
+    const auto sites = test::waitFor(askOffered<Certificates>(
+        *platform, [](Certificates& of) { return of.certificateSites({}); }));
+    ASSERT_TRUE(sites);
+    ASSERT_EQ(sites->size(), 3U);
+    const QString first = sites->front().endpoint.text();
+    EXPECT_TRUE(first.startsWith(u'a') && first.endsWith(u":2379"_qs)) << first.toStdString();
+    EXPECT_EQ(sites->at(1).endpoint.text(), u"front.test:443"_qs);
+}
+
+TEST_F(HostPanes, ListFetchAndRemoveOnlyFinishedBackups)
+{
+    const auto platform = open(definitionText("actions: {take-backup: {backup: data.db, run: 'echo "
+                                              "data >\"$backup\"; [ ! -e \"$HOST/broken\" ]'}}\n"));
+    const act::TakeBackup take{path("copies")};
+    ASSERT_EQ(carryOut(*platform, take, u"run/1"_qs).state, OperationStatus::State::Succeeded);
+    write("a/broken", "x");
+    ASSERT_EQ(codeOf(carryOut(*platform, take, u"run/2"_qs)), u"command-failed"_qs);
+
+    const auto offered = platform->offered<KeptBackups>();
+    ASSERT_TRUE(offered);
+    KeptBackups& kept = **offered;
+    const auto listed = [&] { return test::waitFor(kept.backups(a, take.folder, {})).value(); };
+    ASSERT_EQ(listed().size(), 1U);
+    const product::Backup backup = listed().front();
+    EXPECT_TRUE(backup.complete);
+    EXPECT_EQ(backup.sizeBytes, 5);
+
+    QFile::remove(backup.path);
+    EXPECT_FALSE(listed().front().complete);
+    EXPECT_EQ(test::waitFor(kept.fetchBackup(a, backup.id, take.folder, {})), backup.path);
+    EXPECT_TRUE(listed().front().complete);
+
+    EXPECT_FALSE(test::waitFor(kept.removeBackup(a, u"../lease"_qs, {}, {})));
+    EXPECT_TRUE(test::waitFor(kept.removeBackup(a, backup.id, {}, {})));
+    EXPECT_TRUE(listed().empty());
+    EXPECT_TRUE(QFile::exists(backup.path));
+}
+
+} // namespace
+} // namespace quorate::platform::described
