@@ -90,7 +90,9 @@ void checkInvariants(const ClusterSnapshot& snapshot)
     EXPECT_EQ(a.ready + a.down + a.unknown, a.voters);
     EXPECT_EQ(a.verdicts.size(), static_cast<std::size_t>(a.voters));
     const int margin = a.ready - a.majority;
-    EXPECT_EQ(a.margin, a.proofMissing.isEmpty() ? margin : std::min(margin, 0));
+    if (a.rules.empty()) {
+        EXPECT_EQ(a.margin, a.proofMissing.isEmpty() ? margin : std::min(margin, 0));
+    }
     EXPECT_EQ(countVoters(*read(snapshot, kScriptNow)),
               (VoterCount{a.voters, a.ready, a.majority, a.state}));
     ClusterSnapshot turned = snapshot;
@@ -109,8 +111,11 @@ void checkInvariants(const ClusterSnapshot& snapshot)
         const VoterVerdict* verdict = a.verdictOf(snapshot.nodes[i].id);
         // A witness of a quarrel takes the quarrel along when it falls silent; that is reported as
         // one.
-        if (verdict && verdict->state == VoterState::Ready
-            && !hasKind(a, DisagreementKind::Reachability)) {
+        const bool isWitness = hasKind(a, DisagreementKind::Reachability)
+                               || (!snapshot.identity.rules.empty()
+                                   && (hasKind(a, DisagreementKind::Leader)
+                                       || hasKind(a, DisagreementKind::Membership)));
+        if (verdict && verdict->state == VoterState::Ready && !isWitness) {
             EXPECT_LE(serving(assess(fewer, kScriptNow).state), serving(a.state))
                 << "silence made it better";
         }
@@ -271,7 +276,7 @@ QString run(const Directive& d)
 
 TEST(QuorumGolden, Scripts)
 {
-    for (const char* name : {"assess", "lost", "majority", "views", "gate", "back"}) {
+    for (const char* name : {"assess", "lost", "majority", "views", "gate", "back", "rules"}) {
         test::runDataDriven(
             test::sourcePath(QStringLiteral("tests/golden/quorum/%1.txt").arg(QLatin1String(name))),
             run);

@@ -35,7 +35,8 @@ Line parseLine(const QString& text)
         QStringLiteral("worker"),   QStringLiteral("outsider"), QStringLiteral("nofile"),
         QStringLiteral("counts"),   QStringLiteral("error"),    QStringLiteral("verification"),
         QStringLiteral("majority"), QStringLiteral("cordoned"), QStringLiteral("because"),
-        QStringLiteral("without"),  QStringLiteral("unproved")};
+        QStringLiteral("without"),  QStringLiteral("unproved"), QStringLiteral("roles"),
+        QStringLiteral("cluster"),  QStringLiteral("member"),   QStringLiteral("voters")};
     Line line;
     for (auto it = words.globalMatch(text); it.hasNext();) {
         const auto match = it.next();
@@ -177,18 +178,40 @@ NodeRecord recordOf(const Line& line, const std::vector<Line>& lines)
     return record;
 }
 
+/// A node with a system definition says nothing about its peers.
+void answerForItself(Observation& answer, const Line& line)
+{
+    answer.self.roles = line.option("roles").split(QLatin1Char(','), Qt::SkipEmptyParts);
+    answer.self.memberKey = line.option("member", line.name);
+    answer.self.version = answer.self.state == NodeState::Ready ? answer.self.version : Version{};
+    answer.cluster = {.members = answer.cluster.members, .clusterKey = line.option("cluster")};
+    for (PeerView& peer : answer.cluster.members) {
+        peer.state = PeerState::Unknown;
+    }
+    if (line.has("voters")) {
+        answer.cluster.voters = line.option("voters").toInt();
+    }
+}
+
 } // namespace
 
 ClusterSnapshot parseSnapshot(const QString& script)
 {
+    ClusterSnapshot snapshot;
     std::vector<Line> lines;
     for (const QString& text : script.split(QLatin1Char('\n'), Qt::SkipEmptyParts)) {
-        lines.push_back(parseLine(text));
+        if (const auto rule = AvailabilityRule::parse(text)) {
+            snapshot.identity.rules.push_back(*rule);
+        } else {
+            lines.push_back(parseLine(text));
+        }
     }
-    ClusterSnapshot snapshot;
     snapshot.takenAt = kScriptNow;
     for (const Line& line : lines) {
-        snapshot.nodes.push_back(recordOf(line, lines));
+        NodeRecord& record = snapshot.nodes.emplace_back(recordOf(line, lines));
+        if (record.last && !snapshot.identity.rules.empty()) {
+            answerForItself(*record.last, line);
+        }
     }
     return snapshot;
 }

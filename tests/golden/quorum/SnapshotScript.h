@@ -22,6 +22,8 @@ namespace quorate::test {
 ///   node-9 ready without=web,ssh     services that it has and does not run; the others run both
 ///   node-9 ready unproved            it takes the others for voters, and there may be more
 ///   node-9 silent=60 because=off     its machine refuses the connection
+///   at-least 1 replica               an availability rule, as in a plan; nodes then may have
+///                                    roles=replica,web cluster=ID member=ID voters=3
 inline constexpr TimePoint kScriptNow{std::chrono::sys_days{std::chrono::year{2026} / 3 / 2}
                                       + std::chrono::hours(10)};
 

@@ -201,5 +201,34 @@ TEST(AssertDeathTest, BrokenInvariantEndsTheProgramAndSaysWhere)
     EXPECT_DEATH(QUORATE_ASSERT(1 + 1 == 3), "");
 }
 
+TEST(Version, VendorVersionsKeepTheirTextAndAreOrderedAsByDpkg)
+{
+    std::vector<Version> rising;
+    for (const char* text : {"v2.6", "2.6.12~rc1", "2.6.12", "2.6.12a", "2.6.12-1",
+                             "2.6.12-1+deb12u2", "2.6.12-1+deb12u10", "2.6.12-99999999999999999999",
+                             "2.6.12.1", "1:2.10", "9.1R2", "9.1R18", "9.1R18.1", "10"}) {
+        const auto version = Version::parseVendor(QLatin1String(text));
+        ASSERT_TRUE(version) << text;
+        EXPECT_EQ(version->toString(), QLatin1String(text));
+        for (const Version& lower : rising) {
+            EXPECT_TRUE(lower<*version&& * version> lower && lower != *version)
+                << lower.toString().toStdString() << " " << text;
+        }
+        rising.push_back(*version);
+    }
+    EXPECT_TRUE(Version::parseVendor(QStringLiteral("v3.5")).value() == (Version{3, 5, 0}));
+    EXPECT_TRUE(Version::parseVendor(QStringLiteral("3.5-01")).value()
+                == Version::parseVendor(QStringLiteral("3.5.0-1")).value());
+}
+
+TEST(Version, AVendorVersionHasNothingThatAShellWouldRead)
+{
+    for (const char* text :
+         {"", "latest", "-1", "1.2 3", "1.2;id", "1.2$(id)", "1.2\n", "1.2/..", "12345678901"}) {
+        EXPECT_FALSE(Version::parseVendor(QLatin1String(text))) << text;
+    }
+    EXPECT_FALSE(Version::parse(QStringLiteral("3.5.16-4"))) << "our own format stays strict";
+}
+
 } // namespace
 } // namespace quorate

@@ -31,6 +31,17 @@ const std::vector<Act>& allActs()
         act::SplitReplication{},
         act::RestoreReplication{},
         act::ClearLogs{},
+        act::Command{.action = QStringLiteral("install"),
+                     .run = {QStringLiteral("a \"$b\"\nc")},
+                     .check = {QStringLiteral("GET https://$node/"), true},
+                     .checkSeconds = 5,
+                     .variables = {{QStringLiteral("b"), QStringLiteral("x y")}},
+                     .isJob = false,
+                     .installs = true,
+                     .handsOver = true,
+                     .restarts = act::Command::Restarts::Host,
+                     .backup = QStringLiteral("db"),
+                     .folder = QStringLiteral("/var/backups")},
     };
     return acts;
 }
@@ -88,7 +99,7 @@ TEST(Act, TheGateIsAskedBeforeTheseAndNoOthers)
     }
     EXPECT_EQ(away, (QStringList{QStringLiteral("drain"), QStringLiteral("reboot"),
                                  QStringLiteral("shutdown"), QStringLiteral("install-package"),
-                                 QStringLiteral("install-updates")}));
+                                 QStringLiteral("install-updates"), QStringLiteral("run")}));
 }
 
 TEST(Act, StoppingWhatUsersWorkWithTakesTheNodeAwayFromThem)
@@ -107,10 +118,11 @@ TEST(Act, TheseAreNeverSentTwice)
             once.append(actName(value));
         }
     }
-    EXPECT_EQ(once, (QStringList{QStringLiteral("reboot"), QStringLiteral("shutdown"),
-                                 QStringLiteral("install-package"),
-                                 QStringLiteral("install-updates"), QStringLiteral("scale-cluster"),
-                                 QStringLiteral("manual"), QStringLiteral("redeploy")}));
+    EXPECT_EQ(once,
+              (QStringList{QStringLiteral("reboot"), QStringLiteral("shutdown"),
+                           QStringLiteral("install-package"), QStringLiteral("install-updates"),
+                           QStringLiteral("scale-cluster"), QStringLiteral("manual"),
+                           QStringLiteral("redeploy"), QStringLiteral("run")}));
 }
 
 TEST(Act, WhatIsNotAnActIsRefused)
@@ -130,4 +142,24 @@ TEST(Act, WhatIsNotAnActIsRefused)
         EXPECT_FALSE(actFromJson(QJsonObject{{QStringLiteral("act"), QLatin1String(name)}}))
             << name << " without its field";
     }
+}
+
+TEST(Act, AnActionHasTheTraitsOfItsDefinition)
+{
+    const act::Command gate{.takesNodeAway = false, .repeatable = true};
+    EXPECT_FALSE(takesVoterAway(gate));
+    EXPECT_TRUE(isRepeatable(gate));
+    EXPECT_FALSE(act::Command().setTraits({QStringLiteral("harmless")}));
+}
+
+TEST(Act, AnActionGetsOnlyTheVariablesThatItMentions)
+{
+    act::Command command{.run = {QStringLiteral("ls \"$package_dir\" port")},
+                         .check = {QStringLiteral("ping ${node}")}};
+    const Variables used{{QStringLiteral("package_dir"), QStringLiteral("p")},
+                         {QStringLiteral("node"), QStringLiteral("n")}};
+    Variables all = used;
+    all[QStringLiteral("package")] = all[QStringLiteral("port")] = QStringLiteral("unused");
+    command.bind(all);
+    EXPECT_EQ(command.variables, used);
 }

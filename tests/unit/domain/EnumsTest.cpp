@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/domain/Enums.h"
 
+#include "core/domain/Availability.h"
+
 #include "tests/support/Test.h"
 
 #include <QSet>
@@ -37,7 +39,7 @@ void expectRoundTrip(Enum last, From from)
 
 TEST(Enums, EveryValueSurvivesItsText)
 {
-    expectRoundTrip(SystemKind::Generic, systemKindFrom);
+
     expectRoundTrip(NodeState::Unrecognised, nodeStateFrom);
     expectRoundTrip(PeerState::Unknown, peerStateFrom);
     expectRoundTrip(Environment::Untagged, environmentFrom);
@@ -67,8 +69,35 @@ TEST(Enums, APeerAtWorkIsBusy)
 
 TEST(Enums, SystemsHaveNamesForPeople)
 {
-    for (const SystemKind kind : valuesUpTo(SystemKind::Generic)) {
+    for (const SystemKind& kind : {SystemKind::Mss, SystemKind::Cm, SystemKind::Generic}) {
+        EXPECT_EQ(systemKindFrom(toString(kind)), kind);
         EXPECT_FALSE(displayName(kind).isEmpty());
         EXPECT_NE(displayName(kind), toString(kind));
+    }
+}
+
+TEST(Enums, ASystemDefinitionMayHaveAnyPlainId)
+{
+    EXPECT_EQ(anySystemFrom(QStringLiteral("redis-7")), SystemKind{QStringLiteral("redis-7")});
+    EXPECT_FALSE(systemKindFrom(QStringLiteral("redis-7")));
+    EXPECT_FALSE(anySystemFrom(QStringLiteral("../redis")));
+}
+
+TEST(Enums, AnAvailabilityRuleSurvivesItsText)
+{
+    for (const auto& [text, needed] : {std::pair("majority", 3),
+                                       {"majority etcd member", 3},
+                                       {"at-least 2", 2},
+                                       {"at-least 4 front end", 4},
+                                       {"exactly-one primary", 1}}) {
+        const auto rule = AvailabilityRule::parse(QLatin1String(text));
+        ASSERT_TRUE(rule) << text;
+        EXPECT_EQ(rule->toString(), QLatin1String(text));
+        EXPECT_EQ(nodesNeeded({*rule}, 5), needed) << text;
+        EXPECT_EQ(countsVoters({*rule}), rule->toString() == QLatin1String("majority")) << text;
+    }
+    for (const char* text :
+         {"", "most", "at-least", "at-least 0 web", "at-least -1", "at-least two"}) {
+        EXPECT_FALSE(AvailabilityRule::parse(QLatin1String(text))) << text;
     }
 }
