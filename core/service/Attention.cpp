@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/Attention.h"
 
+#include "core/domain/PlatformFacts.h"
+
 #include "core/service/ActWords.h"
 #include "core/service/Environments.h"
 
@@ -48,6 +50,36 @@ bool isOutByUs(const ClusterService& service, const RunService& runs)
               });
 }
 
+/// No node leads for a few seconds while an action of a run hands the role over.
+bool mayBeHandover(const ClusterStatus& status, const RunService& runs, TimePoint now)
+{
+    if (status.assessment.leader || ownerRule(status.snapshot->identity.rules) == nullptr) {
+        return false;
+    }
+    const auto active = runs.activeRun(status.identity.id);
+    const RunViewPtr view = active ? runs.view(*active) : nullptr;
+    const run::StepView* step =
+        view != nullptr && !view->attention ? run::currentStep(*view) : nullptr;
+    return step != nullptr && !step->command.isEmpty() && step->attempts > 0 && step->startedAt
+           && now - *step->startedAt < kSilenceMax;
+}
+
+/// Why hosts over SSH have to be reconnected by a person; empty if they do not.
+QString sshObstacle(const ClusterStatus& status)
+{
+    if (!factsOf(status.identity.platform).usesSsh) {
+        return {};
+    }
+    if (status.connectionError
+        && status.connectionError->code == QLatin1String("system-not-accepted")) {
+        return QStringLiteral("System definition not accepted");
+    }
+    return status.connection == ConnectionState::NeedsPassword ? QStringLiteral("SSH login failed")
+           : status.connection == ConnectionState::NeedsTrust
+               ? QStringLiteral("Host key not trusted")
+               : QString();
+}
+
 class NeedsOfCluster {
 public:
     NeedsOfCluster(const ClusterStatus& status, bool isPlanned)
@@ -92,8 +124,11 @@ public:
     void addQuorum()
     {
         if (m_status.assessment.state == quorum::ClusterState::Lost && !m_isPlanned) {
-            Need& need = add(Need::Kind::Quorum, QStringLiteral("lost"),
-                             QStringLiteral("Majority lost"), m_status.assessment.sentence.text());
+            Need& need =
+                add(Need::Kind::Quorum, QStringLiteral("lost"),
+                    m_status.assessment.rules.empty() ? QStringLiteral("Majority lost")
+                                                      : QStringLiteral("Availability rule broken"),
+                    m_status.assessment.sentence.text());
             need.severity = Severity::Error;
             need.action = QStringLiteral("Look at the nodes");
             need.target = QStringLiteral("nodes");
@@ -103,7 +138,13 @@ public:
     {
         const QString why =
             m_status.connectionError ? m_status.connectionError->message : QString();
-        if (m_status.connection == ConnectionState::NeedsPassword) {
+        if (const QString title = sshObstacle(m_status); !title.isEmpty()) {
+            Need& need = add(Need::Kind::Access, QStringLiteral("ssh"), title, why);
+            need.action = QStringLiteral("Reconnect…");
+            need.target = m_status.connection == ConnectionState::NeedsPassword
+                              ? QStringLiteral("sign-in")
+                              : QStringLiteral("trust");
+        } else if (m_status.connection == ConnectionState::NeedsPassword) {
             Need& need =
                 add(Need::Kind::Access, QStringLiteral("password"), QStringLiteral("Sign in"), why);
             need.action = QStringLiteral("Sign in…");
@@ -261,7 +302,8 @@ std::vector<Need> Attention::found() const
             continue;
         }
         const StatusPtr status = service->status();
-        NeedsOfCluster of(*status, isOutByUs(*service, m_runs));
+        NeedsOfCluster of(*status, isOutByUs(*service, m_runs)
+                                       || mayBeHandover(*status, m_runs, m_clock.now()));
         of.addQuorum();
         of.addRuns(m_runs);
         of.addCutShort(service->cutShort());

@@ -23,14 +23,18 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
     const quorum::Assessment& assessment = status.assessment;
     const bool serves = assessment.state == quorum::ClusterState::Quorate
                         || assessment.state == quorum::ClusterState::AtRisk;
-    if (!serves || assessment.ready > assessment.majority) {
+    const bool countsRoles = !assessment.rules.empty();
+    if (!serves || (countsRoles ? assessment.margin > 0 : assessment.ready > assessment.majority)) {
         return needs;
     }
     for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
-        const Outage* outage = verdict.state == quorum::VoterState::Down
+        // The peers of a node with a system definition never say that it is down.
+        const bool isSilent = !status.snapshot->identity.rules.empty()
+                              && verdict.state == quorum::VoterState::Unknown;
+        const Outage* outage = verdict.state == quorum::VoterState::Down || isSilent
                                    ? timeline.outageOf(status.identity.id, verdict.node)
                                    : nullptr;
-        if (outage == nullptr || !outage->plannedBy.isEmpty() || !isFailure(*outage)
+        if (outage == nullptr || !outage->plannedBy.isEmpty() || !(isSilent || isFailure(*outage))
             || now - outage->start < kDownMax) {
             continue;
         }
@@ -39,8 +43,11 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         need.kind = Need::Kind::Node;
         need.cluster = status.identity.id;
         need.clusterName = status.identity.name;
-        need.title = QStringLiteral("%1 is down").arg(verdict.name);
-        need.text = QStringLiteral("One more failure stops the cluster.");
+        need.title =
+            (isSilent ? QStringLiteral("%1 cannot be reached") : QStringLiteral("%1 is down"))
+                .arg(verdict.name);
+        need.text = countsRoles ? QStringLiteral("One more failure breaks an availability rule.")
+                                : QStringLiteral("One more failure stops the cluster.");
         need.action = QStringLiteral("Look at the nodes");
         need.target = QStringLiteral("nodes");
         need.since = outage->start;

@@ -12,6 +12,7 @@ constexpr QLatin1String kServing("serving");
 constexpr QLatin1String kDown("down");
 constexpr QLatin1String kCutOff("cut off");
 constexpr QLatin1String kLost("lost");
+constexpr QLatin1String kRuleBroken("rule broken"); ///< like kLost, where voters do not count
 constexpr QLatin1String kSilent("out of reach");
 
 /// A brief connection drop is not an incident. Source: docs/limits.md, "late" after 10 s.
@@ -31,7 +32,10 @@ bool isAnswer(const QString& state)
 
 int badness(const QString& state)
 {
-    return state == kLost || state == kDown ? 3 : state == kCutOff ? 2 : state == kSilent ? 0 : 1;
+    return state == kLost || state == kRuleBroken || state == kDown ? 3
+           : state == kCutOff                                       ? 2
+           : state == kSilent                                       ? 0
+                                                                    : 1;
 }
 
 QString listed(const QStringList& names)
@@ -127,6 +131,10 @@ QString textOf(const Outage& outage, TimePoint now)
         text = (lasts ? QStringLiteral("The cluster has been without its majority for %1")
                       : QStringLiteral("The cluster was without its majority for %1"))
                    .arg(lasted);
+    } else if (outage.state == kRuleBroken) {
+        text = (lasts ? QStringLiteral("An availability rule has been broken for %1")
+                      : QStringLiteral("An availability rule was broken for %1"))
+                   .arg(lasted);
     } else if (outage.isOfCluster()) {
         text = (lasts ? QStringLiteral("No node has been within reach for %1")
                       : QStringLiteral("No node was within reach for %1"))
@@ -191,7 +199,9 @@ void Timeline::look(const ClusterId& id)
     for (const quorum::VoterVerdict& verdict : status->assessment.verdicts) {
         const NodeRecord* record = status->snapshot->node(verdict.node);
         const QString version =
-            record != nullptr && record->last ? record->last->self.version.toString() : QString();
+            record != nullptr && record->last && !record->last->self.version.isNull()
+                ? record->last->self.version.toString()
+                : QString();
         if (const auto seen = seenOf(*status->snapshot, verdict)) {
             see({id, verdict.node}, verdict.name, version, *seen);
         }
@@ -398,7 +408,8 @@ std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
     case quorum::ClusterState::AtRisk: return Seen{kServing, console()};
-    case quorum::ClusterState::Lost: return Seen{kLost, console()};
+    case quorum::ClusterState::Lost:
+        return Seen{status.assessment.rules.empty() ? kLost : kRuleBroken, console()};
     case quorum::ClusterState::Unknown: break;
     }
     return status.connection == ConnectionState::Disconnected
