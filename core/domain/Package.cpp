@@ -27,8 +27,13 @@ Result<VersionRange> VersionRange::parse(const QString& text)
                     QStringLiteral("\"%1\" is not a version range").arg(text.left(60)),
                     QStringLiteral("Write it as \">=14.0.0 <14.2.0\""));
     }
-    auto from = Version::parseVendor(match.captured(1));
-    auto below = Version::parseVendor(match.captured(2));
+    // Our own form comes first: plans contain ranges as "2.10.0", even if they were written "2.10".
+    const auto bound = [](const QString& part) {
+        const Result<Version> plain = Version::parse(part);
+        return plain ? plain : Version::parseVendor(part);
+    };
+    auto from = bound(match.captured(1));
+    auto below = bound(match.captured(2));
     if (!from) {
         return fail(from.error());
     }
