@@ -1,0 +1,205 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Measures Quorate against Ansible and plain ssh on lab hosts. docs/benchmarks.md describes the method.
+# Usage: hosts.sh [upgrade|status|poll|staging]…
+source "$(dirname "$0")/../hosts/lib.sh"
+
+readonly rounds=${QUORATE_BENCH_ROUNDS:-3}
+readonly many_hosts=${QUORATE_BENCH_HOSTS:-50}
+readonly mebibytes=${QUORATE_BENCH_MIB:-1024}
+readonly rows=$(readlink -m "${QUORATE_BENCH_ROWS:-/dev/null}")
+ssh_options=() # OpenSSH's defaults
+declare -A series
+
+# ---------------------------------------------------------------------------------------------------- figures
+
+record() { series[$1]+="$2 "; }
+
+# Adds a command's wall time in milliseconds to a series.
+measure() { # series command…
+  local began=${EPOCHREALTIME/./}
+  "${@:2}" >"$folder/measured.log" 2>&1 </dev/null || fail "${*:2}: $(tail -n 20 "$folder/measured.log")"
+  record "$1" $(((${EPOCHREALTIME/./} - began) / 1000))
+}
+
+median() { xargs -n 1 <<<"${series[$1]}" | sort -g | awk '{ v[NR] = $1 } END { print (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2 }'; }
+count() { wc -w <<<"${series[$1]}"; }
+row() { (IFS=$'\t' && echo "$*") | tee -a "$rows"; }
+
+# With ≤, the ratio compares times. With ≥, it compares speeds.
+compare() { # figure ours peer ≤|≥ target [milliseconds to subtract from ours]
+  local ours peer ratio verdict
+  echo "  $2: ${series[$2]}ms; $3: ${series[$3]}ms"
+  read -r ours peer ratio verdict < <(awk -v a="$(median "$2")" -v b="$(median "$3")" -v sign="$4" -v target="$5" -v less="${6:-0}" '
+    BEGIN { a -= less; r = sign == "≤" ? a / b : b / a
+            printf "%.0f %.0f %.3f %s\n", a, b, r, (sign == "≤" ? r <= target : r >= target) ? "met" : "missed" }')
+  row "$1" "$ours ms (n $(count "$2"))" "$peer ms (n $(count "$3"))" "$ratio" "$4 $5 ×" "$verdict"
+}
+
+# ---------------------------------------------------------------------------------------------------- helpers
+
+new_lab() { # hosts [system]
+  [[ ! -e lab/settings ]] || lab down
+  rm -rf --one-file-system lab "$home"
+  start_lab "$@" >/dev/null
+}
+
+lab_ssh() { lab in ssh -F "$folder/lab/ssh_config" "$@"; }
+
+# A playbook shares connections, as Ansible does by default. A single command is measured without any.
+run_ansible() { # ssh options, program, arguments…
+  lab in env ANSIBLE_PIPELINING=1 ANSIBLE_FORKS=100 ANSIBLE_PYTHON_INTERPRETER=/usr/bin/python3 ANSIBLE_HOME="$folder/ansible" \
+    ANSIBLE_TIMEOUT=60 ANSIBLE_SSH_CONTROL_PATH_DIR="$(mktemp -d "$folder/cp.XXX")" \
+    ANSIBLE_SSH_ARGS="-F $folder/lab/ssh_config $1" "${@:2}"
+}
+
+# Connects the hosts as a system that polls one command and accepts any file as a package.
+connect_plain_hosts() {
+  mkdir -p "$home/systems/plain"
+  cat >"$home/systems/plain/system.yaml" <<'YAML'
+format: 1
+id: plain
+title: Plain hosts
+ssh: {sudo: true}
+poll:
+  answers:
+    ssh: {run: systemctl is-active ssh}
+  jq: '{ready: .ssh.ok, version: "1.0.0"}'
+rules:
+  - at-least: 1
+actions:
+  install: {run: 'test -s "$package"', check: "true", installs: true}
+YAML
+  sed 's/@ID@/plain/g' "$source_dir/resources/system-template/ID-upgrade.yaml" >"$home/systems/plain/plain-upgrade.yaml"
+  connect plain --accept-system >/dev/null
+}
+
+# ---------------------------------------------------------------------------------------------------- the upgrade
+
+upgrade_with_quorate() {
+  ctl package stage "$deb" --sha256 "$deb_sha256" && plan etcd-upgrade --package "$deb" && ctl upgrade --plan plan.yaml --yes
+}
+
+upgrade_with_ansible() {
+  run_ansible '-o ControlMaster=auto -o ControlPersist=60s' ansible-playbook -i "$(printf 'host-%s,' $order)" \
+    -e "package=$deb snapshot=$folder/snapshot.db leader=host-$leader successor=$successor" \
+    "$source_dir/tests/bench/hosts-playbook.yaml"
+}
+
+copy_to_all() { # file
+  local host pid pids=()
+  for host in $hosts; do
+    lab_ssh "host-$host" 'cat >/var/tmp/copy' <"$1" &
+    pids+=($!)
+  done
+  for pid in "${pids[@]}"; do wait "$pid" || return; done
+}
+
+upgrade_with_ssh() {
+  local host
+  lab_ssh host-1 'etcdctl snapshot save /var/tmp/snapshot.db >&2 && cat /var/tmp/snapshot.db' >snapshot.db || return
+  copy_to_all "$deb" || return
+  for host in $order; do
+    lab_ssh "host-$host" etcdctl endpoint health --cluster || return
+    [[ $host != "$leader" ]] || lab_ssh "host-$host" etcdctl move-leader "$successor" || return
+    lab_ssh "host-$host" sudo dpkg --force-confdef --force-confold --install /var/tmp/copy || return
+    lab_ssh "host-$host" "timeout 60 sh -c 'until etcdctl endpoint health --cluster; do sleep 0.2; done'" || return
+  done
+}
+
+bench_upgrade() {
+  local round way waits
+  deb=$(packages etcd)
+  deb_sha256=$(sha256 "$deb")
+  for ((round = 0; round < rounds; ++round)); do
+    for way in quorate ansible ssh; do
+      new_lab 3 etcd
+      leader=$(lab leader)
+      order="$(followers | xargs) $leader"
+      successor=$(on 1 'etcdctl member list' | awk -F ', ' -v name="host-${order%% *}" '$3 == name { print $1 }')
+      [[ $way != quorate ]] || connect etcd >/dev/null
+      measure "upgrade-$way" "upgrade_with_$way"
+      expect_etcd_version 3.5
+    done
+  done
+  waits=$((3 * 10000)) # one stabilisation period for each member
+  compare "etcd upgrade on 3 hosts, less the stabilisation time, against Ansible" upgrade-quorate upgrade-ansible ≤ 0.8 "$waits"
+  compare "The same against a plain ssh script" upgrade-quorate upgrade-ssh ≤ 1.15 "$waits"
+}
+
+# ---------------------------------------------------------------------------------------------------- status and polls
+
+compare_status() { # Ansible's command
+  local round size
+  size=$(wc -w <<<"$hosts")
+  for ((round = 0; round < 2 * rounds + 1; ++round)); do
+    measure "status-$size" ctl_json status
+    measure "ansible-$size" run_ansible '-o ControlMaster=no' ansible all -i "$(printf 'host-%s,' $hosts)" -m command -a "$1"
+  done
+  compare "\`status\` of $size hosts from cold, against \`ansible -m command\`" "status-$size" "ansible-$size" ≤ 0.5
+}
+
+bench_status() {
+  new_lab 3 etcd
+  connect etcd >/dev/null
+  compare_status 'curl -sS -d {} http://127.0.0.1:2379/v3/maintenance/status'
+  new_lab "$many_hosts"
+  connect_plain_hosts
+  compare_status 'systemctl is-active ssh'
+}
+
+# Prints a script that runs the commands of the etcd poll 31 times and prints each duration in milliseconds.
+poll_script() {
+  /usr/bin/python3 - "$source_dir/resources/systems/etcd/system.yaml" <<'PYTHON'
+import shlex, sys, yaml
+system = yaml.safe_load(open(sys.argv[1]))
+for setting in system["settings"]:
+    print(f"{setting['id'].replace('-', '_')}={shlex.quote(setting['default'])}")
+print("for _ in {1..31}; do began=${EPOCHREALTIME/./}")
+for answer in system["poll"]["answers"].values():
+    print(f"({answer['run']}) >/dev/null &")
+print("wait; echo $(((${EPOCHREALTIME/./} - began) / 1000)); done")
+PYTHON
+}
+
+bench_poll() {
+  local round
+  new_lab 3 etcd
+  for ((round = 0; round < rounds; ++round)); do
+    ctl system try "$source_dir/resources/systems/etcd" host-1 --ssh-config lab/ssh_config --accept-system --repeat 31 >/dev/null
+    record poll-quorate "$(grep -i median "$output" | grep -oE '[0-9.]+ ms' | tr -d ' ms')"
+    series[once]=$(lab run 1 bash -c "$(poll_script)")
+    record poll-node "$(median once)"
+  done
+  compare "Poll of etcd on a held connection, against the node's own commands" poll-quorate poll-node ≤ 1.2
+}
+
+# ---------------------------------------------------------------------------------------------------- staging
+
+bench_staging() {
+  local round file=plain-2.0.0.tar hash peak
+  new_lab 3
+  connect_plain_hosts
+  head -c "${mebibytes}M" /dev/urandom >"$file"
+  hash=$(sha256 "$file")
+  for ((round = 0; round < rounds; ++round)); do
+    for host in $hosts; do on "$host" 'rm -f /var/tmp/copy'; done
+    sync
+    measure staging-quorate lab in /usr/bin/time -f %M -o memory "$quoratectl" --home "$home" package stage "$file" --sha256 "$hash"
+    record memory $(($(<memory) * 1024 / 1000000))
+    for host in $hosts; do on "$host" 'rm -r /var/lib/quorate'; done
+    sync
+    measure staging-ssh copy_to_all "$file"
+  done
+  compare "$mebibytes MiB to 3 hosts, speed against 3 × \`ssh HOST 'cat >FILE'\`" staging-quorate staging-ssh ≥ 0.9
+  peak=$(median memory)
+  row "The same: peak memory" "$peak MB (n $rounds)" "" "" "< 64 MB" "$( ((${peak%.*} < 64)) && echo met || echo missed)"
+}
+
+if ! reason=$("$lab_script" check 2>&1) || ! { reason="Ansible is not installed" && command -v ansible-playbook >/dev/null; }; then
+  row "Hosts over SSH, against Ansible and plain ssh" "" "" "" "" "skipped: ${reason#lab: }"
+  exit
+fi
+(($# > 0)) || set -- upgrade status poll staging
+enter_folder "${QUORATE_BENCH_BIN:-$source_dir/build/release/bin}/quoratectl"
+for name; do "bench_$name"; done
