@@ -28,13 +28,11 @@ case_upgrade() {
   expect_unharmed
 }
 
-is_unhealthy() { ! is_healthy; }
-
 expect_no_upgrade() { # pattern of the cause
   refused upgrade --plan plan.yaml --yes
   expect_output "$1"
   expect_equal "installations" "$(events install)" ""
-  [[ $(run_json | jq -r .phase) != paused ]] || ctl run cancel
+  [[ $(run_json 2>/dev/null | jq -r .phase) != paused ]] || ctl run cancel
 }
 
 case_unfit_pair() {

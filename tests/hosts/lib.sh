@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Shared by the tests on real hosts. A test script defines functions named case_NAME and ends with `run_case "$@"`.
 # Usage: SCRIPT QUORATECTL NAME. Set QUORATE_KEEP_LAB=1 to keep the hosts' disks and the console's home folder.
+# Set QUORATE_TEST_NO_PRECEDENCE=1 to run at normal priority.
 set -euo pipefail
 
 readonly source_dir=$(readlink -f "$(dirname "${BASH_SOURCE[0]}")/../..")
@@ -22,6 +23,10 @@ skip() {
 
 lab() { "$lab_script" "$1" "$folder/lab" "${@:2}"; }
 on() { lab run "$1" sh -ec "$2" </dev/null; } # host script
+on_each() { # hosts script
+  local host
+  for host in $1; do on "$host" "$2"; done
+}
 host_file() { echo "$folder/lab/host-$1/upper$2"; } # host path; for reading only
 packages() { "$lab_script" packages "$1"; }
 sha256() { sha256sum <"$1" | cut -c 1-64; }
@@ -63,8 +68,8 @@ SCRIPT
 }
 trace_install() { trace install dpkg '*--install\ *'; }
 
-hold() { for host in $hosts; do on "$host" "touch /run/hold-$1"; done; }
-release() { for host in ${2:-$hosts}; do on "$host" "rm -f /run/hold-$1"; done; } # event [hosts]
+hold() { on_each "$hosts" "touch /run/hold-$1"; }
+release() { on_each "${2:-$hosts}" "rm -f /run/hold-$1"; } # event [hosts]
 
 # Prints the numbers of the hosts on which an event occurred, in order of time.
 events() {
@@ -116,13 +121,13 @@ ctl_kill() {
   ctl_wait || true
 }
 
-host_names() { for host in $hosts; do echo "host-$host"; done; }
 is_healthy() { ctl_json status | jq -e '[.nodes[].state] | unique == ["ready"]'; }
+is_unhealthy() { ! is_healthy; }
 await_healthy() { await "all nodes to be ready" is_healthy; }
 
 connect() { # system [options…]
-  # shellcheck disable=SC2046
-  ctl connect --system "$1" --ssh-config "$folder/lab/ssh_config" --environment test "${@:2}" $(host_names)
+  # shellcheck disable=SC2046,SC2086
+  ctl connect --system "$1" --ssh-config "$folder/lab/ssh_config" --environment test "${@:2}" $(printf 'host-%s ' $hosts)
   await_healthy
 }
 stage() { ctl package stage "$1" --sha256 "$(sha256 "$1")" "${@:2}"; }
@@ -166,13 +171,16 @@ expect_once_each() { # event [last host]
 run_json() { ctl_json run show | jq .run; }
 expect_phase() { expect_equal "the run's phase" "$(run_json | jq -r .phase)" "$1"; }
 
-# The run is paused, and says why and what to do next.
+# The run is paused. The command that drove it has said why, or `run show` does, and there is a next step.
 expect_stop() { # pattern of the code, pattern of the cause
   expect_phase paused
   run_json | jq -e --arg code "^($1)\$" '.attention | (.code | test($code)) and .next != ""' >/dev/null ||
     fail "expected a stop with the code $1: $(run_json | jq -c .attention)"
+  local said
+  said=$(grep -v '^[0-9]*/[0-9]* ' "$output")
   ctl run show
-  expect_output "$2"
+  { echo "$said" && grep -v '^[0-9]\{4\} ' "$output"; } >"$folder/stop.log"
+  grep -qiE -- "$2" "$folder/stop.log" || fail "the stop does not name the cause '$2'"
 }
 
 # The writer lost nothing, the rule held, and no more than the given number of hosts (default 1) were down at once.
@@ -228,7 +236,7 @@ run_case() { # quoratectl name
   (($# == 2)) && declare -F "case_$2" >/dev/null ||
     fail "usage: $0 QUORATECTL CASE, where CASE is one of: $(compgen -A function case_ | cut -c 6- | xargs)"
   reason=$("$lab_script" check 2>&1) || skip "${reason#lab: }"
-  take_precedence "$@"
+  [[ -n ${QUORATE_TEST_NO_PRECEDENCE:-} ]] || take_precedence "$@"
   enter_folder "$1"
   "case_$2"
   note "passed"

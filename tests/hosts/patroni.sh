@@ -33,8 +33,6 @@ case_upgrade() {
   expect_unharmed 2
 }
 
-is_unhealthy() { ! is_healthy; }
-
 case_unfit_cluster() {
   start_patroni
   lab load
@@ -45,7 +43,7 @@ case_unfit_cluster() {
   expect_output ydiff
 
   note "a replica is cut off from the primary"
-  on "$victim" 'nft "add table ip t; add chain ip t c { type filter hook output priority 0; }; add rule ip t c ip daddr != 10.78.0.1 tcp dport 5432 reject with tcp reset"'
+  on "$victim" 'nft "add table ip t; add chain ip t c { type filter hook output priority 0; }; add rule ip t c ip daddr 10.78.0.11-10.78.0.13 tcp dport 5432 reject with tcp reset"'
   await "the replica to be reported" is_unhealthy
   refused node reboot "host-$other" --yes
   expect_output "host-$victim"

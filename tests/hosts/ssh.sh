@@ -34,7 +34,9 @@ case_oddities() {
   refused --password-stdin status <<<wrong
   expect_output 'sudo|password'
   ctl --password-stdin package stage "$deb" --sha256 "$(sha256 "$deb")" <<<"$password"
-  ! grep -rlF s3cret "$home" lab/host-1/upper/var/{lib/quorate,log} || fail "the password was stored"
+  ctl --password-stdin backup take --backup-folder backups --yes <<<"$password"
+  [[ -n $(find backups -type f -name '*etcd-snapshot.db' -size +1k) ]] || fail "no snapshot was downloaded"
+  ! grep -rlF s3cret "$home" backups lab/host-1/upper/var/{lib/quorate,log} || fail "the password was stored"
 
   note "a changed host key"
   on 1 'cd /etc/ssh; rm ssh_host_ed25519_key*; ssh-keygen -q -t ed25519 -N "" -f ssh_host_ed25519_key; systemctl restart ssh'
