@@ -76,12 +76,12 @@ rules:
   - {at-least: 1, role: replica in sync}
   - majority: etcd member
 
-# Give Patroni's deb file first, then those of any libraries that it needs in a newer version.
+# The package is Patroni's deb file, together with those of any libraries that it needs in a newer version.
 package:
   file-name: '^patroni_(?<version>[^_]+)_all\.deb$'
   running-version: '^(?:[0-9]+:)?([0-9]+\.[0-9]+\.[0-9]+)'
   check: |
-    [ "$(dpkg-deb --field "$package" Package)" = patroni ] || { echo "The first file is not the package patroni."; exit 1; }
+    [ "$(dpkg-deb --field "$package" Package)" = patroni ] || { echo "This is not the package patroni."; exit 1; }
     # With no repositories, apt reports a missing dependency now, before dpkg leaves a package half installed.
     apt-get -q --simulate --no-remove --allow-downgrades -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts=/dev/null \
       -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= install "$package_dir"/*.deb
