@@ -73,10 +73,6 @@ private:
         step.expected = m_scale.expected(from.expected);
         step.warnAfter = m_scale.warnAfter(from.warnAfter);
         step.limit = m_scale.limit(from.limit);
-        if (!m_procedure.stabilisationFrom.isEmpty()
-            && (from.kind == StepKind::WaitBack || from.kind == StepKind::WaitAllReady)) {
-            step.limit += m_plan.stabilisation; // the operator may choose one beyond the limit
-        }
         step.retry = RetryPolicy{from.retry.attemptsMax, m_scale.pause(from.retry.pause)};
         step.pointOfNoReturn = from.pointOfNoReturn;
         step.opensObligation = obligation(from.opensObligation, node);
