@@ -113,6 +113,10 @@ Said tellGrace(const PeerWords& words)
 /// Why we get no data from a node. One that responds but rejects us is not called unreachable.
 Predicate unheard(const NodeRecord& record)
 {
+    if (record.error && record.error->code == QLatin1String("prompt-declined")) {
+        return {QStringLiteral("is not connected because a login prompt was not answered"),
+                QStringLiteral("are not connected because a login prompt was not answered")};
+    }
     if (record.error && record.error->kind == ErrorKind::Unauthorized) {
         return {QStringLiteral("does not accept our credentials"),
                 QStringLiteral("do not accept our credentials")};

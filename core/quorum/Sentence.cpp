@@ -54,7 +54,9 @@ QString whyNone(const std::vector<NodeRecord>& nodes)
     };
     const auto asked = [](const NodeRecord& record) { return record.error.has_value(); };
     if (std::ranges::any_of(nodes, asked) && all(ErrorKind::Unauthorized)) {
-        return QStringLiteral("No node accepts our credentials");
+        return nodes.front().error && nodes.front().error->code == QLatin1String("prompt-declined")
+                   ? QStringLiteral("No node is connected because a login prompt was not answered")
+                   : QStringLiteral("No node accepts our credentials");
     }
     if (std::ranges::any_of(nodes, asked) && all(ErrorKind::Tls)) {
         return nodes.front().error
