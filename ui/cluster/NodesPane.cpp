@@ -316,8 +316,12 @@ void NodesPane::refreshDetail()
     const auto status = cluster()->status();
     const TimePoint now = m_context.clock.now();
     m_detailCard->setTitle(record->name);
-    const auto facts = factsOf(*record, status->assessment.verdictOf(id),
-                               m_context.timeline.lastKnown(status->identity.id, id), now);
+    auto facts = factsOf(*record, status->assessment.verdictOf(id),
+                         m_context.timeline.lastKnown(status->identity.id, id), now);
+    if (usesSsh(status->identity) && record->last && !record->last->self.updatesAvailable) {
+        // No search for updates will follow.
+        std::erase_if(facts, [](const KeyValueItem& fact) { return fact.key == tr("Updates"); });
+    }
     if (facts != m_facts->items()) {
         m_facts->setItems(facts);
     }

@@ -87,7 +87,12 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         if (!record.isReachable()) {
             continue;
         }
+        const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
         for (const Condition& condition : record.last->self.conditions) {
+            if (verdict != nullptr && verdict->state != quorum::VoterState::Ready
+                && verdict->text.contains(condition.text)) {
+                continue; // listed above, as the reason
+            }
             const StateMark mark = condition.severity == Severity::Error
                                        ? StateMark{Glyph::Cross, Tone::Bad, {}}
                                    : condition.severity == Severity::Warning

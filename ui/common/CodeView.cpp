@@ -46,6 +46,16 @@ void CodeView::showText(QString text)
     }
 }
 
+void CodeView::resizeEvent(QResizeEvent* event)
+{
+    QScrollBar* bar = verticalScrollBar();
+    const bool wasAtEnd = bar->value() == bar->maximum();
+    QPlainTextEdit::resizeEvent(event);
+    if (m_mode == Mode::Log && wasAtEnd) {
+        bar->setValue(bar->maximum());
+    }
+}
+
 QStringList CodeView::lines() const
 {
     QStringList all = toPlainText().split(u'\n');

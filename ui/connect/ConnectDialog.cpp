@@ -115,6 +115,7 @@ QLayout* ConnectDialog::makeButtons()
     m_cancel->setObjectName(QStringLiteral("cancelButton"));
     m_test = new QPushButton(tr("Test the hosts"), this);
     m_test->setObjectName(QStringLiteral("testHostsButton"));
+    m_test->setAutoDefault(false);
     m_next = new QPushButton(this);
     m_next->setObjectName(QStringLiteral("nextButton"));
     m_next->setDefault(true);
@@ -423,6 +424,17 @@ void ConnectDialog::showProgram()
     m_next->setEnabled(true);
 }
 
+void ConnectDialog::makeRoom()
+{
+    const QSize before = size();
+    const QSize roomy(m_context.theme.px(720), m_context.theme.px(640));
+    resize(before.expandedTo(roomy).boundedTo(screen()->availableSize()));
+    if (isVisible()) { // keep it centred
+        move(x() - (width() - before.width()) / 2,
+             std::max(screen()->availableGeometry().top(), y() - (height() - before.height()) / 2));
+    }
+}
+
 void ConnectDialog::showHosts()
 {
     m_title->setText(tr("Hosts over SSH"));
@@ -430,8 +442,7 @@ void ConnectDialog::showHosts()
     if (m_pages->currentIndex() != kHostsPage) {
         m_pages->setCurrentIndex(kHostsPage);
         m_hosts->setFocus();
-        const QSize roomy(m_context.theme.px(720), m_context.theme.px(620));
-        resize(size().expandedTo(roomy).boundedTo(screen()->availableSize()));
+        makeRoom();
     }
     m_next->setText(tr("Connect"));
     m_next->setEnabled(m_hosts->isComplete());
@@ -443,7 +454,10 @@ void ConnectDialog::showCommands()
     m_title->setText(
         tr("Allow the commands of %1 to run on your hosts?").arg(m_controller->definition().title));
     m_commands->review(m_controller->definition());
-    m_pages->setCurrentIndex(kCommandsPage);
+    if (m_pages->currentIndex() != kCommandsPage) {
+        m_pages->setCurrentIndex(kCommandsPage);
+        makeRoom();
+    }
     m_next->setText(tr("Accept and continue"));
     m_next->setEnabled(m_commands->isReviewed());
 }

@@ -51,6 +51,7 @@ private:
     void refresh();
     void showProgram();
     void showTrust();
+    void makeRoom();
     void showHosts();
     void showCommands();
     void goOn();

@@ -45,13 +45,6 @@ KeyValueItem itemOfTest(const HostTest& test, const QString& leaderRole)
             isWell ? Glyph::Check : Glyph::Triangle};
 }
 
-QFormLayout* makeHostsForm()
-{
-    auto* form = new QFormLayout;
-    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
-    return form;
-}
-
 } // namespace
 
 HostsPage::HostsPage(const UiContext& context, QWidget* parent)
@@ -62,7 +55,8 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
-    QFormLayout* form = makeHostsForm();
+    auto* form = new QFormLayout;
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     column->addLayout(form);
     m_system = new QComboBox(this);
     m_system->setObjectName(QStringLiteral("systemCombo"));
@@ -78,14 +72,15 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     m_hosts->setAccessibleName(tr("Hosts"));
     m_hosts->setPlaceholderText(tr("Every host of the cluster: host, user@host or host:port"));
     form->addRow(tr("Hosts"), m_hosts);
-    m_name = addField(form, tr("Cluster name"), QStringLiteral("clusterNameEdit"));
+    m_name = makeField(tr("Cluster name"), QStringLiteral("clusterNameEdit"));
+    form->addRow(tr("Cluster name"), m_name);
     m_name->setPlaceholderText(tr("Optional"));
     form->addRow(tr("SSH configuration"), makeConfigRow());
     m_tests = new KeyValueList(theme, this);
     m_tests->setObjectName(QStringLiteral("hostTests"));
     column->addWidget(m_tests);
-    m_settingsForm = makeHostsForm();
-    m_settingsForm->setRowWrapPolicy(QFormLayout::WrapAllRows);
+    m_settingsForm = new QFormLayout;
+    m_settingsForm->setVerticalSpacing(theme.px(4));
     column->addLayout(m_settingsForm);
     column->addStretch(1);
     setFocusProxy(m_system);
@@ -93,15 +88,12 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     connect(m_hosts, &CodeView::textChanged, this, &HostsPage::changed);
 }
 
-QLineEdit* HostsPage::addField(QFormLayout* form, const QString& label, const QString& name)
+QLineEdit* HostsPage::makeField(const QString& label, const QString& name)
 {
     auto* field = new QLineEdit(this);
     field->setObjectName(name);
     field->setAccessibleName(shownText(label));
-    auto* words = new TextLabel(m_context.theme, TextStyle::Body, captionOf(label), this);
-    words->setWordWrap(form == m_settingsForm);
-    words->setBuddy(field);
-    form->addRow(words, field);
+
     connect(field, &QLineEdit::textChanged, this, &HostsPage::changed);
     return field;
 }
@@ -111,16 +103,14 @@ QWidget* HostsPage::makeConfigRow()
     auto* part = new QWidget(this);
     auto* row = new QHBoxLayout(part);
     row->setContentsMargins(0, 0, 0, 0);
-    m_config = new QLineEdit(part);
-    m_config->setObjectName(QStringLiteral("sshConfigEdit"));
-    m_config->setAccessibleName(tr("SSH configuration"));
+    m_config = makeField(tr("SSH configuration"), QStringLiteral("sshConfigEdit"));
     m_config->setPlaceholderText(tr("Optional; replaces your own"));
     auto* browse = new QPushButton(tr("Choose…"), part);
     browse->setObjectName(QStringLiteral("sshConfigButton"));
     browse->setAutoDefault(false);
     row->addWidget(m_config, 1);
     row->addWidget(browse);
-    connect(m_config, &QLineEdit::textChanged, this, &HostsPage::changed);
+
     connect(browse, &QPushButton::clicked, this, [this] {
         m_context.dialogs.askOpenFile({.title = tr("Choose an SSH configuration")},
                                       [field = QPointer(m_config)](const QString& path) {
@@ -134,12 +124,13 @@ QWidget* HostsPage::makeConfigRow()
 
 void HostsPage::loadSystems()
 {
-    const QString chosen = system();
+    QString chosen = system();
     m_entries = m_context.systems->list();
     {
         const QSignalBlocker quiet(m_system);
         m_system->clear();
         for (const auto& [id, folder, read] : m_entries) {
+            chosen = chosen.isEmpty() && read ? id : chosen;
             m_system->addItem(
                 shownText(read ? (*read)->title : tr("%1 (invalid definition)").arg(id)), id);
         }
@@ -163,9 +154,13 @@ void HostsPage::showSystem()
     m_invalid->setNotice(Glyph::None, Tone::Plain, {});
     if (const systems::DefinitionPtr chosen = definition()) {
         for (const systems::Setting& setting : chosen->settings) {
-            QLineEdit* field = addField(m_settingsForm, setting.title,
-                                        QStringLiteral("setting-%1").arg(setting.id));
+            QLineEdit* field =
+                makeField(setting.title, QStringLiteral("setting-%1").arg(setting.id));
             field->setPlaceholderText(shownText(setting.defaultValue));
+            auto* label = new TextLabel(m_context.theme, TextStyle::Body, setting.title, this);
+            label->setWordWrap(true);
+            m_settingsForm->addRow(label);
+            m_settingsForm->addRow(field);
             m_settings[setting.id] = field;
         }
     } else if (m_system->currentIndex() >= 0) {

@@ -32,7 +32,7 @@ Q_SIGNALS:
     void changed();
 
 private:
-    QLineEdit* addField(QFormLayout* form, const QString& label, const QString& name);
+    QLineEdit* makeField(const QString& label, const QString& name);
     QWidget* makeConfigRow();
     void showSystem();
     [[nodiscard]] systems::DefinitionPtr definition() const; ///< null if it is invalid

@@ -2,6 +2,7 @@
 #include "ui/connect/PromptDialog.h"
 
 #include "core/base/VisibleText.h"
+#include "core/language/ShownText.h"
 #include "ui/common/CodeView.h"
 #include "ui/common/DialogParts.h"
 
@@ -32,7 +33,7 @@ QString promptTitle(const Prompt& prompt)
 /// Enter declines, so that a key is never trusted by accident.
 void addConfirmation(PlainDialog& dialog, const Prompt& prompt, const Theme& theme)
 {
-    constexpr int kLines = 7;
+    constexpr int kLines = 5;
     constexpr int kWidth = 640; // a fingerprint fits on one line
     auto* question = new CodeView(theme, CodeView::Mode::Text, kLines, &dialog);
     question->setObjectName(QStringLiteral("promptText"));
@@ -56,11 +57,10 @@ QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt)
     if (prompt.isRetry) {
         dialog.addText(PromptWords::tr("The last answer was rejected. Try again."), Tone::Bad);
     }
-    dialog.addText(prompt.text);
+
     const bool isPassword = prompt.kind == Prompt::Kind::Password;
-    QLineEdit* field = dialog.addField(isPassword ? PromptWords::tr("Password or passphrase")
-                                                  : PromptWords::tr("Code"),
-                                       QStringLiteral("promptField"));
+    QLineEdit* field =
+        dialog.addField(shownText(prompt.text.simplified()), QStringLiteral("promptField"));
     field->setEchoMode(QLineEdit::Password);
     if (isPassword) {
         dialog.addText(
@@ -81,7 +81,7 @@ Error declined(const QString& host)
     return makeError(
         ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
         QStringLiteral("You declined a question while logging in to %1").arg(visibleText(host)),
-        QStringLiteral("Reconnect the cluster to be asked again"));
+        QStringLiteral("Connect again to answer it"));
 }
 
 Async<PromptAnswer> openPrompt(const Theme& theme, QObject* owner, const Prompt& prompt)

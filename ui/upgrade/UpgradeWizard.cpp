@@ -63,7 +63,10 @@ UpgradeWizard::UpgradeWizard(const UiContext& context, service::ClusterService& 
     column->addWidget(new PageScroll(m_stack, this), 1); // the buttons stay visible
     column->addWidget(makeFooter());
     connect(m_controller, &UpgradeController::changed, this, &UpgradeWizard::refresh);
-    connect(m_notice, &NoticeBar::actionChosen, this, &UpgradeWizard::reconnectRequested);
+    connect(m_notice, &NoticeBar::actionChosen, this, [this] {
+        m_controller->goBack(); // the step that failed has to be repeated
+        Q_EMIT reconnectRequested();
+    });
     connect(m_controller, &UpgradeController::started, this, &UpgradeWizard::started);
     refresh();
 }

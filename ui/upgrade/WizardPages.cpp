@@ -191,6 +191,7 @@ MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, 
     factsCard->add(m_facts);
     m_column->addWidget(factsCard);
     m_parametersCard = new Card(theme(), tr("Choices"), this);
+    m_parametersCard->hide();
     m_column->addWidget(m_parametersCard);
     m_column->addStretch(1);
 }
