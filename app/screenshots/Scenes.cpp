@@ -293,7 +293,12 @@ QWidget* hostsDialog(std::unique_ptr<Stage>& stage, ui::Theme& theme)
     return dialog;
 }
 
-service::ClusterStatus proxyPairDegraded() { return fixtures::proxyPair(true); }
+std::vector<Scene> sshScenes()
+{
+    return {runScene("run-output", fixtures::runWithFailedCommand,
+                     [] { return fixtures::proxyPair(true); }),
+            {QStringLiteral("connect-hosts"), hostsDialog}};
+}
 
 } // namespace
 
@@ -363,8 +368,6 @@ std::vector<Scene> catalogue()
         runScene("run", fixtures::runAtNodeTwo, fixtures::gatewayProdUpgrading),
         runScene("run-paused", fixtures::runPausedWrongVersion, gatewayProd),
         runScene("run-report", fixtures::runSucceeded, gatewayProd),
-        runScene("run-output", fixtures::runWithFailedCommand, proxyPairDegraded),
-        {QStringLiteral("connect-hosts"), hostsDialog},
     };
     scenes.push_back(
         {QStringLiteral("home"), [](std::unique_ptr<Stage>& stage, ui::Theme& theme) -> QWidget* {
@@ -411,8 +414,8 @@ std::vector<Scene> catalogue()
                           stage->window->nodeActions().trigger(act::Shutdown{});
                           return stage->window->findChild<QDialog*>();
                       }});
-    for (auto part :
-         {certificateScenes(), podScenes(), productScenes(), troubleScenes(), meteringScenes()}) {
+    for (auto part : {certificateScenes(), podScenes(), productScenes(), troubleScenes(),
+                      meteringScenes(), sshScenes()}) {
         std::ranges::move(part, std::back_inserter(scenes));
     }
     return scenes;
