@@ -32,7 +32,8 @@ QJsonObject backupJson(const product::Backup& backup)
     return {{QStringLiteral("node"), backup.node.value},
             {QStringLiteral("id"), backup.id},
             {QStringLiteral("createdAt"), toIso(backup.createdAt)},
-            {QStringLiteral("version"), backup.version.toString()},
+            {QStringLiteral("version"),
+             backup.version.isNull() ? QJsonValue() : backup.version.toString()},
             {QStringLiteral("sizeBytes"), backup.sizeBytes},
             {QStringLiteral("path"),
              backup.path.isEmpty() ? QJsonValue(QJsonValue::Null) : QJsonValue(backup.path)},
@@ -50,12 +51,13 @@ void listBackups(Session& session)
         std::vector<QStringList> rows;
         for (const product::Backup& backup : backups) {
             list.append(backupJson(backup));
-            rows.push_back({backup.nodeName, backup.id,
-                            toDurationText(session.now() - backup.createdAt),
-                            backup.version.toString(), toBytesText(backup.sizeBytes),
-                            backup.complete         ? QStringLiteral("here")
-                            : backup.path.isEmpty() ? QStringLiteral("on the node only")
-                                                    : QStringLiteral("here, not complete")});
+            rows.push_back(
+                {backup.nodeName, backup.id, toDurationText(session.now() - backup.createdAt),
+                 backup.version.isNull() ? QStringLiteral("-") : backup.version.toString(),
+                 toBytesText(backup.sizeBytes),
+                 backup.complete         ? QStringLiteral("here")
+                 : backup.path.isEmpty() ? QStringLiteral("on the node only")
+                                         : QStringLiteral("here, not complete")});
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("folder"), folder},

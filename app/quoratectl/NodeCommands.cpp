@@ -127,7 +127,9 @@ void actOn(Session& session, const QString& name, const Act& act)
             if (!session.arguments().json()) {
                 printHead(preview.title);
                 print(preview.gate.sentence);
-                print(preview.consequence);
+                for (const QString& line : preview.consequence.split(u'\n', Qt::SkipEmptyParts)) {
+                    print(line);
+                }
             }
             if (preview.gate.verdict != quorum::Verdict::Yes) {
                 sayRefused(session, preview.title, preview.gate.sentence,

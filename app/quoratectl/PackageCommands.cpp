@@ -59,7 +59,8 @@ void showStaged(Session& session, const Package& package, const std::vector<Stag
         }
         printJson({{QStringLiteral("package"), toJson(package)}, {QStringLiteral("staged"), list}});
     } else {
-        print(QStringLiteral("%1 is on %2 nodes and verified there")
+        print((staged.size() == 1 ? QStringLiteral("%1 is on %2 node and verified there")
+                                  : QStringLiteral("%1 is on %2 nodes and verified there"))
                   .arg(package.id().value)
                   .arg(staged.size()));
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/JobLog.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/PlanFile.h"
 #include "core/run/Machine.h"
@@ -314,6 +315,10 @@ void sayRun(Session& session)
     printTable({QStringLiteral("STEP"), QStringLiteral("NODE"), QStringLiteral("STATE"),
                 QStringLiteral("TITLE"), QStringLiteral("RESULT")},
                rows);
+    if (const run::StepView* step = run::currentStep(*view);
+        step != nullptr && !step->output.isEmpty()) {
+        JobLog().print(*view);
+    }
     for (const run::CommandOffer& offer : view->offers) {
         print(QStringLiteral("possible: %1: %2")
                   .arg(run::toString(offer.command), offer.consequence));

@@ -50,6 +50,8 @@ QStringList nodeRow(const NodeRecord& record, const service::ClusterStatus& stat
     if (record.isReachable()) {
         const NodeSelf& self = record.last->self;
         state = self.state == NodeState::Unrecognised ? self.stateText : toString(self.state);
+    } else if (record.error && !status.identity.rules.empty() && !record.error->retryable) {
+        state = QStringLiteral("unknown"); // it was reached; the note says what went wrong
     } else if (!record.attemptedAt) {
         state = QStringLiteral("not asked yet");
     }

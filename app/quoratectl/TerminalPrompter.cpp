@@ -31,7 +31,7 @@ Error notAnswered(const Prompt& prompt, const QString& cure)
     }
     return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
                      (prompt.isRetry ? QStringLiteral("%1 rejected the answer to \"%2\"")
-                                     : QStringLiteral("%1 got no answer to \"%2\""))
+                                     : QStringLiteral("%1 asks \"%2\", and no answer was given"))
                          .arg(prompt.host, prompt.text.simplified()),
                      cure);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Text.h"
+#include "core/domain/FindStaged.h"
 #include "core/procedure/Catalogue.h"
 #include "core/procedure/Paths.h"
 
@@ -34,12 +35,10 @@ Findings eachNode(const CheckInput& in, const QString& good, Judge judge)
     return out;
 }
 
-const StagedPackage* stagedOf(const NodeSelf& self, const PackageId& package)
+const StagedPackage* stagedOf(const NodeSelf& self, const CheckContext& context)
 {
-    const auto found =
-        std::find_if(self.stagedPackages.begin(), self.stagedPackages.end(),
-                     [&](const StagedPackage& staged) { return staged.id == package; });
-    return found == self.stagedPackages.end() ? nullptr : &*found;
+    return findStaged(self.stagedPackages, *context.package,
+                      context.packageSha256.value_or(QByteArray()));
 }
 
 /// What is wrong with the package on a node; nullopt if nothing.
@@ -173,7 +172,7 @@ Findings checkStaged(const CheckInput& in)
             if (!isNeeded(node)) {
                 return std::nullopt;
             }
-            const auto problem = stagingProblem(stagedOf(self, *in.context.package), in.context);
+            const auto problem = stagingProblem(stagedOf(self, in.context), in.context);
             if (problem) {
                 return failed(QStringLiteral("%1 %2").arg(in.nameOf(node.id), *problem));
             }
@@ -185,27 +184,26 @@ Findings checkDisk(const CheckInput& in)
 {
     const qint64 copies = in.number("package-copies");
     const qint64 base = in.number("bytes-min") + copies * in.context.packageBytes;
-    return eachNode(in, QStringLiteral("Every node has at least %1 free").arg(toBytesText(base)),
-                    [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
-                        if (in.isDone(node.id)) {
-                            return std::nullopt;
-                        }
-                        if (!self.diskFreeBytes) {
-                            return unknown(QStringLiteral("%1 does not say how much space is free")
-                                               .arg(in.nameOf(node.id)));
-                        }
-                        // Free space already reflects a staged package; others still need room.
-                        const bool isStaged =
-                            in.context.package && stagedOf(self, *in.context.package) != nullptr;
-                        const qint64 needed = base + (isStaged ? 0 : in.context.packageBytes);
-                        if (*self.diskFreeBytes < needed) {
-                            return failed(QStringLiteral("%1 has %2 free, %3 needed")
-                                              .arg(in.nameOf(node.id),
-                                                   toBytesText(*self.diskFreeBytes),
-                                                   toBytesText(needed)));
-                        }
-                        return std::nullopt;
-                    });
+    return eachNode(
+        in, QStringLiteral("Every node has at least %1 free").arg(toBytesText(base)),
+        [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
+            if (in.isDone(node.id)) {
+                return std::nullopt;
+            }
+            if (!self.diskFreeBytes) {
+                return unknown(QStringLiteral("%1 does not say how much space is free")
+                                   .arg(in.nameOf(node.id)));
+            }
+            // Free space already reflects a staged package; others still need room.
+            const bool isStaged = in.context.package && stagedOf(self, in.context) != nullptr;
+            const qint64 needed = base + (isStaged ? 0 : in.context.packageBytes);
+            if (*self.diskFreeBytes < needed) {
+                return failed(QStringLiteral("%1 has %2 free, %3 needed")
+                                  .arg(in.nameOf(node.id), toBytesText(*self.diskFreeBytes),
+                                       toBytesText(needed)));
+            }
+            return std::nullopt;
+        });
 }
 
 } // namespace quorate::procedure::detail

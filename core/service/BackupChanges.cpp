@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/BackupChanges.h"
 
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/KeptBackups.h"
 #include "core/service/StatusWords.h"
 
@@ -76,16 +77,20 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
     change.title = nodes.size() == 1
                        ? QStringLiteral("Take a backup")
                        : QStringLiteral("Take a backup of %1 nodes").arg(nodes.size());
+    const bool usesSsh = factsOf(status.identity.platform).usesSsh;
     change.consequence =
-        QStringLiteral("Nobody is cut off. Backups and their keys are brought to %1; "
-                       "whoever has both can read them.")
+        (usesSsh ? QStringLiteral("The service is not interrupted. The backup is downloaded to %1; "
+                                  "Quorate does not encrypt it.")
+                 : QStringLiteral("Nobody is cut off. Backups and their keys are brought to %1; "
+                                  "whoever has both can read them."))
             .arg(folder);
     for (const NodeId& id : nodes) {
         const NodeRecord* node = status.snapshot->node(id);
         const QString name = node == nullptr || node->name.isEmpty() ? id.value : node->name;
         ChangeStep step;
         step.title = QStringLiteral("Back up %1").arg(name);
-        step.request = QStringLiteral("POST /backups → %1").arg(name);
+        step.request = usesSsh ? QStringLiteral("Run the action take-backup on %1").arg(name)
+                               : QStringLiteral("POST /backups → %1").arg(name);
         step.target.node = id;
         step.act = act::TakeBackup{folder};
         step.whom = name;
@@ -106,7 +111,11 @@ Change removeBackups(const Backups& backups)
     for (const product::Backup& backup : backups) {
         ChangeStep step;
         step.title = QStringLiteral("Remove %1 from %2").arg(backup.id, backup.nodeName);
-        step.request = QStringLiteral("DELETE /backups/%1 → %2").arg(backup.id, backup.nodeName);
+        // A backup on an SSH host is just a file, and has no version.
+        step.request =
+            backup.version.isNull()
+                ? step.title
+                : QStringLiteral("DELETE /backups/%1 → %2").arg(backup.id, backup.nodeName);
         step.target.node = backup.node;
         step.send = [backup](platform::Platform& platform, const platform::IdempotencyKey& key,
                              const std::stop_token& stop) {

@@ -17,6 +17,9 @@ using Sites = std::vector<platform::CertificateSite>;
 Sites nodesOf(const ClusterFile& file)
 {
     Sites sites;
+    if (factsOf(file.platform).usesSsh) {
+        return sites; // only the system definition knows which ports speak TLS
+    }
     for (const ClusterFileNode& node : file.nodes) {
         platform::CertificateSite site;
         site.endpoint = {node.address.host(), node.address.port(443), net::Opening::None};

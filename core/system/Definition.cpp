@@ -63,6 +63,12 @@ public:
         }
         m_out.logs = script(in, "logs");
         m_out.tlsEndpoints = in.texts(word("tls-endpoints"));
+        for (const QString& endpoint : m_out.tlsEndpoints) {
+            if (!matches(R"(\S+:\S+|\$\S+)", endpoint)) {
+                in.reject(word("tls-endpoints"),
+                          QStringLiteral("\"%1\" must be HOST:PORT").arg(endpoint.left(kRoleMax)));
+            }
+        }
         return std::move(m_out);
     }
 
@@ -305,6 +311,11 @@ private:
         } else if (out.restarts != act::Command::Restarts::Nothing && !out.takesNodeAway) {
             in.reject(word("takes-node-away"),
                       QStringLiteral("must be true for an action that restarts something"));
+        } else if (out.restarts == act::Command::Restarts::Service && !m_out.observe.isEmpty()) {
+            in.reject(
+                word("restarts"),
+                QStringLiteral(
+                    "cannot be service together with observe, which does not report restarts"));
         } else if (in.has(word("backup"))
                    && (!out.isJob || !matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}", out.backup))) {
             in.reject(

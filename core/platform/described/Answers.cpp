@@ -112,7 +112,9 @@ void readState(JsonReader& in, NodeSelf& self)
     self.state = isReady ? NodeState::Ready : NodeState::NotReady;
     self.stateText = toString(self.state);
     if (const QString reason = sentence(in.stringOr("reason", {})); !isReady && !reason.isEmpty()) {
-        self.conditions.push_back({QStringLiteral("not-ready"), Severity::Warning, reason});
+        // It becomes part of longer sentences.
+        self.conditions.push_back({QStringLiteral("not-ready"), Severity::Warning,
+                                   reason.chopped(reason.endsWith(u'.') ? 1 : 0)});
     }
     const auto version = Version::parseVendor(in.stringOr("version", {}).trimmed());
     if (isReady && !version) {

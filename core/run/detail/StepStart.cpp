@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/StepStart.h"
 
+#include "core/domain/FindStaged.h"
 #include "core/procedure/Checks.h"
 #include "core/run/detail/Order.h"
 #include "core/run/detail/Waits.h"
@@ -295,9 +296,9 @@ bool StepStart::isStagedAsPlanned(const Observation& own)
 {
     const auto& staged = own.self.stagedPackages;
     const auto& wanted = *m_plan.package;
-    const auto found = std::ranges::find(staged, wanted.id, &StagedPackage::id);
+    const StagedPackage* found = findStaged(staged, wanted.id, wanted.sha256);
     QString what;
-    if (found == staged.end()) {
+    if (found == nullptr) {
         what =
             QStringLiteral("%1 does not have the package %2").arg(own.node.value, wanted.id.value);
     } else if (!found->verified) {
