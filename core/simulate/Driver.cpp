@@ -2,6 +2,8 @@
 #include "core/simulate/Driver.h"
 
 #include "core/simulate/ModelAnswers.h"
+#include "core/simulate/ModelJobs.h"
+#include "core/simulate/ModelRules.h"
 
 #include <algorithm>
 #include <functional>
@@ -311,7 +313,7 @@ void Driver::giveCommand()
     const run::CommandOffer& chosen = offers[m_random() % offers.size()];
     trace(QStringLiteral("a person says: %1").arg(run::toString(chosen.command)));
     if (chosen.command == run::RunCommand::RetryStep) {
-        m_cluster.allowRerun();
+        ModelJobs(m_cluster).allowRerun();
     }
     feed(run::event::Commanded{chosen.command, QStringLiteral("simulator")});
 }
@@ -481,7 +483,7 @@ Outcome Driver::outcome()
         out.violations.push_back(QStringLiteral("resume-differs"));
     }
     if (m_state.phase == run::RunPhase::Succeeded) {
-        std::ranges::move(m_cluster.judgeSuccess(), std::back_inserter(out.violations));
+        std::ranges::move(ModelRules(m_cluster).checkSuccess(), std::back_inserter(out.violations));
     }
     out.essence = m_cluster.essence();
     out.trace = m_trace;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelAnswers.h"
 
+#include "core/simulate/ModelRules.h"
+
 #include <algorithm>
 
 namespace quorate::simulate {
@@ -101,7 +103,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
     if (m_cluster.hasDefinition()) {
         self.state = node.serves() ? NodeState::Ready : NodeState::NotReady;
         self.version = node.state == NodeState::NotReady ? Version{} : node.version;
-        self.roles = m_cluster.rolesOf(node);
+        self.roles = ModelRules(m_cluster).rolesOf(node);
         self.updatesAvailable = true;
         self.verification.clear();
         return;

@@ -2,6 +2,8 @@
 #include "core/simulate/ModelCluster.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/simulate/ModelJobs.h"
+#include "core/simulate/ModelRules.h"
 
 #include <algorithm>
 
@@ -63,7 +65,7 @@ ModelCluster::ModelCluster(const procedure::Plan& plan, TimePoint start, quint64
     if (!plan.order.empty()) {
         m_leader = plan.order.back();
     }
-    m_marginLowest = margin();
+    m_marginLowest = ModelRules(*this).margin();
 }
 
 void ModelCluster::startNode(ModelNode& node)
@@ -103,7 +105,7 @@ void ModelCluster::setState(ModelNode& node, NodeState state, TimePoint now)
     }
     m_changedAt = std::max(m_changedAt, now);
     electLeader();
-    m_marginLowest = std::min(m_marginLowest, margin());
+    m_marginLowest = std::min(m_marginLowest, ModelRules(*this).margin());
 }
 
 void ModelCluster::setRunning(ModelNode& node, const QString& service, bool runs, TimePoint now)
@@ -120,7 +122,7 @@ void ModelCluster::setRunning(ModelNode& node, const QString& service, bool runs
 
 void ModelCluster::electLeader()
 {
-    const auto able = [this](const ModelNode& node) { return canLead(node); };
+    const auto able = [this](const ModelNode& node) { return ModelRules(*this).canLead(node); };
     if (m_leader) {
         const ModelNode* leader = node(*m_leader);
         if (leader != nullptr && able(*leader)) {
@@ -175,7 +177,7 @@ const ModelOperation* ModelCluster::operation(const QString& key) const
 void ModelCluster::judgeLeaving(const ModelNode& leaving, TimePoint now)
 {
     const bool isReady = leaving.serves();
-    judgeRules(leaving);
+    ModelRules(*this).checkLeaving(leaving, m_violations);
     for (const ModelNode& other : m_nodes) {
         if (other.id != leaving.id && other.takenByUs && !isBackLongEnough(other, now)) {
             m_violations.push_back(QStringLiteral("two-out"));
@@ -221,7 +223,7 @@ void ModelCluster::begin(const ModelOperation& operation, TimePoint now)
     } else if (const auto* stop = std::get_if<act::StopService>(&act)) {
         setRunning(own, stop->service, false, now);
     } else if (operation.step != nullptr) {
-        beginJob(operation, now);
+        ModelJobs(*this).begin(operation, now);
     }
 }
 
@@ -245,11 +247,11 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
         begun.fails = (installs(act) && own->diskFull) || std::exchange(own->failNext, 0) > 0;
     }
     if (std::holds_alternative<act::Command>(act)) {
-        prepareJob(begun, now);
+        ModelJobs(*this).prepare(begun, now);
     }
     if (own != nullptr && takesVoterAway(act)) {
         judgeLeaving(*own, now);
-        judgeHandover(begun);
+        ModelRules(*this).checkHandover(begun, m_violations);
     }
     judgeTwice(begun);
     if (own != nullptr && !begun.fails) {
@@ -347,7 +349,7 @@ void ModelCluster::end(ModelOperation& operation, TimePoint now)
     } else if (const auto* started = std::get_if<act::StartService>(&operation.act)) {
         setRunning(*own, started->service, true, now);
     } else if (operation.step != nullptr) {
-        endJob(operation, now);
+        ModelJobs(*this).end(operation, now);
     }
 }
 
@@ -462,14 +464,14 @@ void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Milli
     case FaultKind::DiskFull: hit->diskFull = true; break;
     case FaultKind::PeerDies:
         hit->dead = true;
-        loseJobs(*hit);
+        ModelJobs(*this).lose(*hit);
         setState(*hit, NodeState::Stopped, now);
         if (lasting > Millis(0)) {
             hit->revivesAt = now + lasting;
         }
         break;
     case FaultKind::LeaderMoves:
-        if (canLead(*hit)) {
+        if (ModelRules(*this).canLead(*hit)) {
             m_leader = id;
             ++m_term;
         }

@@ -107,10 +107,6 @@ public:
     /// Simulates the worst case of a manual step: a person works on the node and restarts it.
     void workOn(const NodeId& id, TimePoint now);
     void uncordon(const NodeId& id, TimePoint now);
-    /// A person asked for a retry, so a job that was lost may run again.
-    void allowRerun();
-    /// Checks what must hold after a run that reports success, whatever the operator did.
-    [[nodiscard]] std::vector<QString> judgeSuccess() const;
     void inject(FaultKind kind, const NodeId& node, TimePoint now, Millis lasting);
     [[nodiscard]] ModelNode* node(const NodeId& id);
     [[nodiscard]] const std::vector<ModelNode>& nodes() const { return m_nodes; }
@@ -122,7 +118,7 @@ public:
     [[nodiscard]] const std::set<QString>& services() const { return m_services; }
     /// Whether this is a system with a definition, whose nodes report only about themselves.
     [[nodiscard]] bool hasDefinition() const { return !m_plan->cluster.rules.empty(); }
-    [[nodiscard]] QStringList rolesOf(const ModelNode& node) const;
+    [[nodiscard]] const procedure::Plan& plan() const { return *m_plan; }
     /// When the nodes' answers last changed, ignoring timestamps.
     [[nodiscard]] TimePoint sameSince(TimePoint now) const;
     /// When the answers will next change on their own; nullopt: never.
@@ -135,6 +131,8 @@ public:
     [[nodiscard]] QString essence() const;
 
 private:
+    friend class ModelJobs;
+
     void end(ModelOperation& operation, TimePoint now);
     void boot(ModelNode& node, TimePoint now);
     void judgeLeaving(const ModelNode& leaving, TimePoint now);
@@ -148,21 +146,6 @@ private:
     [[nodiscard]] bool drainsPods() const;
     void startNode(ModelNode& node);
     void begin(const ModelOperation& operation, TimePoint now);
-    [[nodiscard]] bool canLead(const ModelNode& node) const;
-
-    // Actions of a system definition: ModelJobs.cpp.
-    void prepareJob(ModelOperation& job, TimePoint now);
-    void beginJob(const ModelOperation& job, TimePoint now);
-    void endJob(const ModelOperation& job, TimePoint now);
-    void loseJobs(const ModelNode& node);
-
-    // Availability rules: ModelRules.cpp.
-    [[nodiscard]] bool counts(const ModelNode& node, const AvailabilityRule& rule) const;
-    [[nodiscard]] int spare(const AvailabilityRule& rule) const;
-    [[nodiscard]] int margin() const;
-    [[nodiscard]] const ModelNode* standbyFor(const ModelNode& leaving) const;
-    void judgeRules(const ModelNode& leaving);
-    void judgeHandover(const ModelOperation& job);
 
     const procedure::Plan* m_plan;
     std::vector<ModelNode> m_nodes; ///< never resized: operations point into it

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the actions of a system definition do to a model node. Only their traits are known.
-#include "core/simulate/ModelCluster.h"
+#include "core/simulate/ModelJobs.h"
+
+#include "core/simulate/ModelRules.h"
 
 #include <algorithm>
 
@@ -37,23 +38,23 @@ bool rebootsHost(const Act& act)
                               : std::holds_alternative<act::Reboot>(act);
 }
 
-void ModelCluster::prepareJob(ModelOperation& job, TimePoint now)
+void ModelJobs::prepare(ModelOperation& job, TimePoint now)
 {
     const StepId id{job.key.section(u'/', -2, -2)};
-    const auto step = std::ranges::find(m_plan->steps, id, &procedure::PlanStep::id);
-    if (step == m_plan->steps.end()) {
+    const auto step = std::ranges::find(m_plan.steps, id, &procedure::PlanStep::id);
+    if (step == m_plan.steps.end()) {
         return;
     }
     job.step = &*step;
-    job.endsAt = now + spread(step->expected > Millis(0) ? step->expected : kJobNominal);
+    job.endsAt = now + m_cluster.spread(step->expected > Millis(0) ? step->expected : kJobNominal);
     // A reboot is proved by the boot ID, so its outcome cannot be lost.
     if (job.own != nullptr && !rebootsHost(job.act) && std::exchange(job.own->losesJob, false)) {
         job.isLost = true;
-        job.fails = job.fails || m_random() % 2 == 0;
+        job.fails = job.fails || m_cluster.m_random() % 2 == 0;
     }
 }
 
-void ModelCluster::beginJob(const ModelOperation& job, TimePoint now)
+void ModelJobs::begin(const ModelOperation& job, TimePoint now)
 {
     ModelNode& own = *job.own;
     if (!takesVoterAway(job.act)) {
@@ -64,18 +65,18 @@ void ModelCluster::beginJob(const ModelOperation& job, TimePoint now)
         own.stopped.insert(*job.step->opensObligation);
     }
     if (!rebootsHost(job.act)) {
-        setState(own, NodeState::NotReady, now);
+        m_cluster.setState(own, NodeState::NotReady, now);
         return;
     }
     if (installs(job.act)) {
-        own.installed = m_plan->targetVersion;
+        own.installed = m_plan.targetVersion;
         own.upgraded = true;
     }
-    setState(own, NodeState::Restarting, now);
+    m_cluster.setState(own, NodeState::Restarting, now);
     own.bootsAt = own.neverReturns ? std::nullopt : std::optional(job.endsAt);
 }
 
-void ModelCluster::endJob(const ModelOperation& job, TimePoint now)
+void ModelJobs::end(const ModelOperation& job, TimePoint now)
 {
     ModelNode& own = *job.own;
     const auto& command = std::get<act::Command>(job.act);
@@ -83,29 +84,29 @@ void ModelCluster::endJob(const ModelOperation& job, TimePoint now)
         own.stopped.erase(*job.step->closesObligation);
     }
     if (command.installs) {
-        own.installed = m_plan->targetVersion;
+        own.installed = m_plan.targetVersion;
         own.upgraded = own.upgraded || !job.isLost;
     }
-    if (const ModelNode* standby = standbyFor(own);
-        command.handsOver && m_leader == own.id && standby != nullptr) {
-        m_leader = standby->id;
+    if (const ModelNode* standby = ModelRules(m_cluster).standbyFor(own);
+        command.handsOver && m_cluster.m_leader == own.id && standby != nullptr) {
+        m_cluster.m_leader = standby->id;
     }
     if (command.takesNodeAway && own.neverReturns) {
         return;
     }
     // If no action claims to restart anything, the package manager does it.
-    if (command.restarts == Restarts::Service || (command.installs && !hasRestart(*m_plan))) {
-        boot(own, now);
+    if (command.restarts == Restarts::Service || (command.installs && !hasRestart(m_plan))) {
+        m_cluster.boot(own, now);
         return;
     }
     own.rebootNeeded = own.rebootNeeded || command.takesNodeAway;
-    setState(own, command.takesNodeAway ? NodeState::Ready : own.state, now);
+    m_cluster.setState(own, command.takesNodeAway ? NodeState::Ready : own.state, now);
 }
 
-void ModelCluster::loseJobs(const ModelNode& node)
+void ModelJobs::lose(const ModelNode& node)
 {
-    std::erase_if(m_running, [&](std::size_t index) {
-        ModelOperation& job = m_operations[index];
+    std::erase_if(m_cluster.m_running, [&](std::size_t index) {
+        ModelOperation& job = m_cluster.m_operations[index];
         if (job.own != &node || job.step == nullptr || rebootsHost(job.act)) {
             return false;
         }
@@ -115,10 +116,10 @@ void ModelCluster::loseJobs(const ModelNode& node)
     });
 }
 
-void ModelCluster::allowRerun()
+void ModelJobs::allowRerun()
 {
-    if (!m_operations.empty() && m_operations.back().isLost) {
-        m_executed.erase(m_operations.back().intent());
+    if (!m_cluster.m_operations.empty() && m_cluster.m_operations.back().isLost) {
+        m_cluster.m_executed.erase(m_cluster.m_operations.back().intent());
     }
 }
 

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The availability rules, counted on the model's true state. They share no logic with core/quorum,
-// whose gate they check.
-#include "core/simulate/ModelCluster.h"
+#include "core/simulate/ModelRules.h"
 
 #include <algorithm>
 #include <span>
@@ -20,12 +18,13 @@ bool hasOwner(const procedure::Plan& plan)
 
 } // namespace
 
-bool ModelCluster::canLead(const ModelNode& node) const
+bool ModelRules::canLead(const ModelNode& node) const
 {
-    return hasDefinition() ? node.serves() : node.answersPeers() && node.state == NodeState::Ready;
+    return m_cluster.hasDefinition() ? node.serves()
+                                     : node.answersPeers() && node.state == NodeState::Ready;
 }
 
-const ModelNode* ModelCluster::standbyFor(const ModelNode& leaving) const
+const ModelNode* ModelRules::standbyFor(const ModelNode& leaving) const
 {
     const auto found = std::ranges::find_if(
         m_nodes, [&](const ModelNode& other) { return &other != &leaving && other.serves(); });
@@ -34,23 +33,23 @@ const ModelNode* ModelCluster::standbyFor(const ModelNode& leaving) const
 
 /// Where roles move with an owner, the plan cannot name them. A minimum then counts the owner's
 /// replicas, and a majority counts a separate service on every host.
-bool ModelCluster::counts(const ModelNode& node, const AvailabilityRule& rule) const
+bool ModelRules::counts(const ModelNode& node, const AvailabilityRule& rule) const
 {
     if (rule.kind == RuleKind::ExactlyOne || rule.role.isEmpty()) {
         return node.serves();
     }
-    if (hasOwner(*m_plan)) {
+    if (hasOwner(m_plan)) {
         return rule.kind == RuleKind::Majority ? node.answersPeers()
                                                : node.serves() && m_leader != node.id;
     }
-    const auto planned = m_plan->roles.find(node.id);
-    return node.serves() && planned != m_plan->roles.end() && planned->second.contains(rule.role);
+    const auto planned = m_plan.roles.find(node.id);
+    return node.serves() && planned != m_plan.roles.end() && planned->second.contains(rule.role);
 }
 
-QStringList ModelCluster::rolesOf(const ModelNode& node) const
+QStringList ModelRules::rolesOf(const ModelNode& node) const
 {
     QStringList roles;
-    for (const AvailabilityRule& rule : m_plan->cluster.rules) {
+    for (const AvailabilityRule& rule : m_plan.cluster.rules) {
         if (rule.kind != RuleKind::ExactlyOne && !rule.role.isEmpty() && counts(node, rule)) {
             roles.append(rule.role);
         }
@@ -59,64 +58,66 @@ QStringList ModelCluster::rolesOf(const ModelNode& node) const
 }
 
 /// How many of the nodes that count for the rule may fail.
-int ModelCluster::spare(const AvailabilityRule& rule) const
+int ModelRules::spare(const AvailabilityRule& rule) const
 {
     const auto counted =
         std::ranges::count_if(m_nodes, [&](const ModelNode& node) { return counts(node, rule); });
-    return static_cast<int>(counted) - (rule.kind == RuleKind::Majority ? m_majority : rule.count);
+    return static_cast<int>(counted)
+           - (rule.kind == RuleKind::Majority ? m_cluster.majority() : rule.count);
 }
 
-int ModelCluster::margin() const
+int ModelRules::margin() const
 {
-    int lowest = hasDefinition() ? ready() : ready() - m_majority;
-    for (const AvailabilityRule& rule : m_plan->cluster.rules) {
+    int lowest =
+        m_cluster.hasDefinition() ? m_cluster.ready() : m_cluster.ready() - m_cluster.majority();
+    for (const AvailabilityRule& rule : m_plan.cluster.rules) {
         lowest = std::min(lowest, spare(rule));
     }
     return lowest;
 }
 
-void ModelCluster::judgeRules(const ModelNode& leaving)
+void ModelRules::checkLeaving(const ModelNode& leaving, std::vector<QString>& violations) const
 {
     static const AvailabilityRules majorityOnly(1);
     if (m_nodes.size() < 2) {
         return; // the plan announces the outage
     }
-    const bool owns = hasOwner(*m_plan) && m_leader == leaving.id;
+    const bool owns = hasOwner(m_plan) && m_leader == leaving.id;
     if (owns && standbyFor(leaving) == nullptr) {
-        m_violations.push_back(QStringLiteral("no-standby"));
+        violations.push_back(QStringLiteral("no-standby"));
     }
-    for (const AvailabilityRule& rule : hasDefinition() ? m_plan->cluster.rules : majorityOnly) {
+    for (const AvailabilityRule& rule :
+         m_cluster.hasDefinition() ? m_plan.cluster.rules : majorityOnly) {
         // When the owner leaves, one of its replicas is promoted.
         if (rule.kind != RuleKind::ExactlyOne && (owns || counts(leaving, rule))
             && spare(rule) < 1) {
-            m_violations.push_back(rule.kind == RuleKind::Majority
-                                       ? QStringLiteral("below-majority")
-                                       : QStringLiteral("below-minimum"));
+            violations.push_back(rule.kind == RuleKind::Majority ? QStringLiteral("below-majority")
+                                                                 : QStringLiteral("below-minimum"));
         }
     }
 }
 
-void ModelCluster::judgeHandover(const ModelOperation& job)
+void ModelRules::checkHandover(const ModelOperation& job, std::vector<QString>& violations) const
 {
     if (job.step == nullptr || m_leader != job.own->id || m_nodes.size() < 2) {
         return;
     }
     bool isDue = false;
-    for (const procedure::PlanStep& earlier : std::span(m_plan->steps.data(), job.step)) {
+    for (const procedure::PlanStep& earlier : std::span(m_plan.steps.data(), job.step)) {
         const act::Command* command = commandIn(earlier.act);
         isDue = earlier.node == job.own->id && earlier.kind != procedure::StepKind::WaitBack
                 && (isDue || (command != nullptr && command->handsOver));
     }
     if (isDue) {
-        m_violations.push_back(QStringLiteral("no-handover"));
+        violations.push_back(QStringLiteral("no-handover"));
     }
 }
 
-std::vector<QString> ModelCluster::judgeSuccess() const
+std::vector<QString> ModelRules::checkSuccess() const
 {
     std::vector<QString> found;
     for (const ModelNode& node : m_nodes) {
-        if ((m_plan->installs() && node.version != m_plan->targetVersion)
+        if ((m_plan.installs() && node.version != m_plan.targetVersion)
             || node.verificationFailed) {
             found.push_back(QStringLiteral("false-success"));
         }
