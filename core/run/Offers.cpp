@@ -115,8 +115,15 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     if (code == QLatin1String("operation-failed")) {
         if (step->act) {
             add(RunCommand::RetryStep, QStringLiteral("Retry \"%1\"").arg(step->title),
-                QStringLiteral(
-                    "It is asked whether it was done after all; only if not it is sent again"));
+                commandIn(step->act) != nullptr
+                    ? QStringLiteral("The action runs again from the start")
+                    : QStringLiteral(
+                        "It is asked whether it was done after all; only if not it is sent again"));
+        }
+        if (commandIn(step->act) != nullptr && detail::isInstall(*step)) {
+            add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
+                QStringLiteral("You have completed it by hand; the running version is still "
+                               "verified, and your name is recorded"));
         }
         if (!ending && isSkippable(plan, state, *step)) {
             add(RunCommand::SkipStep, QStringLiteral("Skip \"%1\"").arg(step->title),

@@ -16,6 +16,27 @@ using procedure::When;
 
 namespace {
 
+/// The verdict, unless the simulator has injected a defect.
+quorum::Verdict withDefects(const quorum::GateVerdict& verdict, const Guards& guards)
+{
+    quorum::Verdict judged = verdict.verdict;
+    if (!guards.oneAtATime) { // injected defect: ignore other nodes that are out
+        judged = quorum::Verdict::Yes;
+        for (const quorum::GateReason& reason : verdict.reasons) {
+            const bool ignored = reason.rule == quorum::GateRule::NobodyElseLeaving;
+            judged = ignored || reason.verdict == quorum::Verdict::Yes ? judged : reason.verdict;
+        }
+    }
+    if (!guards.rules && judged == quorum::Verdict::No) { // injected defect: roles do not count
+        const auto isYes = [](const quorum::GateReason& reason) {
+            return reason.verdict == quorum::Verdict::Yes
+                   || reason.rule == quorum::GateRule::KeepsMajority;
+        };
+        judged = std::ranges::all_of(verdict.reasons, isYes) ? quorum::Verdict::Yes : judged;
+    }
+    return judged;
+}
+
 bool isOnlyForLeading(const quorum::GateVerdict& gate)
 {
     return std::ranges::all_of(gate.reasons, [](const quorum::GateReason& reason) {
@@ -95,7 +116,10 @@ bool StepStart::isConditionJudged()
         return own->self.rebootNeeded.value_or(false)
                || skip(QStringLiteral("no restart is needed"));
     case When::NotOnTarget:
-        if (own->self.version == m_plan.targetVersion) {
+        // An action that failed half-way can leave the new version running, with its work
+        // unfinished.
+        if (own->self.version == m_plan.targetVersion
+            && (commandIn(m_flow.step().act) == nullptr || m_flow.progress().attempts == 0)) {
             m_flow.progress().onTarget = true;
             return skip(QStringLiteral("it is on %1 already").arg(m_plan.targetVersion.toString()));
         }
@@ -258,23 +282,7 @@ bool StepStart::mayLeave(QString* sentence)
         request.explains = true;
         verdict = quorum::decideLeave(m_flow.reading(), request);
     }
-    quorum::Verdict judged = verdict.verdict;
-    if (!m_flow.guards().oneAtATime) { // injected defect: ignore other nodes that are out
-        judged = quorum::Verdict::Yes;
-        for (const quorum::GateReason& reason : verdict.reasons) {
-            const bool ignored = reason.rule == quorum::GateRule::NobodyElseLeaving;
-            judged = ignored || reason.verdict == quorum::Verdict::Yes ? judged : reason.verdict;
-        }
-    }
-    if (!m_flow.guards().rules
-        && judged == quorum::Verdict::No) { // injected defect: roles do not count
-        const auto isYes = [](const quorum::GateReason& reason) {
-            return reason.verdict == quorum::Verdict::Yes
-                   || reason.rule == quorum::GateRule::KeepsMajority;
-        };
-        judged = std::ranges::all_of(verdict.reasons, isYes) ? quorum::Verdict::Yes : judged;
-    }
-    switch (judged) {
+    switch (withDefects(verdict, m_flow.guards())) {
     case quorum::Verdict::Yes:
         if (sentence != nullptr) {
             *sentence = verdict.sentence;

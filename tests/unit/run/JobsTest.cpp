@@ -117,6 +117,21 @@ TEST(Jobs, ALostJobRunsAgainOnlyWhenAPersonAsks)
     EXPECT_NE(bench.acts[2].key, bench.acts[3].key);
 }
 
+TEST(Jobs, AFailedInstallIsRetriedEvenIfTheNewVersionRunsByNow)
+{
+    RunBench bench = benchAtJob("Install");
+    ASSERT_EQ(bench.current().when, procedure::When::NotOnTarget);
+    failJob(bench, "command-failed");
+    bench.node(3).version = bench.plan.targetVersion;
+    RunBench confirmed = bench;
+    EXPECT_TRUE(decide(confirmed, RunCommand::ConfirmDone));
+
+    EXPECT_TRUE(decide(bench, RunCommand::RetryStep));
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Failed});
+    bench.lookOn();
+    EXPECT_EQ(jobsOf(bench), QStringLiteral("backup3 health3 install3 install3"));
+}
+
 TEST(Jobs, AnAcceptedJobThatTheNodeForgetsIsLost)
 {
     for (const bool crashes : {false, true}) {
