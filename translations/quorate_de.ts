@@ -1782,10 +1782,6 @@ SHA-256 %4</translation>
             <translation>nicht stimmberechtigt</translation>
         </message>
         <message>
-            <source>leader</source>
-            <translation>Leader</translation>
-        </message>
-        <message>
             <source>Ready, cordoned</source>
             <translation>Bereit, gesperrt</translation>
         </message>
@@ -1914,6 +1910,10 @@ SHA-256 %4</translation>
             <translation>nicht, seit Quorate gestartet wurde</translation>
         </message>
         <message>
+            <source>Roles</source>
+            <translation>Rollen</translation>
+        </message>
+        <message>
             <source>Disk</source>
             <translation>Festplatte</translation>
         </message>
@@ -1982,6 +1982,10 @@ SHA-256 %4</translation>
             <translation>Was die anderen Knoten sagen</translation>
         </message>
         <message>
+            <source>Reconnect…</source>
+            <translation>Neu verbinden…</translation>
+        </message>
+        <message>
             <source>The password is missing or was not accepted.</source>
             <translation>Das Passwort fehlt oder wurde nicht angenommen.</translation>
         </message>
@@ -2026,6 +2030,18 @@ SHA-256 %4</translation>
             <translation>Upgrade…</translation>
         </message>
         <message>
+            <source>%1: %2 (%3 needed)</source>
+            <translation>%1: %2 (%3 nötig)</translation>
+        </message>
+        <message>
+            <source>ready nodes</source>
+            <translation>bereite Knoten</translation>
+        </message>
+        <message>
+            <source>%1: %2 (exactly one needed)</source>
+            <translation>%1: %2 (genau einer nötig)</translation>
+        </message>
+        <message>
             <source>needs %1 of %2</source>
             <translation>braucht %1 von %2</translation>
         </message>
@@ -2040,6 +2056,18 @@ SHA-256 %4</translation>
         <message>
             <source>Nothing recorded yet.</source>
             <translation>Noch nichts aufgezeichnet.</translation>
+        </message>
+        <message>
+            <source>All nodes were ready whenever Quorate was monitoring them.</source>
+            <translation>Alle Knoten waren bereit, solange Quorate sie überwacht hat.</translation>
+        </message>
+        <message>
+            <source>A node was not ready once, for %1.</source>
+            <translation>Ein Knoten war einmal nicht bereit, für %1.</translation>
+        </message>
+        <message>
+            <source>A node was not ready %1 times, for %2 in total.</source>
+            <translation>Ein Knoten war %1-mal nicht bereit, insgesamt %2.</translation>
         </message>
         <message>
             <source>All voters were ready whenever Quorate watched.</source>
@@ -2114,8 +2142,20 @@ SHA-256 %4</translation>
             <translation>Seit Quorate beobachtet, ist nichts geschehen.</translation>
         </message>
         <message>
+            <source>Availability</source>
+            <translation>Verfügbarkeit</translation>
+        </message>
+        <message>
+            <source>Nodes ready, last 24 h</source>
+            <translation>Bereite Knoten, letzte 24 h</translation>
+        </message>
+        <message>
             <source>majority %1</source>
             <translation>Mehrheit %1</translation>
+        </message>
+        <message>
+            <source>%1 needed</source>
+            <translation>%1 nötig</translation>
         </message>
         <message>
             <source>&lt;b&gt;Version&lt;/b&gt;&amp;nbsp; %1</source>
@@ -2226,6 +2266,10 @@ SHA-256 %4</translation>
             <translation>Von den anderen abgeschnitten</translation>
         </message>
         <message>
+            <source>leader</source>
+            <translation>Leader</translation>
+        </message>
+        <message>
             <source>production</source>
             <translation>Produktion</translation>
         </message>
@@ -2244,6 +2288,10 @@ SHA-256 %4</translation>
         <message>
             <source>counts as production</source>
             <translation>gilt als Produktion</translation>
+        </message>
+        <message>
+            <source>reconnect</source>
+            <translation>neu verbinden</translation>
         </message>
         <message>
             <source>sign in</source>
@@ -2473,6 +2521,18 @@ SHA-256 %4</translation>
             <translation>Meldung: %1</translation>
         </message>
         <message>
+            <source>The package has not been verified</source>
+            <translation>Das Paket wurde nicht verifiziert</translation>
+        </message>
+        <message>
+            <source>The host key is not trusted</source>
+            <translation>Der Hostschlüssel ist nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>The login was cancelled</source>
+            <translation>Die Anmeldung wurde abgebrochen</translation>
+        </message>
+        <message>
             <source>This package can't be used</source>
             <translation>Dieses Paket ist nicht verwendbar</translation>
         </message>
@@ -2609,6 +2669,10 @@ SHA-256 %4</translation>
             <translation>Stimmberechtigte bereit, gesehen: %1.</translation>
         </message>
         <message>
+            <source>Nodes ready, observed: %1.</source>
+            <translation>Bereite Knoten, beobachtet: %1.</translation>
+        </message>
+        <message>
             <source>Forecast: %1.</source>
             <translation>Vorhersage: %1.</translation>
         </message>
@@ -2635,6 +2699,10 @@ SHA-256 %4</translation>
         <message>
             <source>voters ready</source>
             <translation>Stimmberechtigte bereit</translation>
+        </message>
+        <message>
+            <source>nodes ready</source>
+            <translation>Knoten bereit</translation>
         </message>
         <message>
             <source>solid: seen</source>
@@ -2681,8 +2749,16 @@ SHA-256 %4</translation>
             <translation>Bereite Stimmberechtigte im Zeitverlauf</translation>
         </message>
         <message>
+            <source>Nodes ready over time</source>
+            <translation>Bereite Knoten im Verlauf</translation>
+        </message>
+        <message>
             <source>Voters ready of %1, majority %2.</source>
             <translation>Bereite von %1 Stimmberechtigten, Mehrheit %2.</translation>
+        </message>
+        <message>
+            <source>Ready nodes out of %1, with %2 needed.</source>
+            <translation>Bereite Knoten von %1; nötig sind %2.</translation>
         </message>
         <message>
             <source>Seen: %1.</source>
@@ -2732,12 +2808,36 @@ SHA-256 %4</translation>
             <translation>Für</translation>
         </message>
         <message>
+            <source>Commands</source>
+            <translation>Befehle</translation>
+        </message>
+        <message>
+            <source>I have reviewed these commands</source>
+            <translation>Ich habe diese Befehle geprüft</translation>
+        </message>
+        <message>
+            <source>The definition in %1 is new or has changed. Its commands run as root, and none runs until you accept them.</source>
+            <translation>Die Definition in %1 ist neu oder wurde geändert. Ihre Befehle laufen als root, und keiner läuft, bevor Sie sie akzeptieren.</translation>
+        </message>
+        <message>
+            <source>The definition in %1 is new or has changed. None of its commands runs until you accept them.</source>
+            <translation>Die Definition in %1 ist neu oder wurde geändert. Keiner ihrer Befehle läuft, bevor Sie sie akzeptieren.</translation>
+        </message>
+        <message>
+            <source>Not every host answered.</source>
+            <translation>Nicht jeder Host hat geantwortet.</translation>
+        </message>
+        <message>
             <source>Connected, but no cluster was found there</source>
             <translation>Verbunden, aber dort wurde kein Cluster gefunden</translation>
         </message>
         <message>
             <source>Connect a cluster</source>
             <translation>Cluster verbinden</translation>
+        </message>
+        <message>
+            <source>Test the hosts</source>
+            <translation>Hosts testen</translation>
         </message>
         <message>
             <source>Cluster file, kubeconfig file, or address of one node</source>
@@ -2754,6 +2854,14 @@ SHA-256 %4</translation>
         <message>
             <source>A cluster file names the nodes and the authority that signs their certificates; it never holds a password. %1 With an address alone Quorate asks that node who its peers are, and shows you its certificate first. A file can also be dropped here.</source>
             <translation>Eine Clusterdatei nennt die Knoten und die Zertifizierungsstelle, die deren Zertifikate signiert; ein Passwort enthält sie nie. %1 Hat Quorate nur eine Adresse, fragt es diesen Knoten nach den anderen und zeigt Ihnen zuerst sein Zertifikat. Sie können eine Datei auch hierher ziehen.</translation>
+        </message>
+        <message>
+            <source>Hosts over SSH…</source>
+            <translation>Hosts über SSH…</translation>
+        </message>
+        <message>
+            <source>For etcd, Patroni, keepalived or a system that you define yourself. Quorate uses your own SSH client, keys and known hosts.</source>
+            <translation>Für etcd, Patroni, keepalived oder ein selbst definiertes System. Quorate verwendet Ihren SSH-Client, Ihre Schlüssel und Ihre bekannten Hosts.</translation>
         </message>
         <message>
             <source>Choose a cluster file or a kubeconfig</source>
@@ -2804,6 +2912,10 @@ SHA-256 %4</translation>
             <translation>Diesen Cluster öffnen?</translation>
         </message>
         <message>
+            <source>Cannot reconnect to %1</source>
+            <translation>Die Verbindung zu %1 lässt sich nicht wiederherstellen</translation>
+        </message>
+        <message>
             <source>Sign in to %1</source>
             <translation>Bei %1 anmelden</translation>
         </message>
@@ -2818,6 +2930,18 @@ SHA-256 %4</translation>
         <message>
             <source>Go on</source>
             <translation>Weiter</translation>
+        </message>
+        <message>
+            <source>Hosts over SSH</source>
+            <translation>Hosts über SSH</translation>
+        </message>
+        <message>
+            <source>Allow the commands of %1 to run on your hosts?</source>
+            <translation>Dürfen die Befehle von %1 auf Ihren Hosts laufen?</translation>
+        </message>
+        <message>
+            <source>Accept and continue</source>
+            <translation>Akzeptieren und weiter</translation>
         </message>
         <message>
             <source>The cluster's administrator has confirmed these fingerprints</source>
@@ -2842,6 +2966,86 @@ SHA-256 %4</translation>
         <message>
             <source>Trust it from now on</source>
             <translation>Ab jetzt vertrauen</translation>
+        </message>
+        <message>
+            <source>Testing…</source>
+            <translation>Test läuft…</translation>
+        </message>
+        <message>
+            <source>version %1</source>
+            <translation>Version %1</translation>
+        </message>
+        <message>
+            <source>System</source>
+            <translation>System</translation>
+        </message>
+        <message>
+            <source>Hosts</source>
+            <translation>Hosts</translation>
+        </message>
+        <message>
+            <source>Every host of the cluster: host, user@host or host:port</source>
+            <translation>Alle Hosts des Clusters: Host, Benutzer@Host oder Host:Port</translation>
+        </message>
+        <message>
+            <source>Cluster name</source>
+            <translation>Name des Clusters</translation>
+        </message>
+        <message>
+            <source>Optional</source>
+            <translation>Optional</translation>
+        </message>
+        <message>
+            <source>SSH configuration</source>
+            <translation>SSH-Konfiguration</translation>
+        </message>
+        <message>
+            <source>Optional; replaces your own</source>
+            <translation>Optional; ersetzt Ihre eigene</translation>
+        </message>
+        <message>
+            <source>Choose an SSH configuration</source>
+            <translation>SSH-Konfiguration wählen</translation>
+        </message>
+        <message>
+            <source>%1 (invalid definition)</source>
+            <translation>%1 (ungültige Definition)</translation>
+        </message>
+        <message>
+            <source>Continue connecting to %1?</source>
+            <translation>Verbindung zu %1 fortsetzen?</translation>
+        </message>
+        <message>
+            <source>Password for %1</source>
+            <translation>Passwort für %1</translation>
+        </message>
+        <message>
+            <source>One-time code for %1</source>
+            <translation>Einmalcode für %1</translation>
+        </message>
+        <message>
+            <source>Question from SSH</source>
+            <translation>Frage von SSH</translation>
+        </message>
+        <message>
+            <source>Continue only if this fingerprint matches the one on the host's own console.</source>
+            <translation>Fahren Sie nur fort, wenn dieser Fingerabdruck mit dem auf der Konsole des Hosts übereinstimmt.</translation>
+        </message>
+        <message>
+            <source>Do not connect</source>
+            <translation>Nicht verbinden</translation>
+        </message>
+        <message>
+            <source>The last answer was rejected. Try again.</source>
+            <translation>Die letzte Antwort wurde abgelehnt. Versuchen Sie es erneut.</translation>
+        </message>
+        <message>
+            <source>Quorate keeps it in memory until you quit, and never saves it.</source>
+            <translation>Quorate behält es bis zum Beenden im Arbeitsspeicher und speichert es nie.</translation>
+        </message>
+        <message>
+            <source>Continue</source>
+            <translation>Fortfahren</translation>
         </message>
     </context>
     <context>
@@ -2907,6 +3111,10 @@ SHA-256 %4</translation>
             <translation>Mehrheit verloren</translation>
         </message>
         <message>
+            <source>rule broken</source>
+            <translation>Regel verletzt</translation>
+        </message>
+        <message>
             <source>being asked</source>
             <translation>wird gefragt</translation>
         </message>
@@ -2927,8 +3135,24 @@ SHA-256 %4</translation>
             <translation>Schritt %2 von %3, %1</translation>
         </message>
         <message>
-            <source>Voters ready</source>
-            <translation>Stimmberechtigte bereit</translation>
+            <source>One cluster violates an availability rule.</source>
+            <translation>Ein Cluster verletzt eine Verfügbarkeitsregel.</translation>
+        </message>
+        <message>
+            <source>%1 clusters violate an availability rule.</source>
+            <translation>%1 Cluster verletzen eine Verfügbarkeitsregel.</translation>
+        </message>
+        <message>
+            <source>All availability rules hold.</source>
+            <translation>Alle Verfügbarkeitsregeln sind erfüllt.</translation>
+        </message>
+        <message>
+            <source>The state of one cluster is unknown.</source>
+            <translation>Der Zustand eines Clusters ist unbekannt.</translation>
+        </message>
+        <message>
+            <source>The state of %1 clusters is unknown.</source>
+            <translation>Der Zustand von %1 Clustern ist unbekannt.</translation>
         </message>
         <message>
             <source>Certificates end</source>
@@ -3051,8 +3275,8 @@ SHA-256 %4</translation>
             <translation>Cluster verbinden…</translation>
         </message>
         <message>
-            <source>By the address of one of its nodes, or by its file.</source>
-            <translation>Über die Adresse eines seiner Knoten oder über seine Datei.</translation>
+            <source>By its hosts over SSH, by the address of a node, or by its file.</source>
+            <translation>Über seine Hosts per SSH, die Adresse eines Knotens oder seine Datei.</translation>
         </message>
         <message>
             <source>Open a file…</source>
@@ -3654,10 +3878,6 @@ SHA-256 %4</translation>
             <translation>Nr. %1</translation>
         </message>
         <message>
-            <source>version %1</source>
-            <translation>Version %1</translation>
-        </message>
-        <message>
             <source>Then</source>
             <translation>Danach</translation>
         </message>
@@ -3696,10 +3916,6 @@ SHA-256 %4</translation>
         <message>
             <source>In use now</source>
             <translation>Jetzt in Gebrauch</translation>
-        </message>
-        <message>
-            <source>Hosts</source>
-            <translation>Hosts</translation>
         </message>
         <message>
             <source>Pools</source>
@@ -4764,6 +4980,10 @@ SHA-256 %4</translation>
             <translation>&amp;Beenden</translation>
         </message>
         <message>
+            <source>Reconnec&amp;t…</source>
+            <translation>Neu &amp;verbinden…</translation>
+        </message>
+        <message>
             <source>&amp;Edit</source>
             <translation>&amp;Bearbeiten</translation>
         </message>
@@ -5023,6 +5243,18 @@ SHA-256 %4</translation>
             <translation>wartet</translation>
         </message>
         <message>
+            <source>Step %1: %2</source>
+            <translation>Schritt %1: %2</translation>
+        </message>
+        <message>
+            <source>Steps %1: %2</source>
+            <translation>Schritte %1: %2</translation>
+        </message>
+        <message>
+            <source>This check must pass within %1:</source>
+            <translation>Diese Prüfung muss innerhalb von %1 gelingen:</translation>
+        </message>
+        <message>
             <source>not started</source>
             <translation>nicht begonnen</translation>
         </message>
@@ -5049,6 +5281,10 @@ SHA-256 %4</translation>
         <message>
             <source>voter out</source>
             <translation>Stimme fehlt</translation>
+        </message>
+        <message>
+            <source>node out</source>
+            <translation>Knoten außer Betrieb</translation>
         </message>
         <message>
             <source>Effect</source>
@@ -5099,6 +5335,10 @@ SHA-256 %4</translation>
             <translation>Er entsteht aus dem, was die Knoten jetzt sagen.</translation>
         </message>
         <message>
+            <source>Select a step to see only its commands</source>
+            <translation>Wählen Sie einen Schritt, um nur seine Befehle zu sehen</translation>
+        </message>
+        <message>
             <source>Before you start</source>
             <translation>Bevor Sie starten</translation>
         </message>
@@ -5127,10 +5367,6 @@ SHA-256 %4</translation>
             <translation>Wartet auf den Plan.</translation>
         </message>
         <message>
-            <source>%1 (leader)</source>
-            <translation>%1 (Leader)</translation>
-        </message>
-        <message>
             <source>Target</source>
             <translation>Ziel</translation>
         </message>
@@ -5145,6 +5381,10 @@ SHA-256 %4</translation>
         <message>
             <source>Plan</source>
             <translation>Plan</translation>
+        </message>
+        <message>
+            <source>Definition</source>
+            <translation>Definition</translation>
         </message>
         <message>
             <source>Simulating the plan with faults…</source>
@@ -5339,6 +5579,30 @@ SHA-256 %4</translation>
             <translation>beschädigt</translation>
         </message>
         <message>
+            <source>Command and output</source>
+            <translation>Befehl und Ausgabe</translation>
+        </message>
+        <message>
+            <source>Command</source>
+            <translation>Befehl</translation>
+        </message>
+        <message>
+            <source>Output</source>
+            <translation>Ausgabe</translation>
+        </message>
+        <message>
+            <source>No output</source>
+            <translation>Keine Ausgabe</translation>
+        </message>
+        <message>
+            <source>step %1 on %2</source>
+            <translation>Schritt %1 auf %2</translation>
+        </message>
+        <message>
+            <source>step %1</source>
+            <translation>Schritt %1</translation>
+        </message>
+        <message>
             <source>Still working on this page.</source>
             <translation>Auf dieser Seite wird noch gearbeitet.</translation>
         </message>
@@ -5349,6 +5613,10 @@ SHA-256 %4</translation>
         <message>
             <source>Choose a method first.</source>
             <translation>Wählen Sie zuerst ein Verfahren.</translation>
+        </message>
+        <message>
+            <source>Enter the version to install first.</source>
+            <translation>Geben Sie zuerst die zu installierende Version ein.</translation>
         </message>
         <message>
             <source>Run the checks first.</source>
@@ -5369,6 +5637,10 @@ SHA-256 %4</translation>
         <message>
             <source>The simulation found a way to lose the majority. Don't use this plan.</source>
             <translation>Die Simulation fand einen Weg, die Mehrheit zu verlieren. Verwenden Sie diesen Plan nicht.</translation>
+        </message>
+        <message>
+            <source>The simulation found a way to violate an availability rule. Do not use this plan.</source>
+            <translation>Die Simulation hat einen Ablauf gefunden, der eine Verfügbarkeitsregel verletzt. Verwenden Sie diesen Plan nicht.</translation>
         </message>
         <message>
             <source>Accept each warning first.</source>
@@ -5423,6 +5695,10 @@ SHA-256 %4</translation>
             <translation>Verfahren wählen</translation>
         </message>
         <message>
+            <source>Choose the package</source>
+            <translation>Paket wählen</translation>
+        </message>
+        <message>
             <source>Run the checks</source>
             <translation>Prüfungen ausführen</translation>
         </message>
@@ -5463,6 +5739,62 @@ SHA-256 %4</translation>
             <translation>Was gesendet wurde, bleibt auf den Knoten; ein späteres Bereitstellen macht dort weiter.</translation>
         </message>
         <message>
+            <source>Read and verify</source>
+            <translation>Lesen und prüfen</translation>
+        </message>
+        <message>
+            <source>Reading the package</source>
+            <translation>Das Paket wird gelesen</translation>
+        </message>
+        <message>
+            <source>The vendor's files, one per line. You can also drop them here.</source>
+            <translation>Die Dateien des Herstellers, eine pro Zeile. Sie können sie auch hier ablegen.</translation>
+        </message>
+        <message>
+            <source>Files</source>
+            <translation>Dateien</translation>
+        </message>
+        <message>
+            <source>The checksum of each file, as the vendor publishes it. Signed files need none.</source>
+            <translation>Die Prüfsumme jeder Datei, wie der Hersteller sie veröffentlicht. Signierte Dateien brauchen keine.</translation>
+        </message>
+        <message>
+            <source>Optional: the vendor's PGP keys or certificate, to check a signature</source>
+            <translation>Optional: PGP-Schlüssel oder Zertifikat des Herstellers, um eine Signatur zu prüfen</translation>
+        </message>
+        <message>
+            <source>Keyring</source>
+            <translation>Schlüsseldatei</translation>
+        </message>
+        <message>
+            <source>Choose a keyring…</source>
+            <translation>Schlüsseldatei wählen…</translation>
+        </message>
+        <message>
+            <source>Optional: only if the name of the first file does not contain it</source>
+            <translation>Optional: nur wenn der Name der ersten Datei sie nicht enthält</translation>
+        </message>
+        <message>
+            <source>Choose the vendor's files</source>
+            <translation>Dateien des Herstellers wählen</translation>
+        </message>
+        <message>
+            <source>Choose a keyring</source>
+            <translation>Schlüsseldatei wählen</translation>
+        </message>
+        <message>
+            <source>Target version</source>
+            <translation>Zielversion</translation>
+        </message>
+        <message>
+            <source>Verification</source>
+            <translation>Verifizierung</translation>
+        </message>
+        <message>
+            <source>File</source>
+            <translation>Datei</translation>
+        </message>
+        <message>
             <source>%1 to below %2</source>
             <translation>%1 bis unter %2</translation>
         </message>
@@ -5477,14 +5809,6 @@ SHA-256 %4</translation>
         <message>
             <source>Package file; it can also be dropped here</source>
             <translation>Paketdatei; sie lässt sich auch hierher ziehen</translation>
-        </message>
-        <message>
-            <source>Read and verify</source>
-            <translation>Lesen und prüfen</translation>
-        </message>
-        <message>
-            <source>Reading the package</source>
-            <translation>Das Paket wird gelesen</translation>
         </message>
         <message>
             <source>What is in the package (signature checked)</source>
@@ -6489,6 +6813,26 @@ Ausgeliefert von %2</translation>
             <translation>Sind die Protokolle von {node} gelöscht?</translation>
         </message>
         <message>
+            <source>Run {action}</source>
+            <translation>{action} ausführen</translation>
+        </message>
+        <message>
+            <source>is out</source>
+            <translation>fehlt</translation>
+        </message>
+        <message>
+            <source>Run the action {action} on {node}.</source>
+            <translation>Führen Sie die Aktion {action} auf {node} aus.</translation>
+        </message>
+        <message>
+            <source>Did {action} succeed on {node}?</source>
+            <translation>War {action} auf {node} erfolgreich?</translation>
+        </message>
+        <message>
+            <source>the traits of an action</source>
+            <translation>die Merkmale einer Aktion</translation>
+        </message>
+        <message>
             <source>0 to %1 seconds</source>
             <translation>0 bis %1 Sekunden</translation>
         </message>
@@ -6505,8 +6849,28 @@ Ausgeliefert von %2</translation>
             <translation>Clusterdatei: </translation>
         </message>
         <message>
+            <source>the id of a system definition</source>
+            <translation>die ID einer Systemdefinition</translation>
+        </message>
+        <message>
+            <source>mss, cm or generic</source>
+            <translation>mss, cm oder generic</translation>
+        </message>
+        <message>
+            <source>names with texts</source>
+            <translation>Namen mit Texten</translation>
+        </message>
+        <message>
             <source>node id &quot;%1&quot; is empty or given twice</source>
             <translation>die Knoten-ID „%1“ ist leer oder doppelt vergeben</translation>
+        </message>
+        <message>
+            <source>the address of node &quot;%1&quot; is not an SSH address</source>
+            <translation>die Adresse des Knotens „%1“ ist keine SSH-Adresse</translation>
+        </message>
+        <message>
+            <source>Write it as ssh://host or ssh://user@host:22, without a password</source>
+            <translation>Schreiben Sie sie als ssh://host oder ssh://benutzer@host:22, ohne Passwort</translation>
         </message>
         <message>
             <source>the address of node &quot;%1&quot; is not an https address</source>
@@ -6545,12 +6909,16 @@ Ausgeliefert von %2</translation>
             <translation>ein Name</translation>
         </message>
         <message>
-            <source>mss, cm or generic</source>
-            <translation>mss, cm oder generic</translation>
-        </message>
-        <message>
             <source>production, staging, test, practice or untagged</source>
             <translation>production, staging, test, practice oder untagged</translation>
+        </message>
+        <message>
+            <source>sshConfig is not allowed, because an SSH configuration can run commands</source>
+            <translation>sshConfig ist nicht erlaubt, weil eine SSH-Konfiguration Befehle ausführen kann</translation>
+        </message>
+        <message>
+            <source>Remove the field, and choose the configuration when you connect</source>
+            <translation>Entfernen Sie das Feld, und wählen Sie die Konfiguration beim Verbinden</translation>
         </message>
         <message>
             <source>practice.credentials names a file of another folder</source>
@@ -7105,6 +7473,46 @@ Ausgeliefert von %2</translation>
     <context>
         <name>core/package</name>
         <message>
+            <source>Get the vendor's current key and signature</source>
+            <translation>Besorgen Sie den aktuellen Schlüssel und die aktuelle Signatur des Herstellers</translation>
+        </message>
+        <message>
+            <source>The signature %1 does not match its file</source>
+            <translation>Die Signatur %1 passt nicht zu ihrer Datei</translation>
+        </message>
+        <message>
+            <source>Download the file and its signature again</source>
+            <translation>Laden Sie die Datei und ihre Signatur erneut herunter</translation>
+        </message>
+        <message>
+            <source>The key that made the signature %1 has been revoked</source>
+            <translation>Der Schlüssel der Signatur %1 wurde widerrufen</translation>
+        </message>
+        <message>
+            <source>The signature %1 or its key has expired</source>
+            <translation>Die Signatur %1 oder ihr Schlüssel ist abgelaufen</translation>
+        </message>
+        <message>
+            <source>The signature %1 was made with key %2, which is not in the keyring</source>
+            <translation>Die Signatur %1 stammt vom Schlüssel %2, der nicht in der Schlüsseldatei steht</translation>
+        </message>
+        <message>
+            <source>Cannot create a temporary folder: %1</source>
+            <translation>Ein temporärer Ordner lässt sich nicht anlegen: %1</translation>
+        </message>
+        <message>
+            <source>The signature %1 cannot be checked, because gpgv was not found</source>
+            <translation>Die Signatur %1 lässt sich nicht prüfen, weil gpgv nicht gefunden wurde</translation>
+        </message>
+        <message>
+            <source>Install GnuPG, or verify the file by its SHA-256 instead</source>
+            <translation>Installieren Sie GnuPG, oder verifizieren Sie die Datei mit ihrer SHA-256-Prüfsumme</translation>
+        </message>
+        <message>
+            <source>gpgv does not accept %1 as a detached PGP signature</source>
+            <translation>gpgv akzeptiert %1 nicht als abgetrennte PGP-Signatur</translation>
+        </message>
+        <message>
             <source>The package's manifest is wrong: %1</source>
             <translation>Das Manifest des Pakets ist falsch: %1</translation>
         </message>
@@ -7272,6 +7680,78 @@ Ausgeliefert von %2</translation>
             <source>its certificate is not for signing</source>
             <translation>sein Zertifikat ist nicht zum Signieren</translation>
         </message>
+        <message>
+            <source>%1 holds neither PGP public keys nor PEM certificates</source>
+            <translation>%1 enthält weder öffentliche PGP-Schlüssel noch PEM-Zertifikate</translation>
+        </message>
+        <message>
+            <source>Use the key file that the vendor publishes, or the output of gpg --export</source>
+            <translation>Verwenden Sie die Schlüsseldatei des Herstellers oder die Ausgabe von gpg --export</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not a SHA-256 checksum</source>
+            <translation>„%1“ ist keine SHA-256-Prüfsumme</translation>
+        </message>
+        <message>
+            <source>Copy all 64 hexadecimal digits from the vendor's download page</source>
+            <translation>Kopieren Sie alle 64 Hexadezimalziffern von der Downloadseite des Herstellers</translation>
+        </message>
+        <message>
+            <source>No package file was given</source>
+            <translation>Es wurde keine Paketdatei angegeben</translation>
+        </message>
+        <message>
+            <source>The file name &quot;%1&quot; cannot be used on the nodes</source>
+            <translation>Der Dateiname „%1“ lässt sich auf den Knoten nicht verwenden</translation>
+        </message>
+        <message>
+            <source>Rename the file. Its name must not start with a dot or a dash, or contain a backslash or a control character</source>
+            <translation>Benennen Sie die Datei um. Ihr Name darf nicht mit Punkt oder Bindestrich beginnen und keinen Backslash und kein Steuerzeichen enthalten</translation>
+        </message>
+        <message>
+            <source>The package has more than one file named %1</source>
+            <translation>Das Paket enthält mehrere Dateien namens %1</translation>
+        </message>
+        <message>
+            <source>List each file once</source>
+            <translation>Geben Sie jede Datei nur einmal an</translation>
+        </message>
+        <message>
+            <source>%1 is empty</source>
+            <translation>%1 ist leer</translation>
+        </message>
+        <message>
+            <source>Download the file again</source>
+            <translation>Laden Sie die Datei erneut herunter</translation>
+        </message>
+        <message>
+            <source>CMS signature of %1</source>
+            <translation>CMS-Signatur von %1</translation>
+        </message>
+        <message>
+            <source>PGP signature of %1</source>
+            <translation>PGP-Signatur von %1</translation>
+        </message>
+        <message>
+            <source>SHA-256 checksum</source>
+            <translation>SHA-256-Prüfsumme</translation>
+        </message>
+        <message>
+            <source>The SHA-256 %1 belongs to none of the files</source>
+            <translation>Die SHA-256-Prüfsumme %1 gehört zu keiner der Dateien</translation>
+        </message>
+        <message>
+            <source>Add the missing file, or leave this checksum out</source>
+            <translation>Fügen Sie die fehlende Datei hinzu, oder lassen Sie diese Prüfsumme weg</translation>
+        </message>
+        <message>
+            <source>The SHA-256 does not match: expected %1, but found %2</source>
+            <translation>Die SHA-256-Prüfsumme stimmt nicht: erwartet wurde %1, gefunden %2</translation>
+        </message>
+        <message>
+            <source>Check that the checksum belongs to this file. If it does, download the file again</source>
+            <translation>Prüfen Sie, ob die Prüfsumme zu dieser Datei gehört. Wenn ja, laden Sie die Datei erneut herunter</translation>
+        </message>
     </context>
     <context>
         <name>core/platform</name>
@@ -7286,6 +7766,270 @@ Ausgeliefert von %2</translation>
         <message>
             <source>This kind of cluster does not offer that</source>
             <translation>Diese Art von Cluster bietet das nicht</translation>
+        </message>
+        <message>
+            <source>The output is longer than 1 MiB</source>
+            <translation>Die Ausgabe ist länger als 1 MiB</translation>
+        </message>
+        <message>
+            <source>The output of the jq program is not valid: %1</source>
+            <translation>Die Ausgabe des jq-Programms ist ungültig: %1</translation>
+        </message>
+        <message>
+            <source>Test the definition against this host to see the raw answers</source>
+            <translation>Testen Sie die Definition an diesem Host, um die Rohantworten zu sehen</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not a field; the fields are %2</source>
+            <translation>„%1“ ist kein Feld; die Felder sind %2</translation>
+        </message>
+        <message>
+            <source>a version such as 3.5.16, because the node is ready</source>
+            <translation>eine Version wie 3.5.16, weil der Knoten bereit ist</translation>
+        </message>
+        <message>
+            <source>1 to %1, or null if it is not known</source>
+            <translation>1 bis %1, oder null, wenn die Zahl unbekannt ist</translation>
+        </message>
+        <message>
+            <source>The system definition has no action &quot;%1&quot;</source>
+            <translation>Die Systemdefinition hat keine Aktion „%1“</translation>
+        </message>
+        <message>
+            <source>Add it to the definition, or do it on the node</source>
+            <translation>Ergänzen Sie sie in der Definition, oder erledigen Sie es auf dem Knoten</translation>
+        </message>
+        <message>
+            <source>There was no response, and no check proves that it was done: %1</source>
+            <translation>Es kam keine Antwort, und keine Prüfung belegt die Ausführung: %1</translation>
+        </message>
+        <message>
+            <source>The request failed with HTTP status %1</source>
+            <translation>Die Anfrage schlug mit dem HTTP-Status %1 fehl</translation>
+        </message>
+        <message>
+            <source>The command exited with status %1</source>
+            <translation>Der Befehl endete mit dem Status %1</translation>
+        </message>
+        <message>
+            <source>The node has no such job</source>
+            <translation>Der Knoten kennt diesen Job nicht</translation>
+        </message>
+        <message>
+            <source>its check passes</source>
+            <translation>die Prüfung gelingt</translation>
+        </message>
+        <message>
+            <source>Quorate was interrupted, and no check proves that it was done</source>
+            <translation>Quorate wurde unterbrochen, und keine Prüfung belegt die Ausführung</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not the name of a backup</source>
+            <translation>„%1“ ist nicht der Name einer Sicherung</translation>
+        </message>
+        <message>
+            <source>%1 cannot be removed from %2: %3</source>
+            <translation>%1 lässt sich nicht von %2 entfernen: %3</translation>
+        </message>
+        <message>
+            <source>Quorate cannot replace the certificates of hosts over SSH</source>
+            <translation>Quorate kann die Zertifikate von Hosts über SSH nicht ersetzen</translation>
+        </message>
+        <message>
+            <source>Replace them on the nodes</source>
+            <translation>Ersetzen Sie sie auf den Knoten</translation>
+        </message>
+        <message>
+            <source>%1, port %2</source>
+            <translation>%1, Port %2</translation>
+        </message>
+        <message>
+            <source>%1 has held the maintenance lease for %2 (%3)</source>
+            <translation>%1 hält die Wartungssperre seit %2 (%3)</translation>
+        </message>
+        <message>
+            <source>Wait until it is released. Unless it is renewed, it expires in %1</source>
+            <translation>Warten Sie, bis sie freigegeben wird. Ohne Verlängerung läuft sie in %1 ab</translation>
+        </message>
+        <message>
+            <source>The maintenance lease had expired on the node, so nothing was started</source>
+            <translation>Die Wartungssperre war auf dem Knoten abgelaufen, daher wurde nichts gestartet</translation>
+        </message>
+        <message>
+            <source>No node can store the maintenance lease: %1</source>
+            <translation>Kein Knoten kann die Wartungssperre speichern: %1</translation>
+        </message>
+        <message>
+            <source>Check the free space and the permissions on the nodes</source>
+            <translation>Prüfen Sie den freien Platz und die Rechte auf den Knoten</translation>
+        </message>
+        <message>
+            <source>Services on hosts over SSH are restarted by a procedure, not redeployed</source>
+            <translation>Dienste auf Hosts über SSH werden durch ein Verfahren neu gestartet, nicht neu bereitgestellt</translation>
+        </message>
+        <message>
+            <source>Run the system's rolling restart</source>
+            <translation>Führen Sie den rollierenden Neustart des Systems aus</translation>
+        </message>
+        <message>
+            <source>The log cannot be read on %1: %2</source>
+            <translation>Das Log lässt sich auf %1 nicht lesen: %2</translation>
+        </message>
+        <message>
+            <source>Check the logs command of the system definition</source>
+            <translation>Prüfen Sie den Befehl logs in der Systemdefinition</translation>
+        </message>
+        <message>
+            <source>The services of this cluster have no properties</source>
+            <translation>Die Dienste dieses Clusters haben keine Eigenschaften</translation>
+        </message>
+        <message>
+            <source>This cluster has no node &quot;%1&quot;</source>
+            <translation>Dieser Cluster hat keinen Knoten „%1“</translation>
+        </message>
+        <message>
+            <source>List the nodes to see their names</source>
+            <translation>Listen Sie die Knoten auf, um ihre Namen zu sehen</translation>
+        </message>
+        <message>
+            <source>Another job is still running on %1, in %2</source>
+            <translation>Auf %1 läuft noch ein anderer Job, in %2</translation>
+        </message>
+        <message>
+            <source>Wait until it has ended, then try again</source>
+            <translation>Warten Sie sein Ende ab, und versuchen Sie es dann erneut</translation>
+        </message>
+        <message>
+            <source>Nothing was started, because the job cannot be recorded on %1; its disk may be full: %2</source>
+            <translation>Nichts wurde gestartet, weil sich der Job auf %1 nicht aufzeichnen lässt; vielleicht ist die Platte voll: %2</translation>
+        </message>
+        <message>
+            <source>Free some space on the node, then try again</source>
+            <translation>Schaffen Sie Platz auf dem Knoten, und versuchen Sie es dann erneut</translation>
+        </message>
+        <message>
+            <source>The job was not seen to start on %1: %2</source>
+            <translation>Der Start des Jobs auf %1 wurde nicht beobachtet: %2</translation>
+        </message>
+        <message>
+            <source>%1. Its last output: %2</source>
+            <translation>%1. Letzte Ausgabe: %2</translation>
+        </message>
+        <message>
+            <source>The check did not pass within %1</source>
+            <translation>Die Prüfung gelang nicht innerhalb von %1</translation>
+        </message>
+        <message>
+            <source>The action ran, but its check did not pass within %1</source>
+            <translation>Die Aktion lief, aber ihre Prüfung gelang nicht innerhalb von %1</translation>
+        </message>
+        <message>
+            <source>The job's status cannot be read: %1</source>
+            <translation>Der Status des Jobs lässt sich nicht lesen: %1</translation>
+        </message>
+        <message>
+            <source>the host has rebooted</source>
+            <translation>der Host wurde neu gestartet</translation>
+        </message>
+        <message>
+            <source>the host to reboot</source>
+            <translation>den Neustart des Hosts</translation>
+        </message>
+        <message>
+            <source>The host restarted before the job had recorded a result</source>
+            <translation>Der Host startete neu, bevor der Job ein Ergebnis aufgezeichnet hatte</translation>
+        </message>
+        <message>
+            <source>The job was killed before it had recorded a result</source>
+            <translation>Der Job wurde beendet, bevor er ein Ergebnis aufgezeichnet hatte</translation>
+        </message>
+        <message>
+            <source>Nothing was run, because the package on the node is damaged or missing and must be staged again</source>
+            <translation>Nichts wurde ausgeführt, weil das Paket auf dem Knoten beschädigt ist oder fehlt und erneut bereitgestellt werden muss</translation>
+        </message>
+        <message>
+            <source>the download of the backup</source>
+            <translation>das Herunterladen der Sicherung</translation>
+        </message>
+        <message>
+            <source>downloaded to %1, SHA-256 %2</source>
+            <translation>heruntergeladen nach %1, SHA-256 %2</translation>
+        </message>
+        <message>
+            <source>The node's state is %1</source>
+            <translation>Der Zustand des Knotens ist %1</translation>
+        </message>
+        <message>
+            <source>The node has not reported to its cluster since the host booted, or the kubeconfig belongs to another cluster</source>
+            <translation>Der Knoten hat sich seit dem Start des Hosts nicht bei seinem Cluster gemeldet, oder die Kubeconfig gehört zu einem anderen Cluster</translation>
+        </message>
+        <message>
+            <source>The cluster lists the node as %1</source>
+            <translation>Der Cluster führt den Knoten als %1</translation>
+        </message>
+        <message>
+            <source>The node is not a voter</source>
+            <translation>Der Knoten ist nicht stimmberechtigt</translation>
+        </message>
+        <message>
+            <source>The setting &quot;kubeconfig&quot; must be the absolute path of a file on this computer</source>
+            <translation>Die Einstellung „kubeconfig“ muss der absolute Pfad einer Datei auf diesem Computer sein</translation>
+        </message>
+        <message>
+            <source>Connect the cluster again with that setting</source>
+            <translation>Verbinden Sie den Cluster mit dieser Einstellung neu</translation>
+        </message>
+        <message>
+            <source>Use a kubeconfig that contains its credentials</source>
+            <translation>Verwenden Sie eine Kubeconfig, die ihre Zugangsdaten enthält</translation>
+        </message>
+        <message>
+            <source>The cluster of the kubeconfig has no control-plane node named %1</source>
+            <translation>Der Cluster der Kubeconfig hat keinen Control-Plane-Knoten namens %1</translation>
+        </message>
+        <message>
+            <source>List only control-plane hosts, by their node names</source>
+            <translation>Geben Sie nur Control-Plane-Hosts an, mit ihren Knotennamen</translation>
+        </message>
+        <message>
+            <source>Check the host and the route to it</source>
+            <translation>Prüfen Sie den Host und die Route dorthin</translation>
+        </message>
+        <message>
+            <source>The package was not staged on %1: %2</source>
+            <translation>Das Paket wurde auf %1 nicht bereitgestellt: %2</translation>
+        </message>
+        <message>
+            <source>it failed the check of the system definition</source>
+            <translation>es hat die Prüfung der Systemdefinition nicht bestanden</translation>
+        </message>
+        <message>
+            <source>Check the file and the free space on the node, then stage it again</source>
+            <translation>Prüfen Sie die Datei und den freien Platz auf dem Knoten, und stellen Sie es dann erneut bereit</translation>
+        </message>
+        <message>
+            <source>Packages cannot be uploaded to the nodes of this system</source>
+            <translation>Auf die Knoten dieses Systems lassen sich keine Pakete hochladen</translation>
+        </message>
+        <message>
+            <source>Copy the file to the nodes with the vendor's own tools</source>
+            <translation>Kopieren Sie die Datei mit den Werkzeugen des Herstellers auf die Knoten</translation>
+        </message>
+        <message>
+            <source>The value of &quot;%1&quot; cannot be sent to a host without a shell</source>
+            <translation>Der Wert von „%1“ lässt sich nicht an einen Host ohne Shell senden</translation>
+        </message>
+        <message>
+            <source>Use only letters, digits and simple punctuation, without spaces</source>
+            <translation>Verwenden Sie nur Buchstaben, Ziffern und einfache Satzzeichen, ohne Leerzeichen</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not a valid URL</source>
+            <translation>„%1“ ist keine gültige URL</translation>
+        </message>
+        <message>
+            <source>Check the cluster's settings and the system definition</source>
+            <translation>Prüfen Sie die Einstellungen des Clusters und die Systemdefinition</translation>
         </message>
         <message>
             <source>The API server does not say what this user may do</source>
@@ -7942,10 +8686,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The API server answered with status %1</source>
             <translation>Der API-Server antwortete mit Status %1</translation>
-        </message>
-        <message>
-            <source>%1 is empty</source>
-            <translation>%1 ist leer</translation>
         </message>
         <message>
             <source>The list has %1 kubeconfig files; at most %2 are read</source>
@@ -8835,6 +9575,14 @@ Ausgeliefert von %2</translation>
             <translation>Der Cluster hat einen Knoten; er steht still, solange dieser fehlt</translation>
         </message>
         <message>
+            <source>The availability rules hold while a node is out</source>
+            <translation>Die Verfügbarkeitsregeln bleiben erfüllt, während ein Knoten außer Betrieb ist</translation>
+        </message>
+        <message>
+            <source>No node can be spared for the rule &quot;%1&quot;</source>
+            <translation>Für die Regel „%1“ ist kein Knoten entbehrlich</translation>
+        </message>
+        <message>
             <source>%1 of %2 voters remain while a node is out, %3 needed</source>
             <translation>%1 von %2 Stimmberechtigten bleiben, während ein Knoten fehlt, %3 nötig</translation>
         </message>
@@ -9023,8 +9771,16 @@ Ausgeliefert von %2</translation>
             <translation>fehlt; es muss true oder false sein</translation>
         </message>
         <message>
+            <source>&quot;%1&quot; must be a parameter of the type %2</source>
+            <translation>„%1“ muss ein Parameter vom Typ %2 sein</translation>
+        </message>
+        <message>
             <source>must be 10 s to 60 min</source>
             <translation>muss 10 s bis 60 min sein</translation>
+        </message>
+        <message>
+            <source>must name a parameter, such as $version, and needs-package must be false</source>
+            <translation>muss einen Parameter nennen, etwa $version, und needs-package muss false sein</translation>
         </message>
         <message>
             <source>%1 has more than %2 procedures</source>
@@ -9095,6 +9851,22 @@ Ausgeliefert von %2</translation>
             <translation>„{%1}“ steht nicht unter parameters</translation>
         </message>
         <message>
+            <source>needs a system that has a definition</source>
+            <translation>braucht ein System mit einer Definition</translation>
+        </message>
+        <message>
+            <source>needs a package, but needs-package is false</source>
+            <translation>braucht ein Paket, aber needs-package ist false</translation>
+        </message>
+        <message>
+            <source>installs a version, so the procedure needs a package or a target</source>
+            <translation>installiert eine Version, daher braucht das Verfahren ein Paket oder target</translation>
+        </message>
+        <message>
+            <source>takes a backup, so wants-backup must be true</source>
+            <translation>erstellt eine Sicherung, daher muss wants-backup true sein</translation>
+        </message>
+        <message>
             <source>only for </source>
             <translation>nur für </translation>
         </message>
@@ -9103,8 +9875,8 @@ Ausgeliefert von %2</translation>
             <translation>start-service und stop-service</translation>
         </message>
         <message>
-            <source>needs a package, but needs-package is false</source>
-            <translation>braucht ein Paket, aber needs-package ist false</translation>
+            <source>must be run, with the name of an action of this system</source>
+            <translation>muss run sein, mit dem Namen einer Aktion dieses Systems</translation>
         </message>
         <message>
             <source>is about one node: it may only stand in each or on-one</source>
@@ -9219,6 +9991,10 @@ Ausgeliefert von %2</translation>
             <translation>Das Verfahren „%1“ ist nicht das, mit dem dieser Plan erstellt wurde: Es wurde geändert</translation>
         </message>
         <message>
+            <source>&quot;%1&quot; is not a rule</source>
+            <translation>„%1“ ist keine Regel</translation>
+        </message>
+        <message>
             <source>must be the name of an environment</source>
             <translation>muss der Name einer Umgebung sein</translation>
         </message>
@@ -9237,6 +10013,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>must be whole seconds, at most 24 h</source>
             <translation>muss in ganzen Sekunden angegeben sein, höchstens 24 h</translation>
+        </message>
+        <message>
+            <source>must be the traits of an action</source>
+            <translation>muss die Merkmale einer Aktion nennen</translation>
         </message>
         <message>
             <source>does not go with the other fields of this step</source>
@@ -9293,6 +10073,18 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Drain and resume such a node by itself</source>
             <translation>Räumen Sie einen solchen Knoten einzeln und geben Sie ihn wieder frei</translation>
+        </message>
+        <message>
+            <source>The parameter &quot;%1&quot; must be the exact version to install</source>
+            <translation>Der Parameter „%1“ muss die genaue zu installierende Version sein</translation>
+        </message>
+        <message>
+            <source>Copy it from the package manager, for example 3.5.16-4</source>
+            <translation>Kopieren Sie sie aus der Paketverwaltung, zum Beispiel 3.5.16-4</translation>
+        </message>
+        <message>
+            <source>The parameter &quot;%1&quot; must be 10 s to 60 min</source>
+            <translation>Der Parameter „%1“ muss zwischen 10 s und 60 min liegen</translation>
         </message>
         <message>
             <source>The plan would have more than %1 steps</source>
@@ -9387,6 +10179,14 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie ein anderes Verfahren</translation>
         </message>
         <message>
+            <source>The definition of %1 has changed since this cluster was opened</source>
+            <translation>Die Definition von %1 wurde geändert, seit dieser Cluster geöffnet wurde</translation>
+        </message>
+        <message>
+            <source>Connect the cluster again, and accept the new definition</source>
+            <translation>Verbinden Sie den Cluster neu, und akzeptieren Sie die neue Definition</translation>
+        </message>
+        <message>
             <source>%1 installs a package, and none is chosen</source>
             <translation>%1 installiert ein Paket, und keines ist gewählt</translation>
         </message>
@@ -9407,12 +10207,16 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie ein neueres Paket; zurück geht ein Upgrade nie</translation>
         </message>
         <message>
-            <source>%1 cannot be reached from %2. Tested paths: %3. The package accepts: %4</source>
-            <translation>%1 ist von %2 aus nicht erreichbar. Getestete Wege: %3. Das Paket akzeptiert: %4</translation>
+            <source>%1 cannot be reached from %2. Supported paths: %3</source>
+            <translation>%1 ist von %2 aus nicht erreichbar. Unterstützte Pfade: %3</translation>
         </message>
         <message>
             <source>Upgrade to a version in between first</source>
             <translation>Aktualisieren Sie zuerst auf eine Version dazwischen</translation>
+        </message>
+        <message>
+            <source>%1 cannot be reached from %2. Tested paths: %3. The package accepts: %4</source>
+            <translation>%1 ist von %2 aus nicht erreichbar. Getestete Wege: %3. Das Paket akzeptiert: %4</translation>
         </message>
         <message>
             <source>%1 was tested with %2, which leaves out %3</source>
@@ -9459,6 +10263,14 @@ Ausgeliefert von %2</translation>
             <translation>die Antwort einer Person</translation>
         </message>
         <message>
+            <source>An availability rule has no node to spare, so the run will stop before it takes such a node out.</source>
+            <translation>Für eine Verfügbarkeitsregel ist kein Knoten entbehrlich. Der Lauf hält daher an, bevor er einen solchen Knoten außer Betrieb nimmt.</translation>
+        </message>
+        <message>
+            <source>While a node is out, one more failure breaks an availability rule.</source>
+            <translation>Während ein Knoten außer Betrieb ist, verletzt ein weiterer Ausfall eine Verfügbarkeitsregel.</translation>
+        </message>
+        <message>
             <source>The cluster has one node: nothing works while it is out.</source>
             <translation>Der Cluster hat einen Knoten: Nichts funktioniert, solange er fehlt.</translation>
         </message>
@@ -9481,6 +10293,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Data that pods keep on their node (emptyDir) is lost.</source>
             <translation>Daten, die Pods auf ihrem Knoten halten (emptyDir), gehen verloren.</translation>
+        </message>
+        <message>
+            <source>This system cannot hold a maintenance lease. Make sure that nobody else changes the cluster.</source>
+            <translation>Dieses System kann keine Wartungssperre halten. Stellen Sie sicher, dass niemand sonst den Cluster ändert.</translation>
         </message>
         <message>
             <source>%1 voters survive no more failures than %2: plan an odd number.</source>
@@ -9965,12 +10781,36 @@ Ausgeliefert von %2</translation>
             <translation> (die anderen warten %1)</translation>
         </message>
         <message>
+            <source>is not connected because a login prompt was not answered</source>
+            <translation>ist nicht verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
+        </message>
+        <message>
+            <source>are not connected because a login prompt was not answered</source>
+            <translation>sind nicht verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
+        </message>
+        <message>
             <source>does not accept our credentials</source>
             <translation>nimmt unsere Zugangsdaten nicht an</translation>
         </message>
         <message>
             <source>do not accept our credentials</source>
             <translation>nehmen unsere Zugangsdaten nicht an</translation>
+        </message>
+        <message>
+            <source>presents an untrusted host key</source>
+            <translation>zeigt einen nicht vertrauenswürdigen Hostschlüssel</translation>
+        </message>
+        <message>
+            <source>present untrusted host keys</source>
+            <translation>zeigen nicht vertrauenswürdige Hostschlüssel</translation>
+        </message>
+        <message>
+            <source>gives an answer that its system definition cannot read</source>
+            <translation>gibt eine Antwort, die die Systemdefinition nicht lesen kann</translation>
+        </message>
+        <message>
+            <source>give answers that their system definition cannot read</source>
+            <translation>geben Antworten, die die Systemdefinition nicht lesen kann</translation>
         </message>
         <message>
             <source>shows a certificate that is not trusted</source>
@@ -10157,6 +10997,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 ist Learner: Er folgt, stimmt aber noch nicht ab</translation>
         </message>
         <message>
+            <source>%1 claim the leading role at the same time</source>
+            <translation>%1 beanspruchen gleichzeitig die führende Rolle</translation>
+        </message>
+        <message>
             <source>Mixed versions: </source>
             <translation>Gemischte Versionen: </translation>
         </message>
@@ -10191,6 +11035,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>no node says who the members are</source>
             <translation>kein Knoten sagt, wer die Mitglieder sind</translation>
+        </message>
+        <message>
+            <source>%1 is a node of this cluster</source>
+            <translation>%1 ist ein Knoten dieses Clusters</translation>
         </message>
         <message>
             <source> is a voter</source>
@@ -10317,10 +11165,6 @@ Ausgeliefert von %2</translation>
             <translation> (etwa %1)</translation>
         </message>
         <message>
-            <source>is out</source>
-            <translation>fehlt</translation>
-        </message>
-        <message>
             <source>While %1 %2%3 it goes on voting.</source>
             <translation>Solange %1 %2%3, stimmt er weiter mit ab.</translation>
         </message>
@@ -10375,6 +11219,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Bring another voter back first.</source>
             <translation>Bringen Sie zuerst einen anderen Stimmberechtigten zurück.</translation>
+        </message>
+        <message>
+            <source>Restore that role on another node first.</source>
+            <translation>Stellen Sie diese Rolle zuerst auf einem anderen Knoten wieder her.</translation>
         </message>
         <message>
             <source>Wait until the nodes have elected a leader.</source>
@@ -10553,8 +11401,88 @@ Ausgeliefert von %2</translation>
             <translation>Mehr als %1 Stimmberechtigte kosten nur Zeit</translation>
         </message>
         <message>
+            <source>One more failure breaks an availability rule.</source>
+            <translation>Ein weiterer Ausfall verletzt eine Verfügbarkeitsregel.</translation>
+        </message>
+        <message>
+            <source>One more node may fail.</source>
+            <translation>Ein weiterer Knoten darf ausfallen.</translation>
+        </message>
+        <message>
+            <source>Another %1 nodes may fail.</source>
+            <translation>Weitere %1 Knoten dürfen ausfallen.</translation>
+        </message>
+        <message>
+            <source>%1 of %2 nodes ready</source>
+            <translation>%1 von %2 Knoten bereit</translation>
+        </message>
+        <message>
+            <source>%1 and %2 belong to different clusters</source>
+            <translation>%1 und %2 gehören zu verschiedenen Clustern</translation>
+        </message>
+        <message>
+            <source>%1 and %2 are the same node</source>
+            <translation>%1 und %2 sind derselbe Knoten</translation>
+        </message>
+        <message>
+            <source>%1 hosts are connected, but the number of voters is %2</source>
+            <translation>%1 Hosts sind verbunden, aber die Zahl der Stimmberechtigten ist %2</translation>
+        </message>
+        <message>
+            <source>%1: %2 ready, %3 needed</source>
+            <translation>%1: %2 bereit, %3 nötig</translation>
+        </message>
+        <message>
+            <source>%1: claimed by %2 at the same time</source>
+            <translation>%1: gleichzeitig beansprucht von %2</translation>
+        </message>
+        <message>
+            <source>%1: no node reports this role</source>
+            <translation>%1: kein Knoten meldet diese Rolle</translation>
+        </message>
+        <message>
+            <source>An availability rule is broken.</source>
+            <translation>Eine Verfügbarkeitsregel ist verletzt.</translation>
+        </message>
+        <message>
+            <source>It is not known whether the availability rules hold.</source>
+            <translation>Es ist nicht bekannt, ob die Verfügbarkeitsregeln erfüllt sind.</translation>
+        </message>
+        <message>
+            <source>%1: too few nodes are ready to take over from %2</source>
+            <translation>%1: zu wenige Knoten sind bereit, von %2 zu übernehmen</translation>
+        </message>
+        <message>
+            <source>%1: too few standby nodes would remain for the reserve</source>
+            <translation>%1: für die Reserve blieben zu wenige Standby-Knoten</translation>
+        </message>
+        <message>
+            <source>%1: %2 would remain, %3 needed</source>
+            <translation>%1: %2 blieben übrig, %3 nötig</translation>
+        </message>
+        <message>
+            <source>There is no service while %1 is out.</source>
+            <translation>Der Dienst steht still, während %1 außer Betrieb ist.</translation>
+        </message>
+        <message>
+            <source>While %1 is out, the availability rules tolerate another failure.</source>
+            <translation>Während %1 außer Betrieb ist, vertragen die Verfügbarkeitsregeln einen weiteren Ausfall.</translation>
+        </message>
+        <message>
+            <source>While %1 is out, one more failure breaks an availability rule.</source>
+            <translation>Während %1 außer Betrieb ist, verletzt ein weiterer Ausfall eine Verfügbarkeitsregel.</translation>
+        </message>
+        <message>
+            <source>No node is connected because a login prompt was not answered</source>
+            <translation>Kein Knoten ist verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
+        </message>
+        <message>
             <source>No node accepts our credentials</source>
             <translation>Kein Knoten nimmt unsere Zugangsdaten an</translation>
+        </message>
+        <message>
+            <source>No node presents a trusted host key</source>
+            <translation>Kein Knoten zeigt einen vertrauenswürdigen Hostschlüssel</translation>
         </message>
         <message>
             <source>No node shows a certificate that is trusted</source>
@@ -10623,6 +11551,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>; %1. The cluster serves, for %2 has contact with a majority; how many may fail is not known.</source>
             <translation>; %1. Der Cluster arbeitet, denn %2 hat Kontakt zu einer Mehrheit; wie viele ausfallen dürfen, ist nicht bekannt.</translation>
+        </message>
+        <message>
+            <source>These hosts do not match one cluster</source>
+            <translation>Diese Hosts entsprechen nicht genau einem Cluster</translation>
+        </message>
+        <message>
+            <source>: %1. Connect again with each member listed once.</source>
+            <translation>: %1. Verbinden Sie neu, und geben Sie jedes Mitglied einmal an.</translation>
         </message>
         <message>
             <source>%1 of %2 voters ready</source>
@@ -10776,8 +11712,24 @@ Ausgeliefert von %2</translation>
             <translation>Journaleintrag %1</translation>
         </message>
         <message>
-            <source>%1 %2, signed by %3, SHA-256 %4</source>
-            <translation>%1 %2, signiert von %3, SHA-256 %4</translation>
+            <source>%1, signed by %2, %3</source>
+            <translation>%1, signiert von %2, %3</translation>
+        </message>
+        <message>
+            <source>Verified by</source>
+            <translation>Verifiziert durch</translation>
+        </message>
+        <message>
+            <source>System definition</source>
+            <translation>Systemdefinition</translation>
+        </message>
+        <message>
+            <source>Availability rule</source>
+            <translation>Verfügbarkeitsregel</translation>
+        </message>
+        <message>
+            <source>Commands and their output</source>
+            <translation>Befehle und ihre Ausgabe</translation>
         </message>
         <message>
             <source>Started by</source>
@@ -10794,6 +11746,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Waits for a person</source>
             <translation>Wartet auf eine Person</translation>
+        </message>
+        <message>
+            <source>Voters ready</source>
+            <translation>Stimmberechtigte bereit</translation>
+        </message>
+        <message>
+            <source>Nodes ready</source>
+            <translation>Bereite Knoten</translation>
         </message>
         <message>
             <source>What had to be undone</source>
@@ -11060,6 +12020,10 @@ Ausgeliefert von %2</translation>
             <translation>Bereite Stimmberechtigte während des Laufs: %1; %2 sind eine Mehrheit</translation>
         </message>
         <message>
+            <source>Ready nodes over the run: %1; the availability rules need at least %2</source>
+            <translation>Bereite Knoten während des Laufs: %1; die Verfügbarkeitsregeln verlangen mindestens %2</translation>
+        </message>
+        <message>
             <source>Ask for the evidence archive again; do not rely on this one</source>
             <translation>Lassen Sie sich das Nachweisarchiv noch einmal geben; verlassen Sie sich nicht auf dieses</translation>
         </message>
@@ -11231,6 +12195,30 @@ Ausgeliefert von %2</translation>
             <translation>Sehen Sie sich den Knoten selbst an, lösen Sie das Problem und wiederholen Sie dann den Schritt. Er wird nur noch einmal gesendet, wenn der Knoten sagt, dass es nicht erledigt wurde.</translation>
         </message>
         <message>
+            <source>The outcome of &quot;%2&quot; on %1 is unknown</source>
+            <translation>Das Ergebnis von „%2“ auf %1 ist unbekannt</translation>
+        </message>
+        <message>
+            <source>Read the step's output and inspect the node. Then run the step again, or confirm that it was done.</source>
+            <translation>Lesen Sie die Ausgabe des Schritts, und untersuchen Sie den Knoten. Führen Sie den Schritt dann erneut aus, oder bestätigen Sie, dass er erledigt ist.</translation>
+        </message>
+        <message>
+            <source>%1 still has the leading role, so &quot;%2&quot; was not started</source>
+            <translation>%1 hat noch die führende Rolle, daher wurde „%2“ nicht gestartet</translation>
+        </message>
+        <message>
+            <source>Move the role to another node by hand, then resume.</source>
+            <translation>Übergeben Sie die Rolle von Hand an einen anderen Knoten, und setzen Sie dann fort.</translation>
+        </message>
+        <message>
+            <source>The run cannot continue safely</source>
+            <translation>Der Lauf kann nicht sicher fortgesetzt werden</translation>
+        </message>
+        <message>
+            <source>Verify the new host key and update your known hosts file, then resume.</source>
+            <translation>Verifizieren Sie den neuen Hostschlüssel, aktualisieren Sie Ihre bekannten Hosts, und setzen Sie dann fort.</translation>
+        </message>
+        <message>
             <source>&quot;%2&quot; on %1 takes longer than its limit</source>
             <translation>„%2“ auf %1 dauert länger als die Grenze</translation>
         </message>
@@ -11387,12 +12375,36 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ wiederholen</translation>
         </message>
         <message>
+            <source>The action runs again from the start</source>
+            <translation>Die Aktion läuft noch einmal von vorn</translation>
+        </message>
+        <message>
             <source>It is asked whether it was done after all; only if not it is sent again</source>
             <translation>Es wird gefragt, ob es doch erledigt wurde; nur wenn nicht, wird es noch einmal gesendet</translation>
         </message>
         <message>
+            <source>It was done</source>
+            <translation>Es ist erledigt</translation>
+        </message>
+        <message>
+            <source>You have completed it by hand; the running version is still verified, and your name is recorded</source>
+            <translation>Sie haben den Schritt von Hand abgeschlossen; die laufende Version wird trotzdem geprüft, und Ihr Name wird festgehalten</translation>
+        </message>
+        <message>
             <source>Skip &quot;%1&quot;</source>
             <translation>„%1“ überspringen</translation>
+        </message>
+        <message>
+            <source>Run it again</source>
+            <translation>Erneut ausführen</translation>
+        </message>
+        <message>
+            <source>The action runs again from the start, after a new quorum check</source>
+            <translation>Die Aktion läuft nach einer neuen Quorumprüfung noch einmal von vorn</translation>
+        </message>
+        <message>
+            <source>The run goes on as if the node had said so; your name is recorded</source>
+            <translation>Der Lauf geht weiter, als hätte der Knoten es gesagt; Ihr Name wird festgehalten</translation>
         </message>
         <message>
             <source>Check again</source>
@@ -11433,14 +12445,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>It is asked whether it was done; only if not it is sent again</source>
             <translation>Es wird gefragt, ob es erledigt wurde; nur wenn nicht, wird es noch einmal gesendet</translation>
-        </message>
-        <message>
-            <source>It was done</source>
-            <translation>Es ist erledigt</translation>
-        </message>
-        <message>
-            <source>The run goes on as if the node had said so; your name is recorded</source>
-            <translation>Der Lauf geht weiter, als hätte der Knoten es gesagt; Ihr Name wird festgehalten</translation>
         </message>
         <message>
             <source>Goes on with the next step</source>
@@ -11687,6 +12691,10 @@ Ausgeliefert von %2</translation>
             <translation>nicht begonnen; der Lauf wurde abgebrochen</translation>
         </message>
         <message>
+            <source>The node accepted the job, but no longer has a record of it</source>
+            <translation>Der Knoten hat den Job angenommen, hat aber keine Aufzeichnung mehr davon</translation>
+        </message>
+        <message>
             <source>postponed: %1 leads now, so the others go first</source>
             <translation>verschoben: %1 führt jetzt, deshalb gehen die anderen zuerst</translation>
         </message>
@@ -11725,6 +12733,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>it is on %1 already</source>
             <translation>er hat schon %1</translation>
+        </message>
+        <message>
+            <source>it is not the leader</source>
+            <translation>er führt nicht</translation>
         </message>
         <message>
             <source>it has not restarted</source>
@@ -11777,6 +12789,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>an answer of every node</source>
             <translation>eine Antwort jedes Knotens</translation>
+        </message>
+        <message>
+            <source>the rule &quot;%1&quot;</source>
+            <translation>die Regel „%1“</translation>
         </message>
         <message>
             <source>%1 of %2 voters</source>
@@ -11921,6 +12937,18 @@ Ausgeliefert von %2</translation>
             <translation>Der Webhook bei %1 ist fehlgeschlagen: %2</translation>
         </message>
         <message>
+            <source>System definition not accepted</source>
+            <translation>Systemdefinition nicht akzeptiert</translation>
+        </message>
+        <message>
+            <source>SSH login failed</source>
+            <translation>SSH-Anmeldung fehlgeschlagen</translation>
+        </message>
+        <message>
+            <source>Host key not trusted</source>
+            <translation>Hostschlüssel nicht vertrauenswürdig</translation>
+        </message>
+        <message>
             <source>%1 was interrupted</source>
             <translation>%1 wurde unterbrochen</translation>
         </message>
@@ -11947,6 +12975,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Majority lost</source>
             <translation>Mehrheit verloren</translation>
+        </message>
+        <message>
+            <source>Availability rule broken</source>
+            <translation>Verfügbarkeitsregel verletzt</translation>
         </message>
         <message>
             <source>Look at the nodes</source>
@@ -12001,12 +13033,20 @@ Ausgeliefert von %2</translation>
             <translation>Sicherung von %1 Knoten erstellen</translation>
         </message>
         <message>
+            <source>The service is not interrupted. The backup is downloaded to %1; Quorate does not encrypt it.</source>
+            <translation>Der Dienst wird nicht unterbrochen. Die Sicherung wird nach %1 heruntergeladen; Quorate verschlüsselt sie nicht.</translation>
+        </message>
+        <message>
             <source>Nobody is cut off. Backups and their keys are brought to %1; whoever has both can read them.</source>
             <translation>Niemand wird abgeschnitten. Sicherungen und ihre Schlüssel kommen nach %1; wer beides hat, kann sie lesen.</translation>
         </message>
         <message>
             <source>Back up %1</source>
             <translation>%1 sichern</translation>
+        </message>
+        <message>
+            <source>Run the action take-backup on %1</source>
+            <translation>Die Aktion take-backup auf %1 ausführen</translation>
         </message>
         <message>
             <source>Remove %1 backups from their nodes</source>
@@ -12261,6 +13301,10 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ geht bei diesem Cluster nicht von hier aus</translation>
         </message>
         <message>
+            <source>This runs on %1:</source>
+            <translation>Das läuft auf %1:</translation>
+        </message>
+        <message>
             <source> It started at %1 and was not seen to finish: Quorate first checks whether it was done.</source>
             <translation> Es wurde um %1 begonnen, und sein Ende wurde nicht gesehen: Zuerst wird gefragt, ob es getan ist.</translation>
         </message>
@@ -12287,14 +13331,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Make a plan and run it</source>
             <translation>Erstellen Sie einen Plan und führen Sie ihn aus</translation>
-        </message>
-        <message>
-            <source>This cluster has no node &quot;%1&quot;</source>
-            <translation>Dieser Cluster hat keinen Knoten „%1“</translation>
-        </message>
-        <message>
-            <source>List the nodes to see their names</source>
-            <translation>Listen Sie die Knoten auf, um ihre Namen zu sehen</translation>
         </message>
         <message>
             <source>A run of this cluster has not ended</source>
@@ -12351,6 +13387,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Accepted the certificate of %1: SHA-256 %2</source>
             <translation>Zertifikat von %1 angenommen: SHA-256 %2</translation>
+        </message>
+        <message>
+            <source>Connected %1</source>
+            <translation>%1 verbunden</translation>
         </message>
         <message>
             <source>Connected %1 as %2</source>
@@ -12411,6 +13451,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Connect with its kubeconfig again</source>
             <translation>Verbinden Sie sich neu mit seiner kubeconfig</translation>
+        </message>
+        <message>
+            <source>Logging in to %1 needs an answer, and nobody can be asked</source>
+            <translation>Die Anmeldung bei %1 braucht eine Antwort, aber niemand kann gefragt werden</translation>
         </message>
         <message>
             <source>This version does not know clusters of the kind &quot;%1&quot;</source>
@@ -13013,6 +14057,66 @@ Ausgeliefert von %2</translation>
             <translation>Keine Antwort von %1, daher ist diese Liste unvollständig</translation>
         </message>
         <message>
+            <source>%1/system.yaml: id: must be &quot;%2&quot;, the name of its folder</source>
+            <translation>%1/system.yaml: id: muss „%2“ sein, der Name des Ordners</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not an SSH host</source>
+            <translation>„%1“ ist kein SSH-Host</translation>
+        </message>
+        <message>
+            <source>Write it as host, user@host or host:port</source>
+            <translation>Schreiben Sie ihn als Host, Benutzer@Host oder Host:Port</translation>
+        </message>
+        <message>
+            <source>%1 is listed twice</source>
+            <translation>%1 ist doppelt angegeben</translation>
+        </message>
+        <message>
+            <source>List each host once. Hosts that differ only by their port need aliases in your SSH configuration</source>
+            <translation>Geben Sie jeden Host einmal an. Hosts, die sich nur im Port unterscheiden, brauchen Aliasse in Ihrer SSH-Konfiguration</translation>
+        </message>
+        <message>
+            <source>No host is listed</source>
+            <translation>Es ist kein Host angegeben</translation>
+        </message>
+        <message>
+            <source>List every host of the cluster</source>
+            <translation>Geben Sie alle Hosts des Clusters an</translation>
+        </message>
+        <message>
+            <source>The SSH configuration %1 does not exist</source>
+            <translation>Die SSH-Konfiguration %1 existiert nicht</translation>
+        </message>
+        <message>
+            <source>Check the path</source>
+            <translation>Prüfen Sie den Pfad</translation>
+        </message>
+        <message>
+            <source>There is no system &quot;%1&quot;; the systems are %2</source>
+            <translation>Es gibt kein System „%1“; die Systeme sind %2</translation>
+        </message>
+        <message>
+            <source>Your own definition belongs in %1</source>
+            <translation>Ihre eigene Definition gehört nach %1</translation>
+        </message>
+        <message>
+            <source>The definition of %1 has not been accepted, so none of its commands were run</source>
+            <translation>Die Definition von %1 wurde nicht akzeptiert, daher lief keiner ihrer Befehle</translation>
+        </message>
+        <message>
+            <source>The definition of %1 has changed since it was accepted, so none of its commands were run</source>
+            <translation>Die Definition von %1 wurde seit dem Akzeptieren geändert, daher lief keiner ihrer Befehle</translation>
+        </message>
+        <message>
+            <source>Review its commands and accept them</source>
+            <translation>Prüfen und akzeptieren Sie ihre Befehle</translation>
+        </message>
+        <message>
+            <source>Accepted the system definition %1: SHA-256 %2</source>
+            <translation>Systemdefinition %1 akzeptiert: SHA-256 %2</translation>
+        </message>
+        <message>
             <source>out of reach</source>
             <translation>außer Reichweite</translation>
         </message>
@@ -13031,6 +14135,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The cluster was without its majority for %1</source>
             <translation>Der Cluster war %1 lang ohne Mehrheit</translation>
+        </message>
+        <message>
+            <source>An availability rule has been broken for %1</source>
+            <translation>Eine Verfügbarkeitsregel ist seit %1 verletzt</translation>
+        </message>
+        <message>
+            <source>An availability rule was broken for %1</source>
+            <translation>Eine Verfügbarkeitsregel war %1 lang verletzt</translation>
         </message>
         <message>
             <source>No node has been within reach for %1</source>
@@ -13101,6 +14213,14 @@ Ausgeliefert von %2</translation>
             <translation>Geben Sie der Kopie eine eigene ID</translation>
         </message>
         <message>
+            <source>Several files, a checksum, a keyring and a package version apply only to hosts over SSH</source>
+            <translation>Mehrere Dateien, Prüfsumme, Schlüsseldatei und Paketversion gelten nur für Hosts über SSH</translation>
+        </message>
+        <message>
+            <source>Choose a cluster of that kind, or give only the signed package file</source>
+            <translation>Wählen Sie einen solchen Cluster, oder geben Sie nur die signierte Paketdatei an</translation>
+        </message>
+        <message>
             <source>Put %1 on %2 nodes</source>
             <translation>%1 auf %2 Knoten bringen</translation>
         </message>
@@ -13111,6 +14231,30 @@ Ausgeliefert von %2</translation>
         <message>
             <source>: done</source>
             <translation>: erledigt</translation>
+        </message>
+        <message>
+            <source>The file name %1 contains no version</source>
+            <translation>Der Dateiname %1 enthält keine Version</translation>
+        </message>
+        <message>
+            <source>%1 is not named like a package of %2; the name must match %3</source>
+            <translation>%1 heißt nicht wie ein Paket von %2; der Name muss zu %3 passen</translation>
+        </message>
+        <message>
+            <source>Check that this is the right file. If it is, specify the package version</source>
+            <translation>Prüfen Sie, ob es die richtige Datei ist. Wenn ja, geben Sie die Paketversion an</translation>
+        </message>
+        <message>
+            <source>the vendor's check on each node</source>
+            <translation>die Prüfung des Herstellers auf jedem Knoten</translation>
+        </message>
+        <message>
+            <source>%1 has not been verified</source>
+            <translation>%1 wurde nicht verifiziert</translation>
+        </message>
+        <message>
+            <source>Specify the SHA-256 that the vendor publishes, or put the signature (.asc, .sig or .p7s) next to the file and specify the vendor's keyring</source>
+            <translation>Geben Sie die SHA-256-Prüfsumme des Herstellers an, oder legen Sie die Signatur (.asc, .sig oder .p7s) neben die Datei und geben Sie die Schlüsseldatei des Herstellers an</translation>
         </message>
         <message>
             <source>No service of this cluster has settings for a web server in front</source>
@@ -13162,6 +14306,105 @@ Ausgeliefert von %2</translation>
         <message>
             <source>%1 runs with faults: %2 violations. %3.</source>
             <translation>%1 Läufe mit Störungen: %2 Verstöße. %3.</translation>
+        </message>
+    </context>
+    <context>
+        <name>core/ssh</name>
+        <message>
+            <source>%1 did not respond within %2</source>
+            <translation>%1 hat nicht innerhalb von %2 geantwortet</translation>
+        </message>
+        <message>
+            <source>The program ssh cannot be started</source>
+            <translation>Das Programm ssh lässt sich nicht starten</translation>
+        </message>
+        <message>
+            <source>Install the OpenSSH client</source>
+            <translation>Installieren Sie den OpenSSH-Client</translation>
+        </message>
+        <message>
+            <source>Password for sudo on %1:</source>
+            <translation>Passwort für sudo auf %1:</translation>
+        </message>
+        <message>
+            <source>The SSH connection to %1 was lost</source>
+            <translation>Die SSH-Verbindung zu %1 wurde unterbrochen</translation>
+        </message>
+        <message>
+            <source>The host key of %1 has changed; it is now %2</source>
+            <translation>Der Hostschlüssel von %1 hat sich geändert; er lautet jetzt %2</translation>
+        </message>
+        <message>
+            <source>Compare it with the key on the host's own console. Only if they match, remove the old entry (%1)</source>
+            <translation>Vergleichen Sie ihn mit dem Schlüssel auf der Konsole des Hosts. Entfernen Sie den alten Eintrag (%1) nur, wenn beide übereinstimmen</translation>
+        </message>
+        <message>
+            <source>The host key of %1 is not trusted</source>
+            <translation>Der Hostschlüssel von %1 ist nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>Verify its fingerprint, and add it to your known hosts</source>
+            <translation>Verifizieren Sie seinen Fingerabdruck, und nehmen Sie ihn in Ihre bekannten Hosts auf</translation>
+        </message>
+        <message>
+            <source>%1 denied the SSH login: %2</source>
+            <translation>%1 hat die SSH-Anmeldung verweigert: %2</translation>
+        </message>
+        <message>
+            <source>Check the user name and the key; logging in with ssh must work</source>
+            <translation>Prüfen Sie Benutzername und Schlüssel; die Anmeldung mit ssh muss funktionieren</translation>
+        </message>
+        <message>
+            <source>Cannot connect to %1: %2</source>
+            <translation>Keine Verbindung zu %1: %2</translation>
+        </message>
+        <message>
+            <source>Check the host name and the route; logging in with ssh must work</source>
+            <translation>Prüfen Sie Hostname und Route; die Anmeldung mit ssh muss funktionieren</translation>
+        </message>
+        <message>
+            <source>ssh cannot use its configuration: %1</source>
+            <translation>ssh kann seine Konfiguration nicht verwenden: %1</translation>
+        </message>
+        <message>
+            <source>Correct that file</source>
+            <translation>Korrigieren Sie diese Datei</translation>
+        </message>
+        <message>
+            <source>%1 closed the connection without starting a shell</source>
+            <translation>%1 hat die Verbindung geschlossen, ohne eine Shell zu starten</translation>
+        </message>
+        <message>
+            <source>sudo failed on %1: %2</source>
+            <translation>sudo ist auf %1 fehlgeschlagen: %2</translation>
+        </message>
+        <message>
+            <source>Turn off requiretty for this user in sudoers, or log in as root</source>
+            <translation>Schalten Sie requiretty für diesen Benutzer in sudoers ab, oder melden Sie sich als root an</translation>
+        </message>
+        <message>
+            <source>Allow this user to run sh with sudo, or log in as root</source>
+            <translation>Erlauben Sie diesem Benutzer, sh mit sudo auszuführen, oder melden Sie sich als root an</translation>
+        </message>
+        <message>
+            <source>A command on %1 printed too much</source>
+            <translation>Ein Befehl auf %1 hat zu viel ausgegeben</translation>
+        </message>
+        <message>
+            <source>Limit its output in the system definition</source>
+            <translation>Begrenzen Sie seine Ausgabe in der Systemdefinition</translation>
+        </message>
+        <message>
+            <source>Check the folder and the free space on this computer</source>
+            <translation>Prüfen Sie den Ordner und den freien Platz auf diesem Computer</translation>
+        </message>
+        <message>
+            <source>The download failed: %1</source>
+            <translation>Das Herunterladen ist fehlgeschlagen: %1</translation>
+        </message>
+        <message>
+            <source>Check the file on the host, then try again</source>
+            <translation>Prüfen Sie die Datei auf dem Host, und versuchen Sie es dann erneut</translation>
         </message>
     </context>
     <context>
@@ -13348,6 +14591,165 @@ Ausgeliefert von %2</translation>
         </message>
     </context>
     <context>
+        <name>core/system</name>
+        <message>
+            <source>&quot;%1&quot; must be HOST:PORT</source>
+            <translation>„%1“ muss HOST:PORT sein</translation>
+        </message>
+        <message>
+            <source>the name &quot;%1&quot; must match %2</source>
+            <translation>der Name „%1“ muss zu %2 passen</translation>
+        </message>
+        <message>
+            <source>needs SSH, but ssh.shell is none</source>
+            <translation>braucht SSH, aber ssh.shell ist none</translation>
+        </message>
+        <message>
+            <source>must start with http://, https:// or a variable, and contain no spaces</source>
+            <translation>muss mit http://, https:// oder einer Variablen beginnen und darf keine Leerzeichen enthalten</translation>
+        </message>
+        <message>
+            <source>give either run or request, not both</source>
+            <translation>geben Sie entweder run oder request an, nicht beides</translation>
+        </message>
+        <message>
+            <source>needs ssh.shell to be sh</source>
+            <translation>verlangt, dass ssh.shell sh ist</translation>
+        </message>
+        <message>
+            <source>looks like a secret, but settings are stored in plain text; read secrets from a file on the node</source>
+            <translation>sieht nach einem Geheimnis aus, aber Einstellungen werden im Klartext gespeichert; lesen Sie Geheimnisse aus einer Datei auf dem Knoten</translation>
+        </message>
+        <message>
+            <source>give either poll or observe, not both</source>
+            <translation>geben Sie entweder poll oder observe an, nicht beides</translation>
+        </message>
+        <message>
+            <source>missing; give run or request</source>
+            <translation>fehlt; geben Sie run oder request an</translation>
+        </message>
+        <message>
+            <source>must be a name of at most %1 characters, without commas</source>
+            <translation>muss ein Name mit höchstens %1 Zeichen und ohne Kommas sein</translation>
+        </message>
+        <message>
+            <source>must be one of majority, exactly-one, or at-least with an optional role</source>
+            <translation>muss majority, exactly-one oder at-least mit optionalem role sein</translation>
+        </message>
+        <message>
+            <source>may be given only once</source>
+            <translation>darf nur einmal vorkommen</translation>
+        </message>
+        <message>
+            <source>must have at least one rule</source>
+            <translation>muss mindestens eine Regel enthalten</translation>
+        </message>
+        <message>
+            <source>is not a regular expression: %1</source>
+            <translation>ist kein regulärer Ausdruck: %1</translation>
+        </message>
+        <message>
+            <source>must have a group in parentheses</source>
+            <translation>muss eine Gruppe in Klammern enthalten</translation>
+        </message>
+        <message>
+            <source>must have a group named %1</source>
+            <translation>muss eine Gruppe namens %1 enthalten</translation>
+        </message>
+        <message>
+            <source>must be 1 s to 24 h</source>
+            <translation>muss zwischen 1 s und 24 h liegen</translation>
+        </message>
+        <message>
+            <source>missing; give run, request or check</source>
+            <translation>fehlt; geben Sie run, request oder check an</translation>
+        </message>
+        <message>
+            <source>must be a command, because the action is one</source>
+            <translation>muss ein Befehl sein, weil die Aktion einer ist</translation>
+        </message>
+        <message>
+            <source>must be true for an action that restarts something</source>
+            <translation>muss bei einer Aktion, die etwas neu startet, true sein</translation>
+        </message>
+        <message>
+            <source>cannot be service together with observe, which does not report restarts</source>
+            <translation>darf zusammen mit observe nicht service sein, weil dabei keine Neustarts gemeldet werden</translation>
+        </message>
+        <message>
+            <source>must be a plain file name, in an action that runs in a shell</source>
+            <translation>muss ein einfacher Dateiname sein, in einer Aktion, die in einer Shell läuft</translation>
+        </message>
+        <message>
+            <source>The system %1 has no setting &quot;%2&quot;</source>
+            <translation>Das System %1 hat keine Einstellung „%2“</translation>
+        </message>
+        <message>
+            <source>Connect without it</source>
+            <translation>Verbinden Sie ohne sie</translation>
+        </message>
+        <message>
+            <source>Its settings are %1</source>
+            <translation>Seine Einstellungen sind %1</translation>
+        </message>
+        <message>
+            <source>The setting &quot;%1&quot; is longer than %2 characters</source>
+            <translation>Die Einstellung „%1“ ist länger als %2 Zeichen</translation>
+        </message>
+        <message>
+            <source>%1: system: must be &quot;%2&quot;, the id of its definition</source>
+            <translation>%1: system: muss „%2“ sein, die ID der Definition</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; cannot be the id of a system</source>
+            <translation>„%1“ kann nicht die ID eines Systems sein</translation>
+        </message>
+        <message>
+            <source>Use small letters, digits and dashes, starting with a letter; mss, cm and generic are reserved</source>
+            <translation>Verwenden Sie Kleinbuchstaben, Ziffern und Bindestriche, mit einem Buchstaben am Anfang; mss, cm und generic sind reserviert</translation>
+        </message>
+        <message>
+            <source>%1 already exists</source>
+            <translation>%1 existiert bereits</translation>
+        </message>
+        <message>
+            <source>Edit it, or choose another id</source>
+            <translation>Bearbeiten Sie den Ordner, oder wählen Sie eine andere ID</translation>
+        </message>
+        <message>
+            <source>The jq program of the system definition failed: %1</source>
+            <translation>Das jq-Programm der Systemdefinition ist fehlgeschlagen: %1</translation>
+        </message>
+        <message>
+            <source>it did not finish within %1</source>
+            <translation>es wurde nicht innerhalb von %1 fertig</translation>
+        </message>
+        <message>
+            <source>%1/system.yaml:%2:1: poll.jq: %3</source>
+            <translation>%1/system.yaml:%2:1: poll.jq: %3</translation>
+        </message>
+        <message>
+            <source>it produced no output; a filter such as capture or select found no match</source>
+            <translation>es hat nichts ausgegeben; ein Filter wie capture oder select fand keinen Treffer</translation>
+        </message>
+        <message>
+            <source>it must produce exactly one object</source>
+            <translation>es muss genau ein Objekt ausgeben</translation>
+        </message>
+        <message>
+            <source>it ran out of memory or crashed</source>
+            <translation>ihm ging der Speicher aus, oder es ist abgestürzt</translation>
+        </message>
+        <message>
+            <source>quorate-helper is missing beside the program; reinstall Quorate</source>
+            <translation>quorate-helper fehlt neben dem Programm; installieren Sie Quorate neu</translation>
+        </message>
+        <message>
+            <source>its output is too large</source>
+            <translation>seine Ausgabe ist zu groß</translation>
+        </message>
+    </context>
+    <context>
         <name>app/quoratectl</name>
         <message>
             <source>the cluster: a cluster file, or one that was connected before</source>
@@ -13426,8 +14828,8 @@ Ausgeliefert von %2</translation>
             <translation>wie aktualisiert wird (siehe: procedures)</translation>
         </message>
         <message>
-            <source>the package file</source>
-            <translation>die Paketdatei</translation>
+            <source>the package file (may be repeated)</source>
+            <translation>die Paketdatei (mehrfach möglich)</translation>
         </message>
         <message>
             <source>the plan</source>
@@ -13468,6 +14870,46 @@ Ausgeliefert von %2</translation>
         <message>
             <source>only if the run is at this step, as run show numbers it</source>
             <translation>nur wenn der Lauf bei diesem Schritt ist, wie run show ihn nummeriert</translation>
+        </message>
+        <message>
+            <source>the system that the hosts run (see: system list)</source>
+            <translation>das System, das auf den Hosts läuft (siehe: system list)</translation>
+        </message>
+        <message>
+            <source>use this SSH configuration instead of your own</source>
+            <translation>diese SSH-Konfiguration statt der eigenen verwenden</translation>
+        </message>
+        <message>
+            <source>a setting of the system definition (may be repeated)</source>
+            <translation>eine Einstellung der Systemdefinition (mehrfach möglich)</translation>
+        </message>
+        <message>
+            <source>what to call the cluster (default: the system and the first host)</source>
+            <translation>der Name des Clusters (Vorgabe: das System und der erste Host)</translation>
+        </message>
+        <message>
+            <source>show the commands of a new or changed system definition, and accept them</source>
+            <translation>die Befehle einer neuen oder geänderten Systemdefinition zeigen und akzeptieren</translation>
+        </message>
+        <message>
+            <source>start from a copy of this system instead of the template</source>
+            <translation>mit einer Kopie dieses Systems statt mit der Vorlage beginnen</translation>
+        </message>
+        <message>
+            <source>poll N more times, and print the median time</source>
+            <translation>N weitere Male abfragen und den Median der Dauer ausgeben</translation>
+        </message>
+        <message>
+            <source>the checksum that the vendor publishes (one for each file)</source>
+            <translation>die Prüfsumme, die der Hersteller veröffentlicht (eine je Datei)</translation>
+        </message>
+        <message>
+            <source>the vendor's PGP key or certificate, for a detached signature</source>
+            <translation>PGP-Schlüssel oder Zertifikat des Herstellers, für eine abgetrennte Signatur</translation>
+        </message>
+        <message>
+            <source>the package's version, if its file name does not tell it</source>
+            <translation>die Version des Pakets, wenn sein Dateiname sie nicht nennt</translation>
         </message>
         <message>
             <source>the name or address that clients connect to</source>
@@ -13962,8 +15404,24 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Einen Cluster, seine angehefteten Zertifikate und sein Passwort vergessen</translation>
         </message>
         <message>
-            <source>Connect a cluster and remember it; without FILE, what other options name</source>
-            <translation>Einen Cluster verbinden und merken; ohne FILE, was andere Optionen nennen</translation>
+            <source>Connect a cluster and remember it: a cluster file, a node's address, or with --system its SSH hosts</source>
+            <translation>Einen Cluster verbinden und merken: Clusterdatei, Adresse eines Knotens oder mit --system seine SSH-Hosts</translation>
+        </message>
+        <message>
+            <source>List the system definitions</source>
+            <translation>Die Systemdefinitionen auflisten</translation>
+        </message>
+        <message>
+            <source>Create a system definition of your own</source>
+            <translation>Eine eigene Systemdefinition anlegen</translation>
+        </message>
+        <message>
+            <source>Validate a system definition and its procedures</source>
+            <translation>Eine Systemdefinition und ihre Verfahren prüfen</translation>
+        </message>
+        <message>
+            <source>Poll one host, and show the raw answers, the result of jq and the verdict</source>
+            <translation>Einen Host abfragen und Rohantworten, Ergebnis von jq und Befund zeigen</translation>
         </message>
         <message>
             <source>Show the quorum and every node; the exit code is the state</source>
@@ -14326,8 +15784,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>quoratectl run show zeigt, was möglich ist</translation>
         </message>
         <message>
+            <source>To run the step again: quoratectl run retry %1</source>
+            <translation>Den Schritt erneut ausführen: quoratectl run retry %1</translation>
+        </message>
+        <message>
             <source>To continue: quoratectl run resume %1</source>
             <translation>Weiter geht es mit: quoratectl run resume %1</translation>
+        </message>
+        <message>
+            <source>If it was done: quoratectl run confirm %1</source>
+            <translation>Wenn er erledigt ist: quoratectl run confirm %1</translation>
         </message>
         <message>
             <source>Left run %1 where it is. To continue: quoratectl run resume %1</source>
@@ -14498,6 +15964,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>  Version       %1</translation>
         </message>
         <message>
+            <source>  file       %1</source>
+            <translation>  Datei      %1</translation>
+        </message>
+        <message>
             <source>  size       %1</source>
             <translation>  Größe         %1</translation>
         </message>
@@ -14506,8 +15976,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>  signiert von  %1</translation>
         </message>
         <message>
+            <source>  proof      %1</source>
+            <translation>  Nachweis   %1</translation>
+        </message>
+        <message>
             <source>  %1: %2 of %3, %4/s</source>
             <translation>  %1: %2 von %3, %4/s</translation>
+        </message>
+        <message>
+            <source>%1 is on %2 node and verified there</source>
+            <translation>%1 ist auf %2 Knoten und dort verifiziert</translation>
         </message>
         <message>
             <source>%1 is on %2 nodes and verified there</source>
@@ -14844,6 +16322,122 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source> · practice cluster</source>
             <translation> · Übungscluster</translation>
+        </message>
+        <message>
+            <source>The definition in %1 runs these commands on your hosts:</source>
+            <translation>Die Definition in %1 führt diese Befehle auf Ihren Hosts aus:</translation>
+        </message>
+        <message>
+            <source>The definition of %1 is new or has changed, so nothing was run</source>
+            <translation>Die Definition von %1 ist neu oder wurde geändert, daher wurde nichts ausgeführt</translation>
+        </message>
+        <message>
+            <source>Review the commands above, then repeat with --accept-system</source>
+            <translation>Prüfen Sie die Befehle oben, und wiederholen Sie den Aufruf mit --accept-system</translation>
+        </message>
+        <message>
+            <source>--setting needs ID=VALUE, not &quot;%1&quot;</source>
+            <translation>--setting braucht ID=WERT, nicht „%1“</translation>
+        </message>
+        <message>
+            <source>it runs version %1</source>
+            <translation>er läuft mit Version %1</translation>
+        </message>
+        <message>
+            <source>it is the leader</source>
+            <translation>er führt</translation>
+        </message>
+        <message>
+            <source>its roles are %1</source>
+            <translation>seine Rollen sind %1</translation>
+        </message>
+        <message>
+            <source>Answer %1: no response</source>
+            <translation>Antwort %1: keine Reaktion</translation>
+        </message>
+        <message>
+            <source>Answer %1: status %2</source>
+            <translation>Antwort %1: Status %2</translation>
+        </message>
+        <message>
+            <source>Result of jq</source>
+            <translation>Ergebnis von jq</translation>
+        </message>
+        <message>
+            <source>Median poll time: %1 ms</source>
+            <translation>Median der Abfragedauer: %1 ms</translation>
+        </message>
+        <message>
+            <source>%1/system.yaml: %2: %3</source>
+            <translation>%1/system.yaml: %2: %3</translation>
+        </message>
+        <message>
+            <source>The definition of %1 is valid. It has no procedures yet.</source>
+            <translation>Die Definition von %1 ist gültig. Sie hat noch keine Verfahren.</translation>
+        </message>
+        <message>
+            <source>The definition of %1 is valid, and so are its procedures: %2</source>
+            <translation>Die Definition von %1 ist gültig, ebenso ihre Verfahren: %2</translation>
+        </message>
+        <message>
+            <source>Edit system.yaml in this folder, then run: quoratectl system check %1</source>
+            <translation>Bearbeiten Sie system.yaml in diesem Ordner, und führen Sie dann aus: quoratectl system check %1</translation>
+        </message>
+        <message>
+            <source>--repeat needs a number from 0 to %1</source>
+            <translation>--repeat braucht eine Zahl von 0 bis %1</translation>
+        </message>
+        <message>
+            <source>To connect hosts over SSH, give --system ID and every HOST</source>
+            <translation>Um Hosts über SSH zu verbinden, geben Sie --system ID und jeden HOST an</translation>
+        </message>
+        <message>
+            <source>See quoratectl system list</source>
+            <translation>Siehe quoratectl system list</translation>
+        </message>
+        <message>
+            <source>--accept-system needs --cluster, because several clusters are known</source>
+            <translation>--accept-system braucht --cluster, weil mehrere Cluster bekannt sind</translation>
+        </message>
+        <message>
+            <source>The unfinished run keeps the commands of its plan. To use changed actions, cancel it and plan again.</source>
+            <translation>Der unbeendete Lauf behält die Befehle seines Plans. Um geänderte Aktionen zu verwenden, brechen Sie ihn ab und planen Sie neu.</translation>
+        </message>
+        <message>
+            <source>The host key of %1 is not known; it is %2</source>
+            <translation>Der Hostschlüssel von %1 ist nicht bekannt; er lautet %2</translation>
+        </message>
+        <message>
+            <source>Verify this fingerprint, then accept it on a terminal or add it to your known hosts</source>
+            <translation>Verifizieren Sie diesen Fingerabdruck, und akzeptieren Sie ihn dann im Terminal oder nehmen Sie ihn in Ihre bekannten Hosts auf</translation>
+        </message>
+        <message>
+            <source>%1 rejected the answer to &quot;%2&quot;</source>
+            <translation>%1 hat die Antwort auf „%2“ abgelehnt</translation>
+        </message>
+        <message>
+            <source>%1 asks &quot;%2&quot;, and no answer was given</source>
+            <translation>%1 fragt „%2“, und es wurde keine Antwort gegeben</translation>
+        </message>
+        <message>
+            <source>Repeat the command to be asked again</source>
+            <translation>Wiederholen Sie den Befehl, um erneut gefragt zu werden</translation>
+        </message>
+        <message>
+            <source>That was rejected. Logging in to %1:</source>
+            <translation>Das wurde abgelehnt. Anmeldung bei %1:</translation>
+        </message>
+        <message>
+            <source>Logging in to %1:</source>
+            <translation>Anmeldung bei %1:</translation>
+        </message>
+        <message>
+            <source>Run this on a terminal, or give a password with --password-stdin</source>
+            <translation>Führen Sie das im Terminal aus, oder geben Sie ein Passwort mit --password-stdin an</translation>
+        </message>
+        <message>
+            <source>Check the password on standard input</source>
+            <translation>Prüfen Sie das Passwort auf der Standardeingabe</translation>
         </message>
         <message>
             <source>yes, until </source>
@@ -15339,6 +16933,337 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Put the replication together again, the primary first</source>
             <translation>Replikation wieder einrichten, den Primärserver zuerst</translation>
+        </message>
+    </context>
+    <context>
+        <name>systems</name>
+        <message>
+            <source>Client URL of the local member on each node</source>
+            <translation>Client-URL des lokalen Mitglieds auf jedem Knoten</translation>
+        </message>
+        <message>
+            <source>Path of the CA certificate on the nodes (for TLS)</source>
+            <translation>Pfad des CA-Zertifikats auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of the client certificate on the nodes (for TLS)</source>
+            <translation>Pfad des Client-Zertifikats auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of the client certificate's key on the nodes (for TLS)</source>
+            <translation>Pfad des Schlüssels zum Client-Zertifikat auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Name of the systemd service</source>
+            <translation>Name des systemd-Dienstes</translation>
+        </message>
+        <message>
+            <source>Patch the operating system of the etcd hosts and reboot</source>
+            <translation>Betriebssystem der etcd-Hosts aktualisieren und neu starten</translation>
+        </message>
+        <message>
+            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes.</source>
+            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz.</translation>
+        </message>
+        <message>
+            <source>Quorate cannot undo updates of the operating system. /var/log/apt/history.log on each node lists the former versions.</source>
+            <translation>Quorate kann Updates des Betriebssystems nicht zurücknehmen. /var/log/apt/history.log nennt auf jedem Knoten die früheren Versionen.</translation>
+        </message>
+        <message>
+            <source>How long a node must stay healthy before the next one starts (at least 10 s)</source>
+            <translation>Wie lange ein Knoten stabil bleiben muss, bevor der nächste beginnt (mindestens 10 s)</translation>
+        </message>
+        <message>
+            <source>1 min</source>
+            <translation>1 min</translation>
+        </message>
+        <message>
+            <source>Repair the nodes that are not ready before you continue.</source>
+            <translation>Reparieren Sie die Knoten, die nicht bereit sind, bevor Sie fortfahren.</translation>
+        </message>
+        <message>
+            <source>The cluster stays available without one node</source>
+            <translation>Der Cluster bleibt ohne einen Knoten verfügbar</translation>
+        </message>
+        <message>
+            <source>Bring back the missing nodes, or lower the reserve.</source>
+            <translation>Holen Sie die fehlenden Knoten zurück, oder senken Sie die Reserve.</translation>
+        </message>
+        <message>
+            <source>The nodes agree on the state of the cluster</source>
+            <translation>Die Knoten sind sich über den Zustand des Clusters einig</translation>
+        </message>
+        <message>
+            <source>Check the network between the nodes, and that you listed every member once.</source>
+            <translation>Prüfen Sie das Netz zwischen den Knoten und ob Sie jedes Mitglied einmal angegeben haben.</translation>
+        </message>
+        <message>
+            <source>No other maintenance is in progress</source>
+            <translation>Es läuft keine andere Wartung</translation>
+        </message>
+        <message>
+            <source>Wait until the other maintenance has finished.</source>
+            <translation>Warten Sie, bis die andere Wartung beendet ist.</translation>
+        </message>
+        <message>
+            <source>Correct the error that the node reports.</source>
+            <translation>Beheben Sie den Fehler, den der Knoten meldet.</translation>
+        </message>
+        <message>
+            <source>Every node has 1 GB of free disk space</source>
+            <translation>Jeder Knoten hat 1 GB freien Plattenplatz</translation>
+        </message>
+        <message>
+            <source>Free some disk space on the node.</source>
+            <translation>Schaffen Sie Plattenplatz auf dem Knoten.</translation>
+        </message>
+        <message>
+            <source>The number of etcd members is odd</source>
+            <translation>Die Zahl der etcd-Mitglieder ist ungerade</translation>
+        </message>
+        <message>
+            <source>Add or remove a member afterwards.</source>
+            <translation>Fügen Sie danach ein Mitglied hinzu, oder entfernen Sie eines.</translation>
+        </message>
+        <message>
+            <source>Check that a restart keeps the version</source>
+            <translation>Prüfen, ob ein Neustart die Version beibehält</translation>
+        </message>
+        <message>
+            <source>Check the cluster</source>
+            <translation>Cluster prüfen</translation>
+        </message>
+        <message>
+            <source>Check that the node may leave</source>
+            <translation>Prüfen, ob der Knoten außer Betrieb gehen darf</translation>
+        </message>
+        <message>
+            <source>Move the leadership to another member</source>
+            <translation>Führung an ein anderes Mitglied übergeben</translation>
+        </message>
+        <message>
+            <source>Install operating system updates</source>
+            <translation>Updates des Betriebssystems installieren</translation>
+        </message>
+        <message>
+            <source>Reboot the node</source>
+            <translation>Knoten neu starten</translation>
+        </message>
+        <message>
+            <source>Check the cluster one last time</source>
+            <translation>Cluster abschließend prüfen</translation>
+        </message>
+        <message>
+            <source>Restart etcd, one member at a time</source>
+            <translation>etcd neu starten, ein Mitglied nach dem anderen</translation>
+        </message>
+        <message>
+            <source>A restart changes nothing that has to be undone.</source>
+            <translation>Ein Neustart ändert nichts, was zurückgenommen werden müsste.</translation>
+        </message>
+        <message>
+            <source>Restart etcd</source>
+            <translation>etcd neu starten</translation>
+        </message>
+        <message>
+            <source>Upgrade etcd with apt</source>
+            <translation>etcd mit apt aktualisieren</translation>
+        </message>
+        <message>
+            <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and the only way back is to restore the snapshot that this run took.</source>
+            <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und zurück geht es nur noch mit dem Snapshot dieses Laufs.</translation>
+        </message>
+        <message>
+            <source>Version of the package etcd-server to install, such as 3.5.16-4</source>
+            <translation>Zu installierende Version des Pakets etcd-server, etwa 3.5.16-4</translation>
+        </message>
+        <message>
+            <source>The upgrade path is supported</source>
+            <translation>Der Upgradepfad wird unterstützt</translation>
+        </message>
+        <message>
+            <source>Upgrade one minor version at a time, and to 3.5.26 or later before 3.6.</source>
+            <translation>Aktualisieren Sie jeweils nur um eine Nebenversion, und vor 3.6 auf mindestens 3.5.26.</translation>
+        </message>
+        <message>
+            <source>Every node has 200 MB of free disk space</source>
+            <translation>Jeder Knoten hat 200 MB freien Plattenplatz</translation>
+        </message>
+        <message>
+            <source>A snapshot is downloaded before the first change</source>
+            <translation>Vor der ersten Änderung wird ein Snapshot heruntergeladen</translation>
+        </message>
+        <message>
+            <source>Take the snapshot again.</source>
+            <translation>Erstellen Sie den Snapshot erneut.</translation>
+        </message>
+        <message>
+            <source>This is expected when you continue an interrupted upgrade.</source>
+            <translation>Das ist zu erwarten, wenn Sie ein unterbrochenes Upgrade fortsetzen.</translation>
+        </message>
+        <message>
+            <source>Take and download a snapshot</source>
+            <translation>Snapshot erstellen und herunterladen</translation>
+        </message>
+        <message>
+            <source>Download the package</source>
+            <translation>Paket herunterladen</translation>
+        </message>
+        <message>
+            <source>Install the package and restart etcd</source>
+            <translation>Paket installieren und etcd neu starten</translation>
+        </message>
+        <message>
+            <source>Check the cluster version</source>
+            <translation>Clusterversion prüfen</translation>
+        </message>
+        <message>
+            <source>Upgrade etcd from a package file</source>
+            <translation>etcd aus einer Paketdatei aktualisieren</translation>
+        </message>
+        <message>
+            <source>The package is staged on every node</source>
+            <translation>Das Paket ist auf jedem Knoten bereitgestellt</translation>
+        </message>
+        <message>
+            <source>Stage the package again.</source>
+            <translation>Stellen Sie das Paket erneut bereit.</translation>
+        </message>
+        <message>
+            <source>Port on which HAProxy answers at the virtual address</source>
+            <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
+        </message>
+        <message>
+            <source>Virtual address (by default the first one in keepalived's configuration)</source>
+            <translation>Virtuelle Adresse (Vorgabe: die erste in der Konfiguration von keepalived)</translation>
+        </message>
+        <message>
+            <source>Path of keepalived's configuration on the nodes</source>
+            <translation>Pfad der Konfiguration von keepalived auf den Knoten</translation>
+        </message>
+        <message>
+            <source>Patch the operating system of a keepalived pair and reboot</source>
+            <translation>Betriebssystem eines keepalived-Paars aktualisieren und neu starten</translation>
+        </message>
+        <message>
+            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby.</source>
+            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby.</translation>
+        </message>
+        <message>
+            <source>30 s</source>
+            <translation>30 s</translation>
+        </message>
+        <message>
+            <source>keepalived is stopped, so the node cannot take the virtual address</source>
+            <translation>keepalived ist gestoppt, daher kann der Knoten die virtuelle Adresse nicht übernehmen</translation>
+        </message>
+        <message>
+            <source>Stop keepalived</source>
+            <translation>keepalived stoppen</translation>
+        </message>
+        <message>
+            <source>Make sure that keepalived runs</source>
+            <translation>Sicherstellen, dass keepalived läuft</translation>
+        </message>
+        <message>
+            <source>Restart HAProxy and keepalived, one node at a time</source>
+            <translation>HAProxy und keepalived neu starten, ein Knoten nach dem anderen</translation>
+        </message>
+        <message>
+            <source>Restart HAProxy</source>
+            <translation>HAProxy neu starten</translation>
+        </message>
+        <message>
+            <source>Start keepalived</source>
+            <translation>keepalived starten</translation>
+        </message>
+        <message>
+            <source>Upgrade HAProxy on a keepalived pair</source>
+            <translation>HAProxy auf einem keepalived-Paar aktualisieren</translation>
+        </message>
+        <message>
+            <source>HAProxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.</source>
+            <translation>HAProxy speichert keine Daten. Für ein Rollback installieren Sie das alte Paket auf dem Standby, verschieben die Adresse und wiederholen das auf dem anderen Knoten.</translation>
+        </message>
+        <message>
+            <source>Choose a package that the procedure supports for the running version.</source>
+            <translation>Wählen Sie ein Paket, das das Verfahren für die laufende Version unterstützt.</translation>
+        </message>
+        <message>
+            <source>Install the package and restart HAProxy</source>
+            <translation>Paket installieren und HAProxy neu starten</translation>
+        </message>
+        <message>
+            <source>URL of Patroni's REST API on each node</source>
+            <translation>URL der REST-API von Patroni auf jedem Knoten</translation>
+        </message>
+        <message>
+            <source>Path of the REST API's CA certificate on the nodes (for TLS)</source>
+            <translation>Pfad des CA-Zertifikats der REST-API auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of a client certificate for the REST API on the nodes (for TLS)</source>
+            <translation>Pfad eines Client-Zertifikats für die REST-API auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of that certificate's key on the nodes (for TLS)</source>
+            <translation>Pfad des Schlüssels zu diesem Zertifikat auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of Patroni's configuration on the nodes</source>
+            <translation>Pfad der Konfiguration von Patroni auf den Knoten</translation>
+        </message>
+        <message>
+            <source>Name of Patroni's systemd service</source>
+            <translation>Name des systemd-Dienstes von Patroni</translation>
+        </message>
+        <message>
+            <source>Largest lag of a replica that counts as in sync</source>
+            <translation>Größter Rückstand, mit dem ein Replikat als synchron gilt</translation>
+        </message>
+        <message>
+            <source>Client URL of the local etcd member on each node</source>
+            <translation>Client-URL des lokalen etcd-Mitglieds auf jedem Knoten</translation>
+        </message>
+        <message>
+            <source>Path of etcd's CA certificate on the nodes (for TLS)</source>
+            <translation>Pfad des CA-Zertifikats von etcd auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of a client certificate for etcd on the nodes (for TLS)</source>
+            <translation>Pfad eines Client-Zertifikats für etcd auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Patch the operating system of the Patroni hosts and reboot</source>
+            <translation>Betriebssystem der Patroni-Hosts aktualisieren und neu starten</translation>
+        </message>
+        <message>
+            <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds.</source>
+            <translation>Clients eines Replikats werden getrennt, während es neu startet. Das Switchover trennt die Clients des Primärservers, und Schreibzugriffe schlagen einige Sekunden lang fehl.</translation>
+        </message>
+        <message>
+            <source>Switch over to a replica that is in sync</source>
+            <translation>Auf ein synchrones Replikat umschalten</translation>
+        </message>
+        <message>
+            <source>Restart Patroni and PostgreSQL, one node at a time</source>
+            <translation>Patroni und PostgreSQL neu starten, ein Knoten nach dem anderen</translation>
+        </message>
+        <message>
+            <source>Restart Patroni and PostgreSQL</source>
+            <translation>Patroni und PostgreSQL neu starten</translation>
+        </message>
+        <message>
+            <source>Upgrade Patroni</source>
+            <translation>Patroni aktualisieren</translation>
+        </message>
+        <message>
+            <source>PostgreSQL's version and data do not change. To go back, install the old packages on the replicas, switch over, and install them on the former primary.</source>
+            <translation>Version und Daten von PostgreSQL ändern sich nicht. Für ein Rollback installieren Sie die alten Pakete auf den Replikaten, schalten um und installieren sie auf dem früheren Primärserver.</translation>
+        </message>
+        <message>
+            <source>Install the packages and restart Patroni</source>
+            <translation>Pakete installieren und Patroni neu starten</translation>
         </message>
     </context>
 </TS>

@@ -24,6 +24,9 @@ constexpr NoText kNoTexts[] = {
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
      "VALUES|LIMIT|LOCK TABLE|TEXT|INTEGER|BIGINT|SET)\\b| = \\?|^[a-z_]+(, [a-z_]+){3}"},
     {"^core/platform/.*/KubeClient", "'GMT'"},
+    {"^core/(ssh/|platform/described/)",
+     R"(\bq_[a-z]|\b(eval|exec|printf|exit)\b[ ;]|\$[?(Q]|^[;&| ]+[a-z]+ )"}, // shell
+    {"^core/(package/Gpgv|ssh/Client|system/Folders)", R"(^--homedir |^; fi|^: system: $)"},
     {"^app/quoratectl/", "^(VIOLATION|(run|cert|meter) [a-z]+$|--set \"%1\"$)"},
     {"^app/quoratectl/Command", "^[a-z]+ [a-z-]+$"}, // their names
     {"", "^\\s*<|</|=\"%"},                          // HTML and SVG

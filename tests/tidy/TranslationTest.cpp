@@ -9,6 +9,7 @@
 #include "core/base/PlainFile.h"
 #include "core/language/Catalogue.h"
 #include "core/procedure/Loader.h"
+#include "core/system/Folders.h"
 #include "tests/tidy/WriteCatalogue.h"
 
 #include <QDir>
@@ -100,6 +101,15 @@ const Catalogue& wanted()
         for (const auto& each :
              procedure::loadProcedures().value_or(std::vector<procedure::Procedure>{})) {
             add(QStringLiteral("procedures"), textsOf(each));
+        }
+        for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/none"))) {
+            const systems::DefinitionPtr definition = systems::readDefinition(folder).value();
+            for (const systems::Setting& setting : definition->settings) {
+                add(QStringLiteral("systems"), {setting.title});
+            }
+            for (const auto& each : systems::readProcedures(*definition)) {
+                add(QStringLiteral("systems"), textsOf(each.value()));
+            }
         }
         return found;
     }();
