@@ -18,7 +18,7 @@ QJsonObject workloadJson(const Workload& workload)
             {QStringLiteral("wanted"), workload.wanted},
             {QStringLiteral("ready"), workload.ready},
             {QStringLiteral("updated"), workload.updated},
-            {QStringLiteral("restarts"), workload.restarts},
+            {QStringLiteral("restarts"), workload.restarts < 0 ? QJsonValue() : workload.restarts},
             {QStringLiteral("nodes"), QJsonArray::fromStringList(workload.nodes)},
             {QStringLiteral("images"), QJsonArray::fromStringList(workload.images)},
             {QStringLiteral("progress"), workload.progress},
@@ -57,7 +57,8 @@ void sayInventory(Session& session, const Inventory& inventory)
              workload.nameSpace.isEmpty() ? workload.name
                                           : workload.nameSpace + QLatin1Char('/') + workload.name,
              QStringLiteral("%1/%2").arg(workload.ready).arg(workload.wanted),
-             QString::number(workload.restarts), workload.nodes.join(QStringLiteral(", ")),
+             workload.restarts < 0 ? QStringLiteral("-") : QString::number(workload.restarts),
+             workload.nodes.join(QStringLiteral(", ")),
              workload.images.join(QStringLiteral(", "))});
     }
     printTable({QStringLiteral("KIND"), QStringLiteral("NAME"), QStringLiteral("READY"),

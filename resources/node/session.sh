@@ -45,7 +45,8 @@ q_facts() { # MARKER
     while read -r _ q_name; do [ -f "$q_dir/$q_name" ] || q_line=; done <"$q_dir/.sha256sums"
     printf '%s\n' "$q_line"
   done
-  printf '\n%s:.disk\n' "$1"
+  { read -r q_load _ </proc/loadavg; } 2>/dev/null
+  printf '\n%s:.load\n%s\n%s:.disk\n' "$1" "$q_load" "$1"
   q_df
 }
 

@@ -113,6 +113,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
 void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus& status)
 {
     std::map<PackageId, int> holders;
+    std::map<PackageId, Version> versions;
     int reachable = 0;
     Version running;
     for (const NodeRecord& record : status.snapshot->nodes) {
@@ -124,9 +125,16 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
         for (const StagedPackage& staged : record.last->self.stagedPackages) {
             const Version& own = record.last->self.version;
             holders[staged.id] += staged.verified && !own.isNull() && staged.version > own ? 1 : 0;
+            versions[staged.id] = staged.version;
         }
     }
-    for (const auto& [id, count] : holders) {
+    for (const auto& [id, behind] : holders) {
+        // A node that already runs the version needs no package.
+        const auto upgraded = std::ranges::count_if(
+            status.snapshot->nodes, [&version = versions[id]](const NodeRecord& record) {
+                return record.isReachable() && record.last->self.version >= version;
+            });
+        const int count = behind > 0 ? behind + static_cast<int>(upgraded) : 0;
         if (count > 0 && count < reachable) {
             items.push_back(
                 item("upgrade", {Glyph::Ring, Tone::Unknown, {}},

@@ -79,7 +79,11 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
          .toolTip = [](const Row& row) { return row.workload.progress; }});
     columns.push_back(
         {.info = {.id = QStringLiteral("restarts"), .title = tr("Restarts"), .numeric = true},
-         .text = [](const Row& row) { return QString::number(row.workload.restarts); },
+         .text =
+             [](const Row& row) {
+                 return row.workload.restarts < 0 ? QString()
+                                                  : QString::number(row.workload.restarts);
+             },
          .sortValue = [](const Row& row) { return QVariant(row.workload.restarts); },
          .tone =
              [](const Row& row) { return row.workload.restarts > 0 ? Tone::Warn : Tone::Plain; }});

@@ -7,6 +7,8 @@
 
 #include <QRegularExpression>
 
+#include <cmath>
+
 namespace quorate::platform::described {
 namespace {
 
@@ -166,6 +168,10 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
             poll.facts.bootId = sentence(QString::fromUtf8(body));
         } else if (name == QLatin1String(".host")) {
             poll.facts.hostName = sentence(QString::fromUtf8(body));
+        } else if (name == QLatin1String(".load")) {
+            const double load = body.toDouble();
+            poll.facts.load =
+                body.contains('.') && std::isfinite(load) ? std::optional(load) : std::nullopt;
         } else if (name == QLatin1String(".disk")) {
             readDisk(body, poll.facts);
         } else if (name == QLatin1String(".staged")) {
@@ -206,6 +212,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     self.diskFreeBytes = facts.diskFreeBytes;
     self.diskTotalBytes = facts.diskTotalBytes;
     self.stagedPackages = facts.staged;
+    self.load = facts.load;
     observation.cluster.clusterKey = sentence(in.stringOr("cluster", {}));
     observation.cluster.voters = in.optionalInteger("voters");
     if (const qint64 voters = observation.cluster.voters.value_or(1);

@@ -26,6 +26,7 @@ struct HostFacts {
     std::optional<qint64> diskFreeBytes{};
     std::optional<qint64> diskTotalBytes{};
     std::vector<StagedPackage> staged{};
+    std::optional<double> load{};
 };
 
 struct PollOutput {

@@ -57,6 +57,7 @@ Inventory inventoryFrom(const std::vector<Observation>& observations, int nodes,
         workload.kind = QStringLiteral("service");
         workload.name = id;
         workload.wanted = nodes;
+        workload.restarts = -1; // Hosts over SSH do not report a restart count.
         workload.ready = workload.updated = int(workload.nodes.size());
         workload.nodes.sort();
         inventory.workloads.push_back(std::move(workload));

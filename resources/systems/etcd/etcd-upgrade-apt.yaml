@@ -66,7 +66,7 @@ checks:
     parameters: {bytes-min: 200000000}
   - id: backup-recent
     severity: error
-    title: A snapshot has been downloaded
+    title: A snapshot is downloaded before the first change
     cure: Take the snapshot again.
   - id: odd-voters
     severity: warning

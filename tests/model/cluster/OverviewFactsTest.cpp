@@ -62,6 +62,22 @@ TEST(Attention, NamesTheFullDiskAndTheLostNode)
     EXPECT_EQ(lost.front().tone, Tone::Bad);
 }
 
+TEST(Attention, AnUpgradedNodeDoesNotLackThePackage)
+{
+    service::ClusterStatus status = fixtures::gatewayProd();
+    const Version target = *Version::parseVendor(QStringLiteral("99.0.0"));
+    auto snapshot = *status.snapshot;
+    for (NodeRecord& record : snapshot.nodes) {
+        record.last->self.stagedPackages = {
+            {.id = PackageId{QStringLiteral("p")}, .version = target, .verified = true}};
+    }
+    snapshot.nodes.front().last->self.version = target;
+    status.snapshot = std::make_shared<const ClusterSnapshot>(std::move(snapshot));
+    EXPECT_EQ(std::ranges::count(attentionOf(status, sceneTime()),
+                                 QStringLiteral("All nodes hold package p"), &AttentionItem::text),
+              1);
+}
+
 TEST(Attention, SaysThatNoNodeAnswers)
 {
     const auto items = attentionOf(fixtures::gatewayProdCutOff(), sceneTime());
