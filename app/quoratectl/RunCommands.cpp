@@ -299,7 +299,9 @@ void sayRun(Session& session)
     print(QStringLiteral("%1 · %2 · %3")
               .arg(view->id.value, run::toString(view->phase), view->sentence));
     if (view->attention) {
-        print(view->attention->title);
+        if (view->attention->title != view->sentence) {
+            print(view->attention->title);
+        }
         print(view->attention->unharmed);
         print(view->attention->next);
     }

@@ -162,10 +162,41 @@ private:
     std::vector<Millis> m_times;
 };
 
+/// What the local shell finds wrong with the scripts, without running them.
+QStringList syntaxErrors(const systems::Definition& definition)
+{
+    QStringList errors;
+    const auto check = [&](const QString& field, const Instruction& script) {
+        if (script.isEmpty() || script.isRequest || definition.shell != systems::Shell::Posix) {
+            return;
+        }
+        QProcess shell;
+        shell.start(QStringLiteral("sh"),
+                    {QStringLiteral("-n"), QStringLiteral("-c"), script.text});
+        if (shell.waitForFinished() && shell.exitCode() != 0) {
+            errors.append(QStringLiteral("%1/system.yaml: %2: %3")
+                              .arg(definition.folder, field,
+                                   QString::fromUtf8(shell.readAllStandardError()).simplified()));
+        }
+    };
+    for (const auto& [name, answer] : definition.answers) {
+        check(QLatin1String("poll.answers.") + name, answer);
+    }
+    for (const auto& [name, action] : definition.actions) {
+        check(QLatin1String("actions.") + name, action.run);
+        check(QLatin1String("actions.") + name + QLatin1String(".check"), action.check);
+    }
+    check(QStringLiteral("package.check"), {definition.package.check});
+    check(QStringLiteral("package.verify"), {definition.package.verify});
+    check(QStringLiteral("logs"), {definition.logs});
+    return errors;
+}
+
 void reportCheck(Session& session, const systems::Definition& definition,
                  const Result<bool>& compiled)
 {
     QStringList problems = compiled ? QStringList() : QStringList{describe(compiled.error())};
+    problems += syntaxErrors(definition);
     QStringList procedures;
     for (const auto& read : systems::readProcedures(definition)) {
         if (!read) {
@@ -337,7 +368,8 @@ Result<void> acceptKnownSystem(Session& session)
         command == QLatin1String("connect") || command.startsWith(QLatin1String("system"));
     const bool needsIt = command == QLatin1String("status") || command == QLatin1String("plan")
                          || command == QLatin1String("upgrade")
-                         || command == QLatin1String("run resume");
+                         || command == QLatin1String("run resume")
+                         || command == QLatin1String("run retry");
     if (isLocal || arguments.access() != nullptr
         || !(needsIt || arguments.has("--accept-system"))) {
         return {};
@@ -350,6 +382,10 @@ Result<void> acceptKnownSystem(Session& session)
                    ? fail(usage(QStringLiteral(
                        "--accept-system needs --cluster, because several clusters are known")))
                    : Result<void>();
+    }
+    if (arguments.has("--accept-system") && session.services().runs().activeRun((*profile)->id)) {
+        printError(QStringLiteral("The unfinished run keeps the commands of its plan. To use "
+                                  "changed actions, cancel it and plan again."));
     }
     return acceptSystem(session, (*profile)->file.system.id);
 }

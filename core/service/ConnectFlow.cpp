@@ -371,6 +371,10 @@ void ConnectFlow::signIn()
 
 void ConnectFlow::onObserved(Result<Observation> answer)
 {
+    // A host that is down may be connected, but a name that does not exist is a typing error.
+    if (!answer && answer.error().code == QLatin1String("ssh-unknown-host") && !m_request.known) {
+        finish(fail(answer.error()));
+    }
     m_isSandbox = m_isSandbox && (!answer || answer->self.sandbox);
     // If the server began listing its nodes (maybe thousands), the sign-in worked.
     if (answer || answer.error().code == QLatin1String("no-node-list")) {

@@ -57,6 +57,17 @@ bool isSame(const ClusterProfile& known, const ClusterProfile& found)
     return isAtSamePlace(known, found) && known.file.caPem == found.file.caPem;
 }
 
+QString placeOf(const ClusterProfile& profile)
+{
+    if (!factsOf(profile.file.platform).usesSsh) {
+        return profile.server.isEmpty() ? serverText(profile.file.nodes.front().address)
+                                        : profile.server;
+    }
+    QStringList hosts;
+    std::ranges::transform(profile.file.nodes, std::back_inserter(hosts), &ClusterFileNode::name);
+    return hosts.join(u' ');
+}
+
 const ClusterProfile* firstOf(const std::vector<ClusterProfile>& known, const ClusterProfile& found,
                               bool (*fits)(const ClusterProfile&, const ClusterProfile&))
 {
@@ -123,10 +134,7 @@ Result<const ClusterProfile*> called(const std::vector<ClusterProfile>& known,
         if (each.id.value == reference || each.file.name == reference) {
             only = &each;
             choices.append(QStringLiteral("%1 (%2, %3, %4)")
-                               .arg(each.id.value, each.file.name,
-                                    each.server.isEmpty()
-                                        ? serverText(each.file.nodes.front().address)
-                                        : each.server,
+                               .arg(each.id.value, each.file.name, placeOf(each),
                                     toString(each.file.environment)));
         }
     }

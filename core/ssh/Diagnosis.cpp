@@ -55,6 +55,12 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
             QStringLiteral("%1 denied the SSH login: %2").arg(host, last),
             QStringLiteral("Check the user name and the key; logging in with ssh must work"));
     }
+    if (has(R"(Could\snot\sresolve\shostname)")) {
+        return makeError(
+            ErrorKind::Transport, QStringLiteral("ssh-unknown-host"),
+            QStringLiteral("Cannot connect to %1: %2").arg(host, last),
+            QStringLiteral("Check the host name and the route; logging in with ssh must work"));
+    }
     if (has(R"(configuration\soptions|Can't\sopen\suser\sconfig|Bad\sowner\sor\spermissions)")) {
         return makeError(
             ErrorKind::Validation, QStringLiteral("ssh-config"),

@@ -49,7 +49,7 @@ lab_ssh() { lab in ssh -F "$folder/lab/ssh_config" "$@"; }
 # A playbook shares connections, as Ansible does by default. A single command is measured without any.
 run_ansible() { # ssh options, program, arguments…
   lab in env ANSIBLE_PIPELINING=1 ANSIBLE_FORKS=100 ANSIBLE_PYTHON_INTERPRETER=/usr/bin/python3 ANSIBLE_HOME="$folder/ansible" \
-    ANSIBLE_TIMEOUT=60 ANSIBLE_SSH_CONTROL_PATH_DIR="$(mktemp -d "$folder/cp.XXX")" \
+    ANSIBLE_TIMEOUT=60 ANSIBLE_SSH_CONTROL_PATH_DIR="$(mktemp -d "$folder/cp.XXXX")" \
     ANSIBLE_SSH_ARGS="-F $folder/lab/ssh_config $1" "${@:2}"
 }
 

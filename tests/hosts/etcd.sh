@@ -143,7 +143,7 @@ case_half_installed() {
   expect_equal "number of installations" "$(wc -w <<<"$host")" 1
   on "$host" 'etcd --version' | grep 'etcd Version: 3.5' || fail "the new program is not on disk"
   expect_equal "reported versions" "$(ctl_json status | jq -c '[.nodes[].version[:3]] | unique')" '["3.4"]'
-  ctl run cancel
+  cancel_failed_run
   # A rolling restart must not upgrade that member by surprise.
   plan etcd-restart --nodes "host-$host"
   refused upgrade --plan plan.yaml --yes

@@ -69,7 +69,7 @@ case_cancel() {
   expect_stop operation-failed 'preinst script gave up|pre-installation script'
   expect_output 'keepalived is stopped'
   on "$standby" '! systemctl is-active keepalived' || fail "keepalived was not stopped for the installation"
-  ctl run cancel
+  cancel_failed_run
   on "$standby" 'systemctl is-active keepalived' || fail "keepalived was not started again"
   expect_equal "installations" "$(events install)" "$standby"
   expect_unharmed

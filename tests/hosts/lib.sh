@@ -171,6 +171,12 @@ expect_once_each() { # event [last host]
 run_json() { ctl_json run show | jq .run; }
 expect_phase() { expect_equal "the run's phase" "$(run_json | jq -r .phase)" "$1"; }
 
+# A run that is cancelled at a failed step ends as failed, so the command exits with 1.
+cancel_failed_run() {
+  refused run cancel
+  expect_phase failed
+}
+
 # The run is paused. The command that drove it has said why, or `run show` does, and there is a next step.
 expect_stop() { # pattern of the code, pattern of the cause
   expect_phase paused
