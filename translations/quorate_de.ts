@@ -12555,6 +12555,10 @@ Ausgeliefert von %2</translation>
             <translation>nicht zurückgenommen: %1</translation>
         </message>
         <message>
+            <source>an installation on %1 that may be incomplete</source>
+            <translation>eine möglicherweise unvollständige Installation auf %1</translation>
+        </message>
+        <message>
             <source>%1, which was not seen to come back</source>
             <translation>%1, dessen Rückkehr nicht gesehen wurde</translation>
         </message>

@@ -161,7 +161,7 @@ std::optional<NodeId> stillOut(const RunState& state)
     return isBack ? std::nullopt : state.nodeOut;
 }
 
-QString leftBehind(const RunState& state)
+QString leftBehind(const Plan& plan, const RunState& state)
 {
     std::map<QString, QStringList> byVersion;
     if (state.live.snapshot) {
@@ -183,6 +183,14 @@ QString leftBehind(const RunState& state)
     for (const ObligationView& obligation : state.obligations) {
         if (obligation.isOpen()) {
             parts.append(QStringLiteral("not undone: %1").arg(obligation.text()));
+        }
+    }
+    for (std::size_t at = 0; at < state.steps.size(); ++at) {
+        const PlanStep& step = plan.steps[at];
+        if (state.steps[at].state == StepState::Failed && commandIn(step.act) != nullptr
+            && detail::isInstall(step)) {
+            parts.append(
+                QStringLiteral("an installation on %1 that may be incomplete").arg(nodeOf(step)));
         }
     }
     if (stillOut(state)) {
@@ -240,8 +248,8 @@ QString sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
                          .arg(plan.order.size())
                          .arg(plan.targetVersion.toString())
                    : QStringLiteral("Finished");
-    case RunPhase::Failed: return endOf(plan, state) + leftBehind(state);
-    case RunPhase::Cancelled: return QStringLiteral("Cancelled. %1").arg(leftBehind(state));
+    case RunPhase::Failed: return endOf(plan, state) + leftBehind(plan, state);
+    case RunPhase::Cancelled: return QStringLiteral("Cancelled. %1").arg(leftBehind(plan, state));
     }
     return {};
 }

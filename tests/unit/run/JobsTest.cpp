@@ -169,6 +169,18 @@ TEST(Jobs, AJobThatIsFoundDoneLateIsNotOverItsLimit)
     EXPECT_EQ(bench.state.stage, Stage::Follow);
 }
 
+TEST(Jobs, ACancelledRunNamesTheInstallationThatFailed)
+{
+    RunBench bench = benchAtJob("Install");
+    failJob(bench, "command-failed");
+    EXPECT_TRUE(decide(bench, RunCommand::Cancel));
+    runToEnd(bench);
+    const QString sentence = viewOf(bench.plan, bench.state, bench.now).sentence;
+    EXPECT_TRUE(
+        sentence.contains(QStringLiteral("an installation on node-3 that may be incomplete")))
+        << sentence.toStdString();
+}
+
 TEST(Jobs, ARestartThatWasGivenUpIsNotWaitedFor)
 {
     for (const RunCommand given : {RunCommand::Cancel, RunCommand::SkipStep}) {
