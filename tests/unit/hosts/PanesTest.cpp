@@ -32,6 +32,7 @@ TEST_F(HostPanes, CountWhereAServiceRuns)
                         .wanted = 2,
                         .ready = 1,
                         .updated = 1,
+                        .restarts = -1,
                         .nodes = {u"b"_qs}};
     EXPECT_EQ(inventory->workloads, std::vector{shop});
 }
