@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/Attention.h"
-#include "ui/common/UiContext.h"
+#include "core/service/alert/Attention.h"
+#include "ui/context/UiContext.h"
 
 #include <QObject>
 #include <QSystemTrayIcon>

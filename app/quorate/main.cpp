@@ -4,7 +4,7 @@
 #include "app/quorate/WindowHolder.h"
 #include "core/language/Languages.h"
 #include "core/language/ShownText.h"
-#include "ui/common/WidgetDialogs.h"
+#include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/PromptDialog.h"
 
 #include <QApplication>

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME quoratectl
-  SOURCES Arguments.cpp CertificateCommands.cpp ClusterCommands.cpp Commands.cpp EvidenceCommands.cpp Follow.cpp Json.cpp NodeCommands.cpp Output.cpp
-    MeterCommands.cpp MeterReport.cpp
-    PackageCommands.cpp PlanCommands.cpp RunCommands.cpp ServiceCommands.cpp Session.cpp Signals.cpp StatusCommands.cpp StopWish.cpp
-    BoardCommands.cpp CertificateText.cpp ExchangeCommands.cpp RequestCommands.cpp TrustCommands.cpp
-    BackupCommands.cpp ChangeCommands.cpp MemberCommands.cpp ProductCommands.cpp PropertyCommands.cpp ReplicationCommands.cpp WebServerCommands.cpp
-    CommandList.cpp JobLog.cpp SystemCommands.cpp TerminalPrompter.cpp
+  SOURCES Arguments.cpp commands/CertificateCommands.cpp commands/ClusterCommands.cpp Commands.cpp commands/EvidenceCommands.cpp commands/Follow.cpp Json.cpp commands/NodeCommands.cpp Output.cpp
+    commands/MeterCommands.cpp commands/MeterReport.cpp
+    commands/PackageCommands.cpp commands/PlanCommands.cpp commands/RunCommands.cpp commands/ServiceCommands.cpp Session.cpp Signals.cpp commands/StatusCommands.cpp commands/StopWish.cpp
+    commands/BoardCommands.cpp commands/CertificateText.cpp commands/ExchangeCommands.cpp commands/RequestCommands.cpp commands/TrustCommands.cpp
+    commands/BackupCommands.cpp commands/ChangeCommands.cpp commands/MemberCommands.cpp commands/ProductCommands.cpp commands/PropertyCommands.cpp commands/ReplicationCommands.cpp commands/WebServerCommands.cpp
+    CommandList.cpp commands/JobLog.cpp commands/SystemCommands.cpp TerminalPrompter.cpp
   LINKS quorate::service quorate::report quorate::certificate quorate::metering quorate::language)
 quorate_program(NAME quoratectl SOURCES main.cpp LINKS quorate::quoratectl)
 quorate_link_first(quoratectl)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 
-#include "app/quoratectl/SystemCommands.h"
 #include "app/quoratectl/TerminalPrompter.h"
+#include "app/quoratectl/commands/SystemCommands.h"
 
 namespace quorate::ctl {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/run/RunView.h"
-#include "core/service/ClusterService.h"
+#include "core/service/cluster/ClusterService.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

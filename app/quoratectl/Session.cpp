@@ -2,10 +2,10 @@
 #include "app/quoratectl/Session.h"
 
 #include "app/quoratectl/Json.h"
-#include "app/quoratectl/SystemCommands.h"
+#include "app/quoratectl/commands/SystemCommands.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/service/Account.h"
-#include "core/service/KnownClusters.h"
+#include "core/service/cluster/Account.h"
+#include "core/service/cluster/KnownClusters.h"
 
 #include <QCoreApplication>
 #include <QFile>

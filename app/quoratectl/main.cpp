@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/quoratectl/CertificateCommands.h"
 #include "app/quoratectl/Commands.h"
-#include "app/quoratectl/MeterCommands.h"
+#include "app/quoratectl/commands/CertificateCommands.h"
+#include "app/quoratectl/commands/MeterCommands.h"
 #include "core/language/Languages.h"
 #include "core/net/WarmUp.h"
 

@@ -6,9 +6,9 @@ quorate_library(NAME sandbox
   SOURCES ActivationFile.cpp Authority.cpp Files.cpp PackageFile.cpp Processes.cpp Settings.cpp
   LINKS quorate::base OpenSSL::Crypto)
 quorate_plain_program(NAME quorate-sandbox
-  SOURCES Routes.cpp CertificateRoutes.cpp MemberRoutes.cpp MeteringRoutes.cpp NodeRoutes.cpp PackageRoutes.cpp ProductRoutes.cpp ReplicationRoutes.cpp
-          Api.cpp ClusterCertificate.cpp Commands.cpp CommandsControl.cpp Consensus.cpp EventHub.cpp Faults.cpp LeaseRoutes.cpp Node.cpp
-          Backups.cpp Host.cpp Members.cpp Operations.cpp Products.cpp Replication.cpp Services.cpp Software.cpp Views.cpp NodeRecord.cpp Options.cpp
-          Peers.cpp Server.cpp ServiceSettings.cpp Supervisor.cpp Uploads.cpp main.cpp ActivationCommand.cpp
+  SOURCES api/Routes.cpp api/CertificateRoutes.cpp api/MemberRoutes.cpp api/MeteringRoutes.cpp api/NodeRoutes.cpp api/PackageRoutes.cpp api/ProductRoutes.cpp api/ReplicationRoutes.cpp
+          api/Api.cpp node/ClusterCertificate.cpp cli/Commands.cpp cli/CommandsControl.cpp node/Consensus.cpp node/EventHub.cpp node/Faults.cpp api/LeaseRoutes.cpp node/Node.cpp
+          node/Backups.cpp node/Host.cpp node/Members.cpp node/Operations.cpp node/Products.cpp node/Replication.cpp node/Services.cpp node/Software.cpp node/Views.cpp node/NodeRecord.cpp cli/Options.cpp
+          node/Peers.cpp api/Server.cpp node/ServiceSettings.cpp cli/Supervisor.cpp node/Uploads.cpp main.cpp cli/ActivationCommand.cpp
   OF sandbox base
   LINKS tl::expected OpenSSL::SSL OpenSSL::Crypto Threads::Threads PkgConfig::HTTPLIB)

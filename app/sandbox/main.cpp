@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/sandbox/Commands.h"
+#include "app/sandbox/cli/Commands.h"
 
 int main(int argc, char** argv)
 {

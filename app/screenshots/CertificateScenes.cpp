@@ -2,13 +2,13 @@
 #include "app/screenshots/Scenes.h"
 
 #include "core/certificate/Request.h"
-#include "core/service/ByHand.h"
+#include "core/service/certificate/ByHand.h"
 #include "ui/certificates/CertificatesPane.h"
 #include "ui/certificates/ExchangePage.h"
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/certificates/RequestDialog.h"
 #include "ui/certificates/TrustPage.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 
 #include <QApplication>
 #include <QLineEdit>

@@ -2,7 +2,7 @@
 #include "app/screenshots/Scenes.h"
 
 #include "core/procedure/Loader.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"

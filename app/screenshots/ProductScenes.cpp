@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
 
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 #include "ui/products/LogDialog.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"

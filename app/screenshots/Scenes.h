@@ -5,7 +5,7 @@
 #include "tests/fixtures/FixtureCertificates.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
-#include "ui/common/WidgetDialogs.h"
+#include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/shell/MainWindow.h"
 
 #include <QTemporaryDir>

@@ -2,7 +2,7 @@
 #include "core/service/Context.h"
 
 #include "core/domain/PlatformFacts.h"
-#include "core/service/Systems.h"
+#include "core/service/cluster/Systems.h"
 
 #include <algorithm>
 

@@ -4,11 +4,11 @@
 #include "core/base/Clock.h"
 #include "core/base/Prompt.h"
 #include "core/secret/SecretStore.h"
-#include "core/service/CertificateService.h"
-#include "core/service/ClusterRegistry.h"
-#include "core/service/ExchangeService.h"
-#include "core/service/RunService.h"
-#include "core/service/UpgradeService.h"
+#include "core/service/certificate/CertificateService.h"
+#include "core/service/certificate/ExchangeService.h"
+#include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/run/RunService.h"
+#include "core/service/run/UpgradeService.h"
 
 namespace quorate::report {
 struct EvidenceReader;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/ExecPlugin.h"
-#include "core/platform/kubernetes/Kubeconfig.h"
+#include "core/platform/kubernetes/config/ExecPlugin.h"
+#include "core/platform/kubernetes/config/Kubeconfig.h"
 
 #include <cstdint>
 

@@ -103,10 +103,10 @@ const std::vector<Ban>& seamBans()
          "credentials are never logged", Reading::Uncommented, everywhere},
         {"colour",
          R"("#[0-9a-fA-F]{3,8}\b|\bQColor\(\s*(\d|0x|")|\bQt::(dark)?(red|green|blue|white|black|gray|yellow|cyan|magenta)\b|\brgba?\()",
-         "colours come from ui/common/Tokens", Reading::Uncommented,
+         "colours come from ui/common/theme/Tokens", Reading::Uncommented,
          [](const SourceText& source) {
              return (inUi(source) || source.folder() == QStringLiteral("app/quorate"))
-                    && !source.path.startsWith(QStringLiteral("ui/common/Tokens."));
+                    && !source.path.startsWith(QStringLiteral("ui/common/theme/Tokens."));
          }},
         {"terminal",
          R"(\b(f?printf|fputs|puts|fwrite)\(|\bstd::c(out|err)\b|\bQTextStream\(std(out|err)\)(?!.*(visible|shown)Text))",

@@ -108,13 +108,13 @@ TEST(LayerRules, UpwardsAndSidewaysAreRefused)
                 ElementsAre("layer:2"));
     EXPECT_THAT(broken("core/run/A.cpp", "#include \"core/platform/Platform.h\"\n"),
                 ElementsAre("layer:2"));
-    EXPECT_THAT(broken("core/service/A.cpp", "#include \"ui/common/Theme.h\"\n"),
+    EXPECT_THAT(broken("core/service/A.cpp", "#include \"ui/common/theme/Theme.h\"\n"),
                 ElementsAre("layer:2"));
     EXPECT_THAT(broken("ui/cluster/A.cpp", "#include \"ui/upgrade/Wizard.h\"\n"),
                 ElementsAre("layer:2"));
     EXPECT_THAT(broken("ui/common/A.cpp", "#include \"app/quorate/Main.h\"\n"),
                 ElementsAre("layer:2"));
-    EXPECT_THAT(broken("app/quoratectl/A.cpp", "#include \"ui/common/Theme.h\"\n"),
+    EXPECT_THAT(broken("app/quoratectl/A.cpp", "#include \"ui/common/theme/Theme.h\"\n"),
                 ElementsAre("layer:2"));
     EXPECT_THAT(broken("core/run/A.cpp", "#include \"tests/support/Wait.h\"\n"),
                 ElementsAre("layer:2"));
@@ -258,7 +258,7 @@ TEST(BanRulesTest, ExceptionsByPlace)
     EXPECT_THAT(broken("core/base/Clock.cpp", "auto a = std::chrono::steady_clock::now();\n"),
                 IsEmpty());
     EXPECT_THAT(broken("ui/common/Dialogs.cpp", "QMessageBox::warning(a, b, c);\n"), IsEmpty());
-    EXPECT_THAT(broken("ui/common/Tokens.cpp", "QColor c(\"#ff0000\");\n"), IsEmpty());
+    EXPECT_THAT(broken("ui/common/theme/Tokens.cpp", "QColor c(\"#ff0000\");\n"), IsEmpty());
     EXPECT_THAT(broken("tests/unit/A.cpp", "QEventLoop loop;\nQColor c(Qt::red);\n"), IsEmpty());
     EXPECT_THAT(broken("ui/shell/A.cpp",
                        "connect(a, &A::b, this, [this] { c(); });\napplication.exec();\n"),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A drain against a scripted API server: it ends when whoever began it says so, and only then.
-#include "core/platform/kubernetes/Drainer.h"
 #include "core/platform/kubernetes/Kubernetes.h"
+#include "core/platform/kubernetes/act/Drainer.h"
 #include "tests/transport/KubeFixture.h"
 
 namespace quorate::platform::kubernetes {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A ConfigMap is changed only after the API server has tried the change and kept nothing.
-#include "core/platform/Properties.h"
+#include "core/platform/feature/Properties.h"
 #include "tests/transport/KubeFixture.h"
 
 namespace quorate::platform::kubernetes {

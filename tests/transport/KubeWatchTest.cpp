@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/KubeWatch.h"
+#include "core/platform/kubernetes/client/KubeWatch.h"
 #include "tests/transport/KubeFixture.h"
 
 #include <QTimer>

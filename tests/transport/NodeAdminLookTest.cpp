@@ -3,7 +3,7 @@
 // is asked twice.
 #include "tests/support/Test.h"
 
-#include "core/platform/Properties.h"
+#include "core/platform/feature/Properties.h"
 #include "core/platform/nodeadmin/NodeAdmin.h"
 #include "tests/transport/FakeServer.h"
 #include "tests/unit/nodeadmin/SampleAnswers.h"

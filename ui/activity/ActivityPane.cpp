@@ -4,11 +4,11 @@
 #include "core/language/ShownText.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Card.h"
-#include "ui/common/FilterBar.h"
 #include "ui/common/Format.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
 #include <QVBoxLayout>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/cluster/Pane.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 class QCheckBox;
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/BoardPage.h"
 
-#include "core/service/ByHand.h"
+#include "core/service/certificate/ByHand.h"
 #include "ui/cluster/ScopeLabel.h"
-#include "ui/common/Card.h"
-#include "ui/common/FilterBar.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
 #include <QMenu>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "ui/certificates/BoardTable.h"
-#include "ui/common/Lists.h"
-#include "ui/common/UiContext.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/context/UiContext.h"
 
 #include <QWidget>
 

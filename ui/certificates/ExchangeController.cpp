@@ -2,7 +2,7 @@
 #include "ui/certificates/ExchangeController.h"
 
 #include "core/certificate/Files.h"
-#include "core/service/ByHand.h"
+#include "core/service/certificate/ByHand.h"
 #include "ui/certificates/Intake.h"
 
 #include <algorithm>

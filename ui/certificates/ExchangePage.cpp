@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/ExchangePage.h"
 
-#include "core/service/ByHand.h"
-#include "core/service/Environments.h"
+#include "core/service/certificate/ByHand.h"
+#include "core/service/cluster/Environments.h"
 #include "ui/certificates/Intake.h"
 #include "ui/certificates/RequestList.h"
-#include "ui/common/Card.h"
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QClipboard>
 #include <QComboBox>

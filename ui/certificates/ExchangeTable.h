@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/ExchangeService.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "core/service/certificate/ExchangeService.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 namespace quorate::ui {
 

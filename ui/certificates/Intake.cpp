@@ -2,7 +2,7 @@
 #include "ui/certificates/Intake.h"
 
 #include "core/certificate/Files.h"
-#include "core/service/CertificateService.h"
+#include "core/service/certificate/CertificateService.h"
 
 #include <QCoreApplication>
 #include <QMimeData>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/certificate/Certificate.h"
-#include "ui/common/UiContext.h"
+#include "ui/context/UiContext.h"
 
 class QMimeData;
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/certificate/Judge.h"
-#include "ui/common/UiContext.h"
+#include "ui/context/UiContext.h"
 
 #include <QObject>
 

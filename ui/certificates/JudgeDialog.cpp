@@ -3,10 +3,10 @@
 
 #include "ui/certificates/BoardPage.h"
 #include "ui/certificates/Intake.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/PageScroll.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QClipboard>
 #include <QDragEnterEvent>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/RequestList.h"
 
-#include "core/service/SigningRequests.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
+#include "core/service/certificate/SigningRequests.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
 
 #include <QVBoxLayout>
 

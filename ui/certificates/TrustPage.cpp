@@ -2,10 +2,10 @@
 #include "ui/certificates/TrustPage.h"
 
 #include "core/certificate/Files.h"
-#include "ui/common/Card.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QPushButton>
 #include <QRegularExpression>

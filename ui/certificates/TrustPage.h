@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/CertificateService.h"
-#include "ui/common/SnapshotTableModel.h"
-#include "ui/common/UiContext.h"
+#include "core/service/certificate/CertificateService.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/context/UiContext.h"
 
 #include <QWidget>
 

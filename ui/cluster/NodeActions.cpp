@@ -8,7 +8,7 @@
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
-#include "ui/common/PlainLabel.h"
+#include "ui/common/widget/PlainLabel.h"
 
 #include <QAction>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/UiContext.h"
+#include "ui/context/UiContext.h"
 
 #include <QObject>
 

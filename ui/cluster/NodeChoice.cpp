@@ -2,7 +2,7 @@
 #include "ui/cluster/NodeChoice.h"
 
 #include "ui/cluster/NodeActions.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 
 #include <QScopedValueRollback>
 

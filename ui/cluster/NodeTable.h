@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/Timeline.h"
+#include "core/service/alert/Timeline.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 namespace quorate::ui {
 

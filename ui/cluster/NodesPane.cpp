@@ -4,14 +4,14 @@
 #include "core/language/ShownText.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
-#include "ui/common/Card.h"
-#include "ui/common/FilterBar.h"
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QAction>
 #include <QPushButton>

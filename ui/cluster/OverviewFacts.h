@@ -2,12 +2,12 @@
 #pragma once
 
 #include "core/run/RunView.h"
-#include "core/service/Attention.h"
-#include "core/service/Timeline.h"
+#include "core/service/alert/Attention.h"
+#include "core/service/alert/Timeline.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Lists.h"
-#include "ui/common/QuorumRing.h"
-#include "ui/common/StepChart.h"
+#include "ui/common/chart/QuorumRing.h"
+#include "ui/common/chart/StepChart.h"
+#include "ui/common/widget/Lists.h"
 
 namespace quorate::ui {
 

@@ -3,11 +3,11 @@
 
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
-#include "ui/common/Card.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QVBoxLayout>
 

@@ -2,7 +2,7 @@
 #include "ui/cluster/Reading.h"
 
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
+#include "ui/common/widget/Labels.h"
 
 #include <QCoreApplication>
 

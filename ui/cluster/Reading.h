@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/ClusterService.h"
+#include "core/service/cluster/ClusterService.h"
 
 #include <functional>
 

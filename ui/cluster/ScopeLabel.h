@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/Labels.h"
-#include "ui/common/UiContext.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/context/UiContext.h"
 
 namespace quorate::ui {
 

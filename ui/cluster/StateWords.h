@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/ClusterRegistry.h"
-#include "core/service/ClusterService.h"
-#include "ui/common/Glyph.h"
-#include "ui/common/QuorumBanner.h"
-#include "ui/common/Tokens.h"
+#include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/cluster/ClusterService.h"
+#include "ui/common/theme/Glyph.h"
+#include "ui/common/theme/Tokens.h"
+#include "ui/common/widget/QuorumBanner.h"
 
 #include <vector>
 

@@ -2,10 +2,10 @@
 #include "ui/connect/AccessPage.h"
 
 #include "core/language/ShownText.h"
-#include "ui/common/Card.h"
-#include "ui/common/Labels.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QGridLayout>
 #include <QLineEdit>

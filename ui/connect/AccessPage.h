@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/platform/Registration.h"
-#include "ui/common/SnapshotTableModel.h"
-#include "ui/common/UiContext.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/context/UiContext.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/CertificateView.h"
 
-#include "ui/common/Card.h"
 #include "ui/common/Format.h"
-#include "ui/common/Lists.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Lists.h"
 
 #include <QDateTime>
 #include <QLocale>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/net/TrustStore.h"
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 
 #include <QScrollArea>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/CommandsPage.h"
 
-#include "ui/common/CodeView.h"
-#include "ui/common/Labels.h"
+#include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/Labels.h"
 
 #include <QCheckBox>
 #include <QVBoxLayout>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/platform/Registration.h"
-#include "core/service/Systems.h"
-#include "ui/common/UiContext.h"
+#include "core/service/cluster/Systems.h"
+#include "ui/context/UiContext.h"
 
 #include <QObject>
 #include <QStringList>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/HostsPage.h"
 
-#include "ui/common/CodeView.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
+#include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QComboBox>
 #include <QFormLayout>

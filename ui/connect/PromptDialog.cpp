@@ -3,8 +3,8 @@
 
 #include "core/base/VisibleText.h"
 #include "core/language/ShownText.h"
-#include "ui/common/CodeView.h"
-#include "ui/common/DialogParts.h"
+#include "ui/common/dialog/DialogParts.h"
+#include "ui/common/widget/CodeView.h"
 
 #include <QCoreApplication>
 #include <QLineEdit>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Prompt.h"
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 
 namespace quorate::ui {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Time.h"
-#include "ui/common/ThemedWidget.h"
+#include "ui/common/theme/ThemedWidget.h"
 
 #include <vector>
 

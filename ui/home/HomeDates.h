@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/product/Backups.h"
-#include "core/service/CertificateService.h"
-#include "ui/common/Theme.h"
+#include "core/service/certificate/CertificateService.h"
+#include "ui/common/theme/Theme.h"
 
 namespace quorate::ui {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/Attention.h"
-#include "core/service/Timeline.h"
+#include "core/service/alert/Attention.h"
+#include "core/service/alert/Timeline.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Lists.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/common/widget/Lists.h"
 #include "ui/home/HappenedChart.h"
 #include "ui/home/HomeDates.h"
 

@@ -2,12 +2,12 @@
 #include "ui/home/HomePage.h"
 
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Card.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/QuorumBanner.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/PageScroll.h"
+#include "ui/common/widget/QuorumBanner.h"
 #include "ui/home/NeedList.h"
 
 #include <QComboBox>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/LastBackups.h"
-#include "ui/common/UiContext.h"
+#include "core/service/change/LastBackups.h"
+#include "ui/context/UiContext.h"
 #include "ui/home/HomeFacts.h"
 
 #include <QWidget>

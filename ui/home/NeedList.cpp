@@ -3,8 +3,8 @@
 
 #include "core/language/ShownText.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/Attention.h"
-#include "ui/common/ThemedWidget.h"
+#include "core/service/alert/Attention.h"
+#include "ui/common/theme/ThemedWidget.h"
 
 class QVBoxLayout;
 

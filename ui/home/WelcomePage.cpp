@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/WelcomePage.h"
 
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/PageScroll.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

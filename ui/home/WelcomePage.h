@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 
 #include <QWidget>
 

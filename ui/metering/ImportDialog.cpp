@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/ImportDialog.h"
 
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <QComboBox>
 #include <QFileInfo>

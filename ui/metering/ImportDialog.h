@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/SnapshotTableModel.h"
-#include "ui/common/UiContext.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/context/UiContext.h"
 #include "ui/metering/ImportController.h"
 
 #include <QDialog>

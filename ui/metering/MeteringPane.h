@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Metering.h"
+#include "core/platform/feature/Metering.h"
 #include "ui/cluster/Pane.h"
 #include "ui/cluster/Reading.h"
 #include "ui/metering/MeteringController.h"

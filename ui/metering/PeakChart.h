@@ -3,7 +3,7 @@
 
 #include "core/metering/Zone.h"
 #include "core/report/UsageBoard.h"
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 
 #include <QtCharts/QChartView>
 

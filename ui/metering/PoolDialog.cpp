@@ -3,7 +3,7 @@
 
 #include "core/language/ShownText.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
+#include "ui/common/widget/Labels.h"
 
 #include <QComboBox>
 #include <QFormLayout>

@@ -2,10 +2,10 @@
 #include "ui/metering/SessionTable.h"
 
 #include "core/report/SessionRows.h"
-#include "ui/common/FilterBar.h"
 #include "ui/common/Format.h"
-#include "ui/common/StateDelegate.h"
-#include "ui/common/TableModel.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/table/StateDelegate.h"
+#include "ui/common/table/TableModel.h"
 #include "ui/metering/UsageTables.h"
 
 #include <QHeaderView>

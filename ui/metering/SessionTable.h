@@ -4,7 +4,7 @@
 #include "core/base/Clock.h"
 #include "core/report/UsageBoard.h"
 #include "core/service/Pool.h"
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 
 #include <QAbstractTableModel>
 #include <QWidget>

@@ -2,10 +2,10 @@
 #include "ui/metering/UsageBar.h"
 
 #include "core/base/VisibleText.h"
-#include "ui/common/DialogParts.h"
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
+#include "ui/common/dialog/DialogParts.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/metering/UsageWords.h"
 
 #include <QJsonArray>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Metering.h"
+#include "core/platform/feature/Metering.h"
 #include "core/report/UsageBoard.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 namespace quorate::ui {
 

@@ -2,9 +2,9 @@
 #include "ui/metering/UsageTabs.h"
 
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/metering/PoolDialog.h"
 #include "ui/metering/SessionTable.h"
 #include "ui/metering/UsageWords.h"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/report/UsageBoard.h"
-#include "ui/common/Glyph.h"
-#include "ui/common/Tokens.h"
+#include "ui/common/theme/Glyph.h"
+#include "ui/common/theme/Tokens.h"
 
 namespace quorate::ui {
 

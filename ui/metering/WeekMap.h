@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/metering/Analysis.h"
-#include "ui/common/ThemedWidget.h"
+#include "ui/common/theme/ThemedWidget.h"
 
 namespace quorate::ui {
 

@@ -3,13 +3,13 @@
 
 #include "core/base/PlainFile.h"
 #include "core/language/ShownText.h"
-#include "core/service/ProductChanges.h"
+#include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
-#include "ui/common/Card.h"
-#include "ui/common/FilterBar.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/products/MatrixView.h"
 
 #include <QDragEnterEvent>

@@ -2,13 +2,13 @@
 #include "ui/products/BackupsPage.h"
 
 #include "core/base/Text.h"
-#include "core/service/BackupChanges.h"
+#include "core/service/change/BackupChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
-#include "ui/common/Card.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -4,7 +4,7 @@
 #include "core/product/Backups.h"
 #include "ui/cluster/Pane.h"
 #include "ui/cluster/Reading.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 class QPushButton;
 

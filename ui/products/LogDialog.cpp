@@ -2,8 +2,8 @@
 #include "ui/products/LogDialog.h"
 
 #include "core/base/VisibleText.h"
-#include "ui/common/FilterBar.h"
-#include "ui/common/Notices.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
 #include <QPlainTextEdit>

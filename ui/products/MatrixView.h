@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/product/Matrix.h"
-#include "ui/common/SnapshotTableModel.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/common/table/TableView.h"
 
 #include <QWidget>
 

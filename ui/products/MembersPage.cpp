@@ -2,12 +2,12 @@
 #include "ui/products/MembersPage.h"
 
 #include "core/language/ShownText.h"
-#include "core/platform/Members.h"
+#include "core/platform/feature/Members.h"
 #include "ui/cluster/ChangeQuestion.h"
-#include "ui/common/Card.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

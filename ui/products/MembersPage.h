@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/MemberChanges.h"
+#include "core/service/change/MemberChanges.h"
 #include "ui/cluster/Pane.h"
 #include "ui/cluster/Reading.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 class QPushButton;
 

@@ -2,8 +2,8 @@
 #include "ui/products/PropertyDialog.h"
 
 #include "ui/cluster/ChangeQuestion.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/PropertyEditor.h"
 
-#include "core/platform/Properties.h"
-#include "core/service/ProductChanges.h"
+#include "core/platform/feature/Properties.h"
+#include "core/service/change/ProductChanges.h"
 
 #include <algorithm>
 

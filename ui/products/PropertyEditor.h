@@ -3,7 +3,7 @@
 
 #include "core/base/Async.h"
 #include "core/product/Properties.h"
-#include "core/service/ClusterService.h"
+#include "core/service/cluster/ClusterService.h"
 
 #include <QObject>
 #include <QPointer>

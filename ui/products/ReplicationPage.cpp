@@ -3,10 +3,10 @@
 
 #include "core/language/ShownText.h"
 #include "ui/cluster/ChangeQuestion.h"
-#include "ui/common/Card.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/domain/Inventory.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/table/SnapshotTableModel.h"
 
 namespace quorate::ui {
 

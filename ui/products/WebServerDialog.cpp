@@ -3,8 +3,8 @@
 
 #include "core/language/ShownText.h"
 #include "ui/cluster/ChangeQuestion.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>

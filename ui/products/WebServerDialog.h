@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/WebServerFront.h"
-#include "ui/common/UiContext.h"
+#include "core/service/certificate/WebServerFront.h"
+#include "ui/context/UiContext.h"
 
 #include <QDialog>
 #include <QPointer>

@@ -2,8 +2,8 @@
 #include "ui/shell/AlertsDialog.h"
 
 #include "ui/common/ErrorText.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/ClusterActions.h"
 
-#include "core/service/Environments.h"
+#include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/connect/ConnectDialog.h"
 

@@ -4,9 +4,9 @@
 #include "core/domain/PlatformFacts.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/QuorumBanner.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/QuorumBanner.h"
 #include "ui/shell/NeedBar.h"
 
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 #include "core/base/VisibleText.h"
 #include "core/language/ShownText.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Labels.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/shell/SideDelegate.h"
 
 #include <QEvent>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "ui/cluster/StateWords.h"
-#include "ui/common/UiContext.h"
+#include "ui/context/UiContext.h"
 
 #include <QListWidget>
 #include <QWidget>

@@ -2,7 +2,7 @@
 #include "ui/shell/EnvironmentMenu.h"
 
 #include "core/language/ShownText.h"
-#include "core/service/Environments.h"
+#include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
 
 #include <QActionGroup>

@@ -3,7 +3,7 @@
 
 #include "core/base/VisibleText.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 #include "ui/home/HomePage.h"
 #include "ui/home/WelcomePage.h"
 #include "ui/shell/ClusterActions.h"

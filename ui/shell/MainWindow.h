@@ -3,8 +3,8 @@
 
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/Pane.h"
-#include "ui/common/Card.h"
-#include "ui/common/PlainLabel.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/PlainLabel.h"
 #include "ui/shell/Links.h"
 #include "ui/shell/WorkWatch.h"
 

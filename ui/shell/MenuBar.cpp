@@ -3,7 +3,7 @@
 
 #include "ui/cluster/EvidenceText.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 #include "ui/shell/AlertsDialog.h"
 #include "ui/shell/ClusterActions.h"
 #include "ui/shell/EnvironmentMenu.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/Attention.h"
-#include "ui/common/Notices.h"
-#include "ui/common/UiContext.h"
+#include "core/service/alert/Attention.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/context/UiContext.h"
 
 namespace quorate::ui {
 

@@ -2,7 +2,7 @@
 #include "ui/shell/PaneStack.h"
 
 #include "ui/cluster/StateWords.h"
-#include "ui/common/PageScroll.h"
+#include "ui/common/widget/PageScroll.h"
 
 #include <algorithm>
 

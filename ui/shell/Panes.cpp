@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/Panes.h"
 
-#include "core/platform/Certificates.h"
-#include "core/platform/Metering.h"
+#include "core/platform/feature/Certificates.h"
+#include "core/platform/feature/Metering.h"
 #include "ui/activity/ActivityPane.h"
 #include "ui/certificates/CertificatesPane.h"
 #include "ui/cluster/NodesPane.h"

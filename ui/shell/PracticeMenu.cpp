@@ -2,7 +2,7 @@
 #include "ui/shell/PracticeMenu.h"
 
 #include "ui/cluster/StateWords.h"
-#include "ui/common/PlainLabel.h"
+#include "ui/common/widget/PlainLabel.h"
 #include "ui/shell/PracticeStart.h"
 
 #include <QFileInfo>

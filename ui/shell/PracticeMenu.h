@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Result.h"
-#include "ui/common/UiContext.h"
+#include "ui/context/UiContext.h"
 
 #include <QMenu>
 

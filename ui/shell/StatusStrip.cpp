@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/StatusStrip.h"
 
-#include "core/service/Attention.h"
+#include "core/service/alert/Attention.h"
 #include "ui/common/Format.h"
 
 namespace quorate::ui {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/PlainLabel.h"
-#include "ui/common/UiContext.h"
+#include "ui/common/widget/PlainLabel.h"
+#include "ui/context/UiContext.h"
 
 #include <QStatusBar>
 

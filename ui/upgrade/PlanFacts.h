@@ -4,9 +4,9 @@
 #include "core/procedure/Checks.h"
 #include "core/run/RunView.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/LaneChart.h"
-#include "ui/common/Lists.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/chart/LaneChart.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/common/widget/Lists.h"
 
 namespace quorate::ui {
 

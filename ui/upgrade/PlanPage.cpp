@@ -2,12 +2,12 @@
 #include "core/base/PlainFile.h"
 #include "core/language/ShownText.h"
 #include "core/procedure/Planner.h"
-#include "ui/common/Card.h"
-#include "ui/common/CodeView.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/WizardPages.h"
 
 #include <QCheckBox>

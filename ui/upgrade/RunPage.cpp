@@ -3,14 +3,14 @@
 
 #include "core/language/ShownText.h"
 #include "ui/cluster/EvidenceText.h"
-#include "ui/common/Card.h"
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/PageScroll.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/StepOutput.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 
 #include "ui/upgrade/PlanFacts.h"
 
-#include "ui/common/UiContext.h"
+#include "ui/context/UiContext.h"
 
 #include <QWidget>
 

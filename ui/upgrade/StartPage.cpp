@@ -3,12 +3,12 @@
 
 #include "core/language/ShownText.h"
 #include "ui/cluster/StateWords.h"
-#include "ui/common/Card.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/upgrade/PlanFacts.h"
 
 #include <QHBoxLayout>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/StepOutput.h"
 
-#include "ui/common/Card.h"
-#include "ui/common/CodeView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/CodeView.h"
 
 #include <QVBoxLayout>
 

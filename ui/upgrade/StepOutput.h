@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/run/RunView.h"
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradePane.h"
 
-#include "ui/common/PageScroll.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/StartPage.h"
 #include "ui/upgrade/UpgradeWizard.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeWizard.h"
 
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/PageScroll.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/VendorFilesPage.h"
 #include "ui/upgrade/WizardPages.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/VendorFilesPage.h"
 
-#include "ui/common/Card.h"
-#include "ui/common/CodeView.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/CodeView.h"
+#include "ui/common/widget/Labels.h"
 
 #include <QDragEnterEvent>
 #include <QFileInfo>

@@ -2,13 +2,13 @@
 #include "ui/upgrade/WizardPages.h"
 
 #include "core/language/ShownText.h"
-#include "ui/common/Card.h"
 #include "ui/common/ErrorText.h"
-#include "ui/common/FlowLayout.h"
 #include "ui/common/Format.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QButtonGroup>
 #include <QCheckBox>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/KeptBackups.h"
 #include "core/platform/described/Hosts.h"
+#include "core/platform/feature/KeptBackups.h"
 
 namespace quorate::platform::described {
 

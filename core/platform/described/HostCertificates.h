@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Certificates.h"
 #include "core/platform/described/Hosts.h"
+#include "core/platform/feature/Certificates.h"
 
 namespace quorate::platform::described {
 

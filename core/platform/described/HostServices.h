@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Properties.h"
-#include "core/platform/Workloads.h"
 #include "core/platform/described/Poller.h"
+#include "core/platform/feature/Properties.h"
+#include "core/platform/feature/Workloads.h"
 
 namespace quorate::platform::described {
 

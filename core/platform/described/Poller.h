@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Trials.h"
 #include "core/platform/described/Observer.h"
+#include "core/platform/feature/Trials.h"
 #include "core/system/Jq.h"
 
 namespace quorate::platform::described {

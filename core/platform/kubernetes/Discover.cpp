@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/Discover.h"
 
-#include "core/platform/kubernetes/Merge.h"
+#include "core/platform/kubernetes/observe/Merge.h"
 
 #include <QHostAddress>
 

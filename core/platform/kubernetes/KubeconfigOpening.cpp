@@ -2,10 +2,10 @@
 #include "core/platform/kubernetes/KubeconfigOpening.h"
 
 #include "core/base/PlainFile.h"
-#include "core/platform/kubernetes/EtcdSeal.h"
-#include "core/platform/kubernetes/KubeSeal.h"
-#include "core/platform/kubernetes/NamedFiles.h"
-#include "core/platform/kubernetes/Names.h"
+#include "core/platform/kubernetes/client/Names.h"
+#include "core/platform/kubernetes/config/EtcdSeal.h"
+#include "core/platform/kubernetes/config/KubeSeal.h"
+#include "core/platform/kubernetes/config/NamedFiles.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -4,8 +4,8 @@
 #include "core/domain/ClusterFile.h"
 #include "core/net/TrustStore.h"
 #include "core/platform/Platform.h"
-#include "core/platform/kubernetes/KubeClient.h"
-#include "core/platform/kubernetes/NodeRoles.h"
+#include "core/platform/kubernetes/client/KubeClient.h"
+#include "core/platform/kubernetes/observe/NodeRoles.h"
 
 namespace quorate::platform {
 

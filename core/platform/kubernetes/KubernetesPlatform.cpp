@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/Workloads.h"
-#include "core/platform/kubernetes/AccessBook.h"
-#include "core/platform/kubernetes/Acts.h"
+#include "core/platform/feature/Workloads.h"
 #include "core/platform/kubernetes/Discover.h"
-#include "core/platform/kubernetes/InventoryReader.h"
-#include "core/platform/kubernetes/KubeCertificates.h"
-#include "core/platform/kubernetes/KubeMembers.h"
-#include "core/platform/kubernetes/KubeProperties.h"
-#include "core/platform/kubernetes/MaintenanceLease.h"
+#include "core/platform/kubernetes/act/Acts.h"
+#include "core/platform/kubernetes/act/KubeCertificates.h"
+#include "core/platform/kubernetes/act/KubeMembers.h"
+#include "core/platform/kubernetes/act/KubeProperties.h"
+#include "core/platform/kubernetes/act/MaintenanceLease.h"
+#include "core/platform/kubernetes/observe/AccessBook.h"
+#include "core/platform/kubernetes/observe/InventoryReader.h"
 
 namespace quorate::platform {
 namespace kubernetes {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/Certificates.h"
 #include "core/net/HttpClient.h"
-#include "core/platform/kubernetes/EtcdSeal.h"
-#include "core/platform/kubernetes/KubeSeal.h"
 #include "core/platform/kubernetes/KubeconfigOpening.h"
+#include "core/platform/kubernetes/config/EtcdSeal.h"
+#include "core/platform/kubernetes/config/KubeSeal.h"
 
 #include <QCryptographicHash>
 #include <QTimer>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Products.h"
+#include "core/platform/feature/Products.h"
 #include "core/platform/nodeadmin/Nodes.h"
 
 namespace quorate::platform::nodeadmin {

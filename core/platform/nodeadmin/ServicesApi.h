@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/Properties.h"
-#include "core/platform/Workloads.h"
+#include "core/platform/feature/Properties.h"
+#include "core/platform/feature/Workloads.h"
 #include "core/platform/nodeadmin/Nodes.h"
 
 namespace quorate::platform::nodeadmin {

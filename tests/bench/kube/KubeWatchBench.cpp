@@ -15,7 +15,7 @@
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
 #include "ui/cluster/NodeTable.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 
 #include <QApplication>
 #include <QDir>

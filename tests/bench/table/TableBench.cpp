@@ -5,7 +5,7 @@
 // Also measured: the first filling under a sorted view.
 #include "tests/bench/support/Bench.h"
 #include "ui/cluster/NodeTable.h"
-#include "ui/common/TableProxy.h"
+#include "ui/common/table/TableProxy.h"
 
 #include <QCoreApplication>
 

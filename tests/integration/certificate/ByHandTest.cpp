@@ -2,8 +2,8 @@
 #include "tests/support/Test.h"
 
 #include "core/certificate/Files.h"
-#include "core/service/CertificateServiceImpl.h"
-#include "core/service/ExchangeServiceImpl.h"
+#include "core/service/certificate/CertificateServiceImpl.h"
+#include "core/service/certificate/ExchangeServiceImpl.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/integration/certificate/RealServers.h"
 #include "tests/support/Canary.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two clusters of one name: the command line never takes the first one. Nobody answers here.
-#include "core/service/Account.h"
+#include "core/service/cluster/Account.h"
 #include "core/store/Store.h"
 #include "tests/integration/ctl/Ctl.h"
 #include "tests/support/TempDir.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/integration/kubernetes/LabPlatform.h"
 
-#include "core/platform/kubernetes/Kubeconfig.h"
+#include "core/platform/kubernetes/config/Kubeconfig.h"
 #include "tests/support/OwnTime.h"
 
 #include <QFile>

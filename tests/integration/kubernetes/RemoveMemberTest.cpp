@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A control-plane node that is lost for good goes with its member of etcd, and a new one takes its
 // place, while somebody writes. Last of its program: the lab has other nodes afterwards.
-#include "core/platform/Members.h"
+#include "core/platform/feature/Members.h"
 #include "tests/integration/kubernetes/ThreeNodes.h"
 
 #include <QJsonArray>

@@ -2,7 +2,7 @@
 #include "tests/integration/nodeadmin/SandboxFixture.h"
 
 #include "core/metering/Peaks.h"
-#include "core/platform/Metering.h"
+#include "core/platform/feature/Metering.h"
 #include "core/store/UsageStore.h"
 
 #include <QCryptographicHash>

@@ -2,9 +2,9 @@
 // What happened to nodes, and what needs a person: the two lists that every page shows.
 #include "tests/support/Test.h"
 
-#include "core/service/Attention.h"
-#include "core/service/NodeNeeds.h"
-#include "core/service/Timeline.h"
+#include "core/service/alert/Attention.h"
+#include "core/service/alert/NodeNeeds.h"
+#include "core/service/alert/Timeline.h"
 #include "tests/fixtures/FixtureRuns.h"
 #include "tests/fixtures/FixtureServices.h"
 

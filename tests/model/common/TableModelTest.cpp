@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/ModelDump.h"
 #include "tests/support/Wait.h"
-#include "ui/common/SnapshotTableModel.h"
-#include "ui/common/TableProxy.h"
-#include "ui/common/TableText.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/common/table/TableProxy.h"
+#include "ui/common/table/TableText.h"
 
 #include <gtest/gtest.h>
 

@@ -12,10 +12,10 @@
 #include "ui/certificates/ExchangePage.h"
 #include "ui/certificates/JudgeDialog.h"
 #include "ui/certificates/TrustPage.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QDropEvent>
 #include <QLineEdit>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/Dialogs.h"
+#include "ui/common/dialog/Dialogs.h"
 
 #include <deque>
 #include <vector>

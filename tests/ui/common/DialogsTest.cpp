@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 #include "tests/ui/common/DialogsFake.h"
-#include "ui/common/Notices.h"
-#include "ui/common/WidgetDialogs.h"
+#include "ui/common/dialog/WidgetDialogs.h"
+#include "ui/common/widget/Notices.h"
 
 #include <gtest/gtest.h>
 

@@ -2,10 +2,10 @@
 // Names and messages of nodes as the window shows them: never as HTML, never with characters that
 // steer what is around them.
 #include "tests/ui/common/Samples.h"
-#include "ui/common/DialogParts.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Lists.h"
-#include "ui/common/TableText.h"
+#include "ui/common/dialog/DialogParts.h"
+#include "ui/common/table/TableText.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Lists.h"
 
 #include <gtest/gtest.h>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/LaneChart.h"
-#include "ui/common/Lists.h"
-#include "ui/common/QuorumBanner.h"
-#include "ui/common/QuorumRing.h"
-#include "ui/common/SnapshotTableModel.h"
+#include "ui/common/chart/LaneChart.h"
+#include "ui/common/chart/QuorumRing.h"
+#include "ui/common/table/SnapshotTableModel.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/QuorumBanner.h"
 
 #include <memory>
 

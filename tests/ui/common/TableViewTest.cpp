@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/ui/common/Samples.h"
-#include "ui/common/Notices.h"
-#include "ui/common/StateDelegate.h"
+#include "ui/common/table/StateDelegate.h"
+#include "ui/common/widget/Notices.h"
 
 #include <gtest/gtest.h>
 

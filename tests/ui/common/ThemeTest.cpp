@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/Theme.h"
+#include "ui/common/theme/Theme.h"
 #include "tests/ui/common/Contrast.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"

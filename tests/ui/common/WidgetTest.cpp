@@ -2,11 +2,11 @@
 #include "tests/support/MessageGuard.h"
 #include "tests/support/Test.h"
 #include "tests/ui/common/Samples.h"
-#include "ui/common/Card.h"
-#include "ui/common/FilterBar.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
 #include "ui/common/SceneRenderer.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <gtest/gtest.h>
 

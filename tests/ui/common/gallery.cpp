@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every widget of ui/common with sample values, as pictures: quorate_ui_gallery FOLDER
 #include "tests/ui/common/Samples.h"
-#include "ui/common/Card.h"
-#include "ui/common/DialogParts.h"
-#include "ui/common/FilterBar.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
 #include "ui/common/SceneRenderer.h"
-#include "ui/common/TableView.h"
+#include "ui/common/dialog/DialogParts.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QApplication>
 #include <QHBoxLayout>

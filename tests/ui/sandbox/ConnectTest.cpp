@@ -2,7 +2,7 @@
 #include "tests/ui/sandbox/LiveWindow.h"
 
 #include "ui/cluster/Pane.h"
-#include "ui/common/QuorumBanner.h"
+#include "ui/common/widget/QuorumBanner.h"
 
 #include <QCheckBox>
 #include <QLineEdit>

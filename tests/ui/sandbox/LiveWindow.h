@@ -5,7 +5,7 @@
 
 #include "core/service/Services.h"
 #include "tests/integration/ctl/Ctl.h"
-#include "ui/common/WidgetDialogs.h"
+#include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/shell/MainWindow.h"
 

@@ -2,7 +2,7 @@
 #include "tests/ui/sandbox/LiveWindow.h"
 
 #include "tests/support/OwnTime.h"
-#include "ui/common/QuorumBanner.h"
+#include "ui/common/widget/QuorumBanner.h"
 
 namespace quorate::ui {
 namespace {

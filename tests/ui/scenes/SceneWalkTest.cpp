@@ -8,7 +8,7 @@
 #include "tests/ui/common/Contrast.h"
 #include "ui/common/SceneRenderer.h"
 #include "ui/common/TabOrder.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
 
 #include <QAction>
 #include <QCheckBox>

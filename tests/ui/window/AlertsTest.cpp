@@ -3,9 +3,9 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "app/quorate/Background.h"
-#include "core/service/Alerts.h"
+#include "core/service/alert/Alerts.h"
 #include "tests/support/TempDir.h"
-#include "ui/common/Notices.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/shell/AlertsDialog.h"
 
 #include <QCheckBox>

@@ -3,7 +3,7 @@
 // until then.
 #include "tests/ui/window/WindowFixture.h"
 
-#include "ui/common/Labels.h"
+#include "ui/common/widget/Labels.h"
 #include "ui/connect/ConnectDialog.h"
 
 #include <QAction>

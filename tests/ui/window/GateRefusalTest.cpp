@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
-#include "ui/common/QuorumBanner.h"
+#include "ui/common/widget/QuorumBanner.h"
 
 #include <QAction>
 

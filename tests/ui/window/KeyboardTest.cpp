@@ -5,7 +5,7 @@
 
 #include "core/procedure/Loader.h"
 #include "tests/support/TempDir.h"
-#include "ui/common/WidgetDialogs.h"
+#include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/ConnectDialog.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"

@@ -4,8 +4,8 @@
 
 #include "tests/support/TempDir.h"
 #include "tests/transport/TestAuthority.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/connect/ConnectDialog.h"
 
 #include <QToolButton>

@@ -5,9 +5,9 @@
 
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/cluster/OverviewPane.h"
-#include "ui/common/Labels.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QAction>
 #include <QPushButton>

@@ -2,9 +2,9 @@
 // The node that is highlighted is the one that is acted on: in every pane, menu and question.
 #include "tests/ui/window/WindowFixture.h"
 
-#include "ui/common/FilterBar.h"
-#include "ui/common/QuorumRing.h"
-#include "ui/common/TableView.h"
+#include "ui/common/chart/QuorumRing.h"
+#include "ui/common/table/FilterBar.h"
+#include "ui/common/table/TableView.h"
 
 #include <QAction>
 

@@ -5,8 +5,8 @@
 
 #include "tests/support/TempDir.h"
 #include "tests/unit/product/ProductSamples.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/products/ActivationsPage.h"
 #include "ui/products/PropertyDialog.h"
 #include "ui/products/WebServerDialog.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/window/WindowFixture.h"
 
-#include "ui/common/Lists.h"
-#include "ui/common/Notices.h"
+#include "ui/common/widget/Lists.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/upgrade/PlanFacts.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/UpgradePane.h"

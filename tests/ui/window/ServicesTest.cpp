@@ -2,8 +2,8 @@
 // The services pane: what runs there, events, redeploy behind its confirmation.
 #include "tests/ui/window/WindowFixture.h"
 
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Notices.h"
 
 #include <QAction>
 #include <QCheckBox>

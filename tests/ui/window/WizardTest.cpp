@@ -2,8 +2,8 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "core/procedure/Loader.h"
-#include "ui/common/Notices.h"
-#include "ui/common/TableView.h"
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Notices.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"
 

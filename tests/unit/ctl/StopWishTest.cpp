@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "app/quoratectl/StopWish.h"
+#include "app/quoratectl/commands/StopWish.h"
 #include "tests/fixtures/FixtureServices.h"
 
 namespace quorate::ctl {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/ByHand.h"
+#include "core/platform/kubernetes/act/ByHand.h"
 
-#include "core/platform/kubernetes/Access.h"
+#include "core/platform/kubernetes/observe/Access.h"
 #include "tests/support/Test.h"
 #include "tests/unit/kubernetes/NodeSamples.h"
 

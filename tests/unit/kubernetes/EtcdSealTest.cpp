@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/EtcdSeal.h"
+#include "core/platform/kubernetes/config/EtcdSeal.h"
 
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

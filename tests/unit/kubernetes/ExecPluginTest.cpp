@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/ExecPlugin.h"
+#include "core/platform/kubernetes/config/ExecPlugin.h"
 #include "tests/support/ChildProcess.h"
 #include "tests/support/TempDir.h"
 

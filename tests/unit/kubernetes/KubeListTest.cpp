@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/KubeList.h"
+#include "core/platform/kubernetes/client/KubeList.h"
 
-#include "core/platform/kubernetes/WatchLines.h"
+#include "core/platform/kubernetes/client/WatchLines.h"
 #include "tests/support/Test.h"
 #include "tests/unit/kubernetes/NodeSamples.h"
 

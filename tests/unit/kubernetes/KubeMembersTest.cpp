@@ -2,7 +2,7 @@
 // Which member of etcd may go with its node.
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/KubeMembers.h"
+#include "core/platform/kubernetes/act/KubeMembers.h"
 
 namespace quorate::platform::kubernetes {
 namespace {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/KubeSeal.h"
+#include "core/platform/kubernetes/config/KubeSeal.h"
 #include "tests/support/TempDir.h"
 #include "tests/transport/TestAuthority.h"
 

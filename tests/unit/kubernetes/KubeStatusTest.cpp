@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/KubeClient.h"
+#include "core/platform/kubernetes/client/KubeClient.h"
 
 namespace quorate::platform::kubernetes {
 namespace {

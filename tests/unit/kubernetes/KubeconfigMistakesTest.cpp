@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/Kubeconfig.h"
+#include "core/platform/kubernetes/config/Kubeconfig.h"
 
 namespace quorate::platform::kubernetes {
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/Names.h"
+#include "core/platform/kubernetes/client/Names.h"
 
 #include "tests/support/Test.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/platform/kubernetes/Merge.h"
+#include "core/platform/kubernetes/observe/Merge.h"
 
 #include <QJsonObject>
 

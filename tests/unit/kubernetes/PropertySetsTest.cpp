@@ -2,7 +2,7 @@
 // How a workload is set, and the patch that changes it.
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/PropertySets.h"
+#include "core/platform/kubernetes/act/PropertySets.h"
 
 #include <QJsonDocument>
 

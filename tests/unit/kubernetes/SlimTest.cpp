@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/InventoryReader.h"
-#include "core/platform/kubernetes/NodeObject.h"
-#include "core/platform/kubernetes/Slim.h"
+#include "core/platform/kubernetes/client/Slim.h"
+#include "core/platform/kubernetes/observe/InventoryReader.h"
+#include "core/platform/kubernetes/observe/NodeObject.h"
 #include "tests/unit/kubernetes/NodeSamples.h"
 
 #include <QJsonDocument>

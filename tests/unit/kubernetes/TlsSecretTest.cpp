@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/platform/kubernetes/KubeCertificates.h"
-#include "core/platform/kubernetes/TlsSecret.h"
+#include "core/platform/kubernetes/act/KubeCertificates.h"
+#include "core/platform/kubernetes/act/TlsSecret.h"
 #include "tests/support/Canary.h"
 
 #include <QJsonDocument>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/platform/kubernetes/Access.h"
-#include "core/platform/kubernetes/Acts.h"
 #include "core/platform/kubernetes/Discover.h"
-#include "core/platform/kubernetes/DrainPlan.h"
-#include "core/platform/kubernetes/MaintenanceLease.h"
+#include "core/platform/kubernetes/act/Acts.h"
+#include "core/platform/kubernetes/act/DrainPlan.h"
+#include "core/platform/kubernetes/act/MaintenanceLease.h"
+#include "core/platform/kubernetes/observe/Access.h"
 #include "tests/unit/kubernetes/NodeSamples.h"
 
 #include "tests/support/Test.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/VendorPackages.h"
+#include "core/service/run/VendorPackages.h"
 
 #include "core/package/VendorFiles.h"
-#include "core/service/Systems.h"
+#include "core/service/cluster/Systems.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 

@@ -2,7 +2,7 @@
 // What a change of members does to the majority, at each moment of it.
 #include "tests/support/Test.h"
 
-#include "core/service/MemberChanges.h"
+#include "core/service/change/MemberChanges.h"
 #include "tests/fixtures/FixtureClusters.h"
 
 namespace quorate::quorum {

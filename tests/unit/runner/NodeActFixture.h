@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/service/ActWords.h"
-#include "core/service/ChangeRun.h"
+#include "core/service/change/ActWords.h"
+#include "core/service/change/ChangeRun.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/Test.h"
 

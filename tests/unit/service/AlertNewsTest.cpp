@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/AlertNews.h"
-#include "core/service/PoolWatch.h"
+#include "core/service/alert/AlertNews.h"
+#include "core/service/alert/PoolWatch.h"
 
 #include "tests/support/Test.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alerts go to a real process and a real server, and what does not arrive is told.
-#include "core/service/Alerts.h"
+#include "core/service/alert/Alerts.h"
 
 #include "core/base/VisibleText.h"
-#include "core/service/AlertCommand.h"
+#include "core/service/alert/AlertCommand.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

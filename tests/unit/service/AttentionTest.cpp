@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A node that a run took out and nobody brought back needs a person.
-#include "core/service/Attention.h"
+#include "core/service/alert/Attention.h"
 
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/Test.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/CertificateNeeds.h"
+#include "core/service/alert/CertificateNeeds.h"
 
 #include "tests/support/Test.h"
 

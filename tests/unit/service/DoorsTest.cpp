@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/Doors.h"
+#include "core/service/cluster/Doors.h"
 
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/Test.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which cluster is which, when names, authorities and addresses are alike.
-#include "core/service/KnownClusters.h"
+#include "core/service/cluster/KnownClusters.h"
 
-#include "core/service/Account.h"
+#include "core/service/cluster/Account.h"
 #include "tests/support/Test.h"
 
 namespace quorate::service {

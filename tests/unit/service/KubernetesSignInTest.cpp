@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connecting, the first look and the cluster's service follow each other: they sign in once.
 #include "core/platform/kubernetes/KubeconfigOpening.h"
-#include "core/service/ConnectFlow.h"
 #include "core/service/Context.h"
+#include "core/service/cluster/ConnectFlow.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/transport/FakeServer.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run starts only with a plan that its procedure gives for the cluster as it is at that moment.
 #include "core/procedure/Words.h"
-#include "core/service/ClusterRegistryImpl.h"
-#include "core/service/RunServiceImpl.h"
-#include "core/service/UpgradeServiceImpl.h"
+#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/run/RunServiceImpl.h"
+#include "core/service/run/UpgradeServiceImpl.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What one process asks of the one that drives a run comes true in time and in order, or never.
 #include "core/procedure/Planner.h"
-#include "core/service/ClusterRegistryImpl.h"
-#include "core/service/RunServiceImpl.h"
-#include "core/service/Runner.h"
+#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/run/RunServiceImpl.h"
+#include "core/service/run/Runner.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/run/RunPlans.h"

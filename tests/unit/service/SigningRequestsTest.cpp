@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is written for certificates, and what is never written over.
-#include "core/service/SigningRequests.h"
+#include "core/service/certificate/SigningRequests.h"
 #include "core/certificate/Read.h"
-#include "core/service/ExchangeService.h"
-#include "core/service/ServerTrust.h"
+#include "core/service/certificate/ExchangeService.h"
+#include "core/service/certificate/ServerTrust.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/transport/TestAuthority.h"

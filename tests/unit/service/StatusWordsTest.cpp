@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/service/StatusWords.h"
+#include "core/service/cluster/StatusWords.h"
 
 #include "tests/support/Test.h"
 

@@ -2,7 +2,7 @@
 // Files of strangers: which secrets of this computer they can have sent, and whom they can have
 // trusted.
 #include "core/platform/kubernetes/KubeconfigOpening.h"
-#include "core/service/ClusterRegistryImpl.h"
+#include "core/service/cluster/ClusterRegistryImpl.h"
 #include "tests/fixtures/OfflinePlatform.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"

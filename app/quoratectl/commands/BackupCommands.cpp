@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "core/base/Text.h"
+#include "core/service/change/BackupChanges.h"
+
+#include <QJsonArray>
+
+namespace quorate::ctl {
+namespace {
+
+constexpr int kBackupsKept = 3; ///< on each node, unless --keep says otherwise; our own choice
+
+using Backups = std::vector<product::Backup>;
+using UseBackups =
+    std::function<void(service::ClusterService&, const QString& folder, const Backups&)>;
+
+void withBackups(Session& session, const UseBackups& use)
+{
+    session.withFreshStatus([&session, use](service::ClusterService& cluster,
+                                            const service::StatusPtr& status) {
+        const QString folder = session.arguments().value(
+            "--backup-folder", service::backupFolder(session.services().home(), status->identity));
+        session.whenReady<Backups>(
+            service::lookAtBackups(cluster, folder),
+            [&cluster, folder, use](const Backups& backups) { use(cluster, folder, backups); });
+    });
+}
+
+QJsonObject backupJson(const product::Backup& backup)
+{
+    return {{QStringLiteral("node"), backup.node.value},
+            {QStringLiteral("id"), backup.id},
+            {QStringLiteral("createdAt"), toIso(backup.createdAt)},
+            {QStringLiteral("version"),
+             backup.version.isNull() ? QJsonValue() : backup.version.toString()},
+            {QStringLiteral("sizeBytes"), backup.sizeBytes},
+            {QStringLiteral("path"),
+             backup.path.isEmpty() ? QJsonValue(QJsonValue::Null) : QJsonValue(backup.path)},
+            {QStringLiteral("complete"), backup.complete}};
+}
+
+} // namespace
+
+void listBackups(Session& session)
+{
+    withBackups(session, [&session](service::ClusterService& cluster, const QString& folder,
+                                    const Backups& backups) {
+        const auto state = service::backupState(backups, *cluster.status(), folder, session.now());
+        QJsonArray list;
+        std::vector<QStringList> rows;
+        for (const product::Backup& backup : backups) {
+            list.append(backupJson(backup));
+            rows.push_back(
+                {backup.nodeName, backup.id, toDurationText(session.now() - backup.createdAt),
+                 backup.version.isNull() ? QStringLiteral("-") : backup.version.toString(),
+                 toBytesText(backup.sizeBytes),
+                 backup.complete         ? QStringLiteral("here")
+                 : backup.path.isEmpty() ? QStringLiteral("on the node only")
+                                         : QStringLiteral("here, not complete")});
+        }
+        if (session.arguments().json()) {
+            printJson({{QStringLiteral("folder"), folder},
+                       {QStringLiteral("backups"), list},
+                       {QStringLiteral("severity"), toString(state.severity)},
+                       {QStringLiteral("sentence"), state.text}});
+        } else {
+            printTable({QStringLiteral("NODE"), QStringLiteral("BACKUP"), QStringLiteral("AGE"),
+                        QStringLiteral("VERSION"), QStringLiteral("SIZE"), QStringLiteral("WHERE")},
+                       rows);
+            print(state.text);
+        }
+        session.end(kDone);
+    });
+}
+
+void takeBackup(Session& session)
+{
+    withBackups(session, [&session](service::ClusterService& cluster, const QString& folder,
+                                    const Backups&) {
+        const QString wanted = session.arguments().positional(0);
+        std::vector<NodeId> nodes;
+        for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
+            const bool isMeant = wanted.isEmpty() || node.name == wanted || node.id.value == wanted;
+            if (isMeant && node.isReachable()) {
+                nodes.push_back(node.id);
+            }
+        }
+        if (nodes.empty()) {
+            session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("node-unknown"),
+                                      QStringLiteral("No such node answers"),
+                                      QStringLiteral("See: nodes")));
+            return;
+        }
+        if (wanted.isEmpty()) { // all hold the same data; one is enough
+            nodes.resize(1);
+        }
+        carryOut(session, cluster, service::takeBackups(*cluster.status(), nodes, folder));
+    });
+}
+
+void pruneBackups(Session& session)
+{
+    bool isNumber = false;
+    const int keep =
+        session.arguments().value("--keep", QString::number(kBackupsKept)).toInt(&isNumber);
+    if (!isNumber || keep < 1) {
+        session.endWith(usage(QStringLiteral("--keep needs a number of at least 1")));
+        return;
+    }
+    withBackups(session, [&session, keep](service::ClusterService& cluster, const QString&,
+                                          const Backups& backups) {
+        carryOut(session, cluster, service::removeBackups(product::backupsBeyond(backups, keep)));
+    });
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/CertificateText.h"
+#include "core/certificate/Files.h"
+#include "core/service/certificate/ExchangeService.h"
+
+#include <QTextStream>
+
+/// `cert check`, `cert apply` and `cert restore`: replacing a cluster's certificates.
+namespace quorate::ctl {
+namespace {
+
+using certificate::Bundle;
+using certificate::Forecast;
+using certificate::NameCheck;
+using certificate::Outlook;
+using certificate::Rehearsal;
+using service::ExchangePreview;
+using service::ExchangeProgress;
+using service::ExchangeWish;
+using service::SiteProgress;
+
+QString word(Outlook outlook)
+{
+    switch (outlook) {
+    case Outlook::Good: return QStringLiteral("good");
+    case Outlook::Doubtful: return QStringLiteral("doubtful");
+    case Outlook::Bad: return QStringLiteral("bad");
+    }
+    return {};
+}
+
+QString word(SiteProgress::State state)
+{
+    switch (state) {
+    case SiteProgress::State::Former: return QStringLiteral("former");
+    case SiteProgress::State::New: return QStringLiteral("new");
+    case SiteProgress::State::Silent: return QStringLiteral("silent");
+    }
+    return {};
+}
+
+QJsonObject previewJson(const ExchangePreview& preview, TimePoint now)
+{
+    const Rehearsal& rehearsal = preview.rehearsal;
+    QJsonArray names;
+    for (const NameCheck& check : rehearsal.names) {
+        names.append(QJsonObject{{QStringLiteral("name"), check.needed.name},
+                                 {QStringLiteral("who"), check.needed.who},
+                                 {QStringLiteral("required"), check.needed.isRequired},
+                                 {QStringLiteral("covered"), check.isCovered},
+                                 {QStringLiteral("commonName"), check.isCommonName}});
+    }
+    QJsonArray places;
+    for (const Forecast& forecast : rehearsal.places) {
+        places.append(
+            QJsonObject{{QStringLiteral("endpoint"), placeText(forecast.now)},
+                        {QStringLiteral("now"), certificatesJson(forecast.now.chain, now)},
+                        {QStringLiteral("outlook"), word(forecast.outlook)},
+                        {QStringLiteral("text"), forecast.text}});
+    }
+    return {{QStringLiteral("good"), rehearsal.isGood() && !preview.refusal},
+            {QStringLiteral("pair"), preview.pair.id},
+            {QStringLiteral("usedBy"), QJsonArray::fromStringList(preview.pair.usedBy)},
+            {QStringLiteral("chain"), certificatesJson(rehearsal.chain, now)},
+            {QStringLiteral("problems"), problemsJson(rehearsal.problems)},
+            {QStringLiteral("blocking"), QJsonArray::fromStringList(rehearsal.blocking)},
+            {QStringLiteral("warnings"), QJsonArray::fromStringList(rehearsal.warnings)},
+            {QStringLiteral("names"), names},
+            {QStringLiteral("endpoints"), places},
+            {QStringLiteral("differences"), QJsonArray::fromStringList(preview.differences)},
+            {QStringLiteral("refusal"),
+             preview.refusal ? QJsonValue(toJson(*preview.refusal)) : QJsonValue()}};
+}
+
+void printPreview(const ExchangePreview& preview, TimePoint now)
+{
+    const Rehearsal& rehearsal = preview.rehearsal;
+    if (!rehearsal.chain.empty()) {
+        printCertificate(rehearsal.chain.front(), now);
+    }
+    for (const NameCheck& check : rehearsal.names) {
+        print(QStringLiteral("  %1  %2")
+                  .arg(check.isCovered ? QStringLiteral("covers ") : QStringLiteral("MISSING"),
+                       check.needed.name));
+    }
+    std::vector<QStringList> rows;
+    for (const Forecast& forecast : rehearsal.places) {
+        const auto& chain = forecast.now.chain;
+        rows.push_back({placeText(forecast.now),
+                        chain.empty() ? QStringLiteral("no answer") : chain.front().issuerName,
+                        chain.empty() ? QString() : dayText(forecast.now.endsAt), forecast.text});
+    }
+    printTable({QStringLiteral("Endpoint"), QStringLiteral("Issued now by"), QStringLiteral("Ends"),
+                QStringLiteral("With this certificate")},
+               std::move(rows));
+    for (const QString& user : preview.pair.usedBy) {
+        print(QStringLiteral("used by %1").arg(user));
+    }
+    for (const QString& line : preview.differences) {
+        print(line);
+    }
+    for (const QString& line : rehearsal.warnings) {
+        print(QStringLiteral("warning  %1").arg(line));
+    }
+    for (const certificate::Problem& problem : rehearsal.problems) {
+        if (!(rehearsal.warnings + rehearsal.blocking).contains(problem.text)) {
+            print(QStringLiteral("note     %1").arg(problem.text));
+        }
+    }
+    for (const QString& line : rehearsal.blocking) {
+        print(QStringLiteral("error    %1").arg(line));
+    }
+    if (preview.refusal) {
+        print(QStringLiteral("refused  %1").arg(describe(*preview.refusal)));
+    }
+    printHead(rehearsal.isGood() && !preview.refusal
+                  ? QStringLiteral("It can be applied. Nothing was changed")
+                  : QStringLiteral("It cannot be applied. Nothing was changed"));
+}
+
+void sayProgress(Session& session, const ExchangeProgress& progress)
+{
+    QJsonArray sites;
+    for (const SiteProgress& site : progress.sites) {
+        sites.append(
+            QJsonObject{{QStringLiteral("endpoint"), placeText(site.row)},
+                        {QStringLiteral("state"), word(site.state)},
+                        {QStringLiteral("since"),
+                         site.newSince ? QJsonValue(toIso(*site.newSince)) : QJsonValue()}});
+        if (!session.arguments().json() && site.state != SiteProgress::State::New) {
+            print(QStringLiteral("  %1 %2").arg(
+                placeText(site.row), site.state == SiteProgress::State::Silent
+                                         ? QStringLiteral("does not answer")
+                                         : QStringLiteral("still serves the former one")));
+        }
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("complete"), progress.isComplete()},
+                   {QStringLiteral("pair"), progress.pair},
+                   {QStringLiteral("name"), progress.name},
+                   {QStringLiteral("endpoints"), sites}});
+    } else if (progress.sites.empty()) {
+        printHead(QStringLiteral("The cluster has the certificate of %1").arg(progress.name),
+                  QStringLiteral(". No endpoint is known that serves it"));
+    } else {
+        printHead(QStringLiteral("%1 of %2 endpoints serve %3")
+                      .arg(progress.done())
+                      .arg(progress.sites.size())
+                      .arg(progress.name));
+    }
+    session.end(progress.isComplete() ? kDone : kRefused);
+}
+
+/// Prints the manual steps. In JSON they get their own line, because the remaining output comes
+/// only after the user has done them.
+void saySteps(const QStringList& steps, bool isJson)
+{
+    if (isJson) {
+        printJson({{QStringLiteral("steps"), QJsonArray::fromStringList(steps)}});
+        return;
+    }
+    printHead(QStringLiteral("This product takes a certificate only by hand"));
+    for (const QString& step : steps) {
+        print(QStringLiteral("  - ") + step);
+    }
+    print(QStringLiteral("Watching until every endpoint serves it"));
+}
+
+void follow(Session& session, Async<ExchangeProgress> progress)
+{
+    QObject::connect(
+        &session.services().exchanges(), &service::ExchangeService::progressed, &session,
+        [isJson = session.arguments().json(), last = -1](const ExchangeProgress& now) mutable {
+            if (now.sites.empty() && !now.steps.isEmpty() && !now.isEnded) {
+                saySteps(now.steps, isJson);
+            } else if (std::exchange(last, now.done()) != now.done() && !now.isEnded && !isJson) {
+                print(QStringLiteral("  %1 of %2 endpoints serve the new one")
+                          .arg(now.done())
+                          .arg(now.sites.size()));
+            }
+        });
+    session.whenReady<ExchangeProgress>(std::move(progress),
+                                        [&session](const auto& end) { sayProgress(session, end); });
+}
+
+/// Ends the session if it returns false.
+[[nodiscard]] bool hasConsent(Session& session, const QString& question)
+{
+    if (session.arguments().has("--yes")) {
+        return true;
+    }
+    if (!isTerminal()) {
+        session.endWith(
+            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
+        return false;
+    }
+    QTextStream in(stdin);
+    print(question + QStringLiteral(" Type yes to continue:"));
+    if (in.readLine().trimmed() == QLatin1String("yes")) {
+        return true;
+    }
+    print(QStringLiteral("Nothing was sent."));
+    session.end(kRefused);
+    return false;
+}
+
+void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& preview)
+{
+    const Arguments& arguments = session.arguments();
+    if (preview.refusal || !preview.rehearsal.isGood()) {
+        arguments.json() ? printJson(previewJson(preview, session.now()))
+                         : printPreview(preview, session.now());
+        session.end(kRefused);
+        return;
+    }
+    if (!arguments.json()) {
+        printPreview(preview, session.now());
+    }
+    const QString question =
+        QStringLiteral("Apply it to %1 endpoints?").arg(preview.rehearsal.places.size());
+    if (preview.isByHand || hasConsent(session, question)) {
+        follow(session, session.services().exchanges().apply(wish));
+    }
+}
+
+void rehearse(Session& session,
+              std::function<void(const ExchangeWish&, const ExchangePreview&)> use)
+{
+    const auto password = keyPassword(session.arguments());
+    auto bundle = password ? certificate::readFiles(session.arguments().positionals(), **password)
+                           : Result<Bundle>(fail(password.error()));
+    if (!bundle) {
+        session.endWith(bundle.error());
+        return;
+    }
+    const auto candidate = std::make_shared<const Bundle>(*std::move(bundle));
+    session.withCluster([&session, use, candidate](service::ClusterService& cluster) {
+        const ExchangeWish wish{cluster.status()->identity.id, session.arguments().value("--pair"),
+                                candidate, session.arguments().value("--keep-pair")};
+        session.whenReady<ExchangePreview>(
+            session.services().exchanges().rehearse(wish),
+            [use, wish](const ExchangePreview& preview) { use(wish, preview); });
+    });
+}
+
+} // namespace
+
+void checkCertificate(Session& session)
+{
+    rehearse(session, [&session](const ExchangeWish&, const ExchangePreview& preview) {
+        session.arguments().json() ? printJson(previewJson(preview, session.now()))
+                                   : printPreview(preview, session.now());
+        session.end(preview.rehearsal.isGood() && !preview.refusal ? kDone : kRefused);
+    });
+}
+
+void applyCertificate(Session& session)
+{
+    rehearse(session, [&session](const ExchangeWish& wish, const ExchangePreview& preview) {
+        apply(session, wish, preview);
+    });
+}
+
+void restoreCertificate(Session& session)
+{
+    session.withCluster([&session](service::ClusterService& cluster) {
+        if (hasConsent(session, QStringLiteral("Go back to the former certificate?"))) {
+            follow(session, session.services().exchanges().goBack(
+                                cluster.status()->identity.id, session.arguments().value("--pair"),
+                                session.arguments().value("--keep-pair")));
+        }
+    });
+}
+
+} // namespace quorate::ctl

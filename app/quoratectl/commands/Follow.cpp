@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "app/quoratectl/Signals.h"
+#include "app/quoratectl/commands/JobLog.h"
+#include "core/base/Text.h"
+#include "core/language/ShownText.h"
+
+#include <QTimer>
+
+namespace quorate::ctl {
+namespace {
+
+/// Our own choice: a lease request takes about 50 ms, and the lease eventually expires anyway.
+constexpr std::chrono::seconds kLeaveLimit{10};
+
+/// A new line is printed when one of these fields changes, not for every percent of progress.
+struct Shown {
+    run::RunPhase phase = run::RunPhase::Ready;
+    int step = -1;
+    run::StepState state = run::StepState::Planned;
+    QString attention{};
+    QString heldUpBy{};
+    bool operator==(const Shown&) const = default;
+};
+
+Error notTakenUp(const RunId& id)
+{
+    return makeError(
+        ErrorKind::Timeout, QStringLiteral("not-taken-up"),
+        QStringLiteral("The program executing run %1 did not pick up the command; it was withdrawn")
+            .arg(id.value),
+        QStringLiteral("Use that program, or end it and repeat the command"));
+}
+
+/// The command is no longer pending, but it had no effect.
+Error withoutEffect(const RunId& id)
+{
+    return makeError(ErrorKind::Timeout, QStringLiteral("not-taken-up"),
+                     QStringLiteral("Run %1 stands as it did before the command").arg(id.value),
+                     QStringLiteral("quoratectl run show shows what is possible"));
+}
+
+/// Withdraws the command. Returns true if the program driving the run had not picked it up yet.
+bool takeBack(Session& session, const RunId& id)
+{
+    const auto waited = session.services().runs().withdraw(id);
+    if (!waited) {
+        printError(QStringLiteral("quoratectl: ") + describe(waited.error()));
+    }
+    return waited.value_or(false);
+}
+
+Shown shownOf(const run::RunView& view)
+{
+    Shown shown{.phase = view.phase, .step = view.stepNumber};
+    if (const run::StepView* step = run::currentStep(view)) {
+        shown.state = step->state;
+        shown.heldUpBy = withoutNumbers(step->heldUpBy);
+    }
+    shown.attention = view.attention ? view.attention->code : QString();
+    return shown;
+}
+
+class Follower final : public QObject {
+public:
+    Follower(Session& session, RunId id, From from)
+        : QObject(&session)
+        , m_session(session)
+        , m_id(std::move(id))
+        , m_underWay(from == From::Start)
+        , m_cancels(session.arguments().command() == QLatin1String("run cancel"))
+    {
+        service::RunService& runs = session.services().runs();
+        connect(&runs, &service::RunService::commandFailed, this,
+                [this](const RunId& failed, const Error& error) {
+                    if (failed == m_id) {
+                        m_session.endWith(error);
+                    }
+                });
+        QTimer::singleShot(service::kTakenUpLimit, this, [this] { onTakenUpLimit(); });
+        connect(&runs, &service::RunService::runChanged, this, [this](const RunId& changed) {
+            if (changed == m_id) {
+                show();
+            }
+        });
+        connect(&runs, &service::RunService::runsChanged, this, [this] { show(); });
+        connect(new Signals(this), &Signals::interrupted, this, [this] { onInterrupt(); });
+        show();
+    }
+
+private:
+    [[nodiscard]] bool json() const { return m_session.arguments().json(); }
+
+    void show()
+    {
+        const service::RunViewPtr view = m_session.services().runs().view(m_id);
+        if (m_done || !view) {
+            return;
+        }
+        const Shown shown = shownOf(*view);
+        if (!json() && !view->cluster.rules.empty()) {
+            m_log.print(*view);
+        } else if (shown != m_shown) {
+            m_shown = shown;
+            sayLine(*view);
+        }
+        if (run::isEnded(view->phase)) {
+            // For `run cancel`, a cancelled run counts as success.
+            const bool wanted = view->phase == run::RunPhase::Succeeded
+                                || (view->phase == run::RunPhase::Cancelled && m_cancels);
+            finish(*view, run::toString(view->phase), wanted ? kDone : kRefused);
+        } else if (view->phase != run::RunPhase::Paused) {
+            m_underWay = true;
+        } else if (m_underWay) {
+            finish(*view, QStringLiteral("paused"), kRefused);
+        }
+    }
+
+    /// On timeout, reports an error if the command was not picked up or had no effect.
+    void onTakenUpLimit()
+    {
+        if (m_done) {
+            return;
+        }
+        if (takeBack(m_session, m_id)) {
+            m_session.endWith(notTakenUp(m_id));
+        } else if (!m_underWay) {
+            m_session.endWith(withoutEffect(m_id));
+        }
+    }
+
+    void sayLine(const run::RunView& view)
+    {
+        if (json()) {
+            printJson(stepLine(view, m_session.now()));
+            return;
+        }
+        if (const run::StepView* step = run::currentStep(view)) {
+            print(QStringLiteral("%1/%2 %3 %4: %5 %6")
+                      .arg(view.stepNumber)
+                      .arg(view.steps.size())
+                      .arg(step->node ? step->node->value : QStringLiteral("cluster"),
+                           shownText(step->title), shownWord(run::toString(step->state)),
+                           shownText(step->result.isEmpty() ? step->waitingFor : step->result)));
+        } else {
+            print(view.sentence);
+        }
+    }
+
+    void finish(const run::RunView& view, const QString& result, int code)
+    {
+        m_done = true;
+        leave([this, view, result, code] {
+            if (run::isEnded(view.phase)) {
+                report(view, result, code);
+            } else {
+                sayResult(view, result, code, {});
+            }
+        });
+    }
+
+    void report(const run::RunView& view, const QString& result, int code)
+    {
+        const QString folder = m_session.arguments().value("--report");
+        if (folder.isEmpty()) {
+            sayResult(view, result, code, {});
+            return;
+        }
+        deliver(m_session.services().runs().exportReport(m_id, folder), this,
+                [this, view, result, code](const Result<QStringList>& files) {
+                    if (!files) {
+                        printError(QStringLiteral("quoratectl: ") + describe(files.error()));
+                    }
+                    sayResult(view, result, code, files.value_or(QStringList()));
+                });
+    }
+
+    /// Nothing drives the run after we exit, so first release what it holds on the cluster.
+    void leave(const std::function<void()>& then)
+    {
+        const auto once = [this, then] {
+            if (!std::exchange(m_left, true)) {
+                then();
+            }
+        };
+        deliver(m_session.services().runs().leave(m_id), this,
+                [once](const Result<bool>&) { once(); }); // on failure, the lease expires
+        QTimer::singleShot(kLeaveLimit, this, once);
+    }
+
+    void sayResult(const run::RunView& view, const QString& result, int code,
+                   const QStringList& files)
+    {
+        if (json()) {
+            QJsonObject line = summaryOf(view);
+            line[QStringLiteral("run")] = view.id.value;
+            line[QStringLiteral("result")] = result;
+            line[QStringLiteral("files")] = QJsonArray::fromStringList(files);
+            printJson(line);
+        } else {
+            printHead(view.sentence);
+            if (view.attention) {
+                if (view.attention->title != view.sentence) {
+                    print(view.attention->title);
+                }
+                print(view.attention->unharmed);
+                print(view.attention->next);
+            }
+            const auto offers = [&view](run::RunCommand command) {
+                return std::ranges::find(view.offers, command, &run::CommandOffer::command)
+                       != view.offers.end();
+            };
+            if (offers(run::RunCommand::RetryStep) && !offers(run::RunCommand::Resume)) {
+                print(QStringLiteral("To run the step again: quoratectl run retry %1")
+                          .arg(view.id.value));
+            } else if (!run::isEnded(view.phase)) {
+                print(QStringLiteral("To continue: quoratectl run resume %1").arg(view.id.value));
+            }
+            if (offers(run::RunCommand::RetryStep) && offers(run::RunCommand::ConfirmDone)) {
+                print(
+                    QStringLiteral("If it was done: quoratectl run confirm %1").arg(view.id.value));
+            }
+        }
+        m_session.end(code);
+    }
+
+    void onInterrupt()
+    {
+        const service::RunViewPtr view = m_session.services().runs().view(m_id);
+        if (m_interrupted || !view) {
+            printError(
+                QStringLiteral("Left run %1 where it is. To continue: quoratectl run resume %1")
+                    .arg(m_id.value));
+            if (json() && view) {
+                QJsonObject line = summaryOf(*view);
+                line[QStringLiteral("run")] = m_id.value;
+                line[QStringLiteral("result")] = QStringLiteral("interrupted");
+                printJson(line);
+            }
+            m_session.end(kRefused);
+            return;
+        }
+        m_interrupted = true;
+        auto asked = m_session.services().runs().command(m_id, run::RunCommand::Pause);
+        printError(
+            asked ? QStringLiteral("Pausing once the current step has finished and its node is "
+                                   "back. Press Ctrl-C again to exit now; the run can be resumed.")
+                  : QStringLiteral("It cannot pause now (%1). Press Ctrl-C again to exit now; the "
+                                   "run can be resumed.")
+                        .arg(asked.error().message));
+    }
+
+    Session& m_session;
+    RunId m_id;
+    Shown m_shown;
+    JobLog m_log;
+    bool m_underWay = false; ///< Paused is reported only after another phase was seen
+    bool m_cancels = false;
+    bool m_interrupted = false;
+    bool m_done = false;
+    bool m_left = false;
+};
+
+/// Watches a run that another program drives. Ctrl-C stops only the watching, not the run.
+class Awaiter final : public QObject {
+public:
+    Awaiter(Session& session, const run::RunView& asked)
+        : QObject(&session)
+        , m_session(session)
+        , m_id(asked.id)
+        , m_step(asked.stepNumber)
+    {
+        service::RunService& runs = session.services().runs();
+        connect(&runs, &service::RunService::runChanged, this, [this] { look(); });
+        connect(&runs, &service::RunService::runsChanged, this, [this] { look(); });
+        QTimer::singleShot(service::kTakenUpLimit, this, [this] {
+            m_session.endWith(takeBack(m_session, m_id) ? notTakenUp(m_id) : withoutEffect(m_id));
+        });
+    }
+
+private:
+    void look()
+    {
+        const service::RunViewPtr view = m_session.services().runs().view(m_id);
+        if (m_done || !view
+            || (view->stepNumber == m_step && view->phase != run::RunPhase::Paused
+                && shownOf(*view).state == run::StepState::Waiting)) {
+            return;
+        }
+        m_done = true;
+        if (m_session.arguments().json()) {
+            QJsonObject line = summaryOf(*view);
+            line[QStringLiteral("run")] = m_id.value;
+            line[QStringLiteral("result")] = QStringLiteral("taken");
+            printJson(line);
+        } else {
+            print(QStringLiteral("The program executing run %1 has accepted it: %2")
+                      .arg(m_id.value, view->sentence));
+        }
+        m_session.end(kDone);
+    }
+
+    Session& m_session;
+    RunId m_id;
+    int m_step = 0;
+    bool m_done = false;
+};
+
+} // namespace
+
+void awaitTaken(Session& session, const run::RunView& asked) { new Awaiter(session, asked); }
+
+void followRun(Session& session, const RunId& id, From from) { new Follower(session, id, from); }
+
+} // namespace quorate::ctl

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/commands/JobLog.h"
+
+#include "app/quoratectl/Output.h"
+#include "core/base/Text.h"
+#include "core/language/ShownText.h"
+
+namespace quorate::ctl {
+
+void JobLog::print(const run::RunView& view)
+{
+    using run::StepState;
+    const auto current = static_cast<std::size_t>(std::max(view.stepNumber - 1, 0));
+    if (current >= view.steps.size()) {
+        return;
+    }
+    // A run goes back a few steps when it postpones a node that has become the leader.
+    m_next =
+        std::min(m_next.value_or(current), view.steps[current].endedAt ? current + 1 : current);
+    for (; *m_next <= current; ++*m_next) {
+        const run::StepView& step = view.steps[*m_next];
+        const auto printLine = [&](const QString& detail) {
+            const QString state = shownWord(run::toString(step.state));
+            ctl::print(QStringLiteral("%1/%2 %3 %4: %5")
+                           .arg(*m_next + 1)
+                           .arg(view.steps.size())
+                           .arg(step.node ? step.node->value : QStringLiteral("cluster"),
+                                shownText(step.title),
+                                detail.isEmpty() || detail == QLatin1String("done")
+                                    ? state
+                                    : state + u' ' + u'(' + shownText(detail) + u')'));
+        };
+        if (!step.endedAt) {
+            const bool hasBegun = step.attempts > 0 || step.state == StepState::Waiting
+                                  || step.state == StepState::Failed;
+            const QString status = run::toString(step.state) + withoutNumbers(step.heldUpBy);
+            if (hasBegun && status != std::exchange(m_status, status)) {
+                printLine(step.heldUpBy);
+            }
+            printOutput(step);
+            return;
+        }
+        printOutput(step);
+        printLine(step.result);
+        m_status.clear();
+        m_output.clear();
+    }
+}
+
+void JobLog::printOutput(const run::StepView& step)
+{
+    constexpr qsizetype kLinesAtOnce = 40;
+    const bool isOver = step.endedAt || step.state == run::StepState::Failed;
+    const QString output =
+        isOver ? step.output : step.output.left(step.output.lastIndexOf(u'\n') + 1);
+    // Long output is a moving window, so only its end is printed, once the job is over.
+    const bool continues = output.startsWith(m_output);
+    if (output == m_output || (!continues && !isOver)) {
+        return;
+    }
+    QStringList lines =
+        output.mid(continues ? m_output.size() : 0).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
+    m_output = output;
+    if (lines.size() > kLinesAtOnce || !continues) {
+        lines = QStringList{QStringLiteral("…")}
+                + lines.mid(std::max<qsizetype>(lines.size() - kLinesAtOnce, 0));
+    }
+    for (const QString& line : lines) {
+        printLines(QLatin1String("    | ") + line);
+    }
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/commands/MeterCommands.h"
+
+#include "app/quoratectl/Output.h"
+#include "app/quoratectl/commands/MeterReport.h"
+#include "core/base/Clock.h"
+#include "core/base/PlainFile.h"
+#include "core/report/UsageSummary.h"
+#include "core/service/Services.h"
+#include "core/store/UsageStore.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonArray>
+
+namespace quorate::ctl {
+namespace {
+
+using metering::Reading;
+using store::UsageStore;
+
+constexpr auto kUsageFile = "usage.db";
+
+[[nodiscard]] Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments,
+                                                            const QString& home)
+{
+    if (arguments.has("--database")) {
+        return UsageStore::open(arguments.value("--database"));
+    }
+    const QString folder =
+        QDir::cleanPath(QDir().absoluteFilePath(arguments.value("--home", home)));
+    if (auto made = service::makeHome(folder); !made) {
+        return fail(std::move(made).error());
+    }
+    return UsageStore::open(folder + QLatin1Char('/') + QLatin1String(kUsageFile));
+}
+
+[[nodiscard]] Result<metering::ReadOptions> readOptions(const Arguments& arguments,
+                                                        const metering::Zone& zone)
+{
+    metering::ReadOptions options{.zone = zone, .encoding = arguments.value("--encoding")};
+    const QHash<QString, quint8> orders{{QString(), metering::AnyOrder},
+                                        {QStringLiteral("ymd"), metering::YearFirst},
+                                        {QStringLiteral("dmy"), metering::DayFirst},
+                                        {QStringLiteral("mdy"), metering::MonthFirst}};
+    const auto order = orders.constFind(arguments.value("--dates"));
+    if (order == orders.constEnd()) {
+        return fail(usage(QStringLiteral("--dates is ymd, dmy or mdy")));
+    }
+    options.dates = *order;
+    for (const QString& column : arguments.values("--column")) {
+        const qsizetype equals = column.indexOf(QLatin1Char('='));
+        if (equals < 1) {
+            return fail(usage(QStringLiteral("--column is written like start=Begin")));
+        }
+        options.columns.emplace_back(column.left(equals), column.mid(equals + 1));
+    }
+    if (arguments.has("--date")) {
+        const QDate date = QDate::fromString(arguments.value("--date"), Qt::ISODate);
+        if (!date.isValid()) {
+            return fail(usage(QStringLiteral("--date is written like 2024-03-15")));
+        }
+        options.firstDay = QDate(1970, 1, 1).daysTo(date);
+    }
+    return options;
+}
+
+void sayImport(const Arguments& arguments, const Reading& reading, const UsageStore::Added& added)
+{
+    metering::MergeCounts all = added.sessions;
+    all += added.denials;
+    if (arguments.json()) {
+        QJsonArray problems;
+        for (const metering::Trouble& trouble : reading.troubles) {
+            problems.append(QJsonObject{{QStringLiteral("line"), trouble.line},
+                                        {QStringLiteral("text"), trouble.text}});
+        }
+        printJson({{QStringLiteral("file"), arguments.positional(0)},
+                   {QStringLiteral("kind"), reading.kind},
+                   {QStringLiteral("rows"), reading.rows},
+                   {QStringLiteral("added"), all.added},
+                   {QStringLiteral("known"), all.known},
+                   {QStringLiteral("ended"), all.ended},
+                   {QStringLiteral("denials"), added.denials.added},
+                   {QStringLiteral("late"), added.late},
+                   {QStringLiteral("unreadable"), reading.unreadable},
+                   {QStringLiteral("problems"), problems},
+                   {QStringLiteral("notes"), QJsonArray::fromStringList(reading.notes)}});
+        return;
+    }
+    printHead(QStringLiteral("%1 added").arg(all.added),
+              QStringLiteral(", %1 known already, %2 ended since, %3 not readable; %4 rows of a %5")
+                  .arg(all.known)
+                  .arg(all.ended)
+                  .arg(reading.unreadable)
+                  .arg(reading.rows)
+                  .arg(reading.kind));
+    if (added.late > 0) {
+        print(QStringLiteral("  %1 are older than what is kept and were left out (meter keep)")
+                  .arg(added.late));
+    }
+    for (const QString& note : reading.notes) {
+        print(QStringLiteral("  ") + note);
+    }
+    for (const metering::Trouble& trouble : reading.troubles) {
+        printError(QStringLiteral("  line %1: %2").arg(trouble.line).arg(trouble.text));
+    }
+    if (reading.unreadable > qint64(reading.troubles.size())) {
+        printError(QStringLiteral("  and %1 more")
+                       .arg(reading.unreadable - qint64(reading.troubles.size())));
+    }
+}
+
+[[nodiscard]] qint64 nowUtc() { return SystemClock().now().time_since_epoch().count(); }
+
+[[nodiscard]] Result<int> import(const Arguments& arguments, const QString& home,
+                                 const metering::Zone& zone)
+{
+    auto options = readOptions(arguments, zone);
+    if (!options) {
+        return fail(options.error());
+    }
+    QFile file(arguments.positional(0));
+    if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
+        return fail(std::move(opened).error());
+    }
+    const auto store = openUsage(arguments, home);
+    auto known = store ? (*store)->columnsOf() : fail(store.error());
+    if (!known) {
+        return fail(known.error());
+    }
+    options->columnsOf = *std::move(known);
+    const auto reading = metering::readUsage(file, *options);
+    if (!reading) {
+        return fail(reading.error().withContext(arguments.positional(0)));
+    }
+    const auto added = (*store)->add(*reading);
+    if (!added) {
+        return fail(added.error());
+    }
+    if (const auto reduced = (*store)->reduce(nowUtc()); !reduced) {
+        return fail(reduced.error());
+    }
+    sayImport(arguments, *reading, *added);
+    return reading->rows > 0 && reading->unreadable == reading->rows ? kRefused : kDone;
+}
+
+/// Resolves a pool name to its key. An unknown name means a new pool.
+[[nodiscard]] Result<QString> poolMeant(const QString& name, const metering::Names& names)
+{
+    const QStringList keys = names.poolsCalled(name);
+    if (keys.contains(name)) {
+        return name; // a pool imported from a file
+    }
+    if (keys.size() > 1) {
+        QStringList shown;
+        for (const QString& key : keys) {
+            shown.append(QLatin1Char('"') + names.shownPool(key) + QLatin1Char('"'));
+        }
+        return fail(usage(QStringLiteral("There are %1 pools called %2").arg(keys.size()).arg(name),
+                          QStringLiteral("Name one: %1").arg(shown.join(QStringLiteral(", ")))));
+    }
+    return keys.value(0, name);
+}
+
+[[nodiscard]] Result<int> pools(const Arguments& arguments, UsageStore& store,
+                                const metering::Zone& zone)
+{
+    const auto names = store.names();
+    if (!names) {
+        return fail(names.error());
+    }
+    if (arguments.has("--licences")) {
+        bool isNumber = false;
+        const int licences = arguments.value("--licences").toInt(&isNumber);
+        const auto since = timeOption(arguments, "--from", zone, Edge::Begin);
+        if (!isNumber || licences < 1 || arguments.positional(0).isEmpty()) {
+            return fail(usage(QStringLiteral("Name a pool, and its number with --licences")));
+        }
+        if (!since) {
+            return fail(since.error());
+        }
+        const auto pool = poolMeant(arguments.positional(0), *names);
+        auto set = pool ? store.setPool({*pool, since->value_or(0), licences})
+                        : Result<void>(fail(pool.error()));
+        if (!set) {
+            return fail(std::move(set).error());
+        }
+    }
+    const auto known = store.pools();
+    if (!known) {
+        return fail(known.error());
+    }
+    const auto terms = store.terms();
+    if (!terms) {
+        return fail(terms.error());
+    }
+    const report::Sheet sheet = report::poolsSheet(*names, *known, *terms);
+    return writeSheets(arguments, {.title = sheet.title}, {sheet}, zone);
+}
+
+/// Sets the age at which sessions are reduced to sums, applies it and prints what was deleted.
+[[nodiscard]] Result<int> keep(const Arguments& arguments, UsageStore& store,
+                               const metering::Zone& zone)
+{
+    const QString asked = arguments.positional(0);
+    if (!asked.isEmpty()) {
+        bool isNumber = false;
+        const int days = asked.toInt(&isNumber);
+        if (!isNumber || days < 0) {
+            return fail(usage(QStringLiteral("Give a number of days; 0 keeps all for ever")));
+        }
+        if (days > 0 && !arguments.has("--yes")) {
+            return fail(usage(QStringLiteral("Sessions and denials older than %1 days would be "
+                                             "deleted; only sums for each hour are left of them")
+                                  .arg(days),
+                              QStringLiteral("Say --yes")));
+        }
+        if (auto set = store.setKeptDays(days); !set) {
+            return fail(std::move(set).error());
+        }
+    }
+    const auto deleted = store.reduce(nowUtc());
+    const auto days = deleted ? store.keptDays() : Result<qint64>(fail(deleted.error()));
+    if (!days) {
+        return fail(days.error());
+    }
+    if (arguments.json()) {
+        printJson({{QStringLiteral("days"), *days},
+                   {QStringLiteral("sumsUntil"),
+                    deleted->until == 0 ? QJsonValue()
+                                        : QJsonValue(toIso(TimePoint(Millis(deleted->until))))},
+                   {QStringLiteral("sessions"), deleted->sessions},
+                   {QStringLiteral("denials"), deleted->denials}});
+        return kDone;
+    }
+    print(*days == 0 ? QStringLiteral("Single sessions are kept for ever")
+                     : QStringLiteral("Single sessions are kept for %1 days").arg(*days));
+    if (deleted->until != 0) {
+        print(report::deletedText(*deleted, zone));
+    }
+    return kDone;
+}
+
+[[nodiscard]] Result<int> meter(const Arguments& arguments, const QString& home)
+{
+    const auto zone = arguments.has("--zone") ? metering::Zone::called(arguments.value("--zone"))
+                                              : Result<metering::Zone>(metering::Zone::system());
+    if (!zone) {
+        return fail(zone.error());
+    }
+    if (arguments.command() == QLatin1String("meter import")) {
+        return import(arguments, home, *zone);
+    }
+    const auto store = openUsage(arguments, home);
+    if (!store) {
+        return fail(store.error());
+    }
+    if (arguments.command() == QLatin1String("meter keep")) {
+        return keep(arguments, **store, *zone);
+    }
+    return arguments.command() == QLatin1String("meter pools")
+               ? pools(arguments, **store, *zone)
+               : reportUsage(arguments, **store, *zone);
+}
+
+} // namespace
+
+bool isMeterCommand(const Arguments& arguments)
+{
+    return arguments.command().startsWith(QLatin1String("meter "));
+}
+
+int runMeterCommand(const Arguments& arguments, const QString& home)
+{
+    const auto done = meter(arguments, home);
+    if (!done) {
+        sayError(done.error(), arguments.json());
+        return exitCodeOf(done.error(), arguments.command());
+    }
+    return *done;
+}
+
+} // namespace quorate::ctl

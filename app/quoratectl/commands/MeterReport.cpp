@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/commands/MeterReport.h"
+
+#include "app/quoratectl/Output.h"
+#include "core/base/PlainFile.h"
+#include "core/base/VisibleText.h"
+#include "core/report/UsageSheets.h"
+#include "core/report/UsageSummary.h"
+
+#include <QFile>
+#include <QSaveFile>
+
+namespace quorate::ctl {
+namespace {
+
+using metering::Selection;
+using metering::Usage;
+using metering::Zone;
+using report::Sheet;
+using store::UsageStore;
+
+constexpr std::size_t kRowsShown = 1000; ///< in a text table; --csv and --json have all rows
+
+/// Where a report goes: standard output, or a file that appears only once it is complete.
+class Sink {
+public:
+    [[nodiscard]] Result<void> open(const Arguments& arguments)
+    {
+        const QString path = arguments.outputFile();
+        if (path.isEmpty()) {
+            return {};
+        }
+        if (auto allowed = mayWrite(path); !allowed) {
+            return allowed;
+        }
+        m_file.setFileName(path);
+        return m_file.open(QIODevice::WriteOnly) ? Result<void>() : fail(failed());
+    }
+    void line(const QString& text)
+    {
+        if (m_file.isOpen()) {
+            m_file.write(text.toUtf8() + '\n');
+        } else {
+            printData(text);
+        }
+    }
+    void bytes(const QByteArray& all)
+    {
+        if (m_file.isOpen()) {
+            m_file.write(all);
+        } else {
+            printBytes(all);
+        }
+    }
+    [[nodiscard]] Result<int> close()
+    {
+        return !m_file.isOpen() || m_file.commit() ? Result<int>(kDone) : fail(failed());
+    }
+
+private:
+    [[nodiscard]] Error failed() const
+    {
+        return makeError(
+            ErrorKind::Storage, QStringLiteral("cannot-write"),
+            QStringLiteral("%1 cannot be written: %2").arg(m_file.fileName(), m_file.errorString()),
+            QStringLiteral("Check the folder and its free space"));
+    }
+    QSaveFile m_file;
+};
+
+/// Streams one object, one row per line, so even a million rows need no extra memory.
+void writeJson(Sink& sink, const std::vector<Sheet>& sheets)
+{
+    QString open = QStringLiteral("{");
+    for (const Sheet& sheet : sheets) {
+        sink.line(open + QStringLiteral("\"%1\":[").arg(sheet.name));
+        for (std::size_t at = 0; at < sheet.count; ++at) {
+            sink.line(QString::fromUtf8(visibleJson(report::rowJson(sheet, at)))
+                      + (at + 1 < sheet.count ? QStringLiteral(",") : QString()));
+        }
+        open = QStringLiteral("],");
+    }
+    sink.line(QStringLiteral("]}"));
+}
+
+void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, const Zone& zone)
+{
+    for (const QString& line : cover.lines) {
+        print(line);
+    }
+    for (const Sheet& sheet : sheets) {
+        if (sheets.size() > 1) {
+            print({});
+            printHead(sheet.title);
+        }
+        std::vector<QStringList> rows;
+        for (std::size_t at = 0; at < std::min(sheet.count, kRowsShown); ++at) {
+            QStringList row;
+            for (const QVariant& cell : sheet.row(at)) {
+                row.append(report::cellText(cell, zone));
+            }
+            rows.push_back(row);
+        }
+        printTable(sheet.heads, std::move(rows), false);
+        if (sheet.count > kRowsShown) {
+            print(QStringLiteral("… and %1 more; --csv and --json show all")
+                      .arg(sheet.count - kRowsShown));
+        }
+    }
+}
+
+/// Narrows the selected pools (all by default) to those of the given clusters.
+void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Selection& selection)
+{
+    const auto chosen = selection.only.find(metering::field::Pool);
+    QStringList left;
+    for (quint32 id = 1; id < names.tables[metering::field::Pool].size(); ++id) {
+        const QString key = names.text(metering::field::Pool, id);
+        const bool isChosen = chosen == selection.only.end() || chosen->second.contains(key);
+        if (isChosen && clusters.contains(names.clusterOf(key))) {
+            left.append(key);
+        }
+    }
+    selection.only[metering::field::Pool] = left;
+}
+
+[[nodiscard]] Result<Selection> selectionOf(const Arguments& arguments, const Zone& zone,
+                                            const metering::Names& names)
+{
+    Selection selection;
+    const auto from = timeOption(arguments, "--from", zone, Edge::Begin);
+    const auto until = timeOption(arguments, "--to", zone, Edge::End);
+    if (!from || !until) {
+        return fail(!from ? from.error() : until.error());
+    }
+    selection.from = *from;
+    selection.until = *until;
+    QStringList clusters;
+    for (const QString& condition : arguments.values("--where")) {
+        const qsizetype equals = condition.indexOf(QLatin1Char('='));
+        const int field = names.fieldCalled(condition.left(equals));
+        if (field < 0 && condition.left(equals) == QLatin1String("cluster")) {
+            clusters.append(condition.mid(equals + 1));
+            continue;
+        }
+        if (equals < 1 || field < 0) {
+            return fail(
+                usage(QStringLiteral("--where %1 names nothing that sessions have").arg(condition),
+                      QStringLiteral("Write it like product=NAME")));
+        }
+        const QString value = condition.mid(equals + 1);
+        const QStringList pools =
+            field == metering::field::Pool ? names.poolsCalled(value) : QStringList();
+        selection.only[field] += pools.isEmpty() ? QStringList(value) : pools;
+    }
+    if (!clusters.isEmpty()) {
+        choosePoolsOf(clusters, names, selection);
+    }
+    return selection;
+}
+
+[[nodiscard]] Result<qint64> withinOption(const Arguments& arguments)
+{
+    constexpr int kMinutesMax = 7 * 24 * 60;
+    bool isNumber = true;
+    const int minutes =
+        arguments.has("--within") ? arguments.value("--within").toInt(&isNumber) : 10;
+    if (!isNumber || minutes < 0 || minutes > kMinutesMax) {
+        return fail(usage(QStringLiteral("--within needs a number of minutes")));
+    }
+    return minutes * qint64(60'000);
+}
+
+[[nodiscard]] Result<std::vector<Sheet>>
+sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usage& denials)
+{
+    const QString command = arguments.command();
+    const QString by = arguments.value("--by");
+    std::vector<Sheet> sheets;
+    std::optional<Error> error;
+    const auto put = [&](Result<Sheet> sheet) {
+        if (sheet) {
+            sheets.push_back(*std::move(sheet));
+        } else if (!error) {
+            error = sheet.error();
+        }
+    };
+    if (command == QLatin1String("meter sessions") && !by.isEmpty()) {
+        const int field = asked.usage.names().fieldCalled(by);
+        put(field < 0 ? fail(usage(QStringLiteral("Sessions have no \"%1\"").arg(by)))
+                      : activitySheet(asked, field));
+    } else if (command == QLatin1String("meter sessions")) {
+        put(sessionsSheet(asked, arguments.has("--open")));
+    }
+    if (command == QLatin1String("meter peaks") || command == QLatin1String("meter report")) {
+        const auto period = metering::periodCalled(by.isEmpty() ? QStringLiteral("day") : by);
+        put(period ? peaksSheet(asked, *period) : Result<Sheet>(fail(period.error())));
+    }
+    if (command == QLatin1String("meter report")) {
+        put(activitySheet(asked, metering::field::Product));
+    }
+    if (command == QLatin1String("meter hosts") || command == QLatin1String("meter report")) {
+        put(hostsSheet(asked));
+    }
+    if (command == QLatin1String("meter denials") || command == QLatin1String("meter report")) {
+        const auto within = withinOption(arguments);
+        put(within ? denialsSheet(asked, denials, *within) : Result<Sheet>(fail(within.error())));
+    }
+    return error ? Result<std::vector<Sheet>>(fail(*error)) : sheets;
+}
+
+} // namespace
+
+Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char* option,
+                                         const Zone& zone, Edge edge)
+{
+    if (!arguments.has(option)) {
+        return std::optional<qint64>();
+    }
+    const std::string text = arguments.value(option).toStdString();
+    const auto written = metering::parseTime(text);
+    metering::TimeReader reader(zone, metering::YearFirst);
+    const auto time = reader.read(text);
+    if (!written || !time || !written->isSure) {
+        return fail(usage(QStringLiteral("%1 %2 is not a time")
+                              .arg(QLatin1String(option), arguments.value(option)),
+                          QStringLiteral("Write it like 2024-03-31 or 2024-03-31T18:00")));
+    }
+    const bool isDay = written->clock < 0 && !written->utc && !written->local;
+    return edge == Edge::End && isDay ? zone.bounds(metering::Period::Day, *time, *time)[1] : *time;
+}
+
+Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
+                        const std::vector<Sheet>& sheets, const Zone& zone)
+{
+    if (int(arguments.json()) + int(arguments.has("--csv")) + int(arguments.has("--pdf")) > 1) {
+        return fail(usage(QStringLiteral("Choose one of --json, --csv and --pdf")));
+    }
+    Sink sink;
+    if (auto opened = sink.open(arguments); !opened) {
+        return fail(std::move(opened).error());
+    }
+    if (arguments.has("--pdf")) {
+        if (arguments.outputFile().isEmpty() && isTerminal()) {
+            return fail(usage(QStringLiteral("A terminal cannot display a PDF"),
+                              QStringLiteral("Name a file with -o")));
+        }
+        sink.bytes(report::toPdf(cover, sheets, zone));
+    } else if (arguments.has("--csv")) {
+        for (const Sheet& sheet : sheets) {
+            sink.line(report::csvHead(sheet));
+            for (std::size_t at = 0; at < sheet.count; ++at) {
+                sink.line(report::csvRow(sheet, at, zone));
+            }
+        }
+    } else if (arguments.json()) {
+        writeJson(sink, sheets);
+    } else if (!arguments.outputFile().isEmpty()) {
+        return fail(usage(QStringLiteral("-o needs --json, --csv or --pdf")));
+    } else {
+        writeText(cover, sheets, zone);
+    }
+    return sink.close();
+}
+
+Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zone& zone)
+{
+    // The selection needs names from the data, so parse the time range first and load only that.
+    const auto from = timeOption(arguments, "--from", zone, Edge::Begin);
+    const auto until = timeOption(arguments, "--to", zone, Edge::End);
+    if (!from || !until) {
+        return fail(!from ? from.error() : until.error());
+    }
+    const auto within = withinOption(arguments);
+    if (!within) {
+        return fail(within.error());
+    }
+    // A user denied near the end of the range may have got in just after it.
+    const auto usage = store.load(UsageStore::Kind::Sessions, *from,
+                                  *until ? std::optional(**until + *within) : std::nullopt);
+    const auto denials = usage ? store.load(UsageStore::Kind::Denials, *from, *until)
+                               : Result<Usage>(fail(usage.error()));
+    const auto selection = denials ? selectionOf(arguments, zone, usage->names())
+                                   : Result<Selection>(fail(denials.error()));
+    const auto key = selection && arguments.has("--pseudonyms") ? store.pseudonymKey()
+                                                                : Result<QByteArray>(QByteArray());
+    if (!selection || !key) {
+        return fail(!selection ? selection.error() : key.error());
+    }
+    const report::UsageReport asked{*usage, *selection, zone,
+                                    report::Pseudonyms(*key, usage->names())};
+    const auto sheets = sheetsOf(arguments, asked, *denials);
+    if (!sheets) {
+        return fail(sheets.error());
+    }
+    report::Cover cover{.title = sheets->front().title};
+    if (const auto deleted = report::deletedIn(*usage, *selection); deleted.until != 0) {
+        cover.lines.append(report::deletedText(deleted, zone));
+    }
+    if (arguments.command() == QLatin1String("meter report")) {
+        const auto summary =
+            report::summary(asked, *denials, arguments.value("--licences").toInt());
+        if (!summary) {
+            return fail(summary.error());
+        }
+        cover = *summary;
+    }
+    return writeSheets(arguments, cover, *sheets, zone);
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "core/base/PlainFile.h"
+#include "core/service/change/ProductChanges.h"
+
+#include <QFileInfo>
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace quorate::ctl {
+namespace {
+
+using Nodes = std::vector<product::NodeProducts>;
+using UseProducts =
+    std::function<void(service::ClusterService&, const service::StatusPtr&, const Nodes&)>;
+
+void withProducts(Session& session, const UseProducts& use)
+{
+    session.withFreshStatus(
+        [&session, use](service::ClusterService& cluster, const service::StatusPtr& status) {
+            session.whenReady<Nodes>(
+                service::lookAtProducts(cluster),
+                [&cluster, status, use](const Nodes& nodes) { use(cluster, status, nodes); });
+        });
+}
+
+QJsonValue timeOrNull(const std::optional<TimePoint>& time)
+{
+    return time ? QJsonValue(toIso(*time)) : QJsonValue(QJsonValue::Null);
+}
+
+QJsonObject activationJson(const product::Activation& activation)
+{
+    return {{QStringLiteral("file"), activation.file},
+            {QStringLiteral("product"), activation.product},
+            {QStringLiteral("title"), activation.title},
+            {QStringLiteral("version"), activation.version.toString()},
+            {QStringLiteral("kind"), product::toString(activation.kind)},
+            {QStringLiteral("validUntil"), timeOrNull(activation.validUntil)},
+            {QStringLiteral("answers"), activation.answers}};
+}
+
+QJsonArray productsJson(const Nodes& nodes)
+{
+    QJsonArray list;
+    for (const product::NodeProducts& node : nodes) {
+        QJsonArray activations;
+        for (const product::Activation& each : node.activations) {
+            QJsonObject object = activationJson(each);
+            object.insert(QStringLiteral("obsolete"), product::isObsolete(each, node));
+            activations.append(object);
+        }
+        list.append(
+            QJsonObject{{QStringLiteral("node"), node.node.value},
+                        {QStringLiteral("activations"), activations},
+                        {QStringLiteral("error"), node.error ? QJsonValue(toJson(*node.error))
+                                                             : QJsonValue(QJsonValue::Null)}});
+    }
+    return list;
+}
+
+void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
+{
+    QStringList head{QStringLiteral(" "), QStringLiteral("PRODUCT"), QStringLiteral("KIND")};
+    for (const QString& name : matrix.names) {
+        head.append(name.toUpper());
+    }
+    std::vector<QStringList> rows;
+    for (const product::MatrixRow& row : matrix.rows) {
+        const bool warns = std::ranges::any_of(row.cells, &product::Cell::warns);
+        QStringList line{row.differs ? QStringLiteral("≠")
+                         : warns     ? QStringLiteral("!")
+                                     : QStringLiteral(" "),
+                         row.title, row.kind};
+        for (const product::Cell& cell : row.cells) {
+            line.append(cell.text);
+        }
+        rows.push_back(line);
+    }
+    printTable(head, rows);
+    const QStringList odd = matrix.oddNodes();
+    if (!unseen.isEmpty()) {
+        print(QStringLiteral("? What %1 has is not known").arg(unseen.join(QStringLiteral(", "))));
+    }
+    if (odd.isEmpty() && !unseen.isEmpty()) {
+        return;
+    }
+    print(odd.isEmpty() ? QStringLiteral("All nodes are alike.")
+                        : QStringLiteral("Not like the others: %1. See: product parity")
+                              .arg(odd.join(QStringLiteral(", "))));
+}
+
+/// Reads and checks the activation files without sending anything.
+product::ActivationChoice choose(const QStringList& paths, const Nodes& nodes,
+                                 const service::StatusPtr& status, TimePoint now)
+{
+    std::vector<product::ChosenFile> chosen;
+    for (const QString& path : paths) {
+        const QString name = QFileInfo(path).fileName();
+        chosen.emplace_back(name, readPlainFile(path, product::kActivationBytesMax)
+                                      .and_then([&name](const QByteArray& content) {
+                                          return product::readActivation(name, content);
+                                      }));
+    }
+    return product::judgeActivations(chosen, nodes, status->identity.system, now);
+}
+
+QJsonObject choiceJson(const product::ActivationChoice& choice)
+{
+    QJsonArray files;
+    for (const product::JudgedActivation& judged : choice.files) {
+        QJsonArray nodes;
+        for (const NodeId& node : judged.goesTo) {
+            nodes.append(node.value);
+        }
+        files.append(QJsonObject{{QStringLiteral("name"), judged.name},
+                                 {QStringLiteral("activation"),
+                                  judged.file ? QJsonValue(activationJson(judged.file->what))
+                                              : QJsonValue(QJsonValue::Null)},
+                                 {QStringLiteral("nodes"), nodes},
+                                 {QStringLiteral("severity"), toString(judged.severity)},
+                                 {QStringLiteral("text"), judged.text}});
+    }
+    return {{QStringLiteral("files"), files}, {QStringLiteral("refusal"), choice.refusal}};
+}
+
+void sayChoice(const product::ActivationChoice& choice)
+{
+    std::vector<QStringList> rows;
+    for (const product::JudgedActivation& judged : choice.files) {
+        const auto& file = judged.file;
+        const QString until = !file || !file->what.validUntil
+                                  ? QStringLiteral("-")
+                                  : toIso(*file->what.validUntil).left(10);
+        rows.push_back({file ? file->what.title : judged.name,
+                        file ? file->what.version.toString() : QStringLiteral("-"),
+                        file ? product::toString(file->what.kind) : QStringLiteral("-"), until,
+                        QString::number(judged.goesTo.size()), judged.text});
+    }
+    printTable({QStringLiteral("PRODUCT"), QStringLiteral("VERSION"), QStringLiteral("KIND"),
+                QStringLiteral("UNTIL"), QStringLiteral("NODES"), QStringLiteral("WHAT")},
+               rows);
+}
+
+QJsonObject parityJson(const product::Parity& parity)
+{
+    QJsonArray mends;
+    for (const product::Mend& mend : parity.mends) {
+        const char* kind = mend.kind == product::Mend::Kind::Copy     ? "copy"
+                           : mend.kind == product::Mend::Kind::Remove ? "remove"
+                           : mend.kind == product::Mend::Kind::Trust  ? "trust"
+                                                                      : "by-hand";
+        mends.append(QJsonObject{{QStringLiteral("kind"), QLatin1String(kind)},
+                                 {QStringLiteral("node"), mend.node.value},
+                                 {QStringLiteral("from"), mend.from.value},
+                                 {QStringLiteral("files"), QJsonArray::fromStringList(mend.files)},
+                                 {QStringLiteral("text"), mend.text}});
+    }
+    return {{QStringLiteral("alike"), parity.isAlike()},
+            {QStringLiteral("differences"), QJsonArray::fromStringList(parity.differences)},
+            {QStringLiteral("mends"), mends},
+            {QStringLiteral("unseen"), QJsonArray::fromStringList(parity.unseen)}};
+}
+
+void sayParity(const product::Parity& parity)
+{
+    for (const QString& difference : parity.differences) {
+        print(QStringLiteral("≠ ") + difference);
+    }
+    for (const QString& node : parity.unseen) {
+        print(QStringLiteral("? What %1 has is not known").arg(node));
+    }
+    for (const product::Mend& mend : parity.mends) {
+        print(QStringLiteral("→ ") + mend.text);
+    }
+    if (parity.isAlike()) {
+        print(QStringLiteral("All nodes are alike."));
+    }
+}
+
+} // namespace
+
+void listProducts(Session& session)
+{
+    withProducts(session, [&session](service::ClusterService&, const service::StatusPtr& status,
+                                     const Nodes& nodes) {
+        const QStringList unseen = product::parityOf(*status->snapshot, nodes).unseen;
+        const auto matrix = product::productMatrix(*status->snapshot, nodes, session.now());
+        if (session.arguments().json()) {
+            printJson(
+                {{QStringLiteral("nodes"), productsJson(nodes)},
+                 {QStringLiteral("differences"), matrix.differences()},
+                 {QStringLiteral("oddNodes"), QJsonArray::fromStringList(matrix.oddNodes())}});
+        } else {
+            sayMatrix(matrix, unseen);
+        }
+        session.end(unseen.isEmpty() ? kDone : kRefused);
+    });
+}
+
+void addProducts(Session& session)
+{
+    withProducts(session, [&session](service::ClusterService& cluster,
+                                     const service::StatusPtr& status, const Nodes& nodes) {
+        const auto choice = choose(session.arguments().positionals(), nodes, status, session.now());
+        const bool isTrial = session.arguments().has("--dry-run");
+        if (!session.arguments().json()) {
+            sayChoice(choice);
+        } else if (isTrial) {
+            printJson(choiceJson(choice));
+        }
+        if (isTrial) {
+            session.end(choice.refusal.isEmpty() ? kDone : kRefused);
+        } else if (!choice.refusal.isEmpty()) {
+            session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("activation-refused"),
+                                      choice.refusal, QStringLiteral("Nothing was sent")));
+        } else {
+            carryOut(session, cluster, service::installActivations(choice, *status));
+        }
+    });
+}
+
+void removeProduct(Session& session)
+{
+    withProducts(session, [&session](service::ClusterService& cluster, const service::StatusPtr&,
+                                     const Nodes& nodes) {
+        const QString file = session.arguments().positional(0);
+        const QStringList wanted =
+            session.arguments().value("--nodes").split(QLatin1Char(','), Qt::SkipEmptyParts);
+        const QString keepIn = service::activationFolder(session.services().home());
+        Nodes from;
+        for (const product::NodeProducts& node : nodes) {
+            const bool has =
+                std::ranges::count(node.activations, file, &product::Activation::file) > 0;
+            const bool isMeant =
+                wanted.isEmpty() || wanted.contains(node.name) || wanted.contains(node.node.value);
+            if (isMeant && node.error) {
+                session.endWith(*node.error); // the node may have the file
+                return;
+            }
+            if (isMeant && has) {
+                from.push_back(node);
+            }
+        }
+        const service::Change change = service::removeActivations(from, {file}, keepIn);
+        if (change.steps.empty()) {
+            session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("activation-unknown"),
+                                      QStringLiteral("No such node has %1").arg(file),
+                                      QStringLiteral("See: product list --json")));
+        } else {
+            carryOut(session, cluster, change);
+        }
+    });
+}
+
+void compareProducts(Session& session)
+{
+    withProducts(session, [&session](service::ClusterService& cluster,
+                                     const service::StatusPtr& status, const Nodes& nodes) {
+        const auto parity = product::parityOf(*status->snapshot, nodes);
+        const auto change = service::mendParity(
+            parity, nodes, service::activationFolder(session.services().home()));
+        const bool mends = session.arguments().has("--mend") && !change.steps.empty();
+        if (!session.arguments().json()) {
+            sayParity(parity);
+        } else if (!mends) {
+            printJson(parityJson(parity));
+        }
+        if (mends) {
+            carryOut(session, cluster, change);
+        } else {
+            session.end(parity.isAlike() ? kDone : kRefused);
+        }
+    });
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "core/platform/feature/Properties.h"
+#include "core/service/change/ProductChanges.h"
+
+#include <QJsonArray>
+
+#include <algorithm>
+
+namespace quorate::ctl {
+namespace {
+
+using Sets = std::vector<product::PropertySet>;
+using UseSets = std::function<void(service::ClusterService&, const Sets&)>;
+
+/// "mss-server", or "deployment/shop/web".
+product::ServiceId serviceNamed(const QString& text)
+{
+    const QStringList parts = text.split(QLatin1Char('/'));
+    return parts.size() == 3 ? product::ServiceId{parts[0], parts[1], parts[2]}
+                             : product::ServiceId{QStringLiteral("service"), {}, text};
+}
+
+void withSets(Session& session, const UseSets& use)
+{
+    session.withFreshStatus(
+        [&session, use](service::ClusterService& cluster, const service::StatusPtr&) {
+            const auto service = serviceNamed(session.arguments().positional(0));
+            session.whenReady<Sets>(
+                platform::askOffered<platform::Properties>(
+                    cluster.platform(),
+                    [&service](platform::Properties& of) { return of.propertySets(service, {}); }),
+                [&cluster, use](const Sets& sets) { use(cluster, sets); });
+        });
+}
+
+QJsonObject setJson(const product::PropertySet& set)
+{
+    QJsonArray properties;
+    for (const product::Property& each : set.properties) {
+        properties.append(
+            QJsonObject{{QStringLiteral("key"), each.key},
+                        {QStringLiteral("value"), product::isSecret(each.key, each.value)
+                                                      ? QJsonValue(QJsonValue::Null)
+                                                      : QJsonValue(each.value)},
+                        {QStringLiteral("usual"),
+                         each.usual ? QJsonValue(*each.usual) : QJsonValue(QJsonValue::Null)},
+                        {QStringLiteral("description"), each.description}});
+    }
+    return {{QStringLiteral("id"), set.id},
+            {QStringLiteral("title"), set.title},
+            {QStringLiteral("tag"), set.tag},
+            {QStringLiteral("redeploysItself"), set.redeploysItself},
+            {QStringLiteral("properties"), properties}};
+}
+
+/// Parses the KEY=VALUE and --unset KEY arguments.
+Result<product::PropertyEdits> editsFrom(const Arguments& arguments)
+{
+    product::PropertyEdits edits;
+    for (const QString& text : arguments.positionals().mid(1)) {
+        const qsizetype at = text.indexOf(QLatin1Char('='));
+        if (at <= 0) {
+            return fail(usage(QStringLiteral("\"%1\" is not KEY=VALUE").arg(text)));
+        }
+        edits[text.left(at)] = text.mid(at + 1);
+    }
+    for (const QString& key : arguments.values("--unset")) {
+        edits[key] = std::nullopt;
+    }
+    return edits;
+}
+
+Result<product::PropertySet> setNamed(const Sets& sets, const QString& name)
+{
+    QStringList choices;
+    for (const product::PropertySet& set : sets) {
+        if (set.id == name || (name.isEmpty() && sets.size() == 1)) {
+            return set;
+        }
+        choices.append(set.id);
+    }
+    return fail(
+        usage(sets.empty() ? QStringLiteral("This service has no properties")
+                           : QStringLiteral("Say which properties are meant"),
+              QStringLiteral("--set is one of: %1").arg(choices.join(QStringLiteral(", ")))));
+}
+
+QString firstProblem(const product::PropertySet& set,
+                     const std::vector<product::PropertyChange>& changes)
+{
+    for (const product::PropertyChange& change : changes) {
+        const product::Property* property = set.find(change.key);
+        const QString problem = property != nullptr && change.after
+                                    ? product::problemOf(*property, *change.after)
+                                    : QString();
+        if (!problem.isEmpty()) {
+            return problem;
+        }
+    }
+    return {};
+}
+
+void tryChange(Session& session, service::ClusterService& cluster, const product::PropertySet& set,
+               const std::vector<product::PropertyChange>& changes)
+{
+    const auto service = serviceNamed(session.arguments().positional(0));
+    session.whenReady<product::PropertySet>(
+        platform::askOffered<platform::Properties>(cluster.platform(),
+                                                   [&](platform::Properties& of) {
+                                                       return of.changeProperties(
+                                                           service, set, changes, true,
+                                                           {QStringLiteral("try-") + set.tag}, {});
+                                                   }),
+        [&session, changes](const product::PropertySet& after) {
+            if (session.arguments().json()) {
+                printJson({{QStringLiteral("result"), QStringLiteral("would-do")},
+                           {QStringLiteral("diff"), product::diffText(changes)},
+                           {QStringLiteral("properties"), setJson(after)}});
+            } else {
+                printLines(product::diffText(changes));
+                print(QStringLiteral("The cluster would accept it. Nothing was changed."));
+            }
+            session.end(kDone);
+        });
+}
+
+} // namespace
+
+void showProperties(Session& session)
+{
+    withSets(session, [&session](service::ClusterService&, const Sets& sets) {
+        QJsonArray list;
+        for (const product::PropertySet& set : sets) {
+            list.append(setJson(set));
+            if (session.arguments().json()) {
+                continue;
+            }
+            printHead(set.title, set.id == QLatin1String("properties")
+                                     ? QString()
+                                     : QStringLiteral("  --set \"%1\"").arg(set.id));
+            std::vector<QStringList> rows;
+            for (const product::Property& each : set.properties) {
+                rows.push_back({each.key,
+                                product::isSecret(each.key, each.value)
+                                    ? QStringLiteral("(not shown)")
+                                    : each.value,
+                                each.description});
+            }
+            printTable({QStringLiteral("KEY"), QStringLiteral("VALUE"), QStringLiteral("WHAT")},
+                       rows);
+        }
+        if (session.arguments().json()) {
+            printJson({{QStringLiteral("sets"), list}});
+        }
+        session.end(kDone);
+    });
+}
+
+void setProperties(Session& session)
+{
+    const auto edits = editsFrom(session.arguments());
+    if (!edits) {
+        session.endWith(edits.error());
+        return;
+    }
+    withSets(session, [&session, edits](service::ClusterService& cluster, const Sets& sets) {
+        const auto set = setNamed(sets, session.arguments().value("--set"));
+        if (!set) {
+            session.endWith(set.error());
+            return;
+        }
+        const auto changes = product::changesOf(*set, *edits);
+        const QString problem = firstProblem(*set, changes);
+        if (!problem.isEmpty() || changes.empty()) {
+            session.endWith(changes.empty()
+                                ? makeError(ErrorKind::Validation, QStringLiteral("no-change"),
+                                            QStringLiteral("It is set like that already"))
+                                : makeError(ErrorKind::Validation,
+                                            QStringLiteral("property-invalid"), problem));
+            return;
+        }
+        if (session.arguments().has("--dry-run")) {
+            tryChange(session, cluster, *set, changes);
+            return;
+        }
+        carryOut(session, cluster,
+                 service::changeProperties(serviceNamed(session.arguments().positional(0)), *set,
+                                           changes, session.arguments().has("--redeploy"),
+                                           *cluster.status()));
+    });
+}
+
+void redeployService(Session& session)
+{
+    session.withFreshStatus(
+        [&session](service::ClusterService& cluster, const service::StatusPtr& status) {
+            const auto service = serviceNamed(session.arguments().positional(0));
+            const auto change = service::redeployService(service, *status);
+            if (change.steps.empty()) {
+                session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("service-unknown"),
+                                          QStringLiteral("No node runs %1").arg(service.name),
+                                          QStringLiteral("See: service list")));
+            } else {
+                carryOut(session, cluster, change);
+            }
+        });
+}
+
+void showLogs(Session& session)
+{
+    using Lines = std::vector<product::LogLine>;
+    bool isNumber = false;
+    const int minutes =
+        session.arguments().value("--minutes", QStringLiteral("15")).toInt(&isNumber);
+    if (!isNumber || minutes < 1) {
+        session.endWith(usage(QStringLiteral("--minutes needs a number of at least 1")));
+        return;
+    }
+    session.withFreshStatus(
+        [&session, minutes](service::ClusterService& cluster, const service::StatusPtr&) {
+            const auto service = serviceNamed(session.arguments().positional(0));
+            session.whenReady<Lines>(
+                platform::askOffered<platform::Properties>(
+                    cluster.platform(),
+                    [&](platform::Properties& of) {
+                        return of.serviceLog(service, std::chrono::minutes(minutes), {});
+                    }),
+                [&session](const Lines& lines) {
+                    QJsonArray list;
+                    for (const product::LogLine& line : lines) {
+                        if (session.arguments().json()) {
+                            list.append(QJsonObject{{QStringLiteral("at"), toIso(line.at)},
+                                                    {QStringLiteral("source"), line.source},
+                                                    {QStringLiteral("text"), line.text}});
+                        } else {
+                            print(QStringLiteral("%1  %2  %3")
+                                      .arg(toIso(line.at), line.source, line.text));
+                        }
+                    }
+                    if (session.arguments().json()) {
+                        printJson({{QStringLiteral("lines"), list}});
+                    }
+                    session.end(kDone);
+                });
+        });
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,438 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/JobLog.h"
+#include "app/quoratectl/commands/PlanFile.h"
+#include "core/run/Machine.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace quorate::ctl {
+namespace {
+
+/// Points a plan at files that were moved. A file that is not among `paths` is expected next to the
+/// first of them; a package's only file may also have been renamed.
+void relocate(procedure::PlanPackage& package, const QStringList& paths)
+{
+    const QFileInfo first(package.files.empty() ? paths.last() : paths.first());
+    for (VendorFile& file : package.files) {
+        const auto named = std::ranges::find(
+            paths, file.name, [](const QString& path) { return QFileInfo(path).fileName(); });
+        file.path = named != paths.end()        ? QFileInfo(*named).absoluteFilePath()
+                    : package.files.size() == 1 ? first.absoluteFilePath()
+                                                : first.absoluteDir().filePath(file.name);
+    }
+    package.path = package.files.empty() ? first.absoluteFilePath() : package.files.front().path;
+}
+
+constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
+
+/// Returns the unfinished run, or else the newest. Validation error if several are unfinished.
+Result<service::RunSummaryPtr> latestRun(const std::vector<service::RunSummaryPtr>& runs)
+{
+    std::vector<service::RunSummaryPtr> open;
+    QStringList choices;
+    for (const service::RunSummaryPtr& view : runs) {
+        if (!run::isEnded(view->phase)) {
+            open.push_back(view);
+            choices.append(QStringLiteral("%1 (%2)").arg(view->id.value, view->cluster.name));
+        }
+    }
+    if (open.size() > 1) {
+        return fail(usage(QStringLiteral("Several runs have not ended: %1")
+                              .arg(choices.join(QStringLiteral(", "))),
+                          QStringLiteral("Name one of them, or its cluster with --cluster")));
+    }
+    return !open.empty() ? open.front() : runs.empty() ? service::RunSummaryPtr() : runs.front();
+}
+
+/// Returns the named run, or else the latest, limited to the named cluster if any. Null if there is
+/// no readable run.
+Result<service::RunSummaryPtr> chosenSummary(Session& session)
+{
+    const auto cluster = session.namedCluster();
+    if (!cluster) {
+        return fail(cluster.error());
+    }
+    const auto isElsewhere = [&cluster](const service::RunSummaryPtr& view) {
+        return *cluster && view->cluster.id != **cluster;
+    };
+    std::vector<service::RunSummaryPtr> runs = session.services().runs().runs();
+    const QString name = session.arguments().positional(0);
+    if (name.isEmpty()) {
+        std::erase_if(runs, isElsewhere);
+        return latestRun(runs);
+    }
+    const auto named = std::ranges::find_if(
+        runs, [&name](const service::RunSummaryPtr& view) { return view->id.value == name; });
+    if (named == runs.end()) {
+        return service::RunSummaryPtr();
+    }
+    if (isElsewhere(*named)) {
+        return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
+                    QStringLiteral("Run %1 belongs to another cluster, %2")
+                        .arg(name, (*named)->cluster.name),
+                    QStringLiteral("Name its own cluster, or none"));
+    }
+    return *named;
+}
+
+/// The same with its steps.
+Result<service::RunViewPtr> chosenRun(Session& session)
+{
+    return chosenSummary(session).and_then(
+        [&](const service::RunSummaryPtr& chosen) -> Result<service::RunViewPtr> {
+            if (!chosen) {
+                return nullptr;
+            }
+            const service::RunService& runs = session.services().runs();
+            if (const auto problem = runs.problemOf(chosen->id)) {
+                return fail(*problem);
+            }
+            return runs.view(chosen->id);
+        });
+}
+
+void endUnknownRun(Session& session)
+{
+    const QString name = session.arguments().positional(0);
+    if (const auto problem = session.services().runs().problemOf(RunId{name});
+        problem && !name.isEmpty()) {
+        session.endWith(*problem);
+        return;
+    }
+    session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
+                              name.isEmpty() ? QStringLiteral("There is no run")
+                                             : QStringLiteral("There is no run \"%1\"").arg(name),
+                              QStringLiteral("quoratectl run list shows them")));
+}
+
+/// Like chosenRun(), but on failure ends the session with the reason and returns null.
+service::RunViewPtr chosenRunOrEnd(Session& session)
+{
+    const auto view = chosenRun(session);
+    if (!view) {
+        session.endWith(view.error());
+    } else if (!*view) {
+        endUnknownRun(session);
+    }
+    return view.value_or(nullptr);
+}
+
+bool isOffered(const run::RunView& view, run::RunCommand command)
+{
+    return std::ranges::any_of(view.offers, [command](const run::CommandOffer& offer) {
+        return offer.command == command;
+    });
+}
+
+/// Returns an error if --step is not the run's current step: the answer was meant for another one.
+std::optional<Error> otherStep(const Arguments& arguments, const run::RunView& view)
+{
+    const QString meant = arguments.value("--step");
+    const run::StepView* now = run::currentStep(view);
+    if (!arguments.has("--step") || now == nullptr) {
+        return std::nullopt;
+    }
+    bool isNumber = false;
+    if (meant == now->id.value
+        || (meant.toInt(&isNumber) == now->id.value.toInt() && isNumber)) { // 7 matches 0007
+        return std::nullopt;
+    }
+    return makeError(ErrorKind::Precondition, QStringLiteral("other-step"),
+                     QStringLiteral("Run %1 is at step %2, \"%3\", and not at %4")
+                         .arg(view.id.value, now->id.value, now->title, meant),
+                     QStringLiteral("quoratectl run show shows what it waits for"));
+}
+
+void sayDone(Session& session, const RunId& id, const QString& result, const QString& sentence)
+{
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("run"), id.value}, {QStringLiteral("result"), result}});
+    } else {
+        print(sentence);
+    }
+    session.end(kDone);
+}
+
+void sayAsked(Session& session, const RunId& id, const QString& sentence)
+{
+    sayDone(session, id, QStringLiteral("asked"), sentence);
+}
+
+void startPlan(Session& session, const procedure::Plan& plan)
+{
+    service::StartRequest request;
+    request.plan = plan;
+    request.consented = session.arguments().has("--yes");
+    request.startedBy = session.services().userName();
+    for (const QString& warning : session.arguments().values("--accept")) {
+        request.acceptedWarnings.push_back(warning);
+    }
+    session.whenReady<RunId>(session.services().runs().start(std::move(request)),
+                             [&session](const RunId& id) { followRun(session, id, From::Start); });
+}
+
+/// Releases leases left by a killed program, then calls `next`. A lease can outlive its run. The
+/// wait is limited so that a listing stays quick.
+void afterLeases(Session& session, std::function<void()> next)
+{
+    auto once = std::make_shared<bool>(false);
+    const auto go = [once, next = std::move(next)] {
+        if (!std::exchange(*once, true)) {
+            next();
+        }
+    };
+    deliver(session.services().runs().releaseLeftLeases(), &session,
+            [go](const Result<int>&) { go(); });
+    QTimer::singleShot(kLeasesLimit, &session, go);
+}
+
+bool namesCluster(const Arguments& arguments)
+{
+    return arguments.has("--cluster") || arguments.access() != nullptr;
+}
+
+/// Connects first if access options were given: without a keychain, their credentials are not
+/// stored anywhere.
+void withAccess(Session& session, std::function<void()> next)
+{
+    if (session.arguments().access() != nullptr) {
+        session.withCluster([next = std::move(next)](service::ClusterService&) { next(); });
+    } else {
+        next();
+    }
+}
+
+} // namespace
+
+void startUpgrade(Session& session)
+{
+    if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
+        session.endWith(
+            usage(QStringLiteral("upgrade needs --plan FILE, and --yes for your consent")));
+        return;
+    }
+    auto plan = readPlan(session.arguments().value("--plan"));
+    if (!plan) {
+        session.endWith(plan.error());
+        return;
+    }
+    if (session.arguments().has("--package") && plan->package) {
+        relocate(*plan->package, session.arguments().values("--package"));
+    }
+    if (!namesCluster(session.arguments())) {
+        startPlan(session, *plan);
+        return;
+    }
+    session.withCluster([&session, plan = *plan](service::ClusterService& cluster) {
+        const ClusterIdentity& here = cluster.status()->identity;
+        if (here.id != plan.cluster.id) {
+            session.endWith(makeError(
+                ErrorKind::Precondition, QStringLiteral("other-cluster"),
+                QStringLiteral("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
+                QStringLiteral("Make a plan for this cluster")));
+            return;
+        }
+        startPlan(session, plan);
+    });
+}
+
+namespace {
+
+void sayRuns(Session& session)
+{
+    QJsonArray list;
+    std::vector<QStringList> rows;
+    for (const service::RunSummaryPtr& view : session.services().runs().runs()) {
+        list.append(summaryOf(*view));
+        rows.push_back({view->id.value, view->cluster.name,
+                        view->isDamaged ? QStringLiteral("damaged") : run::toString(view->phase),
+                        QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
+                        view->startedAt ? toIso(*view->startedAt) : QStringLiteral("-"),
+                        view->title});
+    }
+    for (const ClusterId& cluster : session.services().clusters().clusters()) {
+        for (const RunId& id : session.services().runs().damagedRuns(cluster)) {
+            const QString name =
+                session.services().clusters().service(cluster)->status()->identity.name;
+            const auto problem = session.services().runs().problemOf(id);
+            const QString why =
+                QStringLiteral("%1. quoratectl run cancel %2 gives it up")
+                    .arg(problem ? problem->message : QStringLiteral("It cannot be read"),
+                         id.value);
+            list.append(QJsonObject{{QStringLiteral("id"), id.value},
+                                    {QStringLiteral("cluster"), cluster.value},
+                                    {QStringLiteral("clusterName"), name},
+                                    {QStringLiteral("phase"), QStringLiteral("damaged")},
+                                    {QStringLiteral("sentence"), why}});
+            rows.push_back({id.value, name, QStringLiteral("damaged"), QStringLiteral("-"),
+                            QStringLiteral("-"), why});
+        }
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("runs"), list}});
+    } else {
+        printTable({QStringLiteral("RUN"), QStringLiteral("CLUSTER"), QStringLiteral("STATE"),
+                    QStringLiteral("STEP"), QStringLiteral("STARTED"), QStringLiteral("TITLE")},
+                   rows);
+    }
+    session.end(kDone);
+}
+
+void sayRun(Session& session)
+{
+    const auto view = chosenRunOrEnd(session);
+    if (!view) {
+        return;
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("run"), toJson(*view)}});
+        session.end(kDone);
+        return;
+    }
+    printHead(view->title);
+    print(QStringLiteral("%1 · %2 · %3")
+              .arg(view->id.value, run::toString(view->phase), view->sentence));
+    if (view->attention) {
+        if (view->attention->title != view->sentence) {
+            print(view->attention->title);
+        }
+        print(view->attention->unharmed);
+        print(view->attention->next);
+    }
+    for (const QString& title : service::openTitles(*view)) {
+        print(QStringLiteral("still to be undone: %1").arg(title));
+    }
+    std::vector<QStringList> rows;
+    for (const run::StepView& step : view->steps) {
+        rows.push_back({step.id.value, step.node ? step.node->value : QStringLiteral("-"),
+                        run::toString(step.state), step.title,
+                        step.result.isEmpty() ? step.waitingFor : step.result});
+    }
+    printTable({QStringLiteral("STEP"), QStringLiteral("NODE"), QStringLiteral("STATE"),
+                QStringLiteral("TITLE"), QStringLiteral("RESULT")},
+               rows);
+    if (const run::StepView* step = run::currentStep(*view);
+        step != nullptr && !step->output.isEmpty()) {
+        JobLog().print(*view);
+    }
+    for (const run::CommandOffer& offer : view->offers) {
+        print(QStringLiteral("possible: %1: %2")
+                  .arg(run::toString(offer.command), offer.consequence));
+    }
+    session.end(kDone);
+}
+
+/// An unreadable run can only be abandoned.
+void commandUnreadable(Session& session, run::RunCommand command)
+{
+    const RunId id{session.arguments().positional(0)};
+    auto done = session.services().runs().command(id, command);
+    if (!done) {
+        session.endWith(done.error());
+        return;
+    }
+    sayAsked(session, id,
+             QStringLiteral("Run %1 is given up; the nodes are left as they are").arg(id.value));
+}
+
+void giveCommand(Session& session, run::RunCommand command)
+{
+    const auto chosen = chosenRun(session);
+    if (chosen && !*chosen && !session.arguments().positional(0).isEmpty()) {
+        commandUnreadable(session, command);
+        return;
+    }
+    const auto view = chosenRunOrEnd(session);
+    if (!view) {
+        return;
+    }
+    service::RunService& runs = session.services().runs();
+    const RunId id = view->id;
+    if (!isOffered(*view, command)) {
+        session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                                  QStringLiteral("\"%1\" is not possible now: %2")
+                                      .arg(run::toString(command), view->sentence),
+                                  QStringLiteral("quoratectl run show lists the options")));
+        return;
+    }
+    if (const auto other = otherStep(session.arguments(), *view)) {
+        session.endWith(*other);
+        return;
+    }
+    if (auto done = runs.command(id, command); !done) {
+        session.endWith(done.error());
+        return;
+    }
+    if (command == run::RunCommand::Pause) {
+        sayAsked(session, id, QStringLiteral("Asked run %1 to pause").arg(id.value));
+        return;
+    }
+    const bool answers =
+        command == run::RunCommand::ConfirmDone || command == run::RunCommand::ConfirmNotDone;
+    if (answers && view->phase != run::RunPhase::Paused) {
+        awaitTaken(session, *view); // another program must be driving the run
+        return;
+    }
+    followRun(session, id, From::Command);
+}
+
+} // namespace
+
+void listRuns(Session& session)
+{
+    withAccess(session, [&session] { afterLeases(session, [&session] { sayRuns(session); }); });
+}
+
+void showRun(Session& session)
+{
+    withAccess(session, [&session] { afterLeases(session, [&session] { sayRun(session); }); });
+}
+
+void commandRun(Session& session, run::RunCommand command)
+{
+    withAccess(session, [&session, command] {
+        afterLeases(session, [&session, command] { giveCommand(session, command); });
+    });
+}
+
+void restoredRun(Session& session)
+{
+    const auto view = chosenRunOrEnd(session);
+    if (!view) {
+        return;
+    }
+    const QString titles = service::openTitles(*view).join(QStringLiteral(", "));
+    if (auto done = session.services().runs().confirmRestored(view->id); !done) {
+        session.endWith(done.error());
+        return;
+    }
+    sayDone(session, view->id, QStringLiteral("restored"),
+            QStringLiteral("Run %1: noted as restored by hand: %2").arg(view->id.value, titles));
+}
+
+void reportRun(Session& session)
+{
+    const auto view = chosenRunOrEnd(session);
+    if (!view) {
+        return;
+    }
+    const QString folder = session.arguments().value("--report", QStringLiteral("."));
+    session.whenReady<QStringList>(
+        session.services().runs().exportReport(view->id, folder),
+        [&session](const QStringList& paths) {
+            if (session.arguments().json()) {
+                printJson({{QStringLiteral("files"), QJsonArray::fromStringList(paths)}});
+            } else {
+                std::ranges::for_each(paths, print);
+            }
+            session.end(kDone);
+        });
+}
+
+} // namespace quorate::ctl

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/Json.h"
+#include "core/service/certificate/WebServerFront.h"
+
+#include <QJsonArray>
+
+/// `service front`: the web server through which users reach the cluster.
+namespace quorate::ctl {
+namespace {
+
+void showCurrent(Session& session, service::ClusterService& cluster)
+{
+    session.whenReady<QString>(service::currentWebServer(cluster), [&session](const QString& url) {
+        if (session.arguments().json()) {
+            printJson({{QStringLiteral("address"), url}});
+        } else {
+            print(url.isEmpty() ? QStringLiteral("Users connect directly to the cluster.")
+                                : QStringLiteral("Users connect via %1.").arg(url));
+        }
+        session.end(kDone);
+    });
+}
+
+void showPlan(const Session& session, const service::WebServerFront& front)
+{
+    QJsonArray services;
+    for (const auto& service : front.services) {
+        services.append(QJsonObject{{QStringLiteral("service"), service.id.name},
+                                    {QStringLiteral("diff"), product::diffText(service.changes)}});
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("address"), front.address},
+                   {QStringLiteral("services"), services},
+                   {QStringLiteral("fine"), QJsonArray::fromStringList(front.fine)},
+                   {QStringLiteral("warnings"), QJsonArray::fromStringList(front.warnings)}});
+        return;
+    }
+    if (front.services.empty()) {
+        print(QStringLiteral("The services are set like that already."));
+    }
+    for (const auto& service : front.services) {
+        printHead(service.id.name, {});
+        printLines(product::diffText(service.changes));
+    }
+    for (const QString& sentence : front.fine + front.warnings) {
+        print(sentence);
+    }
+}
+
+} // namespace
+
+void setWebServer(Session& session)
+{
+    session.withFreshStatus([&session](service::ClusterService& cluster,
+                                       const service::StatusPtr& status) {
+        const QString typed = session.arguments().positional(0);
+        if (typed.isEmpty()) {
+            showCurrent(session, cluster);
+            return;
+        }
+        const QString address = typed == QLatin1String("none") ? QString() : typed;
+        session.whenReady<service::WebServerFront>(
+            service::lookAtWebServer(cluster, address),
+            [&session, &cluster, status](const service::WebServerFront& front) {
+                const bool isEnd = front.services.empty() || session.arguments().has("--dry-run");
+                if (isEnd || !session.arguments().json()) {
+                    showPlan(session, front);
+                }
+                if (isEnd) {
+                    session.end(kDone);
+                } else {
+                    carryOut(session, cluster, service::changeWebServer(front, *status));
+                }
+            });
+    });
+}
+
+} // namespace quorate::ctl

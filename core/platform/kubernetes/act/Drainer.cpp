@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/kubernetes/act/Drainer.h"
+
+namespace quorate::platform::kubernetes {
+namespace {
+
+/// policy/v1 has Eviction since 1.22 and disruption budgets since 1.21.
+bool isBefore(const QString& version, int minor)
+{
+    const auto parsed = kubeVersion(version);
+    return parsed && *parsed < Version{1, minor, 0, 0};
+}
+
+QString evictionGroup(const QString& version)
+{
+    return isBefore(version, 22) ? QStringLiteral("policy/v1beta1") : QStringLiteral("policy/v1");
+}
+
+QString budgetsPath(const QString& version)
+{
+    return isBefore(version, 21) ? QStringLiteral("/apis/policy/v1beta1/poddisruptionbudgets")
+                                 : QStringLiteral("/apis/policy/v1/poddisruptionbudgets");
+}
+
+/// Pods are terminated by their node's kubelet.
+QString silentKubelet()
+{
+    return QStringLiteral("the cluster has not heard from its kubelet, which has to end the pods");
+}
+
+/// Whether the error is permanent, so that retrying is pointless.
+bool isFinal(const Error& error)
+{
+    switch (error.kind) {
+    case ErrorKind::Unauthorized:
+    case ErrorKind::Forbidden:
+    case ErrorKind::Validation:
+    case ErrorKind::Cancelled:
+    case ErrorKind::Internal: return true;
+    default: return false;
+    }
+}
+
+} // namespace
+
+Drainer::Drainer(Servers& servers, OperationId id, NodeId node, act::Drain drain,
+                 std::stop_token stop, QObject* parent)
+    : QObject(parent)
+    , m_servers(servers)
+    , m_node(std::move(node))
+    , m_drain(drain)
+    , m_callersStop(std::move(stop))
+    , m_onCallersStop(m_callersStop, [this] {
+        QMetaObject::invokeMethod(this, &Drainer::stopByCaller, Qt::QueuedConnection);
+    })
+{
+    m_status.id = std::move(id);
+    m_next.setSingleShot(true);
+    connect(&m_next, &QTimer::timeout, this, &Drainer::look);
+}
+
+void Drainer::start()
+{
+    m_startedAt = m_servers.options().clock->now();
+    m_awakeSince = m_servers.options().clock->awakeSince();
+    m_status.message = QStringLiteral("looking at the pods of %1").arg(m_node.value);
+    look();
+}
+
+bool Drainer::isLeftBehind() const
+{
+    return m_servers.options().clock->awakeSince() != m_awakeSince
+           && m_status.state != OperationStatus::State::Succeeded;
+}
+
+void Drainer::cancel()
+{
+    if (!isOver()) {
+        fail(makeError(ErrorKind::Conflict, QStringLiteral("drain-abandoned"),
+                       QStringLiteral("%1 was uncordoned before it was empty: it takes work again")
+                           .arg(m_node.value),
+                       QStringLiteral("Find out who did it; then drain it again")));
+    }
+}
+
+void Drainer::stopByCaller()
+{
+    if (!isOver()) {
+        fail(makeError(ErrorKind::Cancelled, QStringLiteral("drain-stopped"),
+                       QStringLiteral("The drain of %1 was stopped").arg(m_node.value),
+                       QStringLiteral("Pods that have moved stay where they are, and %1 takes no "
+                                      "new work until it is resumed")
+                           .arg(m_node.value)));
+    }
+}
+
+void Drainer::look()
+{
+    deliver(
+        m_servers.list(QStringLiteral("/api/v1/pods"), podsOf(m_node.value), m_stop.get_token()),
+        this, [this](const Result<QJsonArray>& items) { onPods(items); });
+}
+
+void Drainer::onPods(const Result<QJsonArray>& items)
+{
+    if (!items) {
+        onTrouble(items.error());
+        return;
+    }
+    deliver(m_servers.getJson(nodePath(m_node), {}, m_stop.get_token()), this,
+            [this, plan = planDrain(podsIn(*items), m_drain)](const Result<QJsonObject>& object) {
+                onNode(plan, object);
+            });
+}
+
+void Drainer::onNode(const DrainPlan& plan, const Result<QJsonObject>& object)
+{
+    const Result<NodeObject> node =
+        object ? decodeNodeObject(*object) : quorate::fail(object.error());
+    if (!node) {
+        onTrouble(node.error());
+        return;
+    }
+    if (m_callersStop.stop_requested()) {
+        stopByCaller(); // the queued call may come after this answer
+    }
+    if (isOver()) {
+        return;
+    }
+    if (isLeftBehind()) {
+        failCordoned(net::stoodStillError());
+        return;
+    }
+    if (!node->unschedulable) {
+        cancel();
+        return;
+    }
+    m_isKubeletSilent = node->kubelet() == Kubelet::Silent;
+    judge(plan);
+}
+
+/// One failed poll does not fail the drain.
+void Drainer::onTrouble(const Error& error)
+{
+    if (m_callersStop.stop_requested()) {
+        stopByCaller();
+    }
+    if (isOver()) {
+        return;
+    }
+    if (isFinal(error) || isLate()) {
+        failCordoned(error);
+        return;
+    }
+    m_status.heldUpBy = error.message;
+    m_next.start(m_servers.options().pause);
+}
+
+void Drainer::judge(const DrainPlan& plan)
+{
+    if (auto refusal = plan.refusal(m_node.value)) {
+        failCordoned(*std::move(refusal));
+        return;
+    }
+    if (plan.evict.empty() && plan.leaving.empty()) {
+        succeed();
+        return;
+    }
+    report(plan);
+    if (isLate()) {
+        failCordoned(lateError());
+        return;
+    }
+    evict(plan);
+    m_next.start(m_servers.options().pause);
+}
+
+void Drainer::evict(const DrainPlan& plan)
+{
+    const TimePoint now = m_servers.options().clock->now();
+    bool anyBlocked = false;
+    for (const PodObject& pod : plan.evict) {
+        const auto waiting = m_waiting.find(pod.meta.uid);
+        const bool waits = waiting != m_waiting.end() && now < waiting->second.notBefore;
+        anyBlocked = anyBlocked || (waiting != m_waiting.end() && waiting->second.blocked);
+        if (waits) {
+            continue;
+        }
+        // Do not repeat the eviction while it is pending; keep the pod's previous wait reason.
+        Waiting& asked = m_waiting[pod.meta.uid];
+        asked.pod = pod;
+        asked.notBefore = now + kBlockedPause;
+        const QString path = QStringLiteral("/api/v1/namespaces")
+                             + kubePath({pod.meta.nameSpace, QStringLiteral("pods"), pod.meta.name,
+                                         QStringLiteral("eviction")});
+        deliver(m_servers.change(
+                    jsonRequest("POST", path,
+                                evictionBody(pod, evictionGroup(m_servers.version()), m_drain)),
+                    m_stop.get_token()),
+                this,
+                [this, pod](Result<KubeAnswer> answer) { onEvicted(pod, std::move(answer)); });
+    }
+    if (anyBlocked) {
+        deliver(m_servers.list(budgetsPath(m_servers.version()), {}, m_stop.get_token()), this,
+                [this](const Result<QJsonArray>& items) { onBudgets(items); });
+    }
+}
+
+void Drainer::onBudgets(const Result<QJsonArray>& items)
+{
+    if (!items) {
+        return; // fall back to the API server's message
+    }
+    m_budgets.clear();
+    for (const QJsonValue value : *items) {
+        if (auto budget = decodeBudget(value.toObject())) {
+            m_budgets.push_back(*std::move(budget));
+        }
+    }
+}
+
+void Drainer::onEvicted(const PodObject& pod, Result<KubeAnswer> answer)
+{
+    if (isOver()) {
+        return;
+    }
+    if (!answer) {
+        if (isFinal(answer.error())) {
+            failCordoned(answer.error().withContext(pod.fullName()));
+        }
+        return; // retried after the pause
+    }
+    const KubeStatus said = statusFrom(*answer);
+    const EvictionOutcome outcome = outcomeOf(answer->status, said);
+    switch (outcome) {
+    case EvictionOutcome::Accepted:
+        m_asked.insert(pod.meta.uid);
+        m_waiting.erase(pod.meta.uid);
+        break;
+    case EvictionOutcome::Gone: m_waiting.erase(pod.meta.uid); break;
+    case EvictionOutcome::Blocked:
+    case EvictionOutcome::Later: {
+        Waiting& waiting = m_waiting[pod.meta.uid];
+        waiting.blocked = outcome == EvictionOutcome::Blocked;
+        waiting.text = reasonOf(pod, said);
+        if (!waiting.blocked) {
+            waiting.notBefore =
+                m_servers.options().clock->now() + std::max(said.retryAfter, kBlockedPause);
+        }
+        break;
+    }
+    case EvictionOutcome::Refused:
+        failCordoned(kubeError(said, answer->endpoint).withContext(pod.fullName()));
+        break;
+    }
+}
+
+void Drainer::report(const DrainPlan& plan)
+{
+    std::set<QString> here;
+    for (const auto* list : {&plan.evict, &plan.leaving}) {
+        for (const PodObject& pod : *list) {
+            here.insert(pod.meta.uid);
+        }
+    }
+    m_seen.insert(here.begin(), here.end());
+    std::erase_if(m_waiting, [&here](const auto& entry) { return !here.contains(entry.first); });
+    const auto all = m_seen.size();
+    const auto gone = all - here.size();
+    m_status.progress = all == 0 ? 0 : double(gone) / double(all);
+    QStringList parts{QStringLiteral("%1 of %2 pods have gone").arg(gone).arg(all)};
+    QStringList reasons;
+    if (m_isKubeletSilent) {
+        reasons.append(silentKubelet());
+        parts.append(silentKubelet());
+    }
+    for (const auto& [reason, pods] : waitingByReason()) {
+        reasons.append(reason);
+        parts.append(pods.size() == 1 ? QStringLiteral("%1 waits (%2)").arg(pods.front(), reason)
+                                      : QStringLiteral("%1 and %2 more wait (%3)")
+                                            .arg(pods.front())
+                                            .arg(pods.size() - 1)
+                                            .arg(reason));
+    }
+    for (const PodObject& pod : plan.leaving) {
+        parts.append(pod.fullName() + QStringLiteral(" ends"));
+    }
+    constexpr qsizetype kParts = 6; // what fits a status line
+    m_status.message = parts.mid(0, kParts).join(QStringLiteral("; "));
+    constexpr qsizetype kReasons = 3; // readable at a glance
+    m_status.heldUpBy = reasons.mid(0, kReasons).join(QStringLiteral("; "));
+}
+
+std::map<QString, QStringList> Drainer::waitingByReason() const
+{
+    std::map<QString, QStringList> pods;
+    for (const auto& [uid, waiting] : m_waiting) {
+        const QStringList why = waiting.blocked ? blockers(waiting.pod, m_budgets) : QStringList();
+        const QString reason = why.isEmpty() ? waiting.text : why.join(QStringLiteral("; "));
+        if (!reason.isEmpty()) {
+            pods[reason].append(waiting.pod.fullName());
+        }
+    }
+    return pods;
+}
+
+bool Drainer::isLate() const
+{
+    const Seconds limit = m_drain.limitSeconds > 0 ? Seconds(m_drain.limitSeconds) : kLimit;
+    return m_servers.options().clock->now() - m_startedAt > limit;
+}
+
+Error Drainer::lateError() const
+{
+    const char* code = "drain-late";
+    QString cure = QStringLiteral("See why the pods do not end; then drain it again");
+    if (m_isKubeletSilent) {
+        code = "kubelet-silent";
+        cure = QStringLiteral("Start the kubelet of %1; then drain it again").arg(m_node.value);
+    } else if (std::ranges::any_of(m_waiting, [](const auto& e) { return e.second.blocked; })) {
+        code = "disruption-budget";
+        cure =
+            QStringLiteral("Bring more instances up elsewhere, or change the budget; then drain it "
+                           "again");
+    } else if (!m_status.heldUpBy.isEmpty()) {
+        code = "drain-held-up";
+        cure = QStringLiteral("Fix what is blocking the pods; then drain it again");
+    }
+    return makeError(ErrorKind::Timeout, QString::fromLatin1(code),
+                     QStringLiteral("%1 is not empty after %2: %3")
+                         .arg(m_node.value,
+                              toDurationText(m_servers.options().clock->now() - m_startedAt),
+                              m_status.message),
+                     cure);
+}
+
+void Drainer::failCordoned(Error error)
+{
+    error.message += QStringLiteral("; %1 stays cordoned").arg(m_node.value);
+    fail(std::move(error));
+}
+
+void Drainer::fail(Error error)
+{
+    m_stop.request_stop();
+    m_next.stop();
+    m_status.state = OperationStatus::State::Failed;
+    m_status.message = error.message;
+    m_status.error = std::move(error);
+}
+
+void Drainer::succeed()
+{
+    m_status.state = OperationStatus::State::Succeeded;
+    m_status.heldUpBy.clear();
+    m_status.progress = 1;
+    m_status.message =
+        QStringLiteral("%1 is empty: %2 pods have gone").arg(m_node.value).arg(m_seen.size());
+}
+
+} // namespace quorate::platform::kubernetes

@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/kubernetes/act/KubeMembers.h"
+
+#include <QPointer>
+#include <QUrl>
+
+#include <algorithm>
+
+namespace quorate::platform::kubernetes {
+namespace {
+
+constexpr Millis kEtcdAnswerMax{2200}; ///< same as for observing a node
+constexpr Millis kEtcdChangeMax{7000}; ///< etcd's own timeout for a change (5 s) plus latency
+
+struct EtcdView {
+    std::vector<EtcdMember> members;
+    std::set<QString> healthy;
+    std::vector<std::pair<QString, std::size_t>> askedBy; ///< member id, index of its client
+};
+
+/// Takes the member list from a member that knows a leader, and collects the healthy members.
+EtcdView viewFrom(const std::vector<Result<EtcdAnswers>>& answers)
+{
+    EtcdView view;
+    for (std::size_t at = 0; at < answers.size(); ++at) {
+        const auto& answer = answers[at];
+        const bool isWell = answer && answer->health && answer->health->ok && answer->status
+                            && answer->status->knowsLeader();
+        if (!isWell) {
+            continue;
+        }
+        view.healthy.insert(answer->status->memberId);
+        view.askedBy.emplace_back(answer->status->memberId, at);
+        if (answer->members) {
+            view.members = *answer->members;
+        }
+    }
+    return view;
+}
+
+Async<EtcdView> lookAt(const std::vector<EtcdClient*>& etcds, const std::stop_token& stop)
+{
+    std::vector<Async<EtcdAnswers>> asked;
+    for (EtcdClient* etcd : etcds) {
+        asked.push_back(etcd->ask(kEtcdAnswerMax, stop));
+    }
+    Resolver<EtcdView> looked;
+    all<EtcdAnswers>(std::move(asked))
+        .then([looked](const std::vector<Result<EtcdAnswers>>& answers) {
+            looked.resolve(viewFrom(answers));
+        });
+    return looked.future();
+}
+
+Error noLeader()
+{
+    return makeError(ErrorKind::Precondition, QStringLiteral("no-quorum"),
+                     QStringLiteral("No member of etcd that knows a leader answers"),
+                     QStringLiteral("Bring a majority of its members back first"));
+}
+
+const QString kPromotion = QStringLiteral("etcd-promotion/"); ///< followed by the node id
+
+OperationStatus promotion(const NodeId& node, bool votes)
+{
+    OperationStatus status;
+    status.id = OperationId{kPromotion + node.value};
+    status.state = votes ? OperationStatus::State::Succeeded : OperationStatus::State::Running;
+    status.progress = votes ? 1 : 0;
+    status.message = votes ? QStringLiteral("%1 votes").arg(node.value)
+                           : QStringLiteral("%1 is getting the cluster's data").arg(node.value);
+    return status;
+}
+
+Error noEtcdAccess()
+{
+    return makeError(
+        ErrorKind::Precondition, QStringLiteral("etcd-certificate-needed"),
+        QStringLiteral(
+            "Without etcd's client certificate, the impact of a membership change is unknown"),
+        QStringLiteral("Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca"));
+}
+
+} // namespace
+
+EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
+                              const std::set<QString>& healthy, const NodeId& node)
+{
+    EtcdRemoval out;
+    int staying = 0;
+    int well = 0;
+    for (const EtcdMember& member : members) {
+        if (member.name == node.value) {
+            out.memberId = member.id;
+        } else if (!member.isLearner) {
+            staying += 1;
+            well += healthy.contains(member.id) ? 1 : 0;
+        }
+    }
+    const int majority = quorum::majorityOf(staying);
+    if (members.empty()) {
+        out.refusal = noLeader();
+    } else if (well < majority) {
+        out.refusal = makeError(
+            ErrorKind::Precondition, QStringLiteral("majority-lost"),
+            QStringLiteral("Without %1 only %2 of %3 etcd members are healthy, and %4 are needed")
+                .arg(node.value)
+                .arg(well)
+                .arg(staying)
+                .arg(majority),
+            QStringLiteral("Bring another member back first"));
+    }
+    return out;
+}
+
+EtcdPromotion decideEtcdPromotion(const std::vector<EtcdMember>& members,
+                                  const std::set<QString>& healthy, const NodeId& node)
+{
+    EtcdPromotion out;
+    int voters = 0;
+    int well = 0;
+    for (const EtcdMember& member : members) {
+        if (member.name == node.value) {
+            out.memberId = member.id;
+            out.votes = !member.isLearner;
+        } else if (!member.isLearner) {
+            voters += 1;
+            well += healthy.contains(member.id) ? 1 : 0;
+        }
+    }
+    const int majority = quorum::majorityOf(voters + 1);
+    if (members.empty()) {
+        out.refusal = noLeader();
+    } else if (out.memberId.isEmpty()) {
+        out.refusal = makeError(
+            ErrorKind::NotFound, QStringLiteral("member-unknown"),
+            QStringLiteral("Etcd knows no member called %1").arg(node.value),
+            QStringLiteral("Run the join command of the tool that made the cluster on it first"));
+    } else if (!out.votes && well < majority) {
+        out.refusal = makeError(
+            ErrorKind::Precondition, QStringLiteral("majority-at-stake"),
+            QStringLiteral("Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 "
+                           "are needed if it fails right away")
+                .arg(well)
+                .arg(voters)
+                .arg(node.value)
+                .arg(voters + 1)
+                .arg(majority),
+            QStringLiteral("Bring the others back, or remove those that are lost, first"));
+    }
+    return out;
+}
+
+std::vector<quorum::Candidate> candidatesFrom(const std::vector<EtcdMember>& members)
+{
+    std::vector<quorum::Candidate> out;
+    for (const EtcdMember& member : members) {
+        if (member.isLearner) {
+            const QString host = QUrl(member.peerUrls.value(0)).host();
+            const QString name = member.name.isEmpty() ? host : member.name;
+            out.push_back({.id = NodeId{name},
+                           .name = name,
+                           .address = host,
+                           .ready = !member.name.isEmpty(), // a member gets its name when it starts
+                           .learns = true});
+        }
+    }
+    return out;
+}
+
+KubeMembers::KubeMembers(Servers& servers, QObject* parent)
+    : QObject(parent)
+    , m_servers(servers)
+{
+    const KubernetesOptions& options = servers.options();
+    for (const ClusterFileNode& node :
+         options.etcd ? options.nodes : std::vector<ClusterFileNode>()) {
+        m_etcds.push_back(new EtcdClient(*options.etcd, node.address.host(), options.clock, this));
+    }
+}
+
+Async<std::vector<quorum::Candidate>> KubeMembers::candidates(std::stop_token stop)
+{
+    using List = std::vector<quorum::Candidate>;
+    return andThen(lookAt(m_etcds, stop), [](const EtcdView& view) -> Result<List> {
+        return candidatesFrom(view.members);
+    });
+}
+
+QString KubeMembers::howToBringOne() const
+{
+    return QStringLiteral(
+        "Run the join command of the tool that made the cluster on the new machine. With kubeadm, "
+        "run first on a member \"kubeadm init phase upload-certs --upload-certs\", which prints a "
+        "key, and \"kubeadm token create --print-join-command\"; then on the new machine what that "
+        "prints, with \"--control-plane --certificate-key KEY\". It follows etcd without a vote "
+        "until it has all data. If it stays so, it is listed here, and joining it lets it vote.");
+}
+
+QString KubeMembers::joinRequests(const NodeId& newcomer) const
+{
+    return QStringLiteral("etcd: member promote %1").arg(newcomer.value);
+}
+
+Async<OperationStatus> KubeMembers::join(NodeId newcomer, IdempotencyKey, std::stop_token stop)
+{
+    return m_etcds.empty() ? ready<OperationStatus>(fail(noEtcdAccess()))
+                           : promote(newcomer, std::move(stop));
+}
+
+std::optional<NodeId> KubeMembers::promotedBy(const OperationId& operation)
+{
+    return operation.value.startsWith(kPromotion)
+               ? std::optional(NodeId{operation.value.mid(kPromotion.size())})
+               : std::nullopt;
+}
+
+Async<OperationStatus> KubeMembers::promote(const NodeId& newcomer, std::stop_token stop)
+{
+    const QPointer<KubeMembers> self(this);
+    return andThen(
+        lookAt(m_etcds, stop),
+        [self, newcomer, stop](const EtcdView& view) -> Async<OperationStatus> {
+            const EtcdPromotion wanted = decideEtcdPromotion(view.members, view.healthy, newcomer);
+            if (!self || wanted.refusal) {
+                return ready<OperationStatus>(fail(wanted.refusal.value_or(cancelledError())));
+            }
+            if (wanted.votes) {
+                return ready<OperationStatus>(promotion(newcomer, true));
+            }
+            // A learner cannot serve this request. Another member is healthy, or we would have
+            // refused.
+            const auto asked = std::ranges::find_if(view.askedBy, [&wanted](const auto& each) {
+                return each.first != wanted.memberId;
+            });
+            return andThen(
+                self->m_etcds[asked->second]->promoteMember(wanted.memberId, kEtcdChangeMax, stop),
+                [newcomer](bool votes) -> Result<OperationStatus> {
+                    return promotion(newcomer, votes);
+                });
+        });
+}
+
+Async<bool> KubeMembers::removeFromEtcd(const NodeId& node, const std::stop_token& stop)
+{
+    const QPointer<KubeMembers> self(this);
+    return andThen(lookAt(m_etcds, stop), [self, node, stop](const EtcdView& view) -> Async<bool> {
+        const EtcdRemoval removal = decideEtcdRemoval(view.members, view.healthy, node);
+        if (!self || removal.refusal) {
+            return ready<bool>(fail(removal.refusal.value_or(cancelledError())));
+        }
+        if (removal.memberId.isEmpty()) {
+            return ready<bool>(true); // already removed
+        }
+        for (const auto& [member, at] : view.askedBy) {
+            if (member != removal.memberId) {
+                return self->m_etcds[at]->removeMember(removal.memberId, kEtcdChangeMax, stop);
+            }
+        }
+        return ready<bool>(fail(cancelledError())); // unreachable: a healthy majority remains
+    });
+}
+
+QString KubeMembers::removalRequests(const NodeId& member) const
+{
+    return QStringLiteral("etcd: member remove %1\nDELETE /api/v1/nodes/%1").arg(member.value);
+}
+
+Async<OperationStatus> KubeMembers::removeMember(NodeId member, IdempotencyKey,
+                                                 std::stop_token stop)
+{
+    if (m_etcds.empty()) {
+        return ready<OperationStatus>(fail(noEtcdAccess()));
+    }
+    const QPointer<KubeMembers> self(this);
+    return andThen(removeFromEtcd(member, stop), [self, member, stop](bool) {
+        if (!self) {
+            return ready<OperationStatus>(fail(cancelledError()));
+        }
+        auto removed = self->m_servers.change(jsonRequest("DELETE", nodePath(member), {}), stop);
+        return andThen(std::move(removed), [](const KubeAnswer& answer) -> Result<OperationStatus> {
+            if (!answer.isOk() && answer.status != 404) { // 404: already deleted
+                return fail(kubeError(statusFrom(answer), answer.endpoint));
+            }
+            OperationStatus status;
+            status.state = OperationStatus::State::Succeeded;
+            status.progress = 1;
+            return status;
+        });
+    });
+}
+
+} // namespace quorate::platform::kubernetes

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/AlertCommand.h"
+
+#include "core/base/ProcessGroup.h"
+#include "core/base/VisibleText.h"
+
+#include <QJsonObject>
+#include <QProcess>
+#include <QTimer>
+
+namespace quorate::service {
+namespace {
+
+constexpr Millis kCommandLimit = Seconds(60); ///< docs/limits.md
+constexpr qsizetype kSaidMax = 300;           ///< last bytes kept from a failed command's output
+
+QString kindText(const Need& need)
+{
+    switch (need.kind) {
+    case Need::Kind::Run: return QStringLiteral("run-waits");
+    case Need::Kind::Quorum: // only a confirmed loss has severity Error
+        return need.severity == Severity::Error ? QStringLiteral("majority-lost")
+                                                : QStringLiteral("out-of-reach");
+    case Need::Kind::Node: return QStringLiteral("node-down");
+    case Need::Kind::Certificate: return QStringLiteral("certificate-ends");
+    case Need::Kind::Pool: return QStringLiteral("pool-full");
+    case Need::Kind::Access: return QStringLiteral("access");
+    case Need::Kind::Obligation: return QStringLiteral("left-to-undo");
+    case Need::Kind::Other: break;
+    }
+    return QStringLiteral("other");
+}
+
+/// Cluster, title and text in one string, for chat programs.
+QString wholeText(const Need& need)
+{
+    return need.text.isEmpty() ? headOf(need)
+                               : QStringLiteral("%1. %2").arg(headOf(need), need.text);
+}
+
+QJsonObject alertFacts(const Need& need)
+{
+    return {{QStringLiteral("kind"), kindText(need)},
+            {QStringLiteral("cluster"), need.clusterName},
+            {QStringLiteral("severity"), toString(need.severity)},
+            {QStringLiteral("title"), need.title},
+            {QStringLiteral("text"), wholeText(need)},
+            {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
+}
+
+/// One run of the command. Deletes itself when the process ends.
+class CommandRun final : public QObject {
+public:
+    CommandRun(const QString& command, QObject* owner)
+        : QObject(owner)
+        , m_words(QProcess::splitCommand(command))
+    {
+        m_process.setProcessChannelMode(QProcess::MergedChannels);
+        connect(&m_process, &QProcess::readyRead, this, &CommandRun::listen);
+        connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+            if (error == QProcess::FailedToStart) { // nothing else will be reported
+                end(m_process.errorString());
+            }
+        });
+        connect(&m_process, &QProcess::finished, this,
+                [this](int code, QProcess::ExitStatus how) { onFinished(code, how); });
+    }
+    ~CommandRun() override
+    {
+        m_process.disconnect(this);
+        killGroup(m_process);
+        m_out.resolve(fail(cancelledError()));
+    }
+
+    [[nodiscard]] Async<bool> start(const Need& need)
+    {
+        const Async<bool> answer = m_out.future();
+        if (m_words.isEmpty()) {
+            end(QStringLiteral("it names no program"));
+            return answer;
+        }
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        const QJsonObject facts = alertFacts(need);
+        for (auto fact = facts.begin(); fact != facts.end(); ++fact) {
+            environment.insert(QStringLiteral("QUORATE_ALERT_") + fact.key().toUpper(),
+                               visibleText(fact.value().toString()));
+        }
+        m_process.setProcessEnvironment(environment);
+        giveOwnGroup(m_process);
+        QTimer::singleShot(kCommandLimit, this, [this] {
+            m_isLate = true;
+            killGroup(m_process);
+        });
+        m_process.start(m_words.front(), m_words.mid(1));
+        m_process.write(toJson(need) + '\n');
+        m_process.closeWriteChannel();
+        return answer;
+    }
+
+private:
+    void listen() { m_said = (m_said + m_process.readAll()).right(kSaidMax); }
+
+    void onFinished(int code, QProcess::ExitStatus how)
+    {
+        listen();
+        const QString said = visibleText(QString::fromUtf8(m_said).simplified());
+        if (m_isLate) {
+            end(QStringLiteral("it had not ended after %1").arg(toDurationText(kCommandLimit)));
+        } else if (how == QProcess::NormalExit && code == 0) {
+            end({});
+        } else if (!said.isEmpty()) {
+            end(said);
+        } else {
+            end(how == QProcess::NormalExit ? QStringLiteral("it ended with code %1").arg(code)
+                                            : QStringLiteral("it crashed"));
+        }
+    }
+
+    void end(const QString& problem)
+    {
+        deleteLater();
+        m_out.resolve(problem.isEmpty()
+                          ? Result<bool>(true)
+                          : fail(ErrorKind::Server, QStringLiteral("alert-command"),
+                                 QStringLiteral("The alert command %1 failed: %2")
+                                     .arg(m_words.value(0), problem),
+                                 QStringLiteral("Try it in a terminal, then correct it under "
+                                                "Alerts")));
+    }
+
+    QStringList m_words;
+    QProcess m_process;
+    QByteArray m_said;
+    bool m_isLate = false;
+    Resolver<bool> m_out;
+};
+
+} // namespace
+
+QByteArray toJson(const Need& need) { return visibleJson(alertFacts(need)); }
+
+Async<bool> runAlertCommand(const QString& command, const Need& need, QObject* owner)
+{
+    return (new CommandRun(command, owner))->start(need); // deleted when done, or with `owner`
+}
+
+} // namespace quorate::service

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/alert/AlertNews.h"
+
+namespace quorate::service {
+
+/// The alert as passed to a command or webhook: one line of JSON.
+[[nodiscard]] QByteArray toJson(const Need& need);
+
+/// Runs the user's command with its arguments, without a shell. The alert is passed as JSON on
+/// stdin and in the environment variables QUORATE_ALERT_KIND, …_CLUSTER, …_SEVERITY, …_TITLE,
+/// …_TEXT and …_SINCE. It contains node names, so it is never passed as an argument. Resolves when
+/// the command succeeds, or fails with its output. Destroying `owner` ends the process.
+[[nodiscard]] Async<bool> runAlertCommand(const QString& command, const Need& need, QObject* owner);
+
+} // namespace quorate::service

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/AlertNews.h"
+
+#include "core/service/alert/PoolWatch.h"
+
+#include <set>
+
+namespace quorate::service {
+namespace {
+
+/// If the majority is back for less than this, it still counts as the same loss: docs/limits.md.
+constexpr Millis kCalm = std::chrono::minutes(5);
+/// Longer than the time from the first reminder to expiry. A certificate that is gone by then was
+/// replaced.
+constexpr Millis kCertificateKept = std::chrono::hours(60 * 24);
+
+/// One run can wait several times, each time for something else.
+QString eventOf(const Need& need)
+{
+    return need.kind == Need::Kind::Run ? need.id + QLatin1Char('\n') + need.text : need.id;
+}
+
+} // namespace
+
+bool isAlert(const Need& need)
+{
+    switch (need.kind) {
+    case Need::Kind::Run:
+    case Need::Kind::Quorum:
+    case Need::Kind::Node:
+    case Need::Kind::Certificate:
+    case Need::Kind::Pool: return true;
+    case Need::Kind::Access:
+    case Need::Kind::Obligation:
+    case Need::Kind::Other: break;
+    }
+    return false;
+}
+
+QString headOf(const Need& need)
+{
+    return need.clusterName.isEmpty() ? need.title
+                                      : QStringLiteral("%1: %2").arg(need.clusterName, need.title);
+}
+
+bool AlertNews::isOver(const Seen& seen, TimePoint now)
+{
+    return seen.goneAt && (seen.kind == Need::Kind::Run || now - *seen.goneAt > kCalm);
+}
+
+std::vector<Need> AlertNews::take(const std::vector<Need>& needs, TimePoint now)
+{
+    std::erase_if(m_seen, [now](const auto& entry) { return isOver(entry.second, now); });
+    std::vector<Need> fresh;
+    std::set<QString> present;
+    for (const Need& need : needs) {
+        if (!isAlert(need)) {
+            continue;
+        }
+        const QString event = eventOf(need);
+        present.insert(event);
+        const bool isNew = need.kind == Need::Kind::Certificate ? !m_certificates.contains(need.id)
+                                                                : !m_seen.contains(event);
+        if (need.kind == Need::Kind::Certificate) {
+            m_certificates[need.id] = now;
+        } else {
+            m_seen[event] = {.kind = need.kind};
+        }
+        if (isNew) {
+            fresh.push_back(need);
+        }
+        if (need.kind == Need::Kind::Pool) { // no alert when a full pool drops to nearly full
+            present.insert(nearlyFullId(need.id));
+            m_seen[nearlyFullId(need.id)] = {.kind = need.kind};
+        }
+    }
+    for (auto& [event, seen] : m_seen) {
+        if (!seen.goneAt && !present.contains(event)) {
+            seen.goneAt = now;
+        }
+    }
+    std::erase_if(m_certificates, [now, &present](const auto& told) {
+        return !present.contains(told.first) && now - told.second > kCertificateKept;
+    });
+    return fresh;
+}
+
+} // namespace quorate::service

@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/Alerts.h"
+
+#include "core/base/Retry.h"
+#include "core/net/HttpClient.h"
+#include "core/service/alert/AlertCommand.h"
+
+#include <QCryptographicHash>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QPointer>
+#include <QProcess>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+const QString kToldKey = QStringLiteral("alerts/told");
+/// The network may be the very thing that has just failed: docs/limits.md.
+constexpr RetryPolicy kWebhookRetry{
+    .attemptsMax = 3, .delayFirst = Seconds(5), .delayMax = Seconds(10)};
+
+Result<void> judgeSettings(const AlertSettings& settings)
+{
+    const QUrl url(settings.webhook, QUrl::StrictMode);
+    const bool isHttps = url.isValid() && url.scheme() == QLatin1String("https")
+                         && !url.host().isEmpty() && url.userInfo().isEmpty();
+    if (!settings.webhook.isEmpty() && !isHttps) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-webhook"),
+                    QStringLiteral("\"%1\" is no https address").arg(settings.webhook),
+                    QStringLiteral("Give it as https://host/path, without a user or password"));
+    }
+    if (!settings.command.isEmpty() && QProcess::splitCommand(settings.command).isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-command"),
+                    QStringLiteral("The command names no program"),
+                    QStringLiteral("Give a program and its arguments"));
+    }
+    return {};
+}
+
+AlertNews::Told readTold(store::Store& store)
+{
+    AlertNews::Told told;
+    const QJsonObject kept =
+        QJsonDocument::fromJson(store.setting(kToldKey, {}).value_or(QString()).toUtf8()).object();
+    for (auto entry = kept.begin(); entry != kept.end(); ++entry) {
+        if (const auto at = fromIso(entry.value().toString())) {
+            told[entry.key()] = *at;
+        }
+    }
+    return told;
+}
+
+QString toldText(const AlertNews::Told& told)
+{
+    QJsonObject object;
+    for (const auto& [id, at] : told) {
+        object.insert(id, toIso(at));
+    }
+    return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
+}
+
+/// Success, or all errors merged into one.
+Result<bool> joined(const std::vector<Result<bool>>& answers)
+{
+    std::optional<Error> error;
+    for (const Result<bool>& answer : answers) {
+        if (!answer && error) {
+            error->message += QStringLiteral(". ") + answer.error().message;
+        } else if (!answer) {
+            error = answer.error();
+        }
+    }
+    return error ? Result<bool>(fail(*std::move(error))) : Result<bool>(true);
+}
+
+} // namespace
+
+Alerts::Alerts(Attention& attention, store::Store& store, std::shared_ptr<const Clock> clock,
+               net::TrustPolicy trust, QObject* parent)
+    : QObject(parent)
+    , m_attention(attention)
+    , m_store(store)
+    , m_clock(std::move(clock))
+    , m_trust(std::move(trust))
+    , m_news(readTold(store))
+{
+    const auto read = [&store](const char* key, const char* fallback) {
+        return store.setting(QLatin1String(key), QLatin1String(fallback)).value_or(QString());
+    };
+    m_settings = {.notification = read("alerts/notification", "yes") == QLatin1String("yes"),
+                  .sound = read("alerts/sound", "no") == QLatin1String("yes"),
+                  .command = read("alerts/command", ""),
+                  .webhook = read("alerts/webhook", "")};
+    attention.addSource([alerts = QPointer<Alerts>(this)](const ClusterId& cluster) {
+        return alerts && cluster.isEmpty() ? alerts->ownNeeds() : std::vector<Need>();
+    });
+    connect(&attention, &Attention::changed, this, &Alerts::look);
+    // Deferred, so that alerts pending at startup are sent once the GUI is listening.
+    QTimer::singleShot(0, this, &Alerts::look);
+}
+
+Alerts::~Alerts() { m_stop.request_stop(); }
+
+Result<void> Alerts::setSettings(const AlertSettings& settings)
+{
+    if (auto judged = judgeSettings(settings); !judged) {
+        return judged;
+    }
+    const auto word = [](bool on) { return on ? QStringLiteral("yes") : QStringLiteral("no"); };
+    for (const auto& [key, value] :
+         {std::pair{QStringLiteral("alerts/notification"), word(settings.notification)},
+          std::pair{QStringLiteral("alerts/sound"), word(settings.sound)},
+          std::pair{QStringLiteral("alerts/command"), settings.command},
+          std::pair{QStringLiteral("alerts/webhook"), settings.webhook}}) {
+        if (auto kept = m_store.setSetting(key, value); !kept) {
+            return kept;
+        }
+    }
+    m_settings = settings;
+    m_problem.reset(); // it applied to the old settings
+    m_attention.look();
+    return {};
+}
+
+Async<bool> Alerts::tryOut(const AlertSettings& settings)
+{
+    if (auto judged = judgeSettings(settings); !judged) {
+        return ready<bool>(fail(std::move(judged).error()));
+    }
+    Need need;
+    need.id = kTrial;
+    need.severity = Severity::Info;
+    need.title = QStringLiteral("A test of Quorate's alerts");
+    need.text = QStringLiteral("Nothing has happened.");
+    need.since = m_clock->now();
+    Q_EMIT wanted(need, settings);
+    return send(need, settings);
+}
+
+void Alerts::look()
+{
+    const std::size_t told = m_news.certificates().size();
+    const std::vector<Need> fresh = m_news.take(m_attention.needs(), m_clock->now());
+    const bool isOfCertificate =
+        std::ranges::find(fresh, Need::Kind::Certificate, &Need::kind) != fresh.end();
+    if (isOfCertificate || told != m_news.certificates().size()) {
+        // If saving fails, the alert is merely repeated after the next start.
+        (void)m_store.setSetting(kToldKey, toldText(m_news.certificates()));
+    }
+    for (const Need& need : fresh) {
+        tell(need);
+    }
+}
+
+void Alerts::remind(const QString& text)
+{
+    Need need;
+    need.kind = Need::Kind::Certificate;
+    need.title = QStringLiteral("Certificates");
+    need.text = text + QLatin1Char('.');
+    need.since = m_clock->now();
+    tell(need);
+}
+
+void Alerts::tell(const Need& need)
+{
+    Q_EMIT wanted(need, m_settings);
+    if (!m_settings.command.isEmpty() || !m_settings.webhook.isEmpty()) {
+        deliver(send(need, m_settings), this, [this](const Result<bool>& sent) { note(sent); });
+    }
+}
+
+void Alerts::note(const Result<bool>& sent)
+{
+    if (!sent || m_problem) {
+        m_problem = sent ? std::nullopt : std::optional(sent.error());
+        m_attention.look();
+    }
+}
+
+/// The need for an undelivered alert. It belongs to no cluster.
+std::vector<Need> Alerts::ownNeeds() const
+{
+    if (!m_problem) {
+        return {};
+    }
+    Need need;
+    need.id = QStringLiteral("alert-not-sent");
+    need.clusterName = QStringLiteral("Quorate");
+    need.title = QStringLiteral("An alert was not sent");
+    need.text = m_problem->message + QLatin1Char('.');
+    need.action = QStringLiteral("Alerts…");
+    need.target = QStringLiteral("alerts");
+    return {need};
+}
+
+Async<bool> Alerts::send(const Need& need, const AlertSettings& settings)
+{
+    std::vector<Async<bool>> ways;
+    if (!settings.command.isEmpty()) {
+        ways.push_back(runAlertCommand(settings.command, need, this));
+    }
+    if (!settings.webhook.isEmpty()) {
+        ways.push_back(post(need, settings.webhook));
+    }
+    const Resolver<bool> out;
+    all<bool>(std::move(ways)).then([out](const std::vector<Result<bool>>& answers) {
+        out.resolve(joined(answers));
+    });
+    return out.future();
+}
+
+Async<bool> Alerts::post(const Need& need, const QString& webhook)
+{
+    if (!m_http) {
+        m_http = std::make_unique<net::HttpClient>(m_trust, m_clock);
+    }
+    net::HttpRequest request;
+    request.method = "POST";
+    request.url = QUrl(webhook);
+    request.body = toJson(need);
+    // The same key for every attempt, so the receiver can drop duplicates.
+    request.idempotencyKey = QString::fromLatin1(
+        QCryptographicHash::hash(request.body, QCryptographicHash::Sha256).toHex());
+    const bool isTrial = need.id == kTrial; // the user is waiting for the result
+    const RetryPolicy policy = isTrial ? RetryPolicy{.attemptsMax = 1} : kWebhookRetry;
+    auto sent = retry(
+        policy, [this, request] { return m_http->send(request, {}); }, m_stop.get_token());
+    const Resolver<bool> out;
+    quorate::detail::onAnswer<net::HttpResponse>(
+        std::move(sent), [out, host = request.url.host()](Result<net::HttpResponse> answer) {
+            if (answer) {
+                out.resolve(true);
+                return;
+            }
+            // The URL may be a secret, so name only the host.
+            Error error = std::move(answer).error();
+            error.endpoint.clear();
+            error.message = QStringLiteral("The webhook at %1 failed: %2").arg(host, error.message);
+            out.resolve(fail(std::move(error)));
+        });
+    return out.future();
+}
+
+} // namespace quorate::service

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/net/TrustStore.h"
+#include "core/service/alert/AlertNews.h"
+
+#include <stop_token>
+
+namespace quorate::net {
+class HttpClient;
+}
+
+namespace quorate::service {
+
+/// How the user wants to be alerted outside the window.
+struct AlertSettings {
+    bool notification = true;
+    bool sound = false;
+    QString command{}; ///< a program with its arguments: see runAlertCommand
+    QString webhook{}; ///< https address that the same JSON is posted to
+    bool operator==(const AlertSettings&) const = default;
+};
+
+/// Sends the alerts found by AlertNews. The GUI handles `wanted` to show the notification and play
+/// the sound. A failed command or webhook becomes a need itself. Lives on the GUI thread and must
+/// exist for as long as `attention` is in use.
+class Alerts final : public QObject {
+    Q_OBJECT
+public:
+    static constexpr QLatin1String kTrial{"trial"}; ///< need id of a test alert
+
+    /// `trust` applies to the webhook; the default is the system's authorities.
+    Alerts(Attention& attention, store::Store& store, std::shared_ptr<const Clock> clock,
+           net::TrustPolicy trust = {}, QObject* parent = nullptr);
+    ~Alerts() override;
+    [[nodiscard]] const AlertSettings& settings() const { return m_settings; }
+    /// Errors: Validation "bad-command", "bad-webhook"; Storage if saving fails.
+    [[nodiscard]] Result<void> setSettings(const AlertSettings& settings);
+    /// Sends a one-sentence reminder about a certificate that belongs to no cluster.
+    void remind(const QString& text);
+    /// Sends a test alert through every channel in `settings`, without saving them. Resolves when
+    /// the command and the webhook have accepted it.
+    [[nodiscard]] Async<bool> tryOut(const AlertSettings& settings);
+
+Q_SIGNALS:
+    /// Requests a notification and sound according to `settings`. Also emitted for test alerts.
+    void wanted(const quorate::service::Need& need,
+                const quorate::service::AlertSettings& settings);
+
+private:
+    void look();
+    void tell(const Need& need);
+    void note(const Result<bool>& sent);
+    [[nodiscard]] std::vector<Need> ownNeeds() const;
+    /// Runs the command and calls the webhook.
+    [[nodiscard]] Async<bool> send(const Need& need, const AlertSettings& settings);
+    [[nodiscard]] Async<bool> post(const Need& need, const QString& webhook);
+
+    Attention& m_attention;
+    store::Store& m_store;
+    std::shared_ptr<const Clock> m_clock;
+    net::TrustPolicy m_trust;
+    AlertSettings m_settings;
+    AlertNews m_news;
+    std::optional<Error> m_problem;          ///< nullopt: the latest alert was delivered
+    std::unique_ptr<net::HttpClient> m_http; ///< created on the first webhook call
+    std::stop_source m_stop;
+};
+
+} // namespace quorate::service

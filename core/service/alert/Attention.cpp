@@ -1,0 +1,356 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/Attention.h"
+
+#include "core/domain/PlatformFacts.h"
+
+#include "core/service/change/ActWords.h"
+#include "core/service/cluster/Environments.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace quorate::service {
+namespace {
+
+/// An unreachable cluster may be down. Wait before reporting it: a laptop that wakes up has no
+/// network for a few seconds. Our own choice.
+constexpr Millis kSilenceMax = Seconds(60);
+
+QString sentence(QString text)
+{
+    if (!text.isEmpty() && !text.endsWith(QLatin1Char('.'))) {
+        text += QLatin1Char('.');
+    }
+    return text;
+}
+
+/// When the run began to wait: the latest start or end of a step.
+std::optional<TimePoint> waitsSince(const run::RunView& view)
+{
+    std::optional<TimePoint> latest = view.startedAt;
+    for (const run::StepView& step : view.steps) {
+        latest = std::max({latest, step.startedAt, step.endedAt});
+    }
+    return latest;
+}
+
+/// True while we take out the cluster's only node ourselves. That outage is planned and raises no
+/// alarm.
+bool isOutByUs(const ClusterService& service, const RunService& runs)
+{
+    const StatusPtr status = service.status();
+    if (status->snapshot->nodes.size() != 1) {
+        return false;
+    }
+    const auto active = runs.activeRun(status->identity.id);
+    const RunViewPtr view = active ? runs.view(*active) : nullptr;
+    return (view != nullptr && view->nodeOut && view->phase != run::RunPhase::Paused)
+           || std::ranges::any_of(service.activeActs(), [](const ActProgress& act) {
+                  return !act.ended && takesVoterAway(act.act);
+              });
+}
+
+/// No node leads for a few seconds while an action of a run hands the role over.
+bool mayBeHandover(const ClusterStatus& status, const RunService& runs, TimePoint now)
+{
+    if (status.assessment.leader || ownerRule(status.snapshot->identity.rules) == nullptr) {
+        return false;
+    }
+    const auto active = runs.activeRun(status.identity.id);
+    const RunViewPtr view = active ? runs.view(*active) : nullptr;
+    const run::StepView* step =
+        view != nullptr && !view->attention ? run::currentStep(*view) : nullptr;
+    return step != nullptr && !step->command.isEmpty() && step->attempts > 0 && step->startedAt
+           && now - *step->startedAt < kSilenceMax;
+}
+
+/// Why hosts over SSH have to be reconnected by a person; empty if they do not.
+QString sshObstacle(const ClusterStatus& status)
+{
+    if (!factsOf(status.identity.platform).usesSsh) {
+        return {};
+    }
+    if (status.connectionError
+        && status.connectionError->code == QLatin1String("system-not-accepted")) {
+        return QStringLiteral("System definition not accepted");
+    }
+    return status.connection == ConnectionState::NeedsPassword ? QStringLiteral("SSH login failed")
+           : status.connection == ConnectionState::NeedsTrust
+               ? QStringLiteral("Host key not trusted")
+               : QString();
+}
+
+class NeedsOfCluster {
+public:
+    NeedsOfCluster(const ClusterStatus& status, bool isPlanned)
+        : m_status(status)
+        , m_isPlanned(isPlanned)
+    {}
+    Need& add(Need::Kind kind, const QString& key, const QString& title, const QString& text)
+    {
+        Need need;
+        need.kind = kind;
+        need.cluster = m_status.identity.id;
+        need.clusterName = m_status.identity.name;
+        need.id = need.cluster.value + QLatin1Char('/') + key;
+        need.title = title;
+        need.text = sentence(text);
+        return list.emplace_back(std::move(need));
+    }
+    void addRuns(const RunService& runs)
+    {
+        const auto active = runs.activeRun(m_status.identity.id);
+        const auto view = active ? runs.view(*active) : nullptr;
+        if (view != nullptr && view->attention) {
+            const bool interrupted = view->attention->code == QLatin1String("interrupted");
+            const QString what = shortTitle(view->title);
+            Need& need = add(Need::Kind::Run, QStringLiteral("run/") + active->value,
+                             interrupted ? QStringLiteral("%1 was interrupted").arg(what)
+                                         : QStringLiteral("%1 is waiting for you").arg(what),
+                             view->attention->title);
+            need.action = QStringLiteral("Open the run");
+            need.target = QStringLiteral("run:") + active->value;
+            need.since = waitsSince(*view);
+        }
+        for (const RunId& id : runs.damagedRuns(m_status.identity.id)) {
+            Need& need =
+                add(Need::Kind::Run, QStringLiteral("damaged/") + id.value,
+                    QStringLiteral("Run %1 can't be read").arg(id.value),
+                    QStringLiteral("No other run can start on this cluster before it is given up"));
+            need.action = QStringLiteral("Look at it");
+            need.target = QStringLiteral("upgrade");
+        }
+    }
+    void addQuorum()
+    {
+        if (m_status.assessment.state == quorum::ClusterState::Lost && !m_isPlanned) {
+            Need& need =
+                add(Need::Kind::Quorum, QStringLiteral("lost"),
+                    m_status.assessment.rules.empty() ? QStringLiteral("Majority lost")
+                                                      : QStringLiteral("Availability rule broken"),
+                    m_status.assessment.sentence.text());
+            need.severity = Severity::Error;
+            need.action = QStringLiteral("Look at the nodes");
+            need.target = QStringLiteral("nodes");
+        }
+    }
+    void addAccess(const Clock& clock)
+    {
+        const QString why =
+            m_status.connectionError ? m_status.connectionError->message : QString();
+        if (const QString title = sshObstacle(m_status); !title.isEmpty()) {
+            Need& need = add(Need::Kind::Access, QStringLiteral("ssh"), title, why);
+            need.action = QStringLiteral("Reconnect…");
+            need.target = m_status.connection == ConnectionState::NeedsPassword
+                              ? QStringLiteral("sign-in")
+                              : QStringLiteral("trust");
+        } else if (m_status.connection == ConnectionState::NeedsPassword) {
+            Need& need =
+                add(Need::Kind::Access, QStringLiteral("password"), QStringLiteral("Sign in"), why);
+            need.action = QStringLiteral("Sign in…");
+            need.target = QStringLiteral("sign-in");
+        } else if (m_status.connection == ConnectionState::NeedsTrust) {
+            Need& need = add(Need::Kind::Access, QStringLiteral("trust"),
+                             QStringLiteral("Certificate not trusted"), why);
+            need.action = QStringLiteral("Look at it…");
+            need.target = QStringLiteral("trust");
+        } else if (m_status.connection == ConnectionState::Disconnected && !m_isPlanned
+                   && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
+                   && countsAsProduction(m_status.identity.environment)) {
+            const auto heard = m_status.snapshot->newestAnswer();
+            const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
+            if (clock.now() - askedSince > kSilenceMax) {
+                Need& need =
+                    add(Need::Kind::Quorum, QStringLiteral("silent"),
+                        QStringLiteral("No node can be reached"),
+                        QStringLiteral("The cluster may be down, or only this computer cut off"));
+                need.since = heard;
+                need.action = QStringLiteral("Look at the nodes");
+                need.target = QStringLiteral("nodes");
+            }
+        }
+    }
+    void addCutShort(const std::vector<store::OpenAct>& acts)
+    {
+        for (const store::OpenAct& open : acts) {
+            const NodeRecord* node = m_status.snapshot->node(open.node);
+            const QString name = node && !node->name.isEmpty() ? node->name : open.node.value;
+            Need& need =
+                add(Need::Kind::Run, QStringLiteral("act/") + open.node.value,
+                    QStringLiteral("%1 was cut short").arg(titleOf(name, open.act)),
+                    QStringLiteral("Choose it again to continue: finished work is not repeated"));
+            need.action = QStringLiteral("Look at the nodes");
+            need.target = QStringLiteral("nodes");
+            need.since = open.at;
+        }
+    }
+    /// An active run undoes its own obligations, so they raise no need.
+    void addObligations(const std::vector<RunSummaryPtr>& runs)
+    {
+        QStringList open = openObligations(runs, m_status.identity.id);
+        std::optional<RunId> leftBy;
+        for (const RunSummaryPtr& view : runs) {
+            if (view->cluster.id != m_status.identity.id) {
+                continue;
+            }
+            if (!run::isEnded(view->phase)) {
+                for (const QString& title : openTitles(*view)) {
+                    open.removeAll(title);
+                }
+            } else if (!leftBy && !openTitles(*view).isEmpty()) {
+                leftBy = view->id;
+            }
+        }
+        if (!open.isEmpty()) {
+            Need& need =
+                add(Need::Kind::Obligation, QStringLiteral("open/") + open.join(QLatin1Char('/')),
+                    QStringLiteral("Left to undo"), open.join(QStringLiteral(", ")));
+            need.action = QStringLiteral("Open the run");
+            need.target =
+                leftBy ? QStringLiteral("run:") + leftBy->value : QStringLiteral("upgrade");
+        }
+    }
+    /// Nodes that a run took out and nobody brought back. Only a node's newest run counts, since it
+    /// started from what earlier runs left.
+    void addLeftOut(const std::vector<RunSummaryPtr>& newestFirst, bool wasGivenUp)
+    {
+        for (const NodeRecord& node : m_status.snapshot->nodes) {
+            const bool isOut =
+                node.isReachable()
+                && (node.last->self.cordoned || node.last->self.state == NodeState::Drained);
+            const auto last = std::ranges::find_if(newestFirst, [&](const RunSummaryPtr& view) {
+                return view->cluster.id == m_status.identity.id
+                       && std::ranges::find(view->order, node.id) != view->order.end();
+            });
+            const bool isLeft = last != newestFirst.end() && run::isEnded((*last)->phase)
+                                && (*last)->nodeOut == node.id;
+            if (!isOut || !(isLeft || wasGivenUp)) {
+                continue;
+            }
+            Need& need = add(Need::Kind::Node, QStringLiteral("left/") + node.id.value,
+                             QStringLiteral("%1 takes no work").arg(node.name),
+                             QStringLiteral("A run ended and left it that way"));
+            need.action = QStringLiteral("Resume it…");
+            need.target = QStringLiteral("resume:") + node.id.value;
+            need.since = isLeft ? (*last)->endedAt : std::nullopt;
+        }
+    }
+    /// Reported until the unfinished upgrade is completed or undone.
+    void addMixedVersions(const std::vector<RunSummaryPtr>& newestFirst, bool wasGivenUp)
+    {
+        const auto mixed =
+            std::ranges::find(m_status.assessment.disagreements,
+                              quorum::DisagreementKind::MixedVersions, &quorum::Disagreement::kind);
+        const auto last = std::ranges::find_if(newestFirst, [this](const RunSummaryPtr& view) {
+            return view->cluster.id == m_status.identity.id;
+        });
+        const bool isLeft = !wasGivenUp && last != newestFirst.end()
+                            && ((*last)->phase == run::RunPhase::Failed
+                                || (*last)->phase == run::RunPhase::Cancelled);
+        if (mixed == m_status.assessment.disagreements.end() || !(isLeft || wasGivenUp)) {
+            return;
+        }
+        Need& need = add(Need::Kind::Other, QStringLiteral("versions"),
+                         QStringLiteral("An upgrade is unfinished"), mixed->text);
+        need.action = isLeft ? QStringLiteral("Open the run") : QStringLiteral("Look at the nodes");
+        need.target = isLeft ? QStringLiteral("run:") + (*last)->id.value : QStringLiteral("nodes");
+        need.since = isLeft ? (*last)->endedAt : std::nullopt;
+    }
+    std::vector<Need> list;
+
+private:
+    const ClusterStatus& m_status;
+    bool m_isPlanned;
+};
+
+} // namespace
+
+Attention::Attention(ClusterRegistry& clusters, const RunService& runs, const Clock& clock,
+                     QObject* parent)
+    : QObject(parent)
+    , m_clusters(clusters)
+    , m_runs(runs)
+    , m_clock(clock)
+{
+    connect(&clusters, &ClusterRegistry::clustersChanged, this, &Attention::look);
+    connect(&clusters, &ClusterRegistry::statusChanged, this, &Attention::look);
+    connect(&runs, &RunService::runsChanged, this, &Attention::look);
+    connect(&runs, &RunService::runChanged, this, &Attention::look);
+}
+
+void Attention::addSource(Source source)
+{
+    m_sources.push_back(std::move(source));
+    look();
+}
+
+std::vector<Need> Attention::needsOf(const ClusterId& cluster) const
+{
+    std::vector<Need> list;
+    std::ranges::copy_if(m_needs, std::back_inserter(list),
+                         [&cluster](const Need& need) { return need.cluster == cluster; });
+    return list;
+}
+
+std::vector<Need> Attention::found() const
+{
+    std::vector<Need> needs;
+    const std::vector<RunSummaryPtr> runs = m_runs.runs();
+    for (const ClusterId& id : m_clusters.clusters()) {
+        const ClusterService* service = m_clusters.service(id);
+        if (service == nullptr) {
+            continue;
+        }
+        const StatusPtr status = service->status();
+        NeedsOfCluster of(*status, isOutByUs(*service, m_runs)
+                                       || mayBeHandover(*status, m_runs, m_clock.now()));
+        of.addQuorum();
+        of.addRuns(m_runs);
+        of.addCutShort(service->cutShort());
+        of.addAccess(m_clock);
+        of.addObligations(runs);
+        of.addLeftOut(runs, m_runs.wasGivenUp(id));
+        of.addMixedVersions(runs, m_runs.wasGivenUp(id));
+        for (const Source& source : m_sources) {
+            std::ranges::move(source(id), std::back_inserter(of.list));
+        }
+        std::ranges::move(of.list, std::back_inserter(needs));
+    }
+    for (const Source& source : m_sources) {
+        std::ranges::move(source({}), std::back_inserter(needs));
+    }
+    std::ranges::stable_sort(needs, std::ranges::greater(), &Need::severity);
+    return needs;
+}
+
+void Attention::look()
+{
+    std::vector<Need> needs = found();
+    std::map<QString, TimePoint> since;
+    for (Need& need : needs) {
+        const auto before = m_since.find(need.id);
+        since[need.id] = need.since                ? *need.since
+                         : before != m_since.end() ? before->second
+                                                   : m_clock.now();
+        need.since = since[need.id];
+    }
+    const std::map<QString, TimePoint> old = std::exchange(m_since, std::move(since));
+    if (needs == m_needs) {
+        return;
+    }
+    m_needs = std::move(needs);
+    Q_EMIT changed();
+    for (const auto& [id, at] : old) {
+        if (!m_since.contains(id)) {
+            Q_EMIT settled(id);
+        }
+    }
+    const std::vector<Need> now = m_needs; // a copy: slots may change the list
+    for (const Need& need : now) {
+        if (!old.contains(need.id)) {
+            Q_EMIT arose(need);
+        }
+    }
+}
+
+} // namespace quorate::service

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/run/RunService.h"
+
+#include <map>
+
+namespace quorate::service {
+
+/// One thing that a person has to do, or to know at once.
+struct Need {
+    enum class Kind { Run, Quorum, Node, Access, Obligation, Certificate, Pool, Other };
+    QString id{}; ///< stable for as long as the need lasts
+    Kind kind = Kind::Other;
+    ClusterId cluster{};
+    QString clusterName{};
+    Severity severity = Severity::Warning; ///< Error: users are cut off, or state is unknown
+    QString title{};                       ///< "Upgrade waits for you"
+    QString text{};                        ///< what happened, one or two sentences
+    QString action{};                      ///< button label: "Open the run"
+    QString target{};                      ///< where it leads: "run:7f3a", "certificates"
+    std::optional<TimePoint> since{};
+    bool operator==(const Need&) const = default;
+};
+
+/// Everything that needs attention now, on all clusters: one list for the home page, the strip
+/// above each page, the cluster list, menus, notifications and alerts. Worst first. Lives on the
+/// GUI thread.
+class Attention final : public QObject {
+    Q_OBJECT
+public:
+    /// Supplies more needs for a cluster (such as expiring certificates); an empty id asks for
+    /// needs that belong to no cluster. Called often, so it must use cached data. An empty `since`
+    /// is filled in.
+    using Source = std::function<std::vector<Need>(const ClusterId& cluster)>;
+
+    Attention(ClusterRegistry& clusters, const RunService& runs, const Clock& clock,
+              QObject* parent = nullptr);
+    void addSource(Source source); ///< stays registered for this object's lifetime
+    [[nodiscard]] const std::vector<Need>& needs() const { return m_needs; }
+    [[nodiscard]] std::vector<Need> needsOf(const ClusterId& cluster) const;
+    /// Rebuilds the list. Call it when a source has new data.
+    void look();
+
+Q_SIGNALS:
+    void changed();
+    void arose(const quorate::service::Need& need); ///< the need is new
+    void settled(const QString& id);                ///< the need is gone
+
+private:
+    [[nodiscard]] std::vector<Need> found() const;
+
+    ClusterRegistry& m_clusters;
+    const RunService& m_runs;
+    const Clock& m_clock;
+    std::vector<Source> m_sources;
+    std::vector<Need> m_needs;
+    std::map<QString, TimePoint> m_since; ///< by id
+};
+
+} // namespace quorate::service

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/CertificateNeeds.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+/// Rejected although others with the same role are trusted, so we are not just missing the
+/// authority.
+bool isStranger(const Board& board, const certificate::BoardRow& row)
+{
+    return certificate::refusalOf(row) != nullptr
+           && std::ranges::any_of(board.rows, [&row](const certificate::BoardRow& other) {
+                  return other.isTrusted && other.place.clusterId == row.place.clusterId
+                         && other.place.role == row.place.role;
+              });
+}
+
+void addStrangers(const Board& board, const ClusterId& cluster, std::vector<Need>& needs)
+{
+    for (const certificate::BoardRow& row : board.rows) {
+        if (row.place.clusterId != cluster.value || !isStranger(board, row)) {
+            continue;
+        }
+        Need& need = needs.emplace_back();
+        need.id = QStringLiteral("%1/refused/%2").arg(cluster.value, row.id);
+        need.kind = Need::Kind::Certificate;
+        need.cluster = cluster;
+        need.clusterName = row.place.cluster;
+        need.title = QStringLiteral("A certificate is not trusted");
+        need.text =
+            QStringLiteral("%1, served by %2.").arg(row.chain.front().name, row.place.endpoint);
+        need.action = QStringLiteral("Look at it");
+        need.target = QStringLiteral("certificates");
+    }
+}
+
+} // namespace
+
+std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster, TimePoint now)
+{
+    std::vector<Need> needs;
+    for (const certificate::BoardRow& row : board.rows) {
+        const auto reached = row.chain.empty() || row.place.clusterId != cluster.value
+                                 ? std::nullopt
+                                 : certificate::reminderOf(row.endsAt, now);
+        if (!reached) {
+            continue;
+        }
+        const certificate::Certificate& own = row.chain.front();
+        Need need;
+        need.id = QStringLiteral("%1/certificate/%2/%3")
+                      .arg(cluster.value, QString::fromLatin1(own.sha256.toHex()))
+                      .arg(*reached);
+        if (std::ranges::find(needs, need.id, &Need::id) != needs.end()) {
+            continue;
+        }
+        need.kind = Need::Kind::Certificate;
+        need.cluster = cluster;
+        need.clusterName = row.place.cluster;
+        need.severity = *reached == 0 ? Severity::Error : Severity::Warning;
+        const int days = certificate::daysUntil(row.endsAt, now);
+        need.title = *reached == 0 ? QStringLiteral("A certificate has expired")
+                     : days == 0   ? QStringLiteral("A certificate expires today")
+                     : days == 1   ? QStringLiteral("A certificate expires tomorrow")
+                                   : QStringLiteral("A certificate expires in %1 days").arg(days);
+        need.text = row.endsFirst.isEmpty()
+                        ? QStringLiteral("%1, served by %2.").arg(own.name, row.place.endpoint)
+                        : QStringLiteral("%1, the authority of %2.").arg(row.endsFirst, own.name);
+        need.action = QStringLiteral("Look at it");
+        need.target = QStringLiteral("certificates");
+        needs.push_back(std::move(need));
+    }
+    addStrangers(board, cluster, needs);
+    return needs;
+}
+
+} // namespace quorate::service

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/NodeNeeds.h"
+
+namespace quorate::service {
+namespace {
+
+/// A restarted service is back within this time. Our own choice, the same as for a silent cluster.
+constexpr Millis kDownMax = Seconds(60);
+
+/// A drained or restarting node has not failed: somebody asked for that.
+bool isFailure(const Outage& outage)
+{
+    return outage.state == QLatin1String("down") || outage.state == QLatin1String("cut off")
+           || outage.state == QLatin1String("not ready")
+           || outage.state == QLatin1String("stopped");
+}
+
+} // namespace
+
+std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timeline, TimePoint now)
+{
+    std::vector<Need> needs;
+    const quorum::Assessment& assessment = status.assessment;
+    const bool serves = assessment.state == quorum::ClusterState::Quorate
+                        || assessment.state == quorum::ClusterState::AtRisk;
+    const bool countsRoles = !assessment.rules.empty();
+    if (!serves || (countsRoles ? assessment.margin > 0 : assessment.ready > assessment.majority)) {
+        return needs;
+    }
+    for (const quorum::VoterVerdict& verdict : assessment.verdicts) {
+        // The peers of a node with a system definition never say that it is down.
+        const bool isSilent = !status.snapshot->identity.rules.empty()
+                              && verdict.state == quorum::VoterState::Unknown;
+        const Outage* outage = verdict.state == quorum::VoterState::Down || isSilent
+                                   ? timeline.outageOf(status.identity.id, verdict.node)
+                                   : nullptr;
+        if (outage == nullptr || !outage->plannedBy.isEmpty() || !(isSilent || isFailure(*outage))
+            || now - outage->start < kDownMax) {
+            continue;
+        }
+        Need& need = needs.emplace_back();
+        need.id = QStringLiteral("%1/down/%2").arg(status.identity.id.value, verdict.node.value);
+        need.kind = Need::Kind::Node;
+        need.cluster = status.identity.id;
+        need.clusterName = status.identity.name;
+        need.title =
+            (isSilent ? QStringLiteral("%1 cannot be reached") : QStringLiteral("%1 is down"))
+                .arg(verdict.name);
+        need.text = countsRoles ? QStringLiteral("One more failure breaks an availability rule.")
+                                : QStringLiteral("One more failure stops the cluster.");
+        need.action = QStringLiteral("Look at the nodes");
+        need.target = QStringLiteral("nodes");
+        need.since = outage->start;
+    }
+    return needs;
+}
+
+} // namespace quorate::service

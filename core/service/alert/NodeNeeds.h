@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/alert/Attention.h"
+#include "core/service/alert/Timeline.h"
+
+namespace quorate::service {
+
+/// Needs for nodes that are down unexpectedly while no other node may fail. Raised after a delay,
+/// because a quick restart needs no attention.
+[[nodiscard]] std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timeline,
+                                          TimePoint now);
+
+} // namespace quorate::service

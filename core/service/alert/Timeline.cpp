@@ -1,0 +1,443 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/Timeline.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+// States that we assign, rather than ones a node reports.
+constexpr QLatin1String kReady("ready");
+constexpr QLatin1String kServing("serving");
+constexpr QLatin1String kDown("down");
+constexpr QLatin1String kCutOff("cut off");
+constexpr QLatin1String kLost("lost");
+constexpr QLatin1String kRuleBroken("rule broken"); ///< like kLost, where voters do not count
+constexpr QLatin1String kSilent("out of reach");
+
+/// A brief connection drop is not an incident. Source: docs/limits.md, "late" after 10 s.
+constexpr Millis kDoubtMax = Seconds(10);
+/// A node may go down this long after the act that caused it has ended. Our own choice.
+constexpr Millis kAfterOrder = Seconds(60);
+/// How precisely the last good time is known after a crash. Same interval as the margin history.
+constexpr Millis kKeepInterval = std::chrono::minutes(5);
+
+bool isGood(const QString& state) { return state == kReady || state == kServing; }
+
+/// True if the state came from the node itself, not from what others say about a silent node.
+bool isAnswer(const QString& state)
+{
+    return state != kDown && state != kCutOff && state != kSilent;
+}
+
+int badness(const QString& state)
+{
+    return state == kLost || state == kRuleBroken || state == kDown ? 3
+           : state == kCutOff                                       ? 2
+           : state == kSilent                                       ? 0
+                                                                    : 1;
+}
+
+QString listed(const QStringList& names)
+{
+    return names.size() < 2 ? names.join(QString())
+                            : names.mid(0, names.size() - 1).join(QStringLiteral(", "))
+                                  + QStringLiteral(" and ") + names.last();
+}
+
+/// The responding peers that see the node in this state.
+QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState state)
+{
+    QStringList names;
+    for (const NodeRecord& record : snapshot.nodes) {
+        const PeerView* view =
+            record.isReachable() && record.id != node ? record.last->viewOf(node) : nullptr;
+        if (view != nullptr && view->state == state) {
+            names.append(record.name);
+        }
+    }
+    return names.isEmpty() ? QStringLiteral("its peers") : listed(names);
+}
+
+QString console() { return QStringLiteral("this console"); }
+
+/// The node's state is unchanged, but the outage is no longer planned.
+bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
+
+/// Starts, updates or ends the outage.
+void follow(std::optional<Outage>& outage, const store::Incident& incident)
+{
+    if (isGood(incident.to)) {
+        outage.reset();
+        return;
+    }
+    if (!outage) {
+        outage = Outage{.cluster = incident.cluster,
+                        .name = incident.node.isEmpty() ? QString() : incident.name,
+                        .start = incident.at,
+                        .plannedBy = incident.plannedBy};
+    }
+    if (isOverdue(incident)) {
+        outage->plannedBy.clear();
+    }
+    outage->state = incident.to;
+    outage->seenBy = incident.seenBy;
+}
+
+} // namespace
+
+std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
+{
+    std::vector<Outage> outages;
+    std::map<std::pair<ClusterId, NodeId>, std::size_t> open;
+    for (const store::Incident& incident : incidents) {
+        const std::pair key{incident.cluster, incident.node};
+        const auto found = open.find(key);
+        if (isGood(incident.to)) {
+            if (found != open.end()) {
+                outages[found->second].end = incident.at;
+                open.erase(found);
+            }
+            continue;
+        }
+        if (found == open.end()) {
+            open[key] = outages.size();
+            const bool watched = incident.at - incident.knownUntil <= 2 * kKeepInterval;
+            outages.push_back({.cluster = incident.cluster,
+                               .name = incident.node.isEmpty() ? QString() : incident.name,
+                               .start = incident.at,
+                               .state = incident.to,
+                               .seenBy = incident.seenBy,
+                               .plannedBy = incident.plannedBy});
+            if (!watched && incident.knownUntil != TimePoint{}) {
+                outages.back().notBefore = incident.knownUntil;
+            }
+        } else if (isOverdue(incident)) {
+            outages[found->second].plannedBy.clear();
+        } else if (badness(incident.to) > badness(outages[found->second].state)) {
+            outages[found->second].state = incident.to;
+            outages[found->second].seenBy = incident.seenBy;
+        }
+    }
+    return outages;
+}
+
+QString textOf(const Outage& outage, TimePoint now)
+{
+    const QString lasted = toDurationText(outage.end.value_or(now) - outage.start);
+    const bool lasts = !outage.end;
+    QString text;
+    if (outage.state == kLost) {
+        text = (lasts ? QStringLiteral("The cluster has been without its majority for %1")
+                      : QStringLiteral("The cluster was without its majority for %1"))
+                   .arg(lasted);
+    } else if (outage.state == kRuleBroken) {
+        text = (lasts ? QStringLiteral("An availability rule has been broken for %1")
+                      : QStringLiteral("An availability rule was broken for %1"))
+                   .arg(lasted);
+    } else if (outage.isOfCluster()) {
+        text = (lasts ? QStringLiteral("No node has been within reach for %1")
+                      : QStringLiteral("No node was within reach for %1"))
+                   .arg(lasted);
+    } else {
+        text =
+            (lasts ? QStringLiteral("%1 has been %2 for %3") : QStringLiteral("%1 was %2 for %3"))
+                .arg(outage.name, outage.state, lasted);
+    }
+    if (!outage.plannedBy.isEmpty()) {
+        return QStringLiteral("%1 (planned: %2)").arg(text, outage.plannedBy);
+    }
+    const bool isOwnWord = outage.seenBy == outage.name || outage.isOfCluster();
+    return isOwnWord ? text : QStringLiteral("%1, as seen by %2").arg(text, outage.seenBy);
+}
+
+Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,
+                   QObject* parent)
+    : QObject(parent)
+    , m_clusters(clusters)
+    , m_runs(runs)
+    , m_clock(clock)
+    , m_keep(std::move(keep))
+{
+    if (m_keep.incidents) {
+        m_incidents = m_keep.incidents(clock.now() - kShown);
+    }
+    for (const store::LastKnown& last :
+         m_keep.lastKnown ? m_keep.lastKnown() : std::vector<store::LastKnown>()) {
+        m_known[{last.cluster, last.node}] = {.last = last,
+                                              .answer =
+                                                  isAnswer(last.state) ? last : store::LastKnown{},
+                                              .keptAt = last.at};
+    }
+    for (const store::Incident& incident : m_incidents) {
+        follow(m_known[{incident.cluster, incident.node}].outage, incident);
+    }
+    connect(&clusters, &ClusterRegistry::statusChanged, this, &Timeline::look);
+}
+
+const store::LastKnown* Timeline::lastKnown(const ClusterId& cluster, const NodeId& node) const
+{
+    const auto found = m_known.find({cluster, node});
+    return found == m_known.end() || found->second.answer.state.isEmpty() ? nullptr
+                                                                          : &found->second.answer;
+}
+
+const Outage* Timeline::outageOf(const ClusterId& cluster, const NodeId& node) const
+{
+    const auto found = m_known.find({cluster, node});
+    return found == m_known.end() || !found->second.outage ? nullptr : &*found->second.outage;
+}
+
+void Timeline::look(const ClusterId& id)
+{
+    const ClusterService* service = m_clusters.service(id);
+    if (service == nullptr) {
+        return;
+    }
+    const StatusPtr status = service->status();
+    noteOrders(*service, id);
+    for (const quorum::VoterVerdict& verdict : status->assessment.verdicts) {
+        const NodeRecord* record = status->snapshot->node(verdict.node);
+        const QString version =
+            record != nullptr && record->last && !record->last->self.version.isNull()
+                ? record->last->self.version.toString()
+                : QString();
+        if (const auto seen = seenOf(*status->snapshot, verdict)) {
+            see({id, verdict.node}, verdict.name, version, *seen);
+        }
+    }
+    if (const auto seen = seenOf(*status)) {
+        see({id, {}}, status->identity.name, {}, *seen);
+    }
+}
+
+/// Records what we are doing to each node now. An act we did not order is an ordinary incident.
+void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
+{
+    for (auto& [key, order] : m_orders) {
+        order.underWay = order.underWay && key.first != id;
+    }
+    const auto active = m_runs.activeRun(id);
+    const RunViewPtr view = active ? m_runs.view(*active) : nullptr;
+    if (view != nullptr && view->nodeOut) { // only this node: any other failure is unplanned
+        order({id, *view->nodeOut}, shortTitle(view->title), true);
+    }
+    // Orders are not stored. After a restart, an ended run's outage must not stay planned forever.
+    for (const RunSummaryPtr& ended : m_runs.runs()) {
+        const Outage* outage = ended->cluster.id == id && ended->endedAt && ended->nodeOut
+                                   ? outageOf(id, *ended->nodeOut)
+                                   : nullptr;
+        if (outage != nullptr && outage->plannedBy == shortTitle(ended->title)) {
+            m_orders.try_emplace({id, *ended->nodeOut}, Order{.what = outage->plannedBy,
+                                                              .at = *ended->endedAt,
+                                                              .underWay = false,
+                                                              .wasOut = true,
+                                                              .isOfRun = true});
+        }
+    }
+    for (const ActProgress& act : service.activeActs()) {
+        if (takesVoterAway(act.act)) {
+            order({id, act.node}, actTitle(act.act), false);
+        }
+    }
+}
+
+void Timeline::order(const Key& key, const QString& what, bool isOfRun)
+{
+    Order& order = m_orders[key];
+    order = {
+        .what = what, .at = m_clock.now(), .wasOut = order.wasOut || isOfRun, .isOfRun = isOfRun};
+}
+
+/// Picks up an act sent from the command line. It explains only the node's next change of state.
+void Timeline::noteOrderOfOthers(const Key& key)
+{
+    const auto sent = m_keep.lastSent ? m_keep.lastSent(key.first, key.second) : std::nullopt;
+    const auto isLater = [&](const store::Incident& each) {
+        return Key(each.cluster, each.node) == key && each.at >= sent->at;
+    };
+    if (sent && takesVoterAway(sent->act) && m_clock.now() - sent->at <= kAfterOrder
+        && !m_orders.contains(key) && std::ranges::none_of(m_incidents, isLater)) {
+        m_orders[key] = {
+            .what = actTitle(sent->act), .at = m_clock.now(), .underWay = false, .wasOut = true};
+    }
+}
+
+void Timeline::record(const store::Incident& incident)
+{
+    const TimePoint now = m_clock.now();
+    m_incidents.push_back(incident);
+    std::erase_if(m_incidents, [now](const store::Incident& old) { return old.at < now - kShown; });
+    if (m_keep.add) {
+        m_keep.add(incident);
+    }
+}
+
+void Timeline::judgeOrder(const Key& key, bool isBack)
+{
+    const auto found = m_orders.find(key);
+    if (found == m_orders.end()) {
+        return;
+    }
+    Order& order = found->second;
+    order.wasOut = order.wasOut || !isBack;
+    if (order.underWay || !order.wasOut) {
+        return;
+    }
+    std::optional<Outage>& outage = m_known[key].outage;
+    if (isBack) {
+        m_orders.erase(found); // anything from now on is unplanned
+    } else if (order.isOfRun && outage && m_clock.now() - order.at > kAfterOrder) {
+        outage->plannedBy.clear(); // the run ended with the node still out: needs attention
+        m_orders.erase(found);
+        record({.cluster = key.first,
+                .at = m_clock.now(),
+                .knownUntil = m_clock.now(),
+                .node = key.second,
+                .name = outage->name,
+                .from = outage->state,
+                .to = outage->state,
+                .seenBy = outage->seenBy});
+        Q_EMIT changed();
+    }
+}
+
+QString Timeline::plannedBy(const Key& key)
+{
+    const TimePoint now = m_clock.now();
+    if (key.second.isEmpty()) { // only a single-node cluster can have a planned outage
+        const ClusterService* service = m_clusters.service(key.first);
+        const StatusPtr status = service != nullptr ? service->status() : nullptr;
+        return status != nullptr && status->snapshot->nodes.size() == 1
+                   ? plannedBy({key.first, status->snapshot->nodes.front().id})
+                   : QString();
+    }
+    noteOrderOfOthers(key);
+    const auto order = m_orders.find(key);
+    if (order == m_orders.end()) {
+        return {};
+    }
+    // The order lasts until the node is back, however long that takes.
+    if (now - order->second.at > kAfterOrder && isGood(m_known[key].last.state)) {
+        m_orders.erase(order);
+        return {};
+    }
+    return order->second.what;
+}
+
+void Timeline::see(const Key& key, const QString& name, const QString& version, const Seen& seen)
+{
+    const TimePoint now = m_clock.now();
+    Known& known = m_known[key];
+    judgeOrder(key, isGood(seen.state));
+    const bool isNew = known.last.state.isEmpty();
+    if (seen.state != known.last.state) {
+        if (seen.state == kSilent && now - known.doubtSince.value_or(now) < kDoubtMax) {
+            known.doubtSince = known.doubtSince.value_or(now);
+            return;
+        }
+        store::Incident incident{.cluster = key.first,
+                                 .at = known.doubtSince.value_or(now),
+                                 .knownUntil = known.last.at,
+                                 .node = key.second,
+                                 .name = name,
+                                 .from = known.last.state,
+                                 .to = seen.state,
+                                 .seenBy = seen.by,
+                                 .plannedBy = isGood(seen.state) ? QString() : plannedBy(key)};
+        follow(known.outage, incident);
+        if (!isNew || !isGood(seen.state)) { // a good initial state is not an incident
+            record(incident);
+            known.keptAt = {};
+        }
+    }
+    known.doubtSince.reset();
+    const bool tells = known.last.state != seen.state || known.last.version != version
+                       || now - known.keptAt >= kKeepInterval;
+    known.last = {key.first, key.second, name, seen.state, version, now};
+    if (isAnswer(seen.state)) {
+        known.answer = known.last;
+    }
+    if (tells) {
+        known.keptAt = now;
+        if (m_keep.know) {
+            m_keep.know(known.last);
+        }
+        Q_EMIT changed();
+    }
+}
+
+std::optional<Timeline::Seen> Timeline::seenOf(const ClusterSnapshot& snapshot,
+                                               const quorum::VoterVerdict& verdict)
+{
+    using quorum::VoterReason;
+    const NodeRecord* record = snapshot.node(verdict.node);
+    const bool isOurTrouble = record != nullptr && record->error
+                              && (record->error->kind == ErrorKind::Unauthorized
+                                  || record->error->kind == ErrorKind::Tls);
+    switch (verdict.reason) {
+    case VoterReason::SaysReady: return Seen{kReady, verdict.name};
+    case VoterReason::SaysNotReady:
+        return record != nullptr && record->last
+                   ? Seen{toString(record->last->self.state)
+                              .replace(QLatin1Char('-'), QLatin1Char(' ')),
+                          verdict.name}
+                   : Seen{kDown, verdict.name};
+    case VoterReason::PeersSayDown:
+        return Seen{kDown, witnesses(snapshot, verdict.node, PeerState::Down)};
+    case VoterReason::PeersSayBusy:
+        return Seen{QStringLiteral("restarting"),
+                    witnesses(snapshot, verdict.node, PeerState::Busy)};
+    case VoterReason::NoMajority: return Seen{kCutOff, verdict.name};
+    case VoterReason::IsolatedFromPeers:
+        return Seen{kCutOff, witnesses(snapshot, verdict.node, PeerState::Down)};
+    case VoterReason::NeverSeen: // since startup; meaningful only after a failed poll
+        if (record == nullptr || !record->error) {
+            return std::nullopt;
+        }
+        break;
+    case VoterReason::InGrace:
+    case VoterReason::CannotReach:
+    case VoterReason::Stale: break;
+    }
+    return isOurTrouble ? std::nullopt : std::optional(Seen{kSilent, console()});
+}
+
+std::optional<Timeline::Seen> Timeline::seenOf(const ClusterStatus& status)
+{
+    switch (status.assessment.state) {
+    case quorum::ClusterState::Quorate:
+    case quorum::ClusterState::AtRisk: return Seen{kServing, console()};
+    case quorum::ClusterState::Lost:
+        return Seen{status.assessment.rules.empty() ? kLost : kRuleBroken, console()};
+    case quorum::ClusterState::Unknown: break;
+    }
+    return status.connection == ConnectionState::Disconnected
+               ? std::optional(Seen{kSilent, console()})
+               : std::nullopt;
+}
+
+Timeline::Keep keptIn(store::Store& store)
+{
+    const auto tell = [](const Result<void>& done) {
+        if (!done) {
+            qWarning("%s", qUtf8Printable(describe(done.error())));
+        }
+    };
+    return {
+        .incidents =
+            [&store](TimePoint since) {
+                return store.timeline().incidents(since).value_or(std::vector<store::Incident>{});
+            },
+        .lastKnown =
+            [&store] {
+                return store.timeline().lastKnown().value_or(std::vector<store::LastKnown>{});
+            },
+        .add = [&store,
+                tell](const store::Incident& each) { tell(store.timeline().addIncident(each)); },
+        .know = [&store,
+                 tell](const store::LastKnown& each) { tell(store.timeline().setLastKnown(each)); },
+        .lastSent = std::bind_front(&store::OpenActs::lastSent, &store.acts())};
+}
+
+} // namespace quorate::service

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/ClusterRegistry.h"
+#include "core/service/run/RunService.h"
+
+#include <map>
+
+namespace quorate::service {
+
+/// The period from when a node or a whole cluster left its good state until it was back.
+struct Outage {
+    ClusterId cluster{};
+    QString name{}; ///< of the node; empty: the cluster as a whole
+    TimePoint start{};
+    std::optional<TimePoint> end{}; ///< nullopt: ongoing
+    QString state{};                ///< the worst state reached
+    QString seenBy{};
+    QString plannedBy{}; ///< empty: unplanned
+    /// The earliest it can have begun, if we were not watching. nullopt: it began at `start`.
+    std::optional<TimePoint> notBefore{};
+    [[nodiscard]] bool isOfCluster() const { return name.isEmpty(); }
+    bool operator==(const Outage&) const = default;
+};
+/// Sorted by start time. `incidents` must be oldest first.
+[[nodiscard]] std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents);
+/// "node-2 was down for 12 min, as node-1 and node-3 reported".
+[[nodiscard]] QString textOf(const Outage& outage, TimePoint now);
+
+/// What happened to nodes and clusters while a window was open. Compares each status with the
+/// previous one and records the changes. Changes caused by our own runs or single acts are marked
+/// as planned. Lives on the GUI thread.
+class Timeline final : public QObject {
+    Q_OBJECT
+public:
+    /// Storage callbacks. A failed write is logged, and watching continues.
+    struct Keep {
+        std::function<std::vector<store::Incident>(TimePoint since)> incidents{};
+        std::function<std::vector<store::LastKnown>()> lastKnown{};
+        std::function<void(const store::Incident&)> add{};
+        std::function<void(const store::LastKnown&)> know{};
+        std::function<std::optional<store::OpenAct>(const ClusterId&, const NodeId&)> lastSent{};
+    };
+    static constexpr Millis kShown = std::chrono::hours(24);
+
+    Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,
+             QObject* parent = nullptr);
+
+    /// The last 24 hours, oldest first.
+    [[nodiscard]] const std::vector<store::Incident>& incidents() const { return m_incidents; }
+    /// What the node itself last reported, not what its peers say; null if nothing is known.
+    [[nodiscard]] const store::LastKnown* lastKnown(const ClusterId& cluster,
+                                                    const NodeId& node) const;
+    /// The node's current outage; null if the node is healthy or its state is unknown.
+    [[nodiscard]] const Outage* outageOf(const ClusterId& cluster, const NodeId& node) const;
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    using Key = std::pair<ClusterId, NodeId>;
+    struct Seen {
+        QString state{};
+        QString by{};
+    };
+    struct Known {
+        store::LastKnown last{};
+        store::LastKnown answer{}; ///< the last state it reported itself
+        TimePoint keptAt{};
+        std::optional<TimePoint> doubtSince{}; ///< when it became unreachable
+        std::optional<Outage> outage{};        ///< the ongoing outage
+    };
+    struct Order {
+        QString what{};
+        TimePoint at{};       ///< when it was last under way
+        bool underWay = true; ///< as of the last check
+        bool wasOut = false;  ///< the node went out; the order is done once it is back
+        bool isOfRun = false; ///< a run brings back the nodes it takes out
+    };
+    void look(const ClusterId& id);
+    void noteOrders(const ClusterService& service, const ClusterId& id);
+    void order(const Key& key, const QString& what, bool isOfRun);
+    void noteOrderOfOthers(const Key& key);
+    void record(const store::Incident& incident);
+    void judgeOrder(const Key& key, bool isBack);
+    void see(const Key& key, const QString& name, const QString& version, const Seen& seen);
+    [[nodiscard]] QString plannedBy(const Key& key);
+    [[nodiscard]] static std::optional<Seen> seenOf(const ClusterSnapshot& snapshot,
+                                                    const quorum::VoterVerdict& verdict);
+    [[nodiscard]] static std::optional<Seen> seenOf(const ClusterStatus& status);
+
+    ClusterRegistry& m_clusters;
+    const RunService& m_runs;
+    const Clock& m_clock;
+    Keep m_keep;
+    std::vector<store::Incident> m_incidents;
+    std::map<Key, Known> m_known;
+    std::map<Key, Order> m_orders;
+};
+
+/// Callbacks backed by `store`, which must outlive the timeline.
+[[nodiscard]] Timeline::Keep keptIn(store::Store& store);
+
+} // namespace quorate::service

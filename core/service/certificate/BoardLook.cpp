@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/certificate/BoardLook.h"
+
+#include "core/certificate/Read.h"
+#include "core/domain/PlatformFacts.h"
+
+namespace quorate::service {
+namespace {
+
+/// Timeout for a cluster to list its certificate endpoints; its nodes are known anyway.
+constexpr Millis kSitesMax = Seconds(5);
+constexpr Millis kPartEvery{250}; ///< our own choice: four times a second looks alive
+
+using Sites = std::vector<platform::CertificateSite>;
+
+/// The fallback for a cluster that lists no endpoints: its node addresses.
+Sites nodesOf(const ClusterFile& file)
+{
+    Sites sites;
+    if (factsOf(file.platform).usesSsh) {
+        return sites; // only the system definition knows which ports speak TLS
+    }
+    for (const ClusterFileNode& node : file.nodes) {
+        platform::CertificateSite site;
+        site.endpoint = {node.address.host(), node.address.port(443), net::Opening::None};
+        site.place.role = QString::fromLatin1(factsOf(file.platform).server);
+        sites.push_back(std::move(site));
+    }
+    return sites;
+}
+
+} // namespace
+
+BoardLook::BoardLook(ClusterRegistry& clusters, const Clock& clock,
+                     std::function<void(BoardPtr)> onPart, QObject* parent)
+    : QObject(parent)
+    , m_registry(clusters)
+    , m_clock(clock)
+    , m_onPart(std::move(onPart))
+{
+    m_partSoon.setSingleShot(true);
+    m_partSoon.setInterval(kPartEvery);
+    connect(&m_partSoon, &QTimer::timeout, this, [this] { m_onPart(made()); });
+    m_visitSoon.setSingleShot(true);
+    connect(&m_visitSoon, &QTimer::timeout, this, &BoardLook::visitNext);
+}
+
+BoardLook::~BoardLook() { m_stop.request_stop(); }
+
+Async<BoardPtr> BoardLook::start(const BoardRequest& request)
+{
+    Sites typed;
+    for (const net::TlsEndpoint& endpoint : request.endpoints) {
+        platform::CertificateSite site;
+        site.endpoint = endpoint;
+        typed.push_back(std::move(site));
+    }
+    m_asked = int(request.clusters.size()) + 1;
+    addSites({}, std::move(typed));
+    for (const ClusterId& id : request.clusters) {
+        askCluster(id);
+    }
+    return m_out.future();
+}
+
+Async<BoardPtr> BoardLook::startAt(const ClusterId& id, Sites sites)
+{
+    if (const ClusterService* service = m_registry.service(id)) {
+        learn(*service);
+    }
+    m_asked = 1;
+    addSites(id, std::move(sites));
+    return m_out.future();
+}
+
+void BoardLook::learn(const ClusterService& service)
+{
+    const ClusterIdentity identity = service.status()->identity;
+    m_clusters[identity.id.value] = {
+        identity.name, certificate::readBundle(service.clusterFile().caPem).certificates};
+}
+
+void BoardLook::askCluster(const ClusterId& id)
+{
+    ClusterService* service = m_registry.service(id);
+    if (service == nullptr) {
+        addSites(id, {});
+        return;
+    }
+    const ClusterFile file = service->clusterFile();
+    learn(*service);
+    const Resolver<Sites> sites;
+    QTimer::singleShot(kSitesMax, this, [sites, file] { sites.resolve(nodesOf(file)); });
+    deliver(service->platform().prepare(m_stop.get_token()), this,
+            [this, id, sites, file](const Result<bool>&) {
+                ClusterService* ready = m_registry.service(id);
+                if (ready == nullptr) {
+                    sites.resolve(Sites{});
+                    return;
+                }
+                deliver(platform::askOffered<platform::Certificates>(
+                            ready->platform(),
+                            [this](platform::Certificates& of) {
+                                return of.certificateSites(m_stop.get_token());
+                            }),
+                        this, [sites, file](Result<Sites> found) {
+                            sites.resolve(found && !found->empty() ? *std::move(found)
+                                                                   : nodesOf(file));
+                        });
+            });
+    deliver(sites.future(), this,
+            [this, id](Result<Sites> found) { addSites(id, std::move(found).value_or(Sites{})); });
+}
+
+void BoardLook::addSites(const ClusterId& id, Sites sites)
+{
+    --m_asked;
+    for (platform::CertificateSite& site : sites) {
+        site.place.clusterId = id.value;
+        site.place.cluster = m_clusters[id.value].name;
+        if (site.place.endpoint.isEmpty()) {
+            site.place.endpoint = site.endpoint.text();
+        }
+        if (site.place.host.isEmpty()) {
+            site.place.host = site.endpoint.host;
+        }
+        m_queue.push_back(std::move(site));
+    }
+    m_visitSoon.start();
+    endIfDone();
+}
+
+void BoardLook::visitNext()
+{
+    while (!m_queue.empty() && m_visiting < kAtOnce) {
+        const platform::CertificateSite site = std::move(m_queue.front());
+        m_queue.pop_front();
+        if (!site.known.isEmpty()) {
+            add({.place = site.place, .shown = certificate::readBundle(site.known)});
+            continue;
+        }
+        ++m_visiting;
+        const auto arrived = [this, site](const Result<std::vector<net::Visit>>& visits) {
+            --m_visiting;
+            take(site, visits ? *visits : std::vector<net::Visit>{{{}, fail(visits.error())}});
+            m_visitSoon.start();
+            endIfDone();
+        };
+        m_visitSoon.start();
+        if (site.address.isEmpty()) {
+            deliver(net::visitAll(site.endpoint, m_stop.get_token()), this, arrived);
+            return;
+        }
+        net::HandshakeOptions options;
+        options.address = site.address;
+        deliver(net::shakeHands(site.endpoint, options, m_stop.get_token()), this,
+                [arrived, site](const Result<net::Served>& served) {
+                    arrived(std::vector<net::Visit>{{site.address, served}});
+                });
+        return;
+    }
+    endIfDone();
+}
+
+void BoardLook::take(const platform::CertificateSite& site, const std::vector<net::Visit>& visits)
+{
+    for (const net::Visit& visit : visits) {
+        certificate::Sighting sighting{.place = site.place};
+        if (visit.address != site.endpoint.host) {
+            sighting.address = visit.address;
+        }
+        if (visit.served) {
+            QByteArray all;
+            for (const QByteArray& der : visit.served->certificates) {
+                all += der;
+            }
+            sighting.shown = certificate::readBundle(all);
+            sighting.protocol = visit.served->protocol;
+            sighting.asksForCertificate = visit.served->asksForCertificate;
+        } else if (site.mayBeShut) {
+            continue;
+        } else {
+            sighting.error = visit.served.error();
+        }
+        add(sighting);
+    }
+}
+
+void BoardLook::add(const certificate::Sighting& sighting)
+{
+    m_rows.push_back(certificate::boardRow(
+        sighting, m_clusters[sighting.place.clusterId].authorities, m_clock.now()));
+    if (!m_partSoon.isActive()) {
+        m_partSoon.start();
+    }
+}
+
+BoardPtr BoardLook::made() const
+{
+    return std::make_shared<const Board>(Board{certificate::arranged(m_rows), m_clock.now(),
+                                               m_asked + m_visiting + int(m_queue.size())});
+}
+
+void BoardLook::endIfDone()
+{
+    if (m_asked == 0 && m_visiting == 0 && m_queue.empty() && !m_out.isResolved()) {
+        m_partSoon.stop();
+        m_out.resolve(made());
+    }
+}
+
+} // namespace quorate::service

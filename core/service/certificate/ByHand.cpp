@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/certificate/ByHand.h"
+
+#include "core/base/PlainFile.h"
+#include "core/service/certificate/ExchangeService.h"
+
+#include <QDir>
+#include <QSaveFile>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+constexpr int kUsersPort = 443;
+constexpr auto kCertificateFile = "certificate.pem";
+constexpr auto kKeyFile = "key.pem";
+constexpr auto kBothFile = "key-and-certificate.pem";
+constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four is 8 KB
+
+[[nodiscard]] Result<void> write(const QString& path, const QByteArray& bytes,
+                                 std::optional<QFileDevice::Permissions> permissions)
+{
+    if (auto allowed = mayWrite(path); !allowed) {
+        return allowed;
+    }
+    QSaveFile file(path);
+    // Set permissions before writing: QSaveFile creates an owner-only file, but copies the
+    // permissions of a file that it replaces.
+    if (!file.open(QIODevice::WriteOnly) || (permissions && !file.setPermissions(*permissions))
+        || file.write(bytes) != bytes.size() || !file.commit()) {
+        return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
+                    QStringLiteral("Cannot write %1: %2").arg(path, file.errorString()),
+                    QStringLiteral("Choose a folder of your own"));
+    }
+    return {};
+}
+
+/// Follows the products' own guides.
+QStringList stepsByHand(const ClusterFile& file)
+{
+    const QString host =
+        file.nodes.empty() ? QStringLiteral("HOST") : file.nodes.front().address.host();
+    if (file.system == SystemKind::Mss) {
+        return {QStringLiteral("Sign in at https://%1/adminconsole, and choose Cluster "
+                               "Management, then Settings")
+                    .arg(host),
+                QStringLiteral("Import certificate.pem below Certificate and key.pem below Private "
+                               "Key, and click Apply; it takes some minutes")};
+    }
+    if (file.system == SystemKind::Cm) {
+        return {QStringLiteral("Open Admin Settings, Interfaces, and the interface \"web\""),
+                QStringLiteral("Upload key-and-certificate.pem as its certificate, in PEM form"),
+                QStringLiteral("Restart the web service if it asks for that")};
+    }
+    return {QStringLiteral("Put certificate.pem and key.pem where the server reads its own from; "
+                           "some want both in one file: key-and-certificate.pem"),
+            QStringLiteral("Let the server read them again")};
+}
+
+} // namespace
+
+Error noFormer()
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("no-former-pair"),
+                     QStringLiteral("No former certificate was kept here"),
+                     QStringLiteral("Apply its files again"));
+}
+
+platform::CertificatePair pairByHand(const ClusterFile& file,
+                                     const std::vector<net::TlsEndpoint>& typed)
+{
+    platform::CertificatePair pair;
+    pair.id = QLatin1String(kByHand);
+    pair.isDefault = true;
+    for (const ClusterFileNode& node : file.nodes) {
+        const QString host = node.address.host();
+        std::vector<net::TlsEndpoint> served;
+        std::ranges::copy_if(typed, std::back_inserter(served),
+                             [&host](const net::TlsEndpoint& each) { return each.host == host; });
+        if (served.empty()) {
+            served.push_back({host, kUsersPort, net::Opening::None});
+        }
+        for (const net::TlsEndpoint& endpoint : served) {
+            platform::CertificateSite site;
+            site.endpoint = endpoint;
+            site.place.role = QStringLiteral("cluster certificate");
+            site.place.isShared = true;
+            pair.sites.push_back(std::move(site));
+        }
+        // We do not know whether users connect by the nodes' own names.
+        pair.names.push_back({.name = host,
+                              .who = QStringLiteral("users who open %1 directly").arg(host),
+                              .isRequired = false});
+    }
+    return pair;
+}
+
+Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder,
+                                  const QByteArray& chainPem, const Secret& keyPem)
+{
+    auto written = writePair(folder, chainPem, keyPem);
+    if (!written) {
+        return written;
+    }
+    QByteArray both;
+    both.reserve(keyPem.reveal().size() + chainPem.size()); // reallocating would leave a key copy
+    both += keyPem.reveal();
+    both += chainPem;
+    const auto whole = writePrivateFile(QDir(folder).filePath(QLatin1String(kBothFile)), both);
+    wipeBytes(both);
+    if (!whole) {
+        return fail(whole.error());
+    }
+    QStringList steps{
+        QStringLiteral("Keep a copy of the current certificate and key for rollback"),
+        QStringLiteral("The new ones are in %1, which only you can open").arg(folder)};
+    steps += stepsByHand(file);
+    steps.append(QStringLiteral("When every endpoint serves the new certificate, delete that "
+                                "folder: the key in it is not encrypted"));
+    return steps;
+}
+
+Result<void> writeFile(const QString& path, const QByteArray& bytes)
+{
+    return write(path, bytes, std::nullopt);
+}
+
+Result<void> writePrivateFile(const QString& path, const QByteArray& bytes)
+{
+    return write(path, bytes, QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+}
+
+Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
+                              const Secret& keyPem)
+{
+    constexpr auto kOwner =
+        QFileDevice::ReadOwner | QFileDevice::WriteOwner | QFileDevice::ExeOwner;
+    const QDir dir(folder);
+    const QString certificate = dir.filePath(QLatin1String(kCertificateFile));
+    const QString key = dir.filePath(QLatin1String(kKeyFile));
+    if (!dir.mkpath(QStringLiteral(".")) || !QFile::setPermissions(folder, kOwner)) {
+        return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
+                    QStringLiteral("The folder %1 cannot be made private").arg(folder),
+                    QStringLiteral("Choose a folder of your own"));
+    }
+    return writePrivateFile(certificate, chainPem)
+        .and_then([&] { return writePrivateFile(key, keyPem.reveal()); })
+        .map([&] {
+            return QStringList{certificate, key};
+        });
+}
+
+Result<QStringList> writePairApart(const QString& folder, const QByteArray& chainPem,
+                                   const Secret& keyPem)
+{
+    const QDir dir(folder);
+    return mayTakeName(dir.filePath(QLatin1String(kKeyFile)), keyPem.reveal())
+        .and_then(
+            [&] { return mayTakeName(dir.filePath(QLatin1String(kCertificateFile)), chainPem); })
+        .and_then([&] { return writePair(folder, chainPem, keyPem); });
+}
+
+Result<std::shared_ptr<const Secret>> readPairFiles(const QString& folder)
+{
+    const QDir dir(folder);
+    const auto certificate = readPlainFile(dir.filePath(QLatin1String(kCertificateFile)), kFileMax);
+    auto key = readPlainFile(dir.filePath(QLatin1String(kKeyFile)), kFileMax);
+    if (!certificate || !key) {
+        return fail(certificate ? key.error() : certificate.error());
+    }
+    QByteArray both;
+    both.reserve(certificate->size() + key->size()); // reallocating would leave a key copy
+    both += *certificate;
+    both += *key;
+    wipeBytes(*key);
+    return std::make_shared<const Secret>(std::move(both));
+}
+
+} // namespace quorate::service

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/certificate/CertificateServiceImpl.h"
+
+#include "core/service/certificate/BoardLook.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace quorate::service {
+namespace {
+
+const QString kEndpointsKey = QStringLiteral("certificates/endpoints");
+const QString kRemindedKey = QStringLiteral("certificates/reminded");
+constexpr Millis kLookEvery = std::chrono::hours(6); ///< expiry is a matter of days
+constexpr Millis kWatchEvery = std::chrono::minutes(1);
+constexpr Millis kFirstLookAfter = Seconds(5); ///< our own choice: window and nodes come first
+constexpr int kNamedMax = 3;
+
+QString endText(int days)
+{
+    return days <= 0   ? QStringLiteral("has ended")
+           : days == 1 ? QStringLiteral("expires within a day")
+                       : QStringLiteral("expires within %1 days").arg(days);
+}
+
+} // namespace
+
+CertificateServiceImpl::CertificateServiceImpl(Context& context, ClusterRegistry& clusters,
+                                               QObject* parent)
+    : CertificateService(parent)
+    , m_context(context)
+    , m_clusters(clusters)
+{
+    m_watch.setTimerType(Qt::VeryCoarseTimer);
+    connect(&m_watch, &QTimer::timeout, this, [this] {
+        if (!m_board->takenAt || m_context.clock->now() - *m_board->takenAt >= kLookEvery) {
+            deliver(look(), this, [](const Result<BoardPtr>&) {});
+        }
+    });
+}
+
+CertificateServiceImpl::~CertificateServiceImpl() = default;
+
+Async<BoardPtr> CertificateServiceImpl::look()
+{
+    m_waiting.emplace_back();
+    const Async<BoardPtr> answer = m_waiting.back().future();
+    if (m_waiting.size() > 1) {
+        return answer;
+    }
+    BoardRequest request{.clusters = m_clusters.clusters()};
+    for (const QString& endpoint : endpoints()) {
+        if (const auto parsed = net::parseEndpoint(endpoint)) {
+            request.endpoints.push_back(*parsed);
+        }
+    }
+    auto* look = new BoardLook(
+        m_clusters, *m_context.clock, [this](BoardPtr part) { publish(std::move(part)); }, this);
+    deliver(look->start(request), this, [this, look](const Result<BoardPtr>& board) {
+        look->deleteLater();
+        if (board) {
+            publish(*board);
+            remind();
+        }
+        for (const Resolver<BoardPtr>& out : std::exchange(m_waiting, {})) {
+            out.resolve(board);
+        }
+    });
+    return answer;
+}
+
+Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
+{
+    auto* look = new BoardLook(
+        m_clusters, *m_context.clock, [](const BoardPtr&) {}, this);
+    const Resolver<BoardPtr> out;
+    deliver(look->start(request), this, [look, out](Result<BoardPtr> board) {
+        look->deleteLater();
+        out.resolve(std::move(board));
+    });
+    return out.future();
+}
+
+void CertificateServiceImpl::publish(BoardPtr board)
+{
+    m_board = std::move(board);
+    Q_EMIT changed();
+}
+
+QStringList CertificateServiceImpl::endpoints() const
+{
+    return m_context.store.setting(kEndpointsKey, {})
+        .value_or(QString())
+        .split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+}
+
+Result<void> CertificateServiceImpl::setEndpoints(const QStringList& endpoints)
+{
+    for (const QString& endpoint : endpoints) {
+        if (auto parsed = net::parseEndpoint(endpoint); !parsed) {
+            return fail(std::move(parsed).error());
+        }
+    }
+    return m_context.store.setSetting(kEndpointsKey, endpoints.join(QLatin1Char('\n')));
+}
+
+void CertificateServiceImpl::watch()
+{
+    m_watch.start(kFirstLookAfter);
+    connect(
+        &m_watch, &QTimer::timeout, this, [this] { m_watch.start(kWatchEvery); },
+        Qt::SingleShotConnection);
+}
+
+/// For endpoints outside any cluster. Reminds once per certificate for each of kReminderDays that
+/// it reaches, even across restarts.
+void CertificateServiceImpl::remind()
+{
+    const QJsonObject told =
+        QJsonDocument::fromJson(
+            m_context.store.setting(kRemindedKey, {}).value_or(QString()).toUtf8())
+            .object();
+    QJsonObject now;
+    QStringList fresh;
+    int most = certificate::kReminderDays.front();
+    for (const certificate::BoardRow& row : m_board->rows) {
+        const bool isOfCluster = !row.place.clusterId.isEmpty(); // covered by certificateNeeds
+        const auto reached = row.chain.empty() || isOfCluster
+                                 ? std::nullopt
+                                 : certificate::reminderOf(row.endsAt, m_context.clock->now());
+        if (!reached) {
+            continue;
+        }
+        const QString id = QString::fromLatin1(row.chain.front().sha256.toHex());
+        if (!now.contains(id)
+            && told.value(id).toInt(certificate::kReminderDays.front() + 1) > *reached) {
+            fresh.append(row.chain.front().name);
+            most = std::min(most, *reached);
+        }
+        now.insert(id, *reached);
+    }
+    if (fresh.isEmpty()) {
+        return;
+    }
+    if (auto saved = m_context.store.setSetting(
+            kRemindedKey, QString::fromUtf8(QJsonDocument(now).toJson(QJsonDocument::Compact)));
+        !saved) {
+        return; // better to remind late than repeatedly
+    }
+    const QString first = fresh.mid(0, kNamedMax).join(QStringLiteral(", "));
+    Q_EMIT reminded(fresh.size() == 1
+                        ? QStringLiteral("The certificate of %1 %2").arg(first, endText(most))
+                        : QStringLiteral("%1 certificates expire soon, the first of them %2: %3")
+                              .arg(fresh.size())
+                              .arg(endText(most), fresh.size() > kNamedMax
+                                                      ? first + QStringLiteral(", …")
+                                                      : first));
+}
+
+} // namespace quorate::service

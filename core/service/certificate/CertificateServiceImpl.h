@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/Context.h"
+#include "core/service/certificate/CertificateService.h"
+#include "core/service/cluster/ClusterRegistry.h"
+
+#include <QTimer>
+
+namespace quorate::service {
+
+class BoardLook;
+
+class CertificateServiceImpl final : public CertificateService {
+    Q_OBJECT
+public:
+    CertificateServiceImpl(Context& context, ClusterRegistry& clusters, QObject* parent = nullptr);
+    ~CertificateServiceImpl() override;
+
+    [[nodiscard]] BoardPtr board() const override { return m_board; }
+    [[nodiscard]] Async<BoardPtr> look() override;
+    [[nodiscard]] Async<BoardPtr> lookAt(BoardRequest request) override;
+    [[nodiscard]] Async<TrustMembers> lookAtServers(QStringList servers) override
+    {
+        return service::lookAtServers(servers);
+    }
+    [[nodiscard]] QStringList endpoints() const override;
+    [[nodiscard]] Result<void> setEndpoints(const QStringList& endpoints) override;
+    void watch() override;
+
+private:
+    void publish(BoardPtr board);
+    void remind();
+
+    Context& m_context;
+    ClusterRegistry& m_clusters;
+    BoardPtr m_board = std::make_shared<const Board>();
+    std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
+    QTimer m_watch;
+};
+
+} // namespace quorate::service

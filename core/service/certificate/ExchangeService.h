@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/platform/feature/Certificates.h"
+
+#include <QObject>
+
+namespace quorate::service {
+
+/// A request to replace a cluster's certificate.
+struct ExchangeWish {
+    ClusterId cluster{};
+    QString pair{}; ///< CertificatePair::id; empty: the default pair
+    /// Certificate, intermediates and key. Shared, since keys are never copied.
+    std::shared_ptr<const certificate::Bundle> candidate{};
+    /// Where the current pair is saved for rollback; empty: the keychain. For an exchange by hand,
+    /// where the new pair is written; empty: its own subfolder of the home folder.
+    QString keepFolder{};
+};
+
+struct ExchangePreview {
+    /// The requested candidate, plus its key from the keychain if the signing request was made
+    /// here.
+    std::shared_ptr<const certificate::Bundle> candidate{};
+    platform::CertificatePair pair{};
+    certificate::Rehearsal rehearsal{};
+    QStringList differences{};      ///< as reported by the cluster after a dry run
+    std::optional<Error> refusal{}; ///< why nothing can be sent from here
+    /// The platform cannot install the certificate: a person does, and Quorate watches.
+    bool isByHand = false;
+};
+
+/// The state of one endpoint during an exchange.
+struct SiteProgress {
+    enum class State { Former, New, Silent } state = State::Former;
+    certificate::BoardRow row{};
+    std::optional<TimePoint> newSince{}; ///< when the new certificate was first seen
+    bool operator==(const SiteProgress&) const = default;
+};
+struct ExchangeProgress {
+    ClusterId cluster{};
+    QString pair{};
+    QString name{}; ///< of the new certificate
+    TimePoint startedAt{};
+    std::vector<SiteProgress> sites{};
+    QStringList steps{};  ///< by hand: the instructions, in order
+    bool isEnded = false; ///< all endpoints serve it, or the wait timed out
+    [[nodiscard]] int done() const;
+    [[nodiscard]] bool isComplete() const { return done() == int(sites.size()); }
+    bool operator==(const ExchangeProgress&) const = default;
+};
+
+/// Replaces cluster certificates: rehearses, saves the old pair, sends the new one, and watches
+/// until every endpoint serves it. Lives on the GUI thread.
+class ExchangeService : public QObject {
+    Q_OBJECT
+public:
+    /// Applying takes minutes, so allow as long as a node may take to be ready (docs/domain.md).
+    static constexpr Millis kWatchMax = std::chrono::minutes(15);
+
+    using QObject::QObject;
+    ~ExchangeService() override = default;
+
+    [[nodiscard]] virtual Async<std::vector<platform::CertificatePair>>
+    pairs(ClusterId cluster) = 0;
+    /// Checks every endpoint and, where possible, asks the cluster itself. Changes nothing.
+    [[nodiscard]] virtual Async<ExchangePreview> rehearse(ExchangeWish wish) = 0;
+    /// Resolves when every endpoint serves the new certificate, or after kWatchMax with those that
+    /// do not; emits `progressed` meanwhile. Errors, with nothing sent: Precondition "read-only",
+    /// "lease-held", "rehearsal-failed"; Storage if the old pair cannot be saved. An exchange by
+    /// hand sends nothing: it writes the files, and the first `progressed` carries the
+    /// instructions.
+    [[nodiscard]] virtual Async<ExchangeProgress> apply(ExchangeWish wish) = 0;
+    /// Restores the pair from before the last `apply`. Error: NotFound "no-former-pair".
+    [[nodiscard]] virtual Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
+                                                         QString keepFolder) = 0;
+
+    /// Makes a pending `apply` or `goBack` resolve with its current state. Undoes nothing.
+    virtual void stopWatching(const ClusterId& cluster) = 0;
+
+Q_SIGNALS:
+    void progressed(const quorate::service::ExchangeProgress& progress);
+};
+
+/// Writes `certificate.pem` (the chain in order, without the root) and `key.pem` into an owner-only
+/// folder, creating it if needed. Returns their paths. Error: Storage "cannot-write".
+[[nodiscard]] Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
+                                            const Secret& keyPem);
+/// The same for a folder chosen by the user. Conflict "file-taken" if it holds another pair.
+[[nodiscard]] Result<QStringList> writePairApart(const QString& folder, const QByteArray& chainPem,
+                                                 const Secret& keyPem);
+
+} // namespace quorate::service

@@ -1,0 +1,477 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/certificate/ExchangeServiceImpl.h"
+
+#include "core/certificate/Read.h"
+#include "core/certificate/Request.h"
+#include "core/platform/LeaseRefusal.h"
+#include "core/service/certificate/BoardLook.h"
+#include "core/service/certificate/ByHand.h"
+#include "core/service/certificate/SiteWatch.h"
+
+#include <QPointer>
+#include <QUuid>
+
+namespace quorate::service {
+namespace {
+
+using certificate::Bundle;
+using certificate::Certificate;
+using platform::CertificateExchange;
+using platform::CertificatePair;
+using platform::Certificates;
+
+Error unknownCluster()
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("unknown-cluster"),
+                     QStringLiteral("This cluster is not known here any more"),
+                     QStringLiteral("Connect it again"));
+}
+
+QString formerKeyOf(const ClusterId& cluster, const QString& pair)
+{
+    return QStringLiteral("certificate/%1/%2/former").arg(cluster.value, pair);
+}
+
+/// Certificate and key as they are sent: the chain in order, without the root.
+[[nodiscard]] CertificateExchange exchangeOf(const CertificatePair& pair, const Bundle& candidate,
+                                             const std::vector<Certificate>& chain)
+{
+    CertificateExchange out{.id = pair.id, .version = pair.version};
+    out.chainPem = certificate::chainPem(chain);
+    for (const certificate::PrivateKey& key : candidate.keys) {
+        if (!chain.empty() && key.belongsTo(chain.front())) {
+            out.keyPem = std::make_shared<const Secret>(certificate::openKeyPem(key));
+        }
+    }
+    return out;
+}
+
+/// Every endpoint that should serve the pair, to be listed even if it does not respond.
+std::vector<platform::CertificateSite> allOf(const CertificatePair& pair)
+{
+    std::vector<platform::CertificateSite> sites = pair.sites;
+    for (platform::CertificateSite& site : sites) {
+        site.mayBeShut = false;
+    }
+    return sites;
+}
+
+} // namespace
+
+ExchangeServiceImpl::ExchangeServiceImpl(Context& context, ClusterRegistry& clusters,
+                                         CertificateService& certificates,
+                                         SigningRequests& requests, QObject* parent)
+    : ExchangeService(parent)
+    , m_context(context)
+    , m_clusters(clusters)
+    , m_certificates(certificates)
+    , m_requests(requests)
+{}
+
+/// Calls the platform's certificate interface, if it has one. Fetches permissions first.
+template <typename T, typename Call>
+Async<T> ExchangeServiceImpl::ask(const ClusterId& cluster, Call call)
+{
+    ClusterService* service = m_clusters.service(cluster);
+    if (service == nullptr) {
+        return ready<T>(fail(unknownCluster()));
+    }
+    return andThen(
+        service->platform().prepare({}), [self = QPointer(this), cluster, call](bool) -> Async<T> {
+            ClusterService* now = self ? self->m_clusters.service(cluster) : nullptr;
+            return now == nullptr ? ready<T>(fail(unknownCluster()))
+                                  : platform::askOffered<Certificates>(now->platform(), call);
+        });
+}
+
+Async<std::vector<CertificatePair>> ExchangeServiceImpl::pairs(ClusterId cluster)
+{
+    using Pairs = std::vector<CertificatePair>;
+    const Resolver<Pairs> out;
+    deliver(ask<Pairs>(cluster, [](Certificates& of) { return of.certificatePairs({}); }), this,
+            [this, out, cluster](Result<Pairs> pairs) {
+                const ClusterService* service = m_clusters.service(cluster);
+                if (!pairs && pairs.error().code == QLatin1String("not-offered")
+                    && service != nullptr) {
+                    out.resolve(Pairs{pairByHand(service->clusterFile(), typedEndpoints())});
+                } else {
+                    out.resolve(std::move(pairs));
+                }
+            });
+    return out.future();
+}
+
+Async<CertificatePair> ExchangeServiceImpl::findPair(const ClusterId& cluster, const QString& id)
+{
+    return andThen(
+        pairs(cluster), [id](const std::vector<CertificatePair>& all) -> Result<CertificatePair> {
+            for (const CertificatePair& pair : all) {
+                if (id.isEmpty() ? pair.isDefault : pair.id == id) {
+                    return pair;
+                }
+            }
+            QStringList names;
+            for (const CertificatePair& pair : all) {
+                names.append(pair.id);
+            }
+            return fail(ErrorKind::Validation, QStringLiteral("which-pair"),
+                        id.isEmpty() ? QStringLiteral("This cluster has several certificates")
+                                     : QStringLiteral("There is no certificate \"%1\"").arg(id),
+                        names.isEmpty()
+                            ? QStringLiteral("Make one on the cluster first")
+                            : QStringLiteral("Choose one: ") + names.join(QStringLiteral(", ")));
+        });
+}
+
+std::optional<Error> ExchangeServiceImpl::refusalOf(const ClusterId& cluster) const
+{
+    ClusterService* service = m_clusters.service(cluster);
+    if (service == nullptr) {
+        return unknownCluster();
+    }
+    if (service->status()->readOnly) {
+        return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
+                         QStringLiteral("This cluster is read-only here"),
+                         QStringLiteral("Switch read-only mode off first"));
+    }
+    if (m_context.hasActiveRun && m_context.hasActiveRun(cluster)) {
+        return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
+                         QStringLiteral("A run of this cluster has not ended"),
+                         QStringLiteral("Let it end, or cancel it first"));
+    }
+    return platform::leaseRefusal(service->platform().capabilities());
+}
+
+Async<ExchangePreview> ExchangeServiceImpl::rehearse(ExchangeWish wish)
+{
+    const QPointer<ExchangeServiceImpl> self(this);
+    return andThen(m_requests.complete(wish.candidate),
+                   [self, wish](const std::shared_ptr<const Bundle>& candidate) {
+                       if (!self) {
+                           return ready<ExchangePreview>(fail(cancelledError()));
+                       }
+                       ExchangeWish whole = wish;
+                       whole.candidate = candidate;
+                       return andThen(self->findPair(wish.cluster, wish.pair),
+                                      [self, whole](const CertificatePair& pair) {
+                                          return self ? self->visit(whole, pair)
+                                                      : ready<ExchangePreview>(
+                                                          fail(cancelledError()));
+                                      });
+                   });
+}
+
+Async<ExchangePreview> ExchangeServiceImpl::visit(const ExchangeWish& wish,
+                                                  const CertificatePair& pair)
+{
+    const Resolver<ExchangePreview> out;
+    auto* look = new BoardLook(
+        m_clusters, *m_context.clock, [](const BoardPtr&) {}, this);
+    deliver(look->startAt(wish.cluster, allOf(pair)), this,
+            [this, look, wish, pair, out](const Result<BoardPtr>& board) {
+                look->deleteLater();
+                if (!board) {
+                    out.resolve(fail(board.error()));
+                    return;
+                }
+                certificate::RehearsalInput seen{.names = pair.names, .places = (*board)->rows};
+                deliver(visitOthers(), this,
+                        [this, wish, pair, seen, out](const Result<BoardPtr>& others) mutable {
+                            if (others) {
+                                seen.others = (*others)->rows;
+                            }
+                            judge(wish, pair, seen, out);
+                        });
+            });
+    return out.future();
+}
+
+std::vector<net::TlsEndpoint> ExchangeServiceImpl::typedEndpoints() const
+{
+    std::vector<net::TlsEndpoint> typed;
+    for (const QString& text : m_certificates.endpoints()) {
+        if (const auto endpoint = net::parseEndpoint(text)) {
+            typed.push_back(*endpoint);
+        }
+    }
+    return typed;
+}
+
+/// Endpoints that a person has typed in: one of them may share the cluster's certificate.
+Async<BoardPtr> ExchangeServiceImpl::visitOthers()
+{
+    return m_certificates.lookAt({.endpoints = typedEndpoints()});
+}
+
+void ExchangeServiceImpl::judge(const ExchangeWish& wish, const CertificatePair& pair,
+                                const certificate::RehearsalInput& seen,
+                                const Resolver<ExchangePreview>& out)
+{
+    const ClusterService* service = m_clusters.service(wish.cluster);
+    const ClusterFile file = service == nullptr ? ClusterFile{} : service->clusterFile();
+    certificate::RehearsalInput input = seen;
+    input.authorities = certificate::readBundle(file.caPem).certificates;
+    ExchangePreview preview{.candidate = wish.candidate, .pair = pair};
+    preview.rehearsal = certificate::rehearse(*wish.candidate, input, m_context.clock->now());
+    preview.isByHand = pair.id == QLatin1String(kByHand);
+    if (!preview.isByHand) { // by hand, nothing is sent
+        preview.refusal = refusalOf(wish.cluster);
+    }
+    if (preview.isByHand || preview.refusal || !preview.rehearsal.isGood()) {
+        out.resolve(std::move(preview));
+        return;
+    }
+    const CertificateExchange exchange = exchangeOf(pair, *wish.candidate, preview.rehearsal.chain);
+    deliver(ask<QStringList>(
+                wish.cluster,
+                [exchange](Certificates& of) { return of.rehearseExchange(exchange, {}); }),
+            this, [out, preview](const Result<QStringList>& differences) {
+                ExchangePreview whole = preview;
+                if (differences) {
+                    whole.differences = *differences;
+                } else {
+                    whole.refusal = differences.error();
+                }
+                out.resolve(std::move(whole));
+            });
+}
+
+Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
+{
+    const QPointer<ExchangeServiceImpl> self(this);
+    return andThen(rehearse(wish), [self, wish](const ExchangePreview& preview) {
+        if (!self || preview.refusal || !preview.rehearsal.isGood()) {
+            return ready<ExchangeProgress>(
+                fail(!self ? cancelledError()
+                     : preview.refusal
+                         ? *preview.refusal
+                         : makeError(ErrorKind::Precondition, QStringLiteral("rehearsal-failed"),
+                                     preview.rehearsal.blocking.first(),
+                                     QStringLiteral("Nothing was sent. Use a "
+                                                    "certificate without this"))));
+        }
+        const Certificate leaf = preview.rehearsal.chain.front();
+        if (preview.isByHand) {
+            return self->letDoByHand(wish, preview);
+        }
+        const auto send = [self, wish, preview](bool) {
+            return self ? self->send(wish.cluster, exchangeOf(preview.pair, *preview.candidate,
+                                                              preview.rehearsal.chain))
+                        : ready<bool>(fail(cancelledError()));
+        };
+        return andThen(andThen(self->keepFormer(wish, preview.pair.id, leaf), send),
+                       [self, wish, preview, leaf](bool) {
+                           return self ? self->watchFor(wish.cluster, preview.pair, leaf.name,
+                                                        leaf.sha256)
+                                       : ready<ExchangeProgress>(fail(cancelledError()));
+                       });
+    });
+}
+
+Async<ExchangeProgress> ExchangeServiceImpl::letDoByHand(const ExchangeWish& wish,
+                                                         const ExchangePreview& preview)
+{
+    constexpr qsizetype kShort = 8; // enough to tell one console's certificates apart
+    const Certificate& leaf = preview.rehearsal.chain.front();
+    const QString own = m_context.home + QStringLiteral("/certificate-")
+                        + QString::fromLatin1(leaf.sha256.toHex().left(kShort));
+    const CertificateExchange pair =
+        exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain);
+    if (!wish.keepFolder.isEmpty()) {
+        if (const auto apart = writePairApart(wish.keepFolder, pair.chainPem, *pair.keyPem);
+            !apart) {
+            return ready<ExchangeProgress>(fail(apart.error()));
+        }
+    }
+    const ClusterService* service = m_clusters.service(wish.cluster);
+    const auto steps = prepareByHand(service == nullptr ? ClusterFile{} : service->clusterFile(),
+                                     wish.keepFolder.isEmpty() ? own : wish.keepFolder,
+                                     pair.chainPem, *pair.keyPem);
+    return steps ? watchFor(wish.cluster, preview.pair, leaf.name, leaf.sha256, *steps)
+                 : ready<ExchangeProgress>(fail(steps.error()));
+}
+
+/// Skipped if the new pair is already in use: a second apply would overwrite the saved old pair.
+Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QString& pair,
+                                            const Certificate& next)
+{
+    const ClusterId cluster = wish.cluster;
+    const QString folder = wish.keepFolder;
+    const QPointer<ExchangeServiceImpl> self(this);
+    return andThen(
+        ask<SecretPtr>(cluster, [pair](Certificates& of) { return of.readPair(pair, {}); }),
+        [self, cluster, pair, folder, next](const SecretPtr& former) -> Async<bool> {
+            if (!former || !self) { // the cluster keeps the old pair itself
+                return ready<bool>(self ? Result<bool>(true) : fail(cancelledError()));
+            }
+            const Bundle bundle = certificate::readBundle(former->reveal());
+            if (!bundle.certificates.empty() && bundle.certificates.front() == next) {
+                return ready<bool>(true);
+            }
+            if (!folder.isEmpty()) {
+                return ready<bool>(
+                    writePairApart(folder, certificate::chainPem(bundle.certificates),
+                                   bundle.keys.empty()
+                                       ? Secret()
+                                       : certificate::openKeyPem(bundle.keys.front()))
+                        .map([](const QStringList&) { return true; }));
+            }
+            const Resolver<bool> out;
+            quorate::detail::onAnswer<bool>(
+                self->m_context.secrets.write(formerKeyOf(cluster, pair), former->clone()),
+                [out](Result<bool> kept) {
+                    if (!kept) {
+                        kept.error().message =
+                            QStringLiteral("The current pair cannot be saved for rollback: %1")
+                                .arg(kept.error().message);
+                        kept.error().cure =
+                            QStringLiteral("Nothing was sent. Name a folder to keep "
+                                           "it in");
+                    }
+                    out.resolve(std::move(kept));
+                });
+            return out.future();
+        });
+}
+
+Async<bool> ExchangeServiceImpl::send(const ClusterId& cluster, CertificateExchange exchange)
+{
+    ClusterService* service = m_clusters.service(cluster);
+    if (service == nullptr) {
+        return ready<bool>(fail(unknownCluster()));
+    }
+    const QString owner =
+        QStringLiteral("%1, certificate %2")
+            .arg(m_context.actor(), QUuid::createUuid().toString(QUuid::Id128).left(8));
+    const QString what = QStringLiteral("Exchange the certificate %1").arg(exchange.id);
+    const Resolver<bool> out;
+    const QPointer<ExchangeServiceImpl> self(this);
+    const auto give = [self, cluster, owner, out](const Result<bool>& sent) {
+        ClusterService* now = self ? self->m_clusters.service(cluster) : nullptr;
+        if (now == nullptr) {
+            out.resolve(sent);
+            return;
+        }
+        // Release first: the caller may exit on the result and must not leave the lease behind.
+        quorate::detail::onAnswer<bool>(now->platform().releaseLease(owner, {}),
+                                        [out, sent](const Result<bool>&) { out.resolve(sent); });
+    };
+    deliver(service->platform().acquireLease(owner, what, {}), this,
+            [this, cluster, exchange, what, out, give](const Result<platform::Lease>& lease) {
+                if (!lease) {
+                    out.resolve(fail(lease.error()));
+                    return;
+                }
+                note(cluster, what);
+                const platform::IdempotencyKey key{QUuid::createUuid().toString(QUuid::Id128)};
+                deliver(ask<bool>(cluster,
+                                  [exchange, key](Certificates& of) {
+                                      return of.exchange(exchange, key, {});
+                                  }),
+                        this, give);
+            });
+    return out.future();
+}
+
+Async<ExchangeProgress> ExchangeServiceImpl::watchFor(const ClusterId& cluster,
+                                                      const CertificatePair& pair,
+                                                      const QString& name, const QByteArray& wanted,
+                                                      const QStringList& steps)
+{
+    SiteWatch::Target target;
+    target.progress.cluster = cluster;
+    target.progress.pair = pair.id;
+    target.progress.name = name;
+    target.progress.steps = steps;
+    target.sites = allOf(pair);
+    target.wanted = wanted;
+    target.isByHand = pair.id == QLatin1String(kByHand);
+    auto* watch = new SiteWatch(m_clusters, *m_context.clock, std::move(target), this);
+    connect(watch, &SiteWatch::progressed, this, &ExchangeService::progressed);
+    const Resolver<ExchangeProgress> out;
+    deliver(watch->start(), this, [this, cluster, out](Result<ExchangeProgress> progress) {
+        if (progress) {
+            note(cluster, QStringLiteral("%1 of %2 places serve the certificate of %3")
+                              .arg(progress->done())
+                              .arg(progress->sites.size())
+                              .arg(progress->name));
+        }
+        out.resolve(std::move(progress));
+    });
+    return out.future();
+}
+
+Async<ExchangeServiceImpl::SecretPtr> ExchangeServiceImpl::readFormer(const ClusterId& cluster,
+                                                                      const QString& pair,
+                                                                      const QString& folder)
+{
+    if (folder.isEmpty()) {
+        const Resolver<SecretPtr> out;
+        quorate::detail::onAnswer<SecretPtr>(
+            m_context.secrets.read(formerKeyOf(cluster, pair)), [out](Result<SecretPtr> kept) {
+                out.resolve(kept || kept.error().kind != ErrorKind::NotFound ? std::move(kept)
+                                                                             : fail(noFormer()));
+            });
+        return out.future();
+    }
+    return ready<SecretPtr>(readPairFiles(folder));
+}
+
+Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString pair,
+                                                    QString keepFolder)
+{
+    const QPointer<ExchangeServiceImpl> self(this);
+    return andThen(
+        findPair(cluster, pair), [self, cluster, keepFolder](const CertificatePair& found) {
+            const auto refusal = self ? self->refusalOf(cluster) : cancelledError();
+            if (refusal) { // the user's permissions are known only now
+                return ready<ExchangeProgress>(fail(*refusal));
+            }
+            auto former = found.keepsFormer ? ready<SecretPtr>(SecretPtr())
+                                            : self->readFormer(cluster, found.id, keepFolder);
+            return andThen(std::move(former), [self, cluster, found](const SecretPtr& pem) {
+                if (!self) {
+                    return ready<ExchangeProgress>(fail(cancelledError()));
+                }
+                CertificateExchange exchange{.id = found.id, .version = found.version};
+                QString name = QStringLiteral("the former certificate");
+                QByteArray wanted = found.formerSha256;
+                if (pem) {
+                    const Bundle bundle = certificate::readBundle(pem->reveal());
+                    const Certificate* leaf = certificate::findLeaf(bundle);
+                    if (leaf == nullptr || bundle.keys.empty()) {
+                        return ready<ExchangeProgress>(fail(noFormer()));
+                    }
+                    exchange = exchangeOf(found, bundle, bundle.certificates);
+                    name = leaf->name;
+                    wanted = leaf->sha256;
+                    if (!exchange.keyPem) {
+                        return ready<ExchangeProgress>(fail(noFormer()));
+                    }
+                }
+                return andThen(self->send(cluster, exchange),
+                               [self, cluster, found, name, wanted](bool) {
+                                   return self ? self->watchFor(cluster, found, name, wanted)
+                                               : ready<ExchangeProgress>(fail(cancelledError()));
+                               });
+            });
+        });
+}
+
+void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)
+{
+    for (SiteWatch* watch : findChildren<SiteWatch*>()) {
+        if (watch->cluster() == cluster) {
+            watch->end();
+        }
+    }
+}
+
+void ExchangeServiceImpl::note(const ClusterId& cluster, const QString& text)
+{
+    // The request has been sent, whether or not logging succeeds.
+    (void)m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
+                                            text);
+}
+
+} // namespace quorate::service

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/Context.h"
+#include "core/service/certificate/CertificateService.h"
+#include "core/service/certificate/ExchangeService.h"
+#include "core/service/certificate/SigningRequests.h"
+#include "core/service/cluster/ClusterRegistry.h"
+
+namespace quorate::service {
+
+class ExchangeServiceImpl final : public ExchangeService {
+    Q_OBJECT
+public:
+    ExchangeServiceImpl(Context& context, ClusterRegistry& clusters,
+                        CertificateService& certificates, SigningRequests& requests,
+                        QObject* parent = nullptr);
+
+    [[nodiscard]] Async<std::vector<platform::CertificatePair>> pairs(ClusterId cluster) override;
+    [[nodiscard]] Async<ExchangePreview> rehearse(ExchangeWish wish) override;
+    [[nodiscard]] Async<ExchangeProgress> apply(ExchangeWish wish) override;
+    [[nodiscard]] Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
+                                                 QString keepFolder) override;
+
+    void stopWatching(const ClusterId& cluster) override;
+
+private:
+    using SecretPtr = std::shared_ptr<const Secret>;
+    template <typename T, typename Call>
+    [[nodiscard]] Async<T> ask(const ClusterId& cluster, Call call);
+    [[nodiscard]] Async<platform::CertificatePair> findPair(const ClusterId& cluster,
+                                                            const QString& id);
+    [[nodiscard]] std::optional<Error> refusalOf(const ClusterId& cluster) const;
+    [[nodiscard]] Async<bool> keepFormer(const ExchangeWish& wish, const QString& pair,
+                                         const certificate::Certificate& next);
+    [[nodiscard]] Async<SecretPtr> readFormer(const ClusterId& cluster, const QString& pair,
+                                              const QString& folder);
+    /// Holds the lease, so that two consoles cannot send at the same time.
+    [[nodiscard]] Async<bool> send(const ClusterId& cluster,
+                                   platform::CertificateExchange exchange);
+    [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,
+                                                   const platform::CertificatePair& pair,
+                                                   const QString& name, const QByteArray& wanted,
+                                                   const QStringList& steps = {});
+    [[nodiscard]] Async<ExchangeProgress> letDoByHand(const ExchangeWish& wish,
+                                                      const ExchangePreview& preview);
+    [[nodiscard]] std::vector<net::TlsEndpoint> typedEndpoints() const;
+    [[nodiscard]] Async<ExchangePreview> visit(const ExchangeWish& wish,
+                                               const platform::CertificatePair& pair);
+    [[nodiscard]] Async<BoardPtr> visitOthers();
+    void judge(const ExchangeWish& wish, const platform::CertificatePair& pair,
+               const certificate::RehearsalInput& seen, const Resolver<ExchangePreview>& out);
+    void note(const ClusterId& cluster, const QString& text);
+
+    Context& m_context;
+    ClusterRegistry& m_clusters;
+    CertificateService& m_certificates;
+    SigningRequests& m_requests;
+};
+
+} // namespace quorate::service

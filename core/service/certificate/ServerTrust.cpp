@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/certificate/ServerTrust.h"
+
+#include "core/base/PlainFile.h"
+#include "core/certificate/Read.h"
+#include "core/certificate/Request.h"
+#include "core/net/Handshake.h"
+
+#include <QDir>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+/// Also handles "host:8443", which is not a valid file name on Windows.
+QString certificateFileOf(QString server)
+{
+    static const QRegularExpression strange(QStringLiteral("[^A-Za-z0-9._-]+"));
+    return server.replace(strange, QStringLiteral("-")) + QStringLiteral(".crt");
+}
+
+/// Parses "HOST" (HTTPS) or a full endpoint.
+[[nodiscard]] Result<net::TlsEndpoint> endpointOf(const QString& server)
+{
+    return net::parseEndpoint(
+        server.contains(QLatin1Char(':')) ? server : QStringLiteral("https://") + server);
+}
+
+QString nameOf(const net::TlsEndpoint& endpoint)
+{
+    return endpoint == net::TlsEndpoint{.host = endpoint.host} ? endpoint.host : endpoint.text();
+}
+
+} // namespace
+
+QString serverName(const QString& written)
+{
+    const auto endpoint = endpointOf(written);
+    return endpoint ? nameOf(*endpoint) : written;
+}
+
+Async<TrustMembers> lookAtServers(const QStringList& servers)
+{
+    TrustMembers members;
+    std::vector<Async<net::Served>> asked;
+    for (const QString& server : servers) {
+        const auto endpoint = endpointOf(server);
+        if (!endpoint) {
+            return ready<TrustMembers>(fail(endpoint.error()));
+        }
+        const QString name = nameOf(*endpoint);
+        if (std::ranges::find(members, name, &certificate::TrustMember::name) == members.end()) {
+            members.push_back({.name = name, .host = endpoint->host});
+            asked.push_back(net::shakeHands(*endpoint, {}, {}));
+        }
+    }
+    const Resolver<TrustMembers> out;
+    all<net::Served>(std::move(asked))
+        .then([out, members](const std::vector<Result<net::Served>>& served) mutable {
+            for (std::size_t at = 0; at < served.size(); ++at) {
+                if (served[at]) {
+                    members[at].shown =
+                        certificate::readBundle(served[at]->certificates.join()).certificates;
+                } else {
+                    members[at].error = served[at].error();
+                }
+            }
+            out.resolve(std::move(members));
+        });
+    return out.future();
+}
+
+Result<QStringList> saveCertificates(const QString& folder, const TrustMembers& members,
+                                     bool mayReplace)
+{
+    const QDir dir(folder);
+    std::vector<std::pair<QString, QByteArray>> files;
+    for (const certificate::TrustMember& member : members) {
+        if (!member.shown.empty()) {
+            files.emplace_back(dir.filePath(certificateFileOf(member.name)),
+                               certificate::chainPem({member.shown.front()}));
+        }
+    }
+    for (const auto& [path, pem] : files) {
+        if (auto isFree = mayReplace ? Result<void>() : mayTakeName(path, pem); !isFree) {
+            return fail(std::move(isFree).error());
+        }
+    }
+    dir.mkpath(QStringLiteral("."));
+    QStringList paths;
+    for (const auto& [path, pem] : files) {
+        if (const auto saved = savePlainFile(path, pem); !saved) {
+            return fail(saved.error());
+        }
+        paths.append(path);
+    }
+    return paths;
+}
+
+QStringList trustSteps(const std::vector<certificate::TrustCell>& cells)
+{
+    using State = certificate::TrustCell::State;
+    std::vector<std::pair<QString, QStringList>> lacking; // a server, and the files it needs
+    QStringList steps;
+    for (const certificate::TrustCell& cell : cells) {
+        if (cell.state == State::Misnamed) {
+            steps.append(
+                QStringLiteral("%1 shows a certificate for %2: give it one for %1, or write "
+                               "the name by which the others reach it")
+                    .arg(cell.whom, cell.names.join(QStringLiteral(", "))));
+        }
+        if (cell.state == State::Missing) {
+            if (lacking.empty() || lacking.back().first != cell.who) {
+                lacking.push_back({cell.who, {}});
+            }
+            lacking.back().second.append(certificateFileOf(cell.whom));
+        }
+    }
+    steps.removeDuplicates();
+    for (const auto& [server, files] : lacking) {
+        steps.append(
+            QStringLiteral("On %1: copy %2 into the folder MSSData/certificates. In Administrative "
+                           "WebStation open Security Setup, Certificates, and the list of "
+                           "certificates that the server trusts; choose Import, write the file's "
+                           "name and a friendly name, and submit")
+                .arg(server, files.join(QStringLiteral(", "))));
+    }
+    return steps;
+}
+
+} // namespace quorate::service

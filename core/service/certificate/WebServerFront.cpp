@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/certificate/WebServerFront.h"
+
+#include "core/certificate/Read.h"
+#include "core/platform/feature/Certificates.h"
+#include "core/platform/feature/Properties.h"
+#include "core/service/certificate/ServerTrust.h"
+#include "core/service/change/ProductChanges.h"
+
+#include <QUrl>
+
+#include <set>
+
+namespace quorate::service {
+namespace {
+
+const QString kAddressKey = QStringLiteral("management.server.iis.url");
+
+using Front = WebServerFront;
+
+/// The vendor's rules for services behind a web server. Source: docs/domain.md.
+product::PropertyEdits editsFor(const product::PropertySet& set, const QString& address)
+{
+    const std::pair<QString, QString> rules[] = {
+        {kAddressKey, address},
+        {QStringLiteral("websocket.compression.enable"), QStringLiteral("false")},
+        {QStringLiteral("server.compression.enabled"), QStringLiteral("false")},
+        {QStringLiteral("websocket.allowed.origins"), address}};
+    product::PropertyEdits edits;
+    for (const auto& [key, value] : rules) {
+        if (const product::Property* known = set.find(key)) {
+            edits[key] = address.isEmpty() ? known->usual : std::optional(value);
+        }
+    }
+    return edits;
+}
+
+/// The services that support a web server, with their properties.
+Async<std::vector<Front::Service>> readServices(ClusterService& cluster)
+{
+    using Sets = std::vector<product::PropertySet>;
+    using List = std::vector<Front::Service>;
+    std::set<QString> names;
+    for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
+        if (node.last) {
+            for (const ServiceState& each : node.last->self.services) {
+                names.insert(each.id);
+            }
+        }
+    }
+    List services;
+    std::vector<Async<Sets>> asked;
+    for (const QString& name : names) {
+        services.push_back({.id = {QStringLiteral("service"), {}, name}});
+        asked.push_back(platform::askOffered<platform::Properties>(
+            cluster.platform(),
+            [&](platform::Properties& of) { return of.propertySets(services.back().id, {}); }));
+    }
+    const Resolver<List> out;
+    all<Sets>(std::move(asked))
+        .then([out, services = std::move(services)](const std::vector<Result<Sets>>& answers) {
+            List found;
+            for (std::size_t at = 0; at < answers.size(); ++at) {
+                if (!answers[at]) {
+                    out.resolve(fail(answers[at].error()));
+                    return;
+                }
+                for (const product::PropertySet& set : *answers[at]) {
+                    if (set.find(kAddressKey) != nullptr) {
+                        found.push_back({.id = services[at].id, .set = set});
+                    }
+                }
+            }
+            if (found.empty()) {
+                out.resolve(fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                                 QStringLiteral("No service of this cluster has settings for a web "
+                                                "server in front")));
+            } else {
+                out.resolve(std::move(found));
+            }
+        });
+    return out.future();
+}
+
+Result<QString> originOf(const QString& typed)
+{
+    const QUrl url(typed.trimmed(), QUrl::StrictMode);
+    const bool isOrigin = url.isValid() && !url.host().isEmpty() && url.userInfo().isEmpty()
+                          && !url.hasQuery() && !url.hasFragment()
+                          && (url.path().isEmpty() || url.path() == QLatin1String("/"));
+    if (!isOrigin || url.scheme() != QLatin1String("https")) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
+                    QStringLiteral("\"%1\" is not the address of a web server").arg(typed),
+                    QStringLiteral("Write it like https://web.example.com, without a path"));
+    }
+    return url.adjusted(QUrl::StripTrailingSlash).toString();
+}
+
+/// Checks that both sides serve the same certificate, and that the cluster uses the web server's
+/// name.
+void judgeCertificates(Front& front, const certificate::TrustMember& server,
+                       const platform::CertificatePair& pair)
+{
+    const QString host = QUrl(front.address).host();
+    const auto own = certificate::readBundle(pair.chainPem).certificates;
+    if (server.error) {
+        front.warnings.append(
+            QStringLiteral(
+                "%1 is not answering: %2. Set it up first, or users will hit a dead end.")
+                .arg(host, server.error->message));
+    } else if (!own.empty() && !server.shown.empty()) {
+        if (own.front().sha256 == server.shown.front().sha256) {
+            front.fine.append(
+                QStringLiteral("%1 and the cluster serve the same certificate.").arg(host));
+        } else {
+            front.warnings.append(
+                QStringLiteral("%1 serves the certificate %2, the cluster %3. Both need the same "
+                               "one: import the web server's on the page Certificates.")
+                    .arg(host, server.shown.front().name, own.front().name));
+        }
+    }
+    if (!pair.names.empty() && pair.names.front().name != host) {
+        front.warnings.append(QStringLiteral("The cluster's DNS name is %1. Behind a web server it "
+                                             "has to be %2: change it on the appliance.")
+                                  .arg(pair.names.front().name, host));
+    }
+}
+
+platform::CertificatePair defaultOf(const Result<std::vector<platform::CertificatePair>>& pairs)
+{
+    if (pairs) {
+        for (const platform::CertificatePair& pair : *pairs) {
+            if (pair.isDefault) {
+                return pair;
+            }
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+Async<QString> currentWebServer(ClusterService& cluster)
+{
+    return andThen(readServices(cluster),
+                   [](const std::vector<Front::Service>& services) -> Result<QString> {
+                       return services.front().set.find(kAddressKey)->value;
+                   });
+}
+
+Async<WebServerFront> lookAtWebServer(ClusterService& cluster, const QString& address)
+{
+    Front front;
+    if (!address.trimmed().isEmpty()) {
+        const auto origin = originOf(address);
+        if (!origin) {
+            return ready<Front>(fail(origin.error()));
+        }
+        front.address = *origin;
+    }
+    // Send this now, while `cluster` is certain to exist.
+    auto pairs = platform::askOffered<platform::Certificates>(
+        cluster.platform(), [](platform::Certificates& of) { return of.certificatePairs({}); });
+    auto judged =
+        andThen(readServices(cluster),
+                [front](const std::vector<Front::Service>& services) mutable -> Result<Front> {
+                    for (Front::Service service : services) {
+                        service.changes =
+                            product::changesOf(service.set, editsFor(service.set, front.address));
+                        if (!service.changes.empty()) {
+                            front.services.push_back(std::move(service));
+                        }
+                    }
+                    return front;
+                });
+    if (front.address.isEmpty()) {
+        return judged;
+    }
+    return andThen(std::move(judged), [pairs = std::move(pairs)](const Front& known) mutable {
+        return andThen(lookAtServers({known.address}), [known, pairs = std::move(pairs)](
+                                                           const TrustMembers& servers) mutable {
+            const Resolver<Front> out;
+            quorate::detail::onAnswer<std::vector<platform::CertificatePair>>(
+                std::move(pairs), [out, known, server = servers.front()](const auto& answer) {
+                    Front front = known;
+                    judgeCertificates(front, server, defaultOf(answer));
+                    out.resolve(std::move(front));
+                });
+            return out.future();
+        });
+    });
+}
+
+Change changeWebServer(const WebServerFront& front, const ClusterStatus& status)
+{
+    Change change;
+    for (const Front::Service& service : front.services) {
+        Change one = changeProperties(service.id, service.set, service.changes, true, status);
+        change.consequence +=
+            (change.consequence.isEmpty() ? QString() : QStringLiteral("\n")) + one.consequence;
+        std::ranges::move(one.steps, std::back_inserter(change.steps));
+    }
+    change.title = front.address.isEmpty()
+                       ? QStringLiteral("Let users connect without a web server in front")
+                       : QStringLiteral("Put the cluster behind %1").arg(front.address);
+    return change;
+}
+
+} // namespace quorate::service

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/ClusterService.h"
+
+namespace quorate::service {
+
+/// Expected duration and timeout of a single act, before division by a practice cluster's speed.
+struct ActTimes {
+    Millis expected{0}; ///< time out of the quorum; 0: unknown
+    Millis limit{0};    ///< after this we stop following the act and report a timeout
+};
+ActTimes timesOf(const Act& act);
+/// Timeout for acts done by hand. Longer than the platform's own timeouts (15 minutes to go down
+/// and 15 to come back), whose errors are more specific.
+inline constexpr Millis kByHandLimit = std::chrono::minutes(32);
+
+/// Scales a duration for a practice cluster, with a minimum for work that does not speed up.
+Millis scaled(Millis time, double speed);
+
+/// "Reboot node-2".
+QString titleOf(const QString& nodeName, const Act& act);
+/// What will be sent, and what it does to users.
+QString consequenceOf(const QString& nodeName, const Act& act);
+/// The same for an act done by hand (Capabilities::byHand). `cordoned`: the node takes no new work.
+QString byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordoned);
+
+/// The gate request for this act; nullopt if it takes no node out. `speed` is the practice
+/// cluster's speed.
+std::optional<quorum::GateRequest> leavingBy(const NodeId& node, const Act& act, double speed);
+/// Asks the gate about one act on one node, given `status`. Yes for acts that take no node out.
+quorum::GateVerdict judgeAct(const ClusterStatus& status, TimePoint now,
+                             const quorum::Policy& policy, const NodeId& node, const Act& act);
+/// True for acts that ClusterService::perform carries out; the others need a run.
+bool isSingleAct(const Act& act);
+/// False for acts on the cluster as a whole: their node is empty.
+bool isOfNode(const Act& act);
+
+} // namespace quorate::service

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/product/Backups.h"
+#include "core/service/cluster/ClusterService.h"
+
+namespace quorate::service {
+
+/// The default folder for a cluster's backups: HOME/backups/NAME.
+[[nodiscard]] QString backupFolder(const QString& home, const ClusterIdentity& cluster);
+
+/// Lists the backups on all responding nodes, newest first, with their copies in `folder`.
+[[nodiscard]] Async<std::vector<product::Backup>> lookAtBackups(ClusterService& cluster,
+                                                                const QString& folder);
+/// The result of `product::judgeBackups`, plus the nodes whose backups it does not cover.
+[[nodiscard]] product::BackupState backupState(const std::vector<product::Backup>& backups,
+                                               const ClusterStatus& status, const QString& folder,
+                                               TimePoint now);
+/// Takes a backup on each node and downloads it and its key into `folder`.
+[[nodiscard]] Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes,
+                                 const QString& folder);
+/// Removes the backups from their nodes; local copies stay.
+[[nodiscard]] Change removeBackups(const std::vector<product::Backup>& backups);
+
+} // namespace quorate::service

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/quorum/Membership.h"
+#include "core/service/cluster/ClusterService.h"
+
+namespace quorate::service {
+
+/// A membership change: one node leaves, one joins, or the newcomer replaces the one that leaves.
+struct MemberWish {
+    std::optional<NodeId> leaving{};
+    std::optional<quorum::Candidate> newcomer{};
+};
+
+/// Based on the cluster's state in `status`.
+[[nodiscard]] quorum::MemberForecast forecastOf(const MemberWish& wish,
+                                                const ClusterStatus& status);
+/// Removes first, then joins. Before each step, the forecast is recomputed from a fresh status. A
+/// refusal ends the change and leaves an intact cluster with different members.
+[[nodiscard]] Change changeMembers(const MemberWish& wish, ClusterService& cluster);
+
+} // namespace quorate::service

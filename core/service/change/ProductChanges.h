@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/product/Parity.h"
+#include "core/product/Properties.h"
+#include "core/service/cluster/ClusterService.h"
+
+namespace quorate::service {
+
+/// The products on every node that has an address, or the error for a node that does not respond.
+/// Fails with "not-offered" if the platform has no activation files.
+[[nodiscard]] Async<std::vector<product::NodeProducts>> lookAtProducts(ClusterService& cluster);
+
+/// Sends the chosen files to the nodes that lack them, node by node.
+[[nodiscard]] Change installActivations(const product::ActivationChoice& choice,
+                                        const ClusterStatus& status);
+/// Removes the files from the nodes. Each is first saved in `keepIn`, so it can be reinstalled.
+[[nodiscard]] Change removeActivations(const std::vector<product::NodeProducts>& nodes,
+                                       const QStringList& files, const QString& keepIn);
+/// Applies the fixes that `parityOf` found, except those done by hand.
+[[nodiscard]] Change mendParity(const product::Parity& parity,
+                                const std::vector<product::NodeProducts>& nodes,
+                                const QString& keepIn);
+
+/// Restarts the service. If it has one instance per node, goes node by node with the leader last.
+[[nodiscard]] Change redeployService(const product::ServiceId& service,
+                                     const ClusterStatus& status);
+/// Changes properties, then redeploys if requested and necessary.
+[[nodiscard]] Change changeProperties(const product::ServiceId& service,
+                                      const product::PropertySet& set,
+                                      const std::vector<product::PropertyChange>& changes,
+                                      bool redeploy, const ClusterStatus& status);
+
+/// Where removed activation files are kept.
+[[nodiscard]] QString activationFolder(const QString& home);
+
+} // namespace quorate::service

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/change/ReplicationChanges.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+
+using ReplicationStates = std::vector<product::ReplicationState>;
+
+Async<ReplicationStates> lookAtReplication(ClusterService& cluster)
+{
+    const auto offered = cluster.platform().offered<platform::Replication>();
+    if (!offered) {
+        return ready<ReplicationStates>(fail(offered.error()));
+    }
+    ReplicationStates known;
+    std::vector<Async<product::ReplicationState>> asked;
+    for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
+        if (!node.address.isEmpty()) {
+            known.push_back(
+                {.node = node.id, .name = node.name.isEmpty() ? node.id.value : node.name});
+            asked.push_back((*offered)->replication(node.id, {}));
+        }
+    }
+    Resolver<ReplicationStates> out;
+    all<product::ReplicationState>(std::move(asked))
+        .then([out, known](const std::vector<Result<product::ReplicationState>>& answers) mutable {
+            for (std::size_t at = 0; at < answers.size(); ++at) {
+                if (answers[at]) {
+                    known[at] = *answers[at];
+                } else {
+                    known[at].error = answers[at].error();
+                }
+            }
+            const bool isOther = std::ranges::all_of(known, [](const auto& state) {
+                return state.error && state.error->kind == ErrorKind::NotFound;
+            });
+            out.resolve(isOther && !known.empty() ? Result<ReplicationStates>(fail(
+                            ErrorKind::Validation, QStringLiteral("not-offered"),
+                            QStringLiteral("These servers do not replicate; they are one cluster")))
+                                                  : std::move(known));
+        });
+    return out.future();
+}
+
+Change changeReplication(const QString& title,
+                         const std::vector<product::ReplicationState>& servers,
+                         const std::vector<product::ReplicationStep>& steps,
+                         const platform::ReplicationSettings& settings)
+{
+    Change change;
+    change.title = title;
+    const bool overwrites = std::ranges::any_of(steps, [](const product::ReplicationStep& step) {
+        return step.role == product::ReplicationRole::Replica;
+    });
+    change.consequence =
+        overwrites
+            ? QStringLiteral("The primary's settings of the Security tab overwrite those of the "
+                             "replicas. Certificates, Security Proxy, Secure Shell and "
+                             "Credential Store are not replicated.")
+            : QStringLiteral("Nobody is cut off; changes on one server no longer reach the "
+                             "others.");
+    change.destructive = overwrites;
+    std::optional<Error> refusal;
+    for (const product::ReplicationState& server : servers) {
+        if (server.error) {
+            refusal = makeError(ErrorKind::Precondition, QStringLiteral("replication-unknown"),
+                                QStringLiteral("How %1 replicates is not known: %2")
+                                    .arg(server.name, server.error->message),
+                                QStringLiteral("Bring the server back first"));
+        }
+    }
+    for (const product::ReplicationStep& each : steps) {
+        ChangeStep step;
+        step.title = each.text;
+        step.request = each.text;
+        step.target.node = each.node;
+        step.refusal = [refusal](const ClusterStatus&) { return refusal; };
+        step.send = [each, settings](platform::Platform& platform,
+                                     const platform::IdempotencyKey& key,
+                                     const std::stop_token& stop) {
+            auto done = platform::askOffered<platform::Replication>(
+                platform,
+                [&](platform::Replication& of) { return of.carryOut(each, settings, key, stop); });
+            return andThen(std::move(done), [](bool) -> Result<OperationStatus> {
+                OperationStatus status;
+                status.state = OperationStatus::State::Succeeded;
+                return status;
+            });
+        };
+        change.steps.push_back(std::move(step));
+    }
+    return change;
+}
+
+} // namespace quorate::service

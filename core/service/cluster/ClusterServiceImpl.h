@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/change/ClusterActs.h"
+
+#include <QTimer>
+
+namespace quorate::service {
+
+/// One connected cluster; see ClusterService. Looks up its password on construction, then polls.
+class ClusterServiceImpl final : public ClusterService {
+    Q_OBJECT
+public:
+    ClusterServiceImpl(Context& context, store::ClusterProfile profile, QObject* parent = nullptr);
+
+    [[nodiscard]] StatusPtr status() const override { return m_status; }
+    [[nodiscard]] platform::Platform& platform() override { return m_link.platform(); }
+    [[nodiscard]] ClusterFile clusterFile() const override { return m_link.profile().file; }
+    void setForeground(bool foreground) override;
+    [[nodiscard]] Async<StatusPtr> refresh() override;
+    [[nodiscard]] ActPreview preview(const NodeId& node, const Act& act) const override
+    {
+        return m_acts.preview(node, act);
+    }
+    [[nodiscard]] Async<OperationStatus> perform(NodeId node, Act act) override
+    {
+        return m_acts.perform(node, act);
+    }
+    [[nodiscard]] std::vector<ActProgress> activeActs() const override
+    {
+        return m_acts.activeActs();
+    }
+    [[nodiscard]] bool stopWaiting(const NodeId& node) override { return m_acts.stopWaiting(node); }
+    [[nodiscard]] std::vector<store::OpenAct> cutShort() const override
+    {
+        return m_acts.cutShort();
+    }
+    [[nodiscard]] ChangePreview previewChange(const Change& change) const override
+    {
+        return m_acts.previewChange(change);
+    }
+    [[nodiscard]] Async<int> carryOut(Change change) override
+    {
+        return m_acts.carryOut(std::move(change));
+    }
+    [[nodiscard]] bool stopChange() override { return m_acts.stopChange(); }
+    [[nodiscard]] Result<void> setReadOnly(bool readOnly) override;
+    [[nodiscard]] Result<void> setEnvironment(Environment environment) override
+    {
+        return m_link.setEnvironment(environment);
+    }
+    [[nodiscard]] Async<bool> setLeaseNamespace(QString nameSpace) override;
+    [[nodiscard]] Async<bool> signIn(QString user, Secret password, bool remember) override;
+
+    [[nodiscard]] const store::ClusterProfile& profile() const { return m_link.profile(); }
+    /// The account in use; has no password until one is found.
+    [[nodiscard]] const Account& account() const { return m_link.account(); }
+    /// Call after reconnecting has changed the profile, a pin or the password. If `account` has no
+    /// etcd certificate, the current one stays.
+    void reconnect(store::ClusterProfile profile, const Account& account)
+    {
+        m_link.reconnect(std::move(profile), account);
+    }
+    void etcdIsKept() { m_link.etcdIsKept(); } ///< the etcd secret is now in the keychain
+
+private:
+    [[nodiscard]] Async<bool> moveLease(const QString& nameSpace);
+    [[nodiscard]] Async<StatusPtr> refreshReady();
+    void publishSoon();
+    void publish();
+    void readLease();
+    [[nodiscard]] SnapshotPtr makeSnapshot(TimePoint now) const;
+    [[nodiscard]] ConnectionState connectionOf(const ClusterStatus& status) const;
+    [[nodiscard]] std::optional<Error> worstError() const;
+    void keepHistory(const ClusterStatus& status);
+
+    Context& m_context;
+    StatusPtr m_status;
+    std::optional<platform::Lease> m_lease;
+    std::vector<store::HistoryPoint> m_history;
+    QTimer m_tick;
+    QTimer m_publishSoon;
+    QTimer m_leaseTimer;
+    // Declared last so they are destroyed first: the callbacks this triggers may read the status.
+    ClusterLink m_link;
+    ClusterActs m_acts;
+};
+
+} // namespace quorate::service

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/cluster/Doors.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+using Kind = platform::NodeDoor::Kind;
+
+/// The host part of a snapshot's "host:port".
+QString hostOf(const NodeRecord& record)
+{
+    return record.address.left(record.address.lastIndexOf(QLatin1Char(':')));
+}
+
+QUrl urlOf(const platform::NodeDoor& door, const QString& host)
+{
+    QUrl url;
+    url.setScheme(door.kind == Kind::Console ? QStringLiteral("https") : QStringLiteral("ssh"));
+    url.setHost(host);
+    url.setPath(door.path);
+    url.setUserName(door.user);
+    return url;
+}
+
+/// Commands that run `ssh` in its own window, in order of preference.
+std::vector<QStringList> terminals(const QUrl& url)
+{
+#if defined(Q_OS_MACOS)
+    return {{QStringLiteral("open"), QStringLiteral("-a"), QStringLiteral("Terminal"),
+             url.toString(QUrl::FullyEncoded)}};
+#elif defined(Q_OS_WIN)
+    Q_UNUSED(url)
+    return {{QStringLiteral("wt"), QStringLiteral("ssh")},
+            {QStringLiteral("ssh")}}; // plain ssh gets its own console
+#else
+    Q_UNUSED(url)
+    return {{QStringLiteral("x-terminal-emulator"), QStringLiteral("-e"), QStringLiteral("ssh")},
+            {QStringLiteral("gnome-terminal"), QStringLiteral("--"), QStringLiteral("ssh")},
+            {QStringLiteral("konsole"), QStringLiteral("-e"), QStringLiteral("ssh")},
+            {QStringLiteral("xfce4-terminal"), QStringLiteral("-x"), QStringLiteral("ssh")},
+            {QStringLiteral("xterm"), QStringLiteral("-e"), QStringLiteral("ssh")}};
+#endif
+}
+
+} // namespace
+
+bool isPlainHost(const QString& host)
+{
+    static const QRegularExpression plain(
+        QStringLiteral("\\A(?:[A-Za-z0-9_][A-Za-z0-9._-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*)\\z"));
+    return plain.match(host).hasMatch();
+}
+
+std::vector<Door> doorsOf(ClusterService& cluster, const NodeId& node)
+{
+    const StatusPtr status = cluster.status();
+    const NodeRecord* record = status->snapshot->node(node);
+    if (record == nullptr || record->address.isEmpty()) { // a member that we do not poll
+        return {};
+    }
+    const QString host = hostOf(*record);
+    std::vector<Door> doors;
+    for (const platform::NodeDoor& door : cluster.platform().capabilities().doors) {
+        if (door.kind == Kind::Logs) {
+            doors.push_back({door.kind, {}});
+        } else if (isPlainHost(host) && (door.kind == Kind::Shell || record->last)) {
+            doors.push_back({door.kind, urlOf(door, host)});
+        }
+    }
+    std::ranges::sort(doors, {}, &Door::kind);
+    return doors;
+}
+
+QStringList shellCommand(const QUrl& url, const std::function<bool(const QString&)>& isThere)
+{
+    if (url.scheme() != QLatin1String("ssh") || !isPlainHost(url.host())) {
+        return {};
+    }
+    for (QStringList terminal : terminals(url)) {
+        if (!isThere(terminal.front())) {
+            continue;
+        }
+        if (terminal.back() == QLatin1String("ssh")) {
+            terminal += url.userName().isEmpty()
+                            ? QStringList{url.host()}
+                            : QStringList{QStringLiteral("-l"), url.userName(), url.host()};
+        }
+        return terminal;
+    }
+    return {};
+}
+
+} // namespace quorate::service

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/cluster/KnownClusters.h"
+
+#include "core/domain/PlatformFacts.h"
+#include "core/net/TrustStore.h"
+#include "core/service/cluster/Account.h"
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+using store::ClusterProfile;
+
+bool tellsItsId(const ClusterProfile& profile) { return factsOf(profile.file.platform).tellsItsId; }
+
+/// Whether the cluster is known to respond at this address, however it was first connected.
+bool answersAt(const ClusterProfile& profile, const QString& address)
+{
+    return !address.isEmpty()
+           && (profile.server == address
+               || std::ranges::any_of(profile.file.nodes, [&](const ClusterFileNode& node) {
+                      return serverText(node.address) == address;
+                  }));
+}
+
+bool sharesNode(const ClusterProfile& one, const ClusterProfile& other)
+{
+    return std::ranges::any_of(one.file.nodes, [&other](const ClusterFileNode& node) {
+        return std::ranges::find(other.file.nodes, node) != other.file.nodes.end();
+    });
+}
+
+/// A best guess without the cluster's own id. A cluster connected from a file or by an earlier
+/// version has no `server`. It is matched by its node addresses, which another site may also use.
+bool isAtSamePlace(const ClusterProfile& known, const ClusterProfile& found)
+{
+    const bool hasSameNodes = known.id == clusterIdOf(found.file);
+    if (known.file.platform != found.file.platform || !tellsItsId(known)) {
+        return known.file.platform == found.file.platform && hasSameNodes;
+    }
+    return answersAt(known, found.server) || answersAt(found, known.server)
+           || ((known.server.isEmpty() || found.server.isEmpty()) && hasSameNodes
+               && known.file.caPem == found.file.caPem);
+}
+
+bool isSame(const ClusterProfile& known, const ClusterProfile& found)
+{
+    if (!tellsItsId(known) || !tellsItsId(found)) {
+        return isAtSamePlace(known, found);
+    }
+    if (!known.ownId.isEmpty() && !found.ownId.isEmpty()) {
+        // A clone of a cluster has the same id, but different nodes and a different address.
+        return known.ownId == found.ownId
+               && (isAtSamePlace(known, found) || sharesNode(known, found));
+    }
+    return isAtSamePlace(known, found) && known.file.caPem == found.file.caPem;
+}
+
+QString placeOf(const ClusterProfile& profile)
+{
+    if (!factsOf(profile.file.platform).usesSsh) {
+        return profile.server.isEmpty() ? serverText(profile.file.nodes.front().address)
+                                        : profile.server;
+    }
+    QStringList hosts;
+    std::ranges::transform(profile.file.nodes, std::back_inserter(hosts), &ClusterFileNode::name);
+    return hosts.join(u' ');
+}
+
+const ClusterProfile* firstOf(const std::vector<ClusterProfile>& known, const ClusterProfile& found,
+                              bool (*fits)(const ClusterProfile&, const ClusterProfile&))
+{
+    const auto first =
+        std::ranges::find_if(known, [&](const ClusterProfile& each) { return fits(each, found); });
+    return first == known.end() ? nullptr : &*first;
+}
+
+} // namespace
+
+QString serverText(const QUrl& address)
+{
+    QString path = address.path();
+    while (path.endsWith(QLatin1Char('/'))) {
+        path.chop(1);
+    }
+    return QStringLiteral("https://%1%2")
+        .arg(net::hostPortText(address.host().toLower(), address.port(443)), path);
+}
+
+const ClusterProfile* knownAs(const std::vector<ClusterProfile>& known, const ClusterProfile& found)
+{
+    return firstOf(known, found, isSame);
+}
+
+const ClusterProfile* meantBy(const std::vector<ClusterProfile>& known, const ClusterProfile& found)
+{
+    return firstOf(known, found, isAtSamePlace);
+}
+
+ClusterId freeId(const std::vector<ClusterProfile>& known, const ClusterProfile& found)
+{
+    const ClusterId usual = clusterIdOf(found.file);
+    ClusterId id = usual;
+    for (int number = 2; std::ranges::find(known, id, &ClusterProfile::id) != known.end();
+         ++number) {
+        id.value = QStringLiteral("%1-%2").arg(usual.value).arg(number);
+    }
+    return id;
+}
+
+const ClusterProfile* reachedBy(const std::vector<ClusterProfile>& known, const ClusterFile& file)
+{
+    const QString server = serverText(file.nodes.front().address);
+    const ClusterProfile* only = nullptr;
+    for (const ClusterProfile& each : known) {
+        if (each.file.platform == file.platform && each.file.name == file.name
+            && each.file.caPem == file.caPem && answersAt(each, server)) {
+            if (only != nullptr) {
+                return nullptr;
+            }
+            only = &each;
+        }
+    }
+    return only;
+}
+
+Result<const ClusterProfile*> called(const std::vector<ClusterProfile>& known,
+                                     const QString& reference)
+{
+    const ClusterProfile* only = nullptr;
+    QStringList choices;
+    for (const ClusterProfile& each : known) {
+        if (each.id.value == reference || each.file.name == reference) {
+            only = &each;
+            choices.append(QStringLiteral("%1 (%2, %3, %4)")
+                               .arg(each.id.value, each.file.name, placeOf(each),
+                                    toString(each.file.environment)));
+        }
+    }
+    if (choices.size() > 1) {
+        return fail(ErrorKind::Validation, QStringLiteral("several-clusters"),
+                    QStringLiteral("%1 clusters are called \"%2\": %3")
+                        .arg(choices.size())
+                        .arg(reference, choices.join(QStringLiteral("; "))),
+                    QStringLiteral("Name the one that you mean by its id, the first word of each"));
+    }
+    return only;
+}
+
+} // namespace quorate::service

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/cluster/StatusWords.h"
+
+#include <QSet>
+#include <QSslCertificate>
+
+#include <algorithm>
+#include <type_traits>
+
+namespace quorate::service {
+
+ClusterIdentity identityOf(const store::ClusterProfile& profile)
+{
+    const QUrl& first = profile.file.nodes.front().address;
+    return {.id = profile.id,
+            .name = profile.file.name,
+            .system = profile.file.system,
+            .platform = profile.file.platform,
+            .environment = profile.file.environment,
+            .address = addressText(first)};
+}
+
+Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& file)
+{
+    net::TrustPolicy policy;
+    if (!file.caPem.isEmpty()) {
+        policy.authorities = QSslCertificate::fromData(file.caPem, QSsl::Pem);
+        if (policy.authorities.isEmpty()) {
+            return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
+                        QStringLiteral("The CA of the cluster file cannot be read"),
+                        QStringLiteral("Give it as PEM text in the field \"ca\""));
+        }
+    }
+    auto pins = store.clusters().pins();
+    if (!pins) {
+        return fail(std::move(pins).error());
+    }
+    for (const store::PinnedCertificate& pin : *pins) {
+        policy.pins[pin.hostPort] = pin.sha256;
+    }
+    return policy;
+}
+
+Error readOnlyError()
+{
+    return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
+                     QStringLiteral("This cluster is read-only here"),
+                     QStringLiteral("Switch read-only mode off first"));
+}
+
+Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text)
+{
+    std::vector<NodeId> found;
+    QStringList choices;
+    for (const NodeRecord& record : snapshot.nodes) {
+        if (!text.isEmpty() && (record.name == text || record.id.value == text)) {
+            found.push_back(record.id);
+            choices.append(
+                QStringLiteral("%1 (%2, %3)").arg(record.id.value, record.name, record.address));
+        }
+    }
+    if (found.size() > 1) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("several-nodes"),
+            QStringLiteral("%1 nodes are called \"%2\": %3")
+                .arg(QString::number(found.size()), text, choices.join(QStringLiteral("; "))),
+            QStringLiteral("Name the one that you mean by its id"));
+    }
+    return found.empty() ? NodeId{text} : found.front();
+}
+
+void addUnlistedMembers(ClusterSnapshot& snapshot)
+{
+    const std::size_t listed = snapshot.nodes.size();
+    std::size_t named = 0; // size of the longest member list
+    for (const NodeRecord& record : snapshot.nodes) {
+        named = record.isReachable() ? std::max(named, record.last->cluster.members.size()) : named;
+    }
+    QSet<QString> known; // thousands of members, each looked up once per responding node
+    known.reserve(static_cast<qsizetype>(listed + named));
+    for (const NodeRecord& record : snapshot.nodes) {
+        known.insert(record.id.value);
+    }
+    std::vector<const PeerView*> unlisted;
+    for (const NodeRecord& record : snapshot.nodes) {
+        if (!record.isReachable()) {
+            continue;
+        }
+        for (const PeerView& member : record.last->cluster.members) {
+            const qsizetype before = known.size();
+            known.insert(member.id.value);
+            if (known.size() != before) {
+                unlisted.push_back(&member);
+            }
+        }
+    }
+    static_assert(
+        std::is_nothrow_move_constructible_v<NodeRecord>); // pointers into observations stay valid
+    snapshot.nodes.reserve(listed + unlisted.size());
+    for (const PeerView* member : unlisted) {
+        NodeRecord& added = snapshot.nodes.emplace_back();
+        added.id = member->id;
+        added.name = member->name;
+    }
+}
+
+std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records)
+{
+    for (const NodeRecord& record : records) {
+        if (record.error && record.error->kind == ErrorKind::Tls) {
+            Error error = *record.error;
+            error.kind = ErrorKind::Precondition;
+            error.retryable = false;
+            return error.withContext(QStringLiteral("nothing was sent"));
+        }
+    }
+    return std::nullopt;
+}
+
+QString silenceText(const ClusterStatus& status)
+{
+    QStringList names;
+    for (const NodeRecord& node : status.snapshot->nodes) {
+        if (!node.address.isEmpty() && !node.isReachable()) {
+            names.append(node.name.isEmpty() ? node.id.value : node.name);
+        }
+    }
+    return names.isEmpty() ? QString()
+                           : QStringLiteral("No answer from %1, so this list is incomplete")
+                                 .arg(names.join(QStringLiteral(", ")));
+}
+
+} // namespace quorate::service

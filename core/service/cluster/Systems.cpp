@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/cluster/Systems.h"
+
+#include "core/domain/PlatformFacts.h"
+#include "core/service/Context.h"
+#include "core/system/Folders.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+namespace quorate::service {
+namespace {
+
+QString acceptanceKey(const systems::Definition& definition)
+{
+    return QLatin1String("system/") + definition.id + QLatin1String("/accepted");
+}
+
+QString hashOfDefinition(const systems::Definition& definition)
+{
+    return QString::fromLatin1(definition.sha256.toHex());
+}
+
+Result<systems::DefinitionPtr> readNamed(const QString& id, const QString& folder)
+{
+    auto definition = systems::readDefinition(folder);
+    if (definition && (*definition)->id != id) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-system"),
+                    QStringLiteral("%1/system.yaml: id: must be \"%2\", the name of its folder")
+                        .arg(folder, id),
+                    QStringLiteral("Correct the file at this place"));
+    }
+    return definition;
+}
+
+/// The node is named after the host, in the spelling that was typed.
+Result<QJsonObject> nodeOfHost(const QString& typed)
+{
+    static const QRegularExpression form(QRegularExpression::anchoredPattern(QStringLiteral(
+        R"((?:ssh://)?(?:(\w[\w.@-]*)@)?(?|(\w[\w.-]*)(?::(\d{1,5}))?|\[([0-9A-Fa-f:.]+)\](?::(\d{1,5}))?|([0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*))/?)")));
+    const QRegularExpressionMatch match = form.match(typed.trimmed());
+    QUrl address;
+    address.setScheme(QStringLiteral("ssh"));
+    address.setHost(match.captured(2));
+    if (address.isValid() && !match.captured(1).isEmpty()) {
+        address.setUserName(match.captured(1));
+    }
+    if (address.isValid() && !match.captured(3).isEmpty()) {
+        address.setPort(match.captured(3).toInt());
+    }
+    if (!match.hasMatch() || !address.isValid() || address.host().isEmpty()
+        || address.port() == 0) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
+                    QStringLiteral("\"%1\" is not an SSH host").arg(typed.left(80)),
+                    QStringLiteral("Write it as host, user@host or host:port"));
+    }
+    return QJsonObject{{QStringLiteral("id"), match.captured(2)},
+                       {QStringLiteral("address"), address.toString(QUrl::FullyEncoded)}};
+}
+
+Result<QJsonArray> nodesOfHosts(const QStringList& hosts)
+{
+    QJsonArray nodes;
+    QStringList names;
+    for (const QString& typed : hosts) {
+        const auto node = nodeOfHost(typed);
+        if (!node) {
+            return fail(node.error());
+        }
+        const QString name = node->value(QLatin1String("id")).toString();
+        if (names.contains(name, Qt::CaseInsensitive)) {
+            return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
+                        QStringLiteral("%1 is listed twice").arg(name),
+                        QStringLiteral("List each host once. Hosts that differ only by their port "
+                                       "need aliases in your SSH configuration"));
+        }
+        names.append(name);
+        nodes.append(*node);
+    }
+    if (nodes.isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
+                    QStringLiteral("No host is listed"),
+                    QStringLiteral("List every host of the cluster"));
+    }
+    return nodes;
+}
+
+} // namespace
+
+Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const HostList& list)
+{
+    const auto nodes =
+        systems::settingVariables(definition, list.settings).and_then([&](const Variables&) {
+            return nodesOfHosts(list.hosts);
+        });
+    if (!nodes) {
+        return fail(nodes.error());
+    }
+    if (!list.sshConfig.isEmpty() && !QFileInfo(list.sshConfig).isFile()) {
+        return fail(ErrorKind::Validation, QStringLiteral("ssh-config"),
+                    QStringLiteral("The SSH configuration %1 does not exist").arg(list.sshConfig),
+                    QStringLiteral("Check the path"));
+    }
+    QJsonObject settings;
+    for (const auto& [id, value] : list.settings) {
+        settings[id] = value;
+    }
+    const QString name = list.name.trimmed().isEmpty()
+                             ? definition.id + u'@' + nodes->first()[QLatin1String("id")].toString()
+                             : list.name;
+    const QString platform = *std::ranges::find_if(
+        platformNames(), [](const QString& each) { return factsOf(each).usesSsh; });
+    // Through the parser, because the store will read it back with the same checks.
+    const QJsonObject file{
+        {QStringLiteral("format"), QStringLiteral("quorate-cluster/1")},
+        {QStringLiteral("name"), name},
+        {QStringLiteral("system"), definition.id},
+        {QStringLiteral("platform"), platform},
+        {QStringLiteral("nodes"), *nodes},
+        {QStringLiteral("settings"), settings},
+        {QStringLiteral("sshConfig"),
+         list.sshConfig.isEmpty() ? QString() : QFileInfo(list.sshConfig).absoluteFilePath()}};
+    return ClusterFile::parse(QJsonDocument(file).toJson(), QDir::rootPath());
+}
+
+std::vector<Systems::Entry> Systems::list() const
+{
+    std::vector<Entry> entries;
+    for (const auto& [id, folder] : systems::definitionFolders(m_context.home)) {
+        entries.push_back({id, folder, readNamed(id, folder)});
+    }
+    return entries;
+}
+
+Result<systems::DefinitionPtr> Systems::find(const QString& id) const
+{
+    QStringList known;
+    for (const auto& [each, folder] : systems::definitionFolders(m_context.home)) {
+        if (each == id) {
+            return readNamed(id, folder);
+        }
+        known.append(each);
+    }
+    return fail(ErrorKind::Validation, QStringLiteral("system-unknown"),
+                QStringLiteral("There is no system \"%1\"; the systems are %2")
+                    .arg(id, known.join(QStringLiteral(", "))),
+                QStringLiteral("Your own definition belongs in %1")
+                    .arg(m_context.home + QLatin1String("/systems/") + id));
+}
+
+Result<systems::DefinitionPtr> Systems::findAccepted(const QString& id) const
+{
+    return find(id).and_then([this](const systems::DefinitionPtr& definition) {
+        return checkAccepted(*definition).map([&] { return definition; });
+    });
+}
+
+bool Systems::isAccepted(const systems::Definition& definition) const
+{
+    return definition.isShipped
+           || m_context.store.setting(acceptanceKey(definition), {})
+                  == hashOfDefinition(definition);
+}
+
+Result<void> Systems::checkAccepted(const systems::Definition& definition) const
+{
+    if (isAccepted(definition)) {
+        return {};
+    }
+    const bool isNew =
+        m_context.store.setting(acceptanceKey(definition), {}).value_or(QString()).isEmpty();
+    return fail(ErrorKind::Precondition, QStringLiteral("system-not-accepted"),
+                (isNew ? QStringLiteral(
+                     "The definition of %1 has not been accepted, so none of its commands were run")
+                       : QStringLiteral("The definition of %1 has changed since it was accepted, "
+                                        "so none of its commands were run"))
+                    .arg(definition.id),
+                QStringLiteral("Review its commands and accept them"));
+}
+
+Result<void> Systems::accept(const systems::Definition& definition)
+{
+    if (isAccepted(definition)) {
+        return {};
+    }
+    const QString sha256 = hashOfDefinition(definition);
+    return m_context.store.log()
+        .addActivity(m_context.actor(), ClusterId{}, QStringLiteral("trust"),
+                     QStringLiteral("Accepted the system definition %1: SHA-256 %2")
+                         .arg(definition.id, sha256))
+        .and_then([&] { return m_context.store.setSetting(acceptanceKey(definition), sha256); });
+}
+
+Result<std::unique_ptr<platform::Platform>> Systems::open(const systems::DefinitionPtr& definition,
+                                                          const ClusterFile& file) const
+{
+    return checkAccepted(*definition).map([&] {
+        return m_context.makePlatform({.file = file, .definition = definition});
+    });
+}
+
+} // namespace quorate::service

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/domain/ClusterFile.h"
+#include "core/platform/Platform.h"
+#include "core/platform/feature/Trials.h"
+#include "core/system/Definition.h"
+
+namespace quorate::service {
+
+struct Context;
+
+/// What the operator enters to connect hosts over SSH.
+struct HostList {
+    QString name{};      ///< of the cluster; empty: the system and the first host
+    QStringList hosts{}; ///< "host", "user@host", "host:2222", "[::1]:22" or an ssh:// URL
+    QString sshConfig{}; ///< empty: the user's own
+    Variables settings{};
+};
+
+/// Validates the list, and makes the file for ClusterRegistry::connectCluster from it.
+[[nodiscard]] Result<ClusterFile> clusterOfHosts(const systems::Definition& definition,
+                                                 const HostList& list);
+
+/// The system definitions of this installation, and which of them the operator has accepted. The
+/// files are read again on every call.
+class Systems final {
+public:
+    struct Entry {
+        QString id{};
+        QString folder{};
+        Result<systems::DefinitionPtr> definition{};
+    };
+
+    explicit Systems(Context& context)
+        : m_context(context)
+    {}
+
+    [[nodiscard]] std::vector<Entry> list() const;
+    /// Validation error "system-unknown", or the errors of the definition.
+    [[nodiscard]] Result<systems::DefinitionPtr> find(const QString& id) const;
+    /// Like `find`, but fails with Precondition "system-not-accepted" unless it may run.
+    [[nodiscard]] Result<systems::DefinitionPtr> findAccepted(const QString& id) const;
+
+    /// True for a shipped definition, and for one that was accepted with exactly this content.
+    [[nodiscard]] bool isAccepted(const systems::Definition& definition) const;
+    /// Call only after showing systems::commandsText. Recorded in the activity.
+    [[nodiscard]] Result<void> accept(const systems::Definition& definition);
+
+    /// Returns a platform for trying the hosts of `file` with Trials; nothing is stored.
+    [[nodiscard]] Result<std::unique_ptr<platform::Platform>>
+    open(const systems::DefinitionPtr& definition, const ClusterFile& file) const;
+
+private:
+    [[nodiscard]] Result<void> checkAccepted(const systems::Definition& definition) const;
+
+    Context& m_context;
+};
+
+} // namespace quorate::service

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/PlanNow.h"
+
+#include "core/service/change/BackupChanges.h"
+#include "core/service/cluster/StatusWords.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+/// The plan options that the operator cannot choose. The speed comes from the cluster file; the
+/// planner compares it with what the nodes report.
+procedure::PlanOptions optionsOf(ClusterService& service)
+{
+    const ClusterFile file = service.clusterFile();
+    procedure::PlanOptions options;
+    options.speed = file.practice ? file.practice->speed : 1;
+    options.policy.freshnessMax = Millis(
+        static_cast<Millis::rep>(double(options.policy.freshnessMax.count()) / options.speed));
+    const platform::Capabilities able = service.platform().capabilities();
+    options.capabilities = able.acts;
+    options.variables = able.variables;
+    options.lacksLease = able.definition && !able.lease;
+    return options;
+}
+
+QString backupFolderOf(const Context& context, const PlanRequest& request,
+                       const QString& clusterName)
+{
+    if (!request.backupFolder.isEmpty()) {
+        return QDir::cleanPath(QDir().absoluteFilePath(request.backupFolder));
+    }
+    return backupFolder(context.home, {.id = request.cluster, .name = clusterName});
+}
+
+/// Resolves node names to ids.
+Result<std::vector<NodeId>> idsOf(std::vector<NodeId> nodes, const ClusterSnapshot& snapshot)
+{
+    for (NodeId& node : nodes) {
+        auto called = nodeCalled(snapshot, node.value);
+        if (!called) {
+            return fail(std::move(called).error());
+        }
+        node = *std::move(called);
+    }
+    return nodes;
+}
+
+} // namespace
+
+Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& library,
+                                ClusterService& service, const PlanRequest& request)
+{
+    const procedure::Procedure* found = library.find(request.procedure);
+    if (!found) {
+        return fail(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
+                    QStringLiteral("There is no procedure \"%1\"").arg(request.procedure.value),
+                    QStringLiteral("List the procedures to see their names"));
+    }
+    if (const auto shared = library.shared.find(request.procedure);
+        shared != library.shared.end()) {
+        return fail(shared->second);
+    }
+    const StatusPtr status = service.status();
+    procedure::PlanOptions options = optionsOf(service);
+    options.policy.reserve = request.reserve;
+    options.backupFolder = backupFolderOf(context, request, status->identity.name);
+    options.parameters = request.parameters;
+    auto nodes = idsOf(request.nodes, *status->snapshot);
+    if (!nodes) {
+        return fail(std::move(nodes).error());
+    }
+    options.nodes = *std::move(nodes);
+    return procedure::makePlan(*found, *status->snapshot, request.package, options);
+}
+
+Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
+                          const procedure::Plan& plan, const std::optional<Package>& package)
+{
+    return procedure::judgePlan(plan, library.find(plan.procedure), *service.status()->snapshot,
+                                package, optionsOf(service));
+}
+
+} // namespace quorate::service

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/run/UpgradeServiceImpl.h"
+
+namespace quorate::service {
+
+/// Builds the plan from the procedures and the cluster's latest status. Errors: NotFound
+/// "procedure-unknown", and those of procedure::makePlan.
+[[nodiscard]] Result<procedure::Plan> planNow(const Context& context,
+                                              const ProcedureLibrary& library,
+                                              ClusterService& service, const PlanRequest& request);
+
+/// Checks that a plan from any source still matches what would be planned now. Fails like
+/// procedure::judgePlan.
+[[nodiscard]] Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,
+                                        const procedure::Plan& plan,
+                                        const std::optional<Package>& package);
+
+} // namespace quorate::service

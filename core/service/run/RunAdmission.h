@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/run/RunBook.h"
+
+namespace quorate::service {
+
+/// Decides whether a run may begin: consents, the package, fresh checks, and that the plan still
+/// fits. Sends no act.
+class RunAdmission final : public QObject {
+public:
+    /// Called right after the last check, without returning to the event loop.
+    using Begin = std::function<Result<RunId>(const StartRequest&, std::optional<Package>)>;
+    RunAdmission(Context& context, ClusterRegistryImpl& registry, Pool& pool, const RunBook& book,
+                 Begin begin)
+        : m_context(context)
+        , m_registry(registry)
+        , m_pool(pool)
+        , m_book(book)
+        , m_begin(std::move(begin))
+    {}
+    [[nodiscard]] Async<RunId> start(StartRequest request);
+
+private:
+    [[nodiscard]] Result<void> checkNoneActive(const ClusterId& cluster) const;
+    [[nodiscard]] Result<void> judgeRequest(const StartRequest& request);
+    void verifyPackage(const StartRequest& request, const Resolver<RunId>& out);
+    void runChecks(const StartRequest& request, std::optional<Package> package,
+                   const Resolver<RunId>& out);
+
+    Context& m_context;
+    ClusterRegistryImpl& m_registry;
+    Pool& m_pool;
+    const RunBook& m_book;
+    Begin m_begin;
+};
+
+} // namespace quorate::service

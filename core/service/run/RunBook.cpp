@@ -1,0 +1,453 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/RunBook.h"
+
+#include "core/base/Json.h"
+#include "core/base/PlainFile.h"
+#include "core/procedure/Planner.h"
+#include "core/run/Machine.h"
+#include "core/run/Replay.h"
+#include "core/run/SnapshotJson.h"
+#include "core/service/run/ReportGlue.h"
+#include "core/service/run/UpgradeServiceImpl.h"
+
+#include <QDir>
+#include <QJsonDocument>
+#include <QSysInfo>
+
+#include <algorithm>
+
+namespace quorate::service {
+
+namespace {
+
+/// Activity entries searched for those of a run. Our own choice: a year of heavy use.
+constexpr int kActivityMax = 20'000;
+constexpr qint64 kLockBytesMax = 4096; ///< a few short lines
+
+/// Never overwrites an existing report: the run gets its own subfolder instead.
+QString ownFolder(const QString& folder, const RunId& id)
+{
+    const QDir into(folder);
+    const bool isTaken = into.exists(QStringLiteral("report.html"))
+                         || into.exists(QStringLiteral("report.json"))
+                         || into.exists(QStringLiteral("evidence.zip"));
+    return isTaken ? into.filePath(QStringLiteral("run-") + id.value) : folder;
+}
+
+template <typename View>
+std::shared_ptr<const View> withRestored(const store::RunRow& row,
+                                         const std::shared_ptr<const View>& view)
+{
+    if (!view || !row.restoredAt || openTitles(*view).isEmpty()) {
+        return view;
+    }
+    auto shown = std::make_shared<View>(*view);
+    run::closeObligations(*shown, *row.restoredAt);
+    shown->sentence +=
+        QStringLiteral(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
+    return shown;
+}
+
+/// Null if there is none, or if it does not fit its run.
+RunSummaryPtr storedSummary(const store::RunRow& row)
+{
+    auto read = parseJsonObject(row.summary).and_then(run::summaryFromJson);
+    const bool fits =
+        read && row.ended && read->id == row.id && run::toString(read->phase) == row.outcome;
+    return fits ? std::make_shared<const run::RunSummary>(*std::move(read)) : nullptr;
+}
+
+/// Keeps the run in the lists, so that an older one does not pass for the newest.
+RunSummaryPtr damagedSummary(store::Store& store, const store::RunRow& row, const Error& problem)
+{
+    auto summary = std::make_shared<run::RunSummary>();
+    const auto profile = store.clusters().profile(row.cluster);
+    summary->id = row.id;
+    summary->cluster = {.id = row.cluster,
+                        .name = profile ? profile->file.name : row.cluster.value};
+    summary->title = row.title;
+    summary->startedBy = row.startedBy;
+    summary->startedAt = row.createdAt;
+    summary->phase = run::RunPhase::Failed;
+    summary->sentence = problem.message;
+    summary->isDamaged = true;
+    return summary;
+}
+
+/// A run that never wrote its first record counts as failed.
+run::RunPhase outcomeOf(run::RunPhase last)
+{
+    return last == run::RunPhase::Ready ? run::RunPhase::Failed : last;
+}
+
+} // namespace
+
+Error unknownRun(const RunId& id)
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
+                     QStringLiteral("There is no run \"%1\"").arg(id.value),
+                     QStringLiteral("List the runs to see their names"));
+}
+
+RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
+{
+    return withRestored(row, view);
+}
+
+void RunBook::reload()
+{
+    auto rows = m_context.store.journal().runs();
+    if (!rows) {
+        qWarning("%s", qUtf8Printable(describe(rows.error())));
+        return;
+    }
+    std::vector<Entry> entries;
+    for (store::RunRow& row : *rows) {
+        const auto known = std::ranges::find(m_entries, row.id, &Entry::id);
+        const bool isKnown = known != m_entries.end();
+        const bool settled = isKnown && (known->row.ended || (known->view && isOurs(row.id)));
+        Entry entry = settled ? *known : Entry{.row = {}, .view = {}, .stored = storedSummary(row)};
+        entry.row = std::move(row);
+        if (!settled && !entry.stored) {
+            // Check the lock first: a driver writes its last record before it unlocks.
+            entry.drivenElsewhere = !entry.row.ended && isDrivenElsewhere(entry.id());
+            readJournal(entry);
+        }
+        entry.view = withRestored(entry.row, entry.view);
+        entry.stored = withRestored(entry.row, entry.stored);
+        if (entry.problem && !entry.row.ended && (!isKnown || known->problem != entry.problem)) {
+            qWarning("%s", qUtf8Printable(describe(*entry.problem)));
+        }
+        endIfAbandoned(entry);
+        entries.push_back(std::move(entry));
+    }
+    m_entries = std::move(entries);
+}
+
+void RunBook::readJournal(Entry& entry) const
+{
+    const Result<RunViewPtr> read = viewFromJournal(entry.row, entry.drivenElsewhere);
+    entry.view = withRestored(entry.row, read.value_or(nullptr));
+    entry.problem = read ? std::nullopt : std::optional(read.error());
+    entry.stored = !read && entry.row.ended
+                       ? damagedSummary(m_context.store, entry.row, read.error())
+                       : nullptr;
+    const QByteArray summary =
+        read && run::isEnded((*read)->phase)
+            ? QJsonDocument(run::summaryToJson(**read)).toJson(QJsonDocument::Compact)
+            : QByteArray();
+    if (summary != entry.row.summary) { // if this fails, the next start is only slower
+        static_cast<void>(m_context.store.journal().setSummary(entry.id(), summary));
+    }
+}
+
+/// A process that exited before a run's first record, or right after its last, leaves nothing to
+/// resume. The run would block its cluster forever.
+void RunBook::endIfAbandoned(Entry& entry)
+{
+    if (!entry.view || entry.row.ended || entry.drivenElsewhere || isOurs(entry.id())) {
+        return;
+    }
+    const run::RunPhase phase = outcomeOf(entry.view->phase);
+    if (run::isEnded(phase)) {
+        entry.row.outcome = run::toString(phase);
+        entry.row.ended =
+            m_context.store.journal().endRun(entry.id(), entry.row.outcome).has_value();
+    }
+}
+
+Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
+{
+    const QString name = QStringLiteral("run %1").arg(row.id.value);
+    const auto plan = procedure::planFromYaml(row.planYaml, name);
+    const auto records = m_journal.read(row.id);
+    if (!plan || !records) {
+        return fail((plan ? records.error() : plan.error()).withContext(name));
+    }
+    auto state = m_replays.replay(*plan, row.id, *records);
+    if (!state) {
+        return fail(std::move(state).error().withContext(name));
+    }
+    if (row.ended && run::toString(outcomeOf(state->phase)) != row.outcome) {
+        return fail(ErrorKind::Storage, QStringLiteral("journal-broken"),
+                    QStringLiteral("The journal of run %1 does not show how the run ended")
+                        .arg(row.id.value),
+                    QStringLiteral("Restore the store from a backup"));
+    }
+    const TimePoint now = m_context.clock->now();
+    if (!run::isEnded(state->phase) && !drivenElsewhere) {
+        *state = run::step(*plan, *std::move(state),
+                           {.at = now, .body = run::event::Interrupted{}, .memory = {}})
+                     .state;
+    }
+    auto view = std::make_shared<run::RunView>(run::viewOf(*plan, *state, now));
+    view->planHash = row.planHash;
+    return RunViewPtr(std::move(view));
+}
+
+QString RunBook::lockPath(const RunId& id) const
+{
+    return m_context.home + QStringLiteral("/run-%1.lock").arg(id.value);
+}
+
+bool RunBook::isDrivenElsewhere(const RunId& id) const
+{
+    if (isOurs(id)) {
+        return false;
+    }
+    const auto lock = lockOf(id);
+    // Failing to write the lock file (a full disk, say) does not mean that it is held.
+    return !lock->tryLock(0) && lock->error() == QLockFile::LockFailedError;
+}
+
+/// A lock file from another machine came with a copy of the folder and would never go stale. If
+/// that machine still drives the run, it holds the cluster's lease.
+std::unique_ptr<QLockFile> RunBook::lockOf(const RunId& id) const
+{
+    constexpr qsizetype kMachineLine = 3; // lines: process, program, host, machine, boot
+    const QString path = lockPath(id);
+    const auto text = readPlainFile(path, kLockBytesMax);
+    const QList<QByteArray> lines = text ? text->split('\n') : QList<QByteArray>();
+    if (const QByteArray machine = lines.value(kMachineLine);
+        !machine.isEmpty() && machine != QSysInfo::machineUniqueId()) {
+        QFile::remove(path);
+    }
+    auto lock = std::make_unique<QLockFile>(path);
+    lock->setStaleLockTime(0); // stale only when its process is gone, never by age
+    return lock;
+}
+
+RunBook::Entry* RunBook::entryOf(const RunId& id) const
+{
+    const auto found = std::ranges::find(m_entries, id, &Entry::id);
+    if (found == m_entries.end()) {
+        return nullptr;
+    }
+    if (found->stored && !found->problem) {
+        readJournal(*found);
+    }
+    return &*found;
+}
+
+std::vector<RunSummaryPtr> RunBook::runs() const
+{
+    std::vector<RunSummaryPtr> list;
+    for (const Entry& entry : m_entries) {
+        if (entry.summary()) {
+            list.push_back(entry.summary());
+        }
+    }
+    return list;
+}
+
+RunViewPtr RunBook::view(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    return found == nullptr ? RunViewPtr() : found->view;
+}
+
+std::optional<RunId> RunBook::activeRun(const ClusterId& cluster) const
+{
+    const auto found = std::ranges::find_if(m_entries, [&cluster](const Entry& entry) {
+        return entry.row.cluster == cluster && !entry.row.ended && entry.view;
+    });
+    return found == m_entries.end() ? std::nullopt : std::optional(found->row.id);
+}
+
+std::optional<RunId> RunBook::activeInStore(const ClusterId& cluster) const
+{
+    const auto rows = m_context.store.journal().runs();
+    if (!rows) {
+        return std::nullopt;
+    }
+    for (const store::RunRow& row : *rows) {
+        if (row.cluster == cluster && !row.ended) {
+            return row.id;
+        }
+    }
+    return std::nullopt;
+}
+
+/// An unreadable run cannot be resumed, only abandoned. Otherwise it would block new runs forever.
+Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
+{
+    if (command != run::RunCommand::Cancel) {
+        return fail(*entry.problem);
+    }
+    const QString outcome = run::toString(run::RunPhase::Failed);
+    Result<void> done = m_context.store.journal().endRun(entry.row.id, outcome);
+    if (done) {
+        entry.row.ended = true;
+        entry.row.outcome = outcome;
+        entry.stored = damagedSummary(m_context.store, entry.row, *entry.problem);
+        done = m_context.store.log().addActivity(
+            m_context.actor(), entry.row.cluster, QStringLiteral("run"),
+            QStringLiteral("Run %1 was given up: %2")
+                .arg(entry.row.id.value, entry.problem->message));
+        Q_EMIT m_service.runsChanged();
+    }
+    return done;
+}
+
+/// Updates only the "restored" fields of the row: `ended` must stay consistent with the view.
+Result<void> RunBook::readRestored(Entry& entry)
+{
+    auto row = m_context.store.journal().run(entry.row.id);
+    if (!row) {
+        return fail(std::move(row).error());
+    }
+    entry.row.restoredAt = row->restoredAt;
+    entry.row.restoredBy = row->restoredBy;
+    const RunViewPtr before = entry.view;
+    entry.view = shownView(entry.row, before);
+    if (entry.view != before) {
+        Q_EMIT m_service.runChanged(row->id);
+    }
+    return {};
+}
+
+Result<void> RunBook::confirmRestored(const RunId& id)
+{
+    Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return fail(entry && entry->problem ? *entry->problem : unknownRun(id));
+    }
+    if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
+                    QStringLiteral("Run %1 has not ended").arg(id.value),
+                    QStringLiteral("Resume or cancel it: it undoes whatever it left open"));
+    }
+    const ClusterId cluster = entry->row.cluster;    // a copy: slots may trigger a reload
+    if (auto known = readRestored(*entry); !known) { // another process may have confirmed it
+        return known;
+    }
+    entry = entryOf(id);
+    const QStringList titles = entry && entry->view ? openTitles(*entry->view) : QStringList();
+    if (titles.isEmpty()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("nothing-open"),
+                    QStringLiteral("Run %1 has left nothing open").arg(id.value));
+    }
+    const QString actor = m_context.actor();
+    if (auto kept = m_context.store.journal().setRestored(id, actor); !kept) {
+        return kept;
+    }
+    const auto noted = m_context.store.log().addActivity(
+        actor, cluster, QStringLiteral("run"),
+        QStringLiteral("%1 says that what run %2 left open was restored by hand: %3")
+            .arg(actor, id.value, titles.join(QStringLiteral("; "))));
+    const auto known = readRestored(*entry);
+    return noted ? known : noted;
+}
+
+void RunBook::lookElsewhere()
+{
+    const std::vector<Entry> before = m_entries;
+    reload();
+    const bool sameRuns =
+        std::ranges::equal(before, m_entries, [](const Entry& left, const Entry& right) {
+            return left.row.id == right.row.id && left.isDamaged() == right.isDamaged();
+        });
+    for (const Entry& entry : m_entries) {
+        const auto old = std::ranges::find(before, entry.row.id, &Entry::id);
+        if (old != before.end() && old->summary() != entry.summary()
+            && !(old->view && entry.view && *old->view == *entry.view)) {
+            Q_EMIT m_service.runChanged(entry.row.id);
+        }
+    }
+    if (!sameRuns) {
+        Q_EMIT m_service.runsChanged();
+    }
+}
+
+std::optional<Error> RunBook::problemOf(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    return found == nullptr ? std::optional(unknownRun(id)) : found->problem;
+}
+
+std::vector<RunId> RunBook::damagedRuns(const ClusterId& cluster) const
+{
+    std::vector<RunId> list;
+    for (const Entry& entry : m_entries) {
+        if (entry.row.cluster == cluster && entry.isDamaged()) {
+            list.push_back(entry.row.id);
+        }
+    }
+    return list;
+}
+
+bool RunBook::wasGivenUp(const ClusterId& cluster) const
+{
+    const auto newest =
+        std::ranges::find(m_entries, cluster, [](const Entry& entry) { return entry.row.cluster; });
+    return newest != m_entries.end() && newest->row.ended && newest->problem;
+}
+
+/// Like the evidence, a report shows only what the journal proves.
+RunViewPtr RunBook::reportedView(const Entry& entry) const
+{
+    return entry.row.restoredAt ? viewFromJournal(entry.row, false).value_or(entry.view)
+                                : entry.view;
+}
+
+Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
+{
+    const Entry* entry = entryOf(id);
+    if (!entry || !entry->view) {
+        return ready<QStringList>(fail(problemOf(id).value_or(unknownRun(id))));
+    }
+    if (!m_context.reports) {
+        return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
+                                       QStringLiteral("This build writes no reports")));
+    }
+    auto plan =
+        procedure::planFromYaml(entry->row.planYaml, QStringLiteral("run %1").arg(id.value));
+    auto records = m_journal.read(id);
+    if (!plan || !records) {
+        return ready<QStringList>(fail(plan ? records.error() : plan.error()));
+    }
+    ReportInput input{.row = entry->row,
+                      .plan = *std::move(plan),
+                      .view = *reportedView(*entry),
+                      .journal = *std::move(records)};
+    auto activity = m_context.store.log().activity(kActivityMax);
+    if (!activity) {
+        return ready<QStringList>(fail(std::move(activity).error()));
+    }
+    input.activity = *std::move(activity);
+    const Resolver<QStringList> out;
+    deliver(evidenceKey(m_context.secrets, m_context.actor(), m_context.clock->now()), &m_service,
+            [this, &pool, out, folder = ownFolder(folder, id),
+             input = std::move(input)](const Result<EvidenceKey>& key) mutable {
+                input.signer = key ? key->signer : nullptr;
+                input.unsignedBecause = key ? key->unsignedBecause : key.error().message;
+                if (input.signer) {
+                    rememberSigner(m_context.store, *input.signer);
+                }
+                auto work = [input = std::move(input), folder, reports = m_context.reports](
+                                const std::stop_token&) { return reports->write(input, folder); };
+                deliver(pool.run<QStringList>(std::move(work), {}), &m_service,
+                        [out](Result<QStringList> paths) { out.resolve(std::move(paths)); });
+            });
+    return out.future();
+}
+
+QString RunBook::reportHtml(const RunId& id) const
+{
+    const Entry* found = entryOf(id);
+    if (found == nullptr || !found->view || !m_context.reports) {
+        return {};
+    }
+    auto plan =
+        procedure::planFromYaml(found->row.planYaml, QStringLiteral("run %1").arg(id.value));
+    auto records = m_journal.read(id);
+    if (!plan || !records) {
+        return {};
+    }
+    return m_context.reports->html({.row = found->row,
+                                    .plan = *std::move(plan),
+                                    .view = *reportedView(*found),
+                                    .journal = *std::move(records)});
+}
+
+} // namespace quorate::service

@@ -1,0 +1,489 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/RunServiceImpl.h"
+
+#include "core/procedure/Planner.h"
+#include "core/service/cluster/StatusWords.h"
+#include "core/service/run/Runner.h"
+#include "core/service/run/UpgradeServiceImpl.h"
+
+#include <QFile>
+#include <QUuid>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+constexpr Millis kCommandsInterval{
+    500}; ///< poll interval for commands from other processes; our own choice
+constexpr Millis kElsewhereInterval = Seconds(2); ///< same as the node poll interval
+
+Error unreadableElsewhere(const RunId& id)
+{
+    return makeError(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
+                     QStringLiteral("Run %1 cannot be read here, and another program is running it")
+                         .arg(id.value),
+                     QStringLiteral("Use that one, or end it first"));
+}
+
+constexpr int kRunIdDigits =
+    8; ///< enough to tell runs of one installation apart, short enough to type
+
+bool stagesPackage(const procedure::Plan& plan)
+{
+    return std::ranges::any_of(plan.steps, [](const procedure::PlanStep& step) {
+        return step.act && std::holds_alternative<act::StagePackage>(*step.act);
+    });
+}
+
+/// Describes a command for the activity log.
+QString doneText(run::RunCommand command)
+{
+    switch (command) {
+    case run::RunCommand::Resume: return QStringLiteral("resumed");
+    case run::RunCommand::Pause: return QStringLiteral("asked to pause");
+    case run::RunCommand::Cancel: return QStringLiteral("cancelled");
+    case run::RunCommand::RetryStep: return QStringLiteral("the step is tried again");
+    case run::RunCommand::SkipStep: return QStringLiteral("the step was skipped");
+    case run::RunCommand::ConfirmDone: return QStringLiteral("the step was confirmed as done");
+    case run::RunCommand::ConfirmNotDone:
+        return QStringLiteral("the step was reported as not done");
+    }
+    return {};
+}
+
+/// Why a queued command is stale; empty if it is not. Uses the absolute age, in case the clock was
+/// set back.
+QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
+{
+    if (wish.number <= wishesBefore) {
+        return QStringLiteral("it was sent to the run's previous coordinator");
+    }
+    if (std::chrono::abs(wish.age) >= kTakenUpLimit) {
+        return QStringLiteral("it was requested %1 ago")
+            .arg(toDurationText(std::chrono::abs(wish.age)));
+    }
+    return {};
+}
+
+} // namespace
+
+RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, Pool& pool,
+                               run::Journal& journal)
+    : m_context(context)
+    , m_registry(registry)
+    , m_pool(pool)
+    , m_journal(journal)
+    , m_book(context, journal, *this, [this](const RunId& id) { return m_driven.contains(id); })
+    , m_admission(context, registry, pool, m_book, std::bind_front(&RunServiceImpl::begin, this))
+    , m_leases(context, registry, m_book)
+{
+    m_context.hasActiveRun = [this](const ClusterId& cluster) {
+        return m_book.activeInStore(cluster).has_value();
+    };
+    m_context.backByCancel = [this](const ClusterId& cluster) {
+        const auto active = activeRun(cluster);
+        return active ? service::backByCancel(view(*active)) : std::nullopt;
+    };
+    m_commands.setInterval(kCommandsInterval);
+    m_elsewhere.setInterval(kElsewhereInterval);
+    m_elsewhere.setTimerType(Qt::VeryCoarseTimer);
+    connect(&m_commands, &QTimer::timeout, this, &RunServiceImpl::takeCommands);
+    connect(&m_elsewhere, &QTimer::timeout, this, [this] {
+        static_cast<void>(m_leases.release());
+        m_book.lookElsewhere();
+    });
+    m_book.reload();
+    m_elsewhere.start();
+}
+
+RunServiceImpl::~RunServiceImpl() { m_context.hasActiveRun = {}; }
+
+Result<void> RunServiceImpl::command(const RunId& id, run::RunCommand command)
+{
+    Entry* entry = m_book.entryOf(id);
+    if (!entry) {
+        return fail(unknownRun(id));
+    }
+    const ClusterService* cluster = m_registry.service(entry->row.cluster);
+    if (cluster != nullptr && cluster->status()->readOnly && command != run::RunCommand::Pause
+        && !entry->problem) {
+        return fail(readOnlyError());
+    }
+    const auto driven = m_driven.find(id);
+    if (driven != m_driven.end()) {
+        return driven->second.leaving
+                   ? fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                          QStringLiteral("Run %1 is being released").arg(id.value),
+                          QStringLiteral("Ask again in a moment"))
+                   : driven->second.runner->command(command, m_context.actor());
+    }
+    if (entry->row.ended) {
+        return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                    QStringLiteral("Run %1 has ended: %2").arg(id.value, entry->row.outcome));
+    }
+    if (m_book.isDrivenElsewhere(id)) {
+        return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command);
+    }
+    if (!entry->view && entry->problem) {
+        return m_book.commandUnreadable(*entry, command);
+    }
+    return takeOver(entry->row, command);
+}
+
+void RunServiceImpl::onRunnerChanged(const RunId& id)
+{
+    Entry* entry = m_book.entryOf(id);
+    const auto driven = m_driven.find(id);
+    if (!entry || driven == m_driven.end()) {
+        return;
+    }
+    const RunViewPtr before = entry->view;
+    const bool endedBefore = before && run::isEnded(before->phase);
+    entry->view =
+        shownView(entry->row, std::make_shared<const run::RunView>(driven->second.runner->view()));
+    if (const auto& why = entry->view->attention; before && before->phase != run::RunPhase::Paused
+                                                  && entry->view->phase == run::RunPhase::Paused
+                                                  && why
+                                                  && why->code != QLatin1String("journal-failed")) {
+        // The cause must be easy to find after the run has ended; the journal has it anyway.
+        static_cast<void>(m_context.store.log().addActivity(
+            m_context.actor(), entry->row.cluster, QStringLiteral("run"),
+            QStringLiteral("%1 (run %2): %3")
+                .arg(shortTitle(entry->view->title), id.value, why->title)));
+    }
+    if (run::isEnded(entry->view->phase) && !endedBefore) {
+        const QString outcome = run::toString(entry->view->phase);
+        entry->row.ended = true;
+        entry->row.outcome = outcome;
+        auto kept = m_context.store.journal().endRun(id, outcome);
+        if (kept) {
+            kept = m_context.store.log().addActivity(
+                m_context.actor(), entry->row.cluster, QStringLiteral("run"),
+                QStringLiteral("%1 has ended (run %2). %3")
+                    .arg(shortTitle(entry->view->title), id.value, entry->view->sentence));
+        }
+        if (!kept) {
+            qWarning("%s", qUtf8Printable(describe(kept.error())));
+        }
+    }
+    Q_EMIT runChanged(id);
+}
+
+void RunServiceImpl::onRunnerEnded(const RunId& id)
+{
+    const auto driven = m_driven.find(id);
+    if (driven == m_driven.end()) {
+        return;
+    }
+    if (!driven->second.runner->hasLeftLease()) {
+        m_leases.markReleased(id);
+    }
+    const std::vector<Resolver<bool>> left = std::move(driven->second.left);
+    forget(id);
+    Q_EMIT runsChanged();
+    for (const Resolver<bool>& waiting : left) {
+        waiting.resolve(true);
+    }
+}
+
+Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<Package> package)
+{
+    store::RunRow row{.id = RunId{QUuid::createUuid().toString(QUuid::Id128).left(kRunIdDigits)},
+                      .cluster = request.plan.cluster.id,
+                      .planYaml = procedure::toYaml(request.plan),
+                      .planHash = procedure::planHash(request.plan),
+                      .startedBy =
+                          request.startedBy.isEmpty() ? m_context.actor() : request.startedBy,
+                      .createdAt = m_context.clock->now()};
+    row.title =
+        run::viewOf(request.plan, run::initialState(request.plan, row.id), row.createdAt).title;
+    // Lock before storing the run, so other processes never see it without a driver.
+    auto driven = drive(row, request.plan, std::move(package));
+    if (!driven) {
+        return fail(std::move(driven).error());
+    }
+    Result<void> started = m_context.store.journal().createRun(row);
+    m_book.entries().insert(m_book.entries().begin(), {row, {}});
+    if (started) {
+        started = (*driven)->runner->start(request.acceptedWarnings, row.startedBy);
+    }
+    if (!started) {
+        m_driven.erase(row.id);
+        m_book.entries().erase(m_book.entries().begin());
+        static_cast<void>(m_context.store.journal().endRun(
+            row.id, QStringLiteral("failed"))); // report the original error
+        return fail(std::move(started).error());
+    }
+    auto noted = m_context.store.log().addActivity(
+        row.startedBy, row.cluster, QStringLiteral("run"),
+        QStringLiteral("%1 was started (run %2)").arg(shortTitle(row.title), row.id.value));
+    if (!noted) {
+        qWarning("%s", qUtf8Printable(describe(noted.error())));
+    }
+    onRunnerChanged(row.id);
+    Q_EMIT runsChanged();
+    return row.id;
+}
+
+Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
+                                                      procedure::Plan plan,
+                                                      std::optional<Package> package)
+{
+    ClusterService* service = m_registry.service(row.cluster);
+    if (!service) {
+        return fail(unknownCluster(row.cluster));
+    }
+    // Read before locking: any later command is meant for us.
+    const auto wishesBefore = m_context.store.journal().lastRunCommand(row.id);
+    if (!wishesBefore) {
+        return fail(wishesBefore.error());
+    }
+    auto lock = m_book.lockOf(row.id);
+    if (!lock->tryLock(0) && lock->error() != QLockFile::LockFailedError) {
+        return fail(ErrorKind::Storage, QStringLiteral("run-not-locked"),
+                    QStringLiteral("Cannot write %1, which keeps other programs off the run")
+                        .arg(m_book.lockPath(row.id)),
+                    QStringLiteral("Make room on the disk, and check the rights of the folder"));
+    }
+    if (!lock->isLocked()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
+                    QStringLiteral("Another program drives run %1").arg(row.id.value),
+                    QStringLiteral("Use that one, or end it first"));
+    }
+    std::vector<NodeRecord> nodes;
+    for (const NodeRecord& known : service->status()->snapshot->nodes) {
+        NodeRecord record;
+        record.id = known.id;
+        record.name = known.name;
+        record.address = known.address;
+        if (!record.address.isEmpty()) {
+            nodes.push_back(std::move(record));
+        }
+    }
+    auto runner = std::make_unique<Runner>(Runner::Options{.platform = service->platform(),
+                                                           .journal = m_journal,
+                                                           .clock = *m_context.clock,
+                                                           .nodes = std::move(nodes),
+                                                           .package = std::move(package),
+                                                           .home = m_context.store.copyMark()},
+                                           std::move(plan), row.id);
+    const RunId id = row.id;
+    connect(runner.get(), &Runner::changed, this, [this, id] { onRunnerChanged(id); });
+    connect(runner.get(), &Runner::ended, this, [this, id] { onRunnerEnded(id); });
+    Driven& driven = m_driven[id];
+    driven = {std::move(lock), std::move(runner), *wishesBefore};
+    m_commands.start();
+    return &driven;
+}
+
+Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command)
+{
+    auto plan = procedure::planFromYaml(row.planYaml, QStringLiteral("run %1").arg(row.id.value));
+    if (!plan) {
+        return fail(std::move(plan).error());
+    }
+    const RunViewPtr seen = view(row.id);
+    const StepId step = seen ? run::currentStepId(*seen) : StepId{};
+    if (!stagesPackage(*plan) || !plan->package) {
+        return takeOverNow(row, *plan, std::nullopt, command, step);
+    }
+    // Re-read the package first; later errors are reported through `commandFailed`.
+    deliver(inspectPlanned(m_pool, m_context, m_registry, *plan->package, row.cluster), this,
+            [this, row, plan = *plan, command, step](Result<Package> package) {
+                std::optional<Package> file;
+                if (package && package->sha256 == plan.package->sha256) {
+                    file = *std::move(package);
+                }
+                if (auto taken = takeOverNow(row, plan, std::move(file), command, step); !taken) {
+                    Q_EMIT commandFailed(row.id, taken.error());
+                }
+            });
+    return {};
+}
+
+Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedure::Plan& plan,
+                                         std::optional<Package> package, run::RunCommand command,
+                                         const StepId& step)
+{
+    auto driven = drive(row, plan, std::move(package));
+    if (!driven) {
+        return fail(std::move(driven).error());
+    }
+    Runner& runner = *(*driven)->runner;
+    Result<void> taken = runner.load(&m_book.replays());
+    if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
+        taken = fail(ErrorKind::Precondition,
+                     QStringLiteral("other-step"), // another process has advanced the run
+                     QStringLiteral("Run %1 is at another step by now").arg(row.id.value),
+                     QStringLiteral("Look at the run again"));
+    }
+    if (taken) {
+        taken = runner.command(command, m_context.actor());
+    }
+    if (!taken) {
+        m_driven.erase(row.id);
+        return taken;
+    }
+    auto noted = m_context.store.log().addActivity(
+        m_context.actor(), row.cluster, QStringLiteral("run"),
+        QStringLiteral("%1 (run %2): %3")
+            .arg(shortTitle(row.title), row.id.value, doneText(command)));
+    onRunnerChanged(row.id);
+    return noted;
+}
+
+/// Deletes the runner later, since it may be emitting a signal right now.
+void RunServiceImpl::forget(const RunId& id)
+{
+    const auto driven = m_driven.find(id);
+    driven->second.runner->disconnect(this);
+    driven->second.runner.release()->deleteLater();
+    m_driven.erase(driven);
+    QFile::remove(m_book.lockPath(id));
+    if (m_driven.empty()) {
+        m_commands.stop();
+    }
+}
+
+Async<bool> RunServiceImpl::leave(RunId id)
+{
+    const auto driven = m_driven.find(id);
+    const Entry* entry = m_book.entryOf(id);
+    if (entry && entry->view && run::isEnded(entry->view->phase)) {
+        if (driven == m_driven.end()) {
+            return ready<bool>(true);
+        }
+        return driven->second.left.emplace_back().future(); // its runner releases the lease
+    }
+    if (driven == m_driven.end() || driven->second.leaving
+        || driven->second.runner->view().phase != run::RunPhase::Paused) {
+        return ready<bool>(
+            fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
+                 QStringLiteral("Run %1 is not waiting for a person here").arg(id.value)));
+    }
+    driven->second.leaving = true;
+    const Resolver<bool> out;
+    // Unlock only after the release: the next driver takes the lease under the same name.
+    deliver(driven->second.runner->giveLeaseBack(), this,
+            [this, id, out](const Result<bool>& given) {
+                forget(id);
+                m_book.reload();
+                Q_EMIT runChanged(id);
+                out.resolve(given);
+            });
+    return out.future();
+}
+
+Result<void> RunServiceImpl::askElsewhere(const RunId& id, run::RunCommand command)
+{
+    const Entry* entry = m_book.entryOf(id);
+    const StepId step = entry && entry->view ? run::currentStepId(*entry->view) : StepId{};
+    const auto number = m_context.store.journal().addRunCommand(id, run::toString(command), step,
+                                                                m_context.actor());
+    if (!number) {
+        return fail(number.error());
+    }
+    m_asked[id].push_back(*number);
+    return {};
+}
+
+Result<bool> RunServiceImpl::withdraw(const RunId& id)
+{
+    bool waited = false;
+    for (const qint64 number : std::exchange(m_asked[id], {})) {
+        const auto removed = m_context.store.journal().removeRunCommand(number);
+        if (!removed) {
+            return removed; // the command still expires after kTakenUpLimit
+        }
+        waited = waited || *removed;
+    }
+    return waited;
+}
+
+void RunServiceImpl::takeCommands()
+{
+    std::vector<RunId> ids; // a copy: a command may change the list of runs
+    for (const auto& [id, driven] : m_driven) {
+        if (!driven.leaving) {
+            ids.push_back(id);
+        }
+    }
+    for (const RunId& id : ids) {
+        const auto wishes = m_context.store.journal().takeRunCommands(id);
+        if (!wishes) {
+            qWarning("%s", qUtf8Printable(describe(wishes.error())));
+            return;
+        }
+        for (const store::RunCommandRow& wish : *wishes) {
+            takeWish(id, wish);
+        }
+        pauseIfReadOnly(id);
+    }
+}
+
+/// Read-only mode must stop all changes to the cluster, including those made by a run.
+void RunServiceImpl::pauseIfReadOnly(const RunId& id)
+{
+    const Entry* entry = m_book.entryOf(id);
+    const auto driven = m_driven.find(id);
+    if (!entry || driven == m_driven.end()) {
+        return;
+    }
+    const ClusterService* cluster = m_registry.service(entry->row.cluster);
+    const std::vector<run::CommandOffer> offers = driven->second.runner->view().offers;
+    if (!cluster || !cluster->status()->readOnly
+        || std::ranges::find(offers, run::RunCommand::Pause, &run::CommandOffer::command)
+               == offers.end()) {
+        return;
+    }
+    const ClusterId where = entry->row.cluster;
+    auto done = driven->second.runner->command(run::RunCommand::Pause, m_context.actor());
+    if (done) {
+        done = m_context.store.log().addActivity(
+            m_context.actor(), where, QStringLiteral("run"),
+            QStringLiteral("Run %1 pauses: its cluster is read-only now").arg(id.value));
+    }
+    if (!done) {
+        qWarning("%s", qUtf8Printable(describe(done.error())));
+    }
+}
+
+/// The sender may have exited, so a refused command is logged to the activity.
+void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
+{
+    const auto driven = m_driven.find(id);
+    QString refusal = QStringLiteral("the run was being released");
+    if (driven != m_driven.end() && !driven->second.leaving) {
+        const run::RunView view = driven->second.runner->view();
+        const auto offer =
+            std::ranges::find(view.offers, wish.command, [](const run::CommandOffer& each) {
+                return run::toString(each.command);
+            });
+        refusal = staleness(wish, driven->second.wishesBefore);
+        if (refusal.isEmpty() && offer == view.offers.end()) {
+            refusal = QStringLiteral("it was not possible then");
+        }
+        if (refusal.isEmpty() && run::answersStep(offer->command)
+            && run::currentStepId(view) != wish.step) {
+            refusal = QStringLiteral("the run was at another step by then");
+        }
+        if (refusal.isEmpty()) {
+            const auto done = driven->second.runner->command(offer->command, wish.actor);
+            refusal = done ? QString() : describe(done.error());
+        }
+    }
+    const Entry* entry = m_book.entryOf(id);
+    if (refusal.isEmpty() || !entry) {
+        return;
+    }
+    const auto noted = m_context.store.log().addActivity(
+        wish.actor, entry->row.cluster, QStringLiteral("run"),
+        QStringLiteral("Run %1: \"%2\", asked by %3, was not carried out: %4")
+            .arg(id.value, wish.command, wish.actor, refusal));
+    if (!noted) {
+        qWarning("%s", qUtf8Printable(describe(noted.error())));
+    }
+}
+
+} // namespace quorate::service

@@ -1,0 +1,494 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/Runner.h"
+
+#include "core/platform/LeaseRefusal.h"
+#include "core/procedure/Planner.h"
+
+#include <QPointer>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+std::vector<NodeRecord> nodesOf(const procedure::Plan& plan)
+{
+    std::set<NodeId> ids(plan.order.begin(), plan.order.end());
+    for (const auto& [id, version] : plan.sourceVersions) {
+        ids.insert(id);
+    }
+    std::vector<NodeRecord> nodes;
+    for (const NodeId& id : ids) {
+        nodes.push_back(NodeRecord{.id = id, .name = id.value, .address = id.value});
+    }
+    return nodes;
+}
+
+Error notOffered(run::RunCommand command)
+{
+    return makeError(
+        ErrorKind::Precondition, QStringLiteral("not-offered"),
+        QStringLiteral("\"%1\" is not possible now").arg(run::toString(command)),
+        QStringLiteral("Look at the run again: what is possible depends on where it stands"));
+}
+
+constexpr Millis kLeaseLifeMin = Seconds(1);
+
+} // namespace
+
+QString leaseOwnerOf(const run::RunState& state, const QString& home)
+{
+    const QString owner = run::leaseOwner(state);
+    return home.isEmpty() ? owner : QStringLiteral("%1, home %2").arg(owner, home);
+}
+
+Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
+    : QObject(parent)
+    , m_platform(options.platform)
+    , m_journal(options.journal)
+    , m_clock(options.clock)
+    , m_scheduler(std::move(options.scheduler))
+    , m_package(std::move(options.package))
+    , m_home(std::move(options.home))
+    , m_plan(std::move(plan))
+    , m_planHash(procedure::planHash(m_plan))
+    , m_state(run::initialState(m_plan, id))
+    , m_awakeSince(m_clock.awakeSince())
+    , m_self(std::make_shared<Runner*>(this))
+{
+    for (NodeRecord& node : options.nodes.empty() ? nodesOf(m_plan) : options.nodes) {
+        m_polls.push_back(NodePoll{.record = std::move(node)});
+    }
+}
+
+Runner::~Runner()
+{
+    m_self.reset();
+    m_stop.request_stop();
+}
+
+Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const QString& startedBy)
+{
+    if (m_loaded || m_state.phase != run::RunPhase::Ready) {
+        return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
+                    QStringLiteral("This run was started already"));
+    }
+    m_loaded = true;
+    m_driver = startedBy;
+    if (!feed(run::event::Started{m_state.id, startedBy, acceptedWarnings, m_planHash})) {
+        return fail(
+            m_journalError.value_or(makeError(ErrorKind::Internal, QStringLiteral("not-started"),
+                                              QStringLiteral("The run did not start"))));
+    }
+    return {};
+}
+
+Result<void> Runner::load(run::ReplayCache* cache)
+{
+    Result<std::vector<run::JournalRecord>> records = m_journal.read(m_state.id);
+    if (!records) {
+        return fail(std::move(records).error());
+    }
+    if (records->empty()) {
+        return fail(ErrorKind::NotFound, QStringLiteral("no-journal"),
+                    QStringLiteral("Run %1 has no journal").arg(m_state.id.value));
+    }
+    Result<run::RunState> state = cache ? cache->replay(m_plan, m_state.id, *records)
+                                        : run::replay(m_plan, m_state.id, *records);
+    if (!state) {
+        return fail(std::move(state).error());
+    }
+    m_lastRecord = records->back();
+    m_loaded = true;
+    const run::RunEvent interrupted{m_clock.now(), run::event::Interrupted{}, {}};
+    m_state = run::step(m_plan, *std::move(state), interrupted).state;
+    m_endReported = run::isEnded(m_state.phase);
+    return {};
+}
+
+Result<void> Runner::resume(const QString& by)
+{
+    if (!m_loaded) {
+        if (Result<void> loaded = load(); !loaded) {
+            return loaded;
+        }
+    }
+    if (run::isEnded(m_state.phase)) {
+        return fail(ErrorKind::Precondition, QStringLiteral("run-ended"),
+                    QStringLiteral("This run has ended: %1").arg(run::toString(m_state.phase)));
+    }
+    m_wish.reset();
+    m_old = false;
+    m_driver = by;
+    if (!feed(run::event::Resumed{by})) {
+        return fail(m_journalError.value_or(
+            makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                      QStringLiteral("This run cannot be resumed"))));
+    }
+    return {};
+}
+
+Result<void> Runner::command(run::RunCommand command, const QString& by)
+{
+    noticeGap();
+    if (m_state.live.overlay || m_old) {
+        return takeUp(command, by);
+    }
+    m_journalError.reset();
+    if (!feed(run::event::Commanded{command, by})) {
+        return fail(m_journalError.value_or(notOffered(command)));
+    }
+    return {};
+}
+
+/// Every command first needs the lease and fresh observations.
+Result<void> Runner::takeUp(run::RunCommand command, const QString& by)
+{
+    const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
+    if (std::ranges::find(offers, command, &run::CommandOffer::command) == offers.end()) {
+        return fail(notOffered(command));
+    }
+    const bool ending = m_state.returnTo == run::RunPhase::Cancelling;
+    const QString reason = m_state.attention ? m_state.attention->code : QString();
+    const int step = m_state.current;
+    if (Result<void> taken = resume(by); !taken) {
+        return taken;
+    }
+    if (command == run::RunCommand::Cancel && !(ending && m_state.pausedBefore)) {
+        return this->command(command, by); // allowed while resuming
+    }
+    if (m_state.pausedBefore) {
+        m_wish = Wish{command, by, reason, step};
+    }
+    return {};
+}
+
+/// True if a deferred command was due and was fed; `feed` has then reported all changes.
+bool Runner::takeWish()
+{
+    if (!m_wish || m_state.live.overlay || m_state.phase == run::RunPhase::Resuming) {
+        return false;
+    }
+    const Wish wish = *std::exchange(m_wish, std::nullopt);
+    const bool same = m_state.attention && m_state.attention->code == wish.reason
+                      && (m_state.current == wish.step || !run::answersStep(wish.command));
+    if (m_state.phase != run::RunPhase::Paused
+        || (!same && wish.command != run::RunCommand::Cancel)) {
+        return false; // the reason or step has changed: the operator must decide again
+    }
+    feed(run::event::Commanded{wish.command, wish.by});
+    return true;
+}
+
+Async<bool> Runner::giveLeaseBack()
+{
+    if (!m_platform.capabilities().lease) {
+        return ready<bool>(false);
+    }
+    // The request has no stop token, so it goes out even if this object is destroyed. Only the
+    // retries stop.
+    return retry(
+        kReleaseRetry,
+        [&platform = m_platform, owner = leaseOwnerOf(m_state, m_home)] {
+            return platform.releaseLease(owner, {});
+        },
+        m_stop.get_token(), m_scheduler);
+}
+
+run::RunView Runner::view() const
+{
+    run::RunView view = run::viewOf(m_plan, m_state, m_clock.now());
+    view.planHash = m_planHash;
+    return view;
+}
+
+/// True if the event was accepted and, where required, recorded.
+bool Runner::feed(run::EventBody body)
+{
+    const run::RunEvent happened{m_clock.now(), std::move(body), {}};
+    run::Transition transition = run::step(m_plan, m_state, happened);
+    if (transition.record && !record(transition)) {
+        const run::RunEvent failed{happened.at, run::event::JournalFailed{*m_journalError}, {}};
+        m_state = run::step(m_plan, std::move(m_state), failed).state;
+        report();
+        return false;
+    }
+    m_state = std::move(transition.state);
+    const bool accepted = transition.accepted;
+    if (noticeGap()) { // a gap during the journal write: drop these effects
+        return accepted;
+    }
+    startEffects(transition.effects);
+    scheduleWake();
+    if (!takeWish()) {
+        report();
+    }
+    return accepted;
+}
+
+bool Runner::record(const run::Transition& transition)
+{
+    const run::JournalRecord* last = m_lastRecord ? &*m_lastRecord : nullptr;
+    std::vector<run::JournalRecord> records =
+        run::recordsFor(last, *transition.record, transition.effects);
+    if (Result<void> written = m_journal.append(m_state.id, records); !written) {
+        m_journalError = std::move(written).error().withContext(
+            QStringLiteral("the journal of run %1").arg(m_state.id.value));
+        return false;
+    }
+    m_journalError.reset();
+    m_lastRecord = std::move(records.back());
+    return true;
+}
+
+/// Must come last in every entry point: a slot may delete the runner.
+void Runner::report()
+{
+    const QPointer<Runner> alive(this);
+    Q_EMIT changed();
+    if (alive && run::isEnded(m_state.phase) && !m_releasing && !m_endReported) {
+        m_endReported = true;
+        Q_EMIT ended();
+    }
+}
+
+void Runner::startEffects(const std::vector<run::Effect>& effects)
+{
+    for (const run::Effect& effect : effects) {
+        std::visit([this](const auto& one) { start(one); }, effect);
+    }
+}
+
+void Runner::later(Millis delay, std::function<void()> work)
+{
+    m_scheduler(delay, [this, self = std::weak_ptr<Runner*>(m_self), work = std::move(work),
+                        life = m_life] {
+        if (!self.expired() && !noticeGap() && life == m_life) {
+            work();
+        }
+    });
+}
+
+/// True after a gap. The caller must then return, as the runner may be deleted. The cluster and its
+/// lease holder may have changed, so everything is checked again before anything is sent.
+bool Runner::noticeGap()
+{
+    const TimePoint awakeSince = m_clock.awakeSince();
+    if (awakeSince == m_awakeSince) {
+        return false;
+    }
+    m_awakeSince = awakeSince;
+    if (m_state.phase == run::RunPhase::Ready || run::isEnded(m_state.phase)) {
+        return false;
+    }
+    ++m_life;
+    m_stop.request_stop();
+    m_stop = std::stop_source();
+    m_wakeAt.reset();
+    for (NodePoll& poll : m_polls) {
+        const NodeRecord& known = poll.record;
+        poll = {.record = {.id = known.id, .name = known.name, .address = known.address}};
+    }
+    if (m_state.phase != run::RunPhase::Paused && !m_state.live.overlay) {
+        feed(run::event::Resumed{m_driver});
+        return true;
+    }
+    m_old = true; // the operator decides when to continue
+    start(run::effect::LookNow{});
+    if (m_state.lease == run::LeaseState::Held && !m_state.live.overlay) {
+        start(run::effect::RenewLease{leaseOwnerOf(m_state, m_home)});
+    }
+    return true;
+}
+
+void Runner::scheduleWake()
+{
+    const std::optional<TimePoint> wanted = run::wakeAt(m_plan, m_state);
+    if (!wanted || wanted == m_wakeAt) {
+        return;
+    }
+    m_wakeAt = wanted;
+    const TimePoint now = m_clock.now();
+    later(std::max(Millis(0), *wanted - now), [this, wanted] {
+        if (m_wakeAt != wanted) {
+            return; // rescheduled since
+        }
+        m_wakeAt.reset();
+        feed(run::event::Woke{});
+    });
+}
+
+SnapshotPtr Runner::snapshot() const
+{
+    auto made = std::make_shared<ClusterSnapshot>();
+    made->identity = m_plan.cluster;
+    made->takenAt = m_clock.now();
+    for (const NodePoll& poll : m_polls) {
+        made->nodes.push_back(poll.record);
+    }
+    return made;
+}
+
+void Runner::start(const run::effect::LookNow&)
+{
+    for (std::size_t index = 0; index < m_polls.size(); ++index) {
+        if (m_polls[index].asking) {
+            m_polls[index].askAgain = true; // the request in flight is too old for this effect
+        } else {
+            ask(index);
+        }
+    }
+}
+
+void Runner::ask(std::size_t index)
+{
+    NodePoll& poll = m_polls[index];
+    ++poll.round;
+    poll.asking = true;
+    poll.askAgain = false;
+    whenAnswered(m_platform.observe(poll.record.id, m_stop.get_token()),
+                 [this, index, askedAt = m_clock.now()](Result<Observation> answer) {
+                     answered(index, askedAt, std::move(answer));
+                 });
+}
+
+void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> answer)
+{
+    NodePoll& poll = m_polls[index];
+    poll.asking = false;
+    poll.record.attemptedAt = askedAt;
+    if (answer) {
+        poll.record.last = *std::move(answer);
+        poll.record.error.reset();
+        poll.record.failingSince.reset();
+    } else {
+        poll.record.error = std::move(answer).error();
+        poll.record.failingSince = poll.record.failingSince.value_or(askedAt);
+    }
+    if (run::isEnded(m_state.phase)) {
+        return;
+    }
+    if (poll.askAgain) {
+        ask(index);
+    } else {
+        later(run::observeInterval(m_plan), [this, index, round = poll.round] {
+            if (m_polls[index].round == round && !run::isEnded(m_state.phase)) {
+                ask(index);
+            }
+        });
+    }
+    feed(run::event::Observed{snapshot()});
+}
+
+void Runner::start(const run::effect::Perform& effect)
+{
+    const auto report = [this, serial = effect.serial](Result<OperationId> answer) {
+        feed(run::event::Performed{serial, std::move(answer)});
+    };
+    const auto* staging = std::get_if<act::StagePackage>(&effect.act);
+    if (staging == nullptr || !m_package || !effect.target.node) {
+        // Stopping the runner does not stop the act: it continues and is found again on resume.
+        whenAnswered(
+            m_platform.perform(effect.target, effect.act, platform::IdempotencyKey{effect.key},
+                               m_platform.capabilities().canStop(effect.act) ? std::stop_token()
+                                                                             : m_stop.get_token()),
+            report);
+        return;
+    }
+    // Staging is not a node operation. Once it ends, the node itself reports the package as
+    // verified.
+    whenAnswered(m_platform.stage(*m_package, {*effect.target.node}, {}, m_stop.get_token()),
+                 [report, key = effect.key](const Result<std::vector<StagedPackage>>& staged) {
+                     report(staged ? Result<OperationId>(OperationId{key})
+                                   : Result<OperationId>(fail(staged.error())));
+                 });
+}
+
+void Runner::start(const run::effect::Follow& effect)
+{
+    later(effect.after, [this, effect] {
+        whenAnswered(m_platform.follow(effect.target, effect.operation, m_stop.get_token()),
+                     [this, serial = effect.serial](Result<OperationStatus> answer) {
+                         feed(run::event::Followed{serial, std::move(answer)});
+                     });
+    });
+}
+
+void Runner::start(const run::effect::Probe& effect)
+{
+    later(effect.after, [this, effect] {
+        whenAnswered(m_platform.probe(effect.target, effect.act,
+                                      platform::IdempotencyKey{effect.key}, effect.before,
+                                      m_stop.get_token()),
+                     [this, serial = effect.serial](Result<ProbeOutcome> answer) {
+                         feed(run::event::Probed{serial, std::move(answer)});
+                     });
+    });
+}
+
+void Runner::start(const run::effect::AcquireLease& effect)
+{
+    later(effect.after, [this, effect] {
+        // A process that resumes a run has not fetched its permissions yet.
+        whenAnswered(m_platform.prepare(m_stop.get_token()),
+                     [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
+    });
+}
+
+void Runner::acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked)
+{
+    const platform::Capabilities able = m_platform.capabilities();
+    if (!asked) {
+        feed(run::event::LeaseAnswered{false, fail(asked.error())});
+    } else if (const auto refusal = platform::leaseRefusal(able)) {
+        feed(run::event::LeaseAnswered{false, fail(*refusal)});
+    } else if (!able.lease) {
+        feed(run::event::LeaseAnswered{false, std::optional<TimePoint>()});
+    } else {
+        whenAnswered(
+            m_platform.acquireLease(leaseOwnerOf(m_state, m_home), effect.note, m_stop.get_token()),
+            [this, askedAt = m_clock.now()](Result<platform::Lease> answer) {
+                feedLease(false, askedAt, std::move(answer));
+            });
+    }
+}
+
+void Runner::start(const run::effect::RenewLease&)
+{
+    whenAnswered(m_platform.renewLease(leaseOwnerOf(m_state, m_home), m_stop.get_token()),
+                 [this, askedAt = m_clock.now()](Result<platform::Lease> answer) {
+                     feedLease(true, askedAt, std::move(answer));
+                 });
+}
+
+void Runner::feedLease(bool renewal, TimePoint askedAt, Result<platform::Lease> answer)
+{
+    Result<std::optional<TimePoint>> until = std::optional<TimePoint>();
+    if (answer) {
+        // The cluster's clock may differ from ours, so count the lease lifetime from our request,
+        // which precedes the grant.
+        if (!renewal) {
+            m_leaseLife = std::clamp(Millis(answer->expiresAt - answer->acquiredAt), kLeaseLifeMin,
+                                     platform::kLeaseLife);
+        }
+        until = askedAt + m_leaseLife;
+    } else {
+        until = fail(std::move(answer).error());
+    }
+    feed(run::event::LeaseAnswered{renewal, std::move(until)});
+}
+
+void Runner::start(const run::effect::ReleaseLease&)
+{
+    if (!m_platform.capabilities().lease) {
+        return;
+    }
+    m_releasing = true;
+    deliver(giveLeaseBack(), this, [this](const Result<bool>& given) {
+        m_releasing = false;
+        m_leaseLeft = !given;
+        report();
+    });
+}
+
+} // namespace quorate::service

@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/run/UpgradeServiceImpl.h"
+
+#include "core/base/PlainFile.h"
+#include "core/domain/PlatformFacts.h"
+#include "core/procedure/Loader.h"
+#include "core/procedure/Paths.h"
+#include "core/service/cluster/StatusWords.h"
+#include "core/service/run/PlanNow.h"
+#include "core/service/run/VendorPackages.h"
+#include "core/system/Folders.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace quorate::service {
+namespace {
+
+constexpr qint64 kProcedureBytesMax = 1024 * 1024; ///< our own bound; the shipped ones are a few KB
+constexpr Millis kProgressInterval{100};           ///< nobody reads more than ten updates a second
+
+/// At most ten calls a second, and always the last one.
+std::function<void(qint64, qint64)> throttled(Pool& pool, const Clock& clock,
+                                              std::function<void(qint64, qint64)> progress)
+{
+    if (!progress) {
+        return {};
+    }
+    auto last = std::make_shared<TimePoint>();
+    return [&pool, &clock, last, progress = std::move(progress)](qint64 done, qint64 total) {
+        const TimePoint now = clock.now();
+        if (now - *last < kProgressInterval && done < total) {
+            return;
+        }
+        *last = now;
+        pool.post([progress, done, total] { progress(done, total); });
+    };
+}
+
+/// Checks a package in our own format against the publisher of one cluster, or of all known ones.
+Async<Package> inspectOnPool(Pool& pool, const Context& context,
+                             const ClusterRegistryImpl& registry, const QString& path,
+                             const std::optional<ClusterId>& cluster,
+                             std::function<void(qint64, qint64)> progress, std::stop_token stop)
+{
+    package::PublisherTrust trust;
+    for (const ClusterId& id : cluster ? std::vector{*cluster} : registry.clusters()) {
+        const store::ClusterProfile* profile = registry.profile(id);
+        if (profile && !profile->file.publisherCertificate.isEmpty()) {
+            trust.certificates.push_back(profile->file.publisherCertificate);
+        }
+    }
+    auto work = [path, trust, clock = context.clock,
+                 report =
+                     throttled(pool, *context.clock, std::move(progress))](std::stop_token token) {
+        return package::inspectPackage(path, trust, *clock, report, std::move(token));
+    };
+    return pool.run<Package>(std::move(work), std::move(stop));
+}
+
+} // namespace
+
+Error unknownCluster(const ClusterId& id)
+{
+    return makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
+                     QStringLiteral("There is no cluster \"%1\" here").arg(id.value),
+                     QStringLiteral("Connect it first"));
+}
+
+Async<Package> inspectPlanned(Pool& pool, Context& context, const ClusterRegistryImpl& registry,
+                              const procedure::PlanPackage& planned, const ClusterId& cluster)
+{
+    const store::ClusterProfile* profile = registry.profile(cluster);
+    if (profile && factsOf(profile->file.platform).usesSsh) {
+        return inspectVendorFiles(pool, context, profile->file, {}, planned, {}, {});
+    }
+    return inspectOnPool(pool, context, registry, planned.path, cluster, {}, {});
+}
+
+UpgradeServiceImpl::UpgradeServiceImpl(Context& context, ClusterRegistryImpl& registry, Pool& pool)
+    : m_context(context)
+    , m_registry(registry)
+    , m_pool(pool)
+{}
+
+namespace {
+
+void addProcedure(Result<procedure::Procedure> parsed, const QString& file,
+                  ProcedureLibrary& library)
+{
+    if (!parsed) {
+        library.errors.push_back(std::move(parsed).error());
+    } else if (library.find(parsed->id)) {
+        const Error& taken = library.errors.emplace_back(makeError(
+            ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
+            QStringLiteral("%1: the id \"%2\" is taken already").arg(file, parsed->id.value),
+            QStringLiteral("Give the copy an id of its own")));
+        library.shared.emplace(parsed->id, taken);
+    } else {
+        library.procedures.push_back(*std::move(parsed));
+    }
+}
+
+void addFolder(const QString& path, const procedure::SystemLookup& systems,
+               ProcedureLibrary& library)
+{
+    const QDir folder(path);
+    // Include non-regular files, so the user learns why they are ignored.
+    const auto all = QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot;
+    for (const QString& name : folder.entryList({QStringLiteral("*.yaml")}, all, QDir::Name)) {
+        const QString file = folder.filePath(name);
+        const auto text = readPlainFile(file, kProcedureBytesMax);
+        if (!text) {
+            library.errors.push_back(text.error());
+            continue;
+        }
+        addProcedure(procedure::parseProcedure(*text, file, systems), file, library);
+    }
+}
+
+/// Returns the definitions that could be read.
+std::map<QString, systems::DefinitionPtr> addDefinitions(const QString& home,
+                                                         ProcedureLibrary& library)
+{
+    std::map<QString, systems::DefinitionPtr> definitions;
+    for (const auto& [id, folder] : systems::definitionFolders(home)) {
+        const auto definition = systems::readDefinition(folder);
+        if (!definition) {
+            library.errors.push_back(definition.error());
+        } else if ((*definition)->id == id) { // otherwise no cluster can use it
+            definitions[id] = *definition;
+            for (auto& each : systems::readProcedures(**definition)) {
+                addProcedure(std::move(each), folder, library);
+            }
+        }
+    }
+    return definitions;
+}
+
+/// The version that the procedure's parameter pins, where it installs no file.
+Result<Version> pinnedVersion(const procedure::Procedure& procedure, const PlanRequest& request)
+{
+    const auto given = request.parameters.find(procedure.targetFrom);
+    const auto spec = std::ranges::find(procedure.parameters, procedure.targetFrom,
+                                        &procedure::ParameterSpec::id);
+    const QString fallback = spec == procedure.parameters.end() ? QString() : spec->defaultValue;
+    return procedure::runningVersionOf(given == request.parameters.end() ? fallback : given->second,
+                                       procedure.runningVersion);
+}
+
+} // namespace
+
+ProcedureLibrary readProcedures(const Context& context)
+{
+    ProcedureLibrary library;
+    if (auto shipped = procedure::loadProcedures({})) {
+        library.procedures = *std::move(shipped);
+    } else {
+        library.errors.push_back(std::move(shipped).error());
+    }
+    const auto definitions = addDefinitions(context.home, library);
+    const auto lookUp = [&definitions](const QString& id) {
+        const auto found = definitions.find(id);
+        return found == definitions.end() ? nullptr : found->second.get();
+    };
+    addFolder(context.home + QStringLiteral("/procedures"), lookUp, library);
+    return library;
+}
+
+const ProcedureLibrary& UpgradeServiceImpl::library() const
+{
+    if (!m_library) {
+        m_library = readProcedures(m_context);
+    }
+    return *m_library;
+}
+
+const procedure::Procedure* ProcedureLibrary::find(const ProcedureId& id) const
+{
+    const auto found = std::ranges::find(procedures, id, &procedure::Procedure::id);
+    return found == procedures.end() ? nullptr : &*found;
+}
+
+std::vector<procedure::Procedure> UpgradeServiceImpl::procedures(SystemKind system) const
+{
+    std::vector<procedure::Procedure> list;
+    std::ranges::copy_if(
+        library().procedures, std::back_inserter(list),
+        [system](const procedure::Procedure& each) { return each.system == system; });
+    return list;
+}
+
+Result<ClusterService*> UpgradeServiceImpl::serviceOf(const ClusterId& id)
+{
+    ClusterService* service = m_registry.service(id);
+    if (!service) {
+        return fail(unknownCluster(id));
+    }
+    return service;
+}
+
+Async<Package> UpgradeServiceImpl::inspect(QString path, std::optional<ClusterId> cluster,
+                                           std::function<void(qint64, qint64)> progress,
+                                           std::stop_token stop)
+{
+    return inspectFiles({.paths = {std::move(path)}}, std::move(cluster), std::move(progress),
+                        std::move(stop));
+}
+
+Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
+                                                std::optional<ClusterId> cluster,
+                                                std::function<void(qint64, qint64)> progress,
+                                                std::stop_token stop)
+{
+    const std::vector<ClusterId> candidates =
+        cluster ? std::vector{*cluster} : m_registry.clusters();
+    const store::ClusterProfile* profile =
+        candidates.size() == 1 ? m_registry.profile(candidates.front()) : nullptr;
+    if (profile && factsOf(profile->file.platform).usesSsh) {
+        return inspectVendorFiles(m_pool, m_context, profile->file, request, std::nullopt,
+                                  throttled(m_pool, *m_context.clock, std::move(progress)),
+                                  std::move(stop));
+    }
+    if (request.paths.size() > 1 || !request.sha256.isEmpty() || !request.keyring.isEmpty()
+        || !request.version.isEmpty()) {
+        return ready<Package>(fail(
+            ErrorKind::Validation, QStringLiteral("package-needs-system"),
+            QStringLiteral("Several files, a checksum, a keyring and a package version apply only "
+                           "to hosts over SSH"),
+            QStringLiteral("Choose a cluster of that kind, or give only the signed package file")));
+    }
+    return inspectOnPool(m_pool, m_context, m_registry, request.paths.value(0), cluster,
+                         std::move(progress), std::move(stop));
+}
+
+Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest request)
+{
+    using Results = std::vector<procedure::CheckResult>;
+    auto service = serviceOf(request.cluster);
+    const procedure::Procedure* found = library().find(request.procedure);
+    if (!service || !found) {
+        return ready<Results>(
+            fail(service ? makeError(
+                     ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
+                     QStringLiteral("There is no procedure \"%1\"").arg(request.procedure.value))
+                         : service.error()));
+    }
+    return andThen((*service)->refresh(),
+                   [request, specs = found->checks, pinned = pinnedVersion(*found, request),
+                    clock = m_context.clock](const StatusPtr& status) -> Result<Results> {
+                       procedure::CheckContext context;
+                       context.now = clock->now();
+                       context.policy.reserve = request.reserve;
+                       if (pinned) { // planning reports a bad value
+                           context.targetVersion = *pinned;
+                       }
+                       if (request.package) {
+                           context.package = request.package->id();
+                           context.packageSha256 = request.package->sha256;
+                           context.packageBytes = request.package->sizeBytes;
+                           context.targetVersion = request.package->manifest.version;
+                       }
+                       return procedure::runChecks(specs, *status->snapshot, context);
+                   });
+}
+
+Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
+{
+    auto service = serviceOf(request.cluster);
+    if (!service) {
+        return ready<procedure::Plan>(fail(std::move(service).error()));
+    }
+    Resolver<procedure::Plan> out;
+    auto fresh = andThen((*service)->platform().prepare({}),
+                         [cluster = *service](bool) { return cluster->refresh(); });
+    deliver(std::move(fresh), this, [this, out, request](const Result<StatusPtr>& status) {
+        m_library.reset(); // plan from the current files
+        ClusterService* service = m_registry.service(request.cluster);
+        if (!status || !service) {
+            out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
+        } else {
+            out.resolve(planNow(m_context, library(), *service, request));
+        }
+    });
+    return out.future();
+}
+
+Async<simulate::Summary>
+UpgradeServiceImpl::simulate(procedure::Plan plan, simulate::Options options, std::stop_token stop)
+{
+    auto work = [plan = std::move(plan),
+                 options](std::stop_token token) -> Result<simulate::Summary> {
+        auto summary = simulate::simulate(plan, options, token);
+        if (token.stop_requested()) {
+            return fail(cancelledError());
+        }
+        return summary;
+    };
+    return m_pool.run<simulate::Summary>(std::move(work), std::move(stop));
+}
+
+Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, Package package,
+                                                            std::vector<NodeId> nodes,
+                                                            platform::StagingListener listener,
+                                                            std::stop_token stop)
+{
+    using Staged = std::vector<StagedPackage>;
+    auto service = serviceOf(cluster);
+    if (!service) {
+        return ready<Staged>(fail(std::move(service).error()));
+    }
+    if ((*service)->status()->readOnly) {
+        return ready<Staged>(fail(readOnlyError()));
+    }
+    const auto status = (*service)->status();
+    if (auto judged = procedure::judgePackage(procedures(status->identity.system),
+                                              *status->snapshot, package);
+        !judged) {
+        return ready<Staged>(fail(std::move(judged).error()));
+    }
+    const QString title =
+        QStringLiteral("Put %1 on %2 nodes").arg(package.id().value).arg(nodes.size());
+    const QString sha = QString::fromLatin1(package.sha256.toHex());
+    auto noted =
+        m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
+                                          QStringLiteral("%1: begun (SHA-256 %2)").arg(title, sha));
+    if (!noted) {
+        return ready<Staged>(fail(std::move(noted).error()));
+    }
+    Resolver<Staged> out;
+    deliver((*service)->platform().stage(std::move(package), std::move(nodes), std::move(listener),
+                                         std::move(stop)),
+            this, [this, out, cluster, title](Result<Staged> staged) {
+                auto ended = m_context.store.log().addActivity(
+                    m_context.actor(), cluster, QStringLiteral("act"),
+                    staged ? title + QStringLiteral(": done")
+                           : QStringLiteral("%1: failed: %2").arg(title, staged.error().message));
+                if (staged && !ended) {
+                    staged = fail(std::move(ended).error());
+                }
+                out.resolve(std::move(staged));
+            });
+    return out.future();
+}
+
+} // namespace quorate::service

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/Pool.h"
+#include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/run/UpgradeService.h"
+
+#include <map>
+
+namespace quorate::service {
+
+/// The built-in procedures, then those of the system definitions, then those in
+/// `<home>/procedures`.
+struct ProcedureLibrary {
+    std::vector<procedure::Procedure> procedures{};
+    std::vector<Error> errors{};           ///< from files that were skipped
+    std::map<ProcedureId, Error> shared{}; ///< ambiguous ids, used by more than one file
+
+    [[nodiscard]] const procedure::Procedure* find(const ProcedureId& id) const;
+};
+[[nodiscard]] ProcedureLibrary readProcedures(const Context& context);
+
+class UpgradeServiceImpl final : public UpgradeService {
+    Q_OBJECT
+public:
+    UpgradeServiceImpl(Context& context, ClusterRegistryImpl& registry, Pool& pool);
+
+    [[nodiscard]] std::vector<procedure::Procedure> procedures(SystemKind system) const override;
+    [[nodiscard]] std::vector<Error> procedureErrors() const override { return library().errors; }
+    [[nodiscard]] Async<Package> inspect(QString path, std::optional<ClusterId> cluster,
+                                         std::function<void(qint64, qint64)> progress,
+                                         std::stop_token stop) override;
+    [[nodiscard]] Async<Package> inspectFiles(const PackageRequest& request,
+                                              std::optional<ClusterId> cluster,
+                                              std::function<void(qint64, qint64)> progress,
+                                              std::stop_token stop) override;
+    [[nodiscard]] Async<std::vector<procedure::CheckResult>> check(PlanRequest request) override;
+    [[nodiscard]] Async<procedure::Plan> plan(PlanRequest request) override;
+    [[nodiscard]] Async<simulate::Summary> simulate(procedure::Plan plan, simulate::Options options,
+                                                    std::stop_token stop) override;
+    [[nodiscard]] Async<std::vector<StagedPackage>> stage(ClusterId cluster, Package package,
+                                                          std::vector<NodeId> nodes,
+                                                          platform::StagingListener listener,
+                                                          std::stop_token stop) override;
+
+private:
+    /// Loaded on first use: most command-line calls and GUI startup need no procedures.
+    [[nodiscard]] const ProcedureLibrary& library() const;
+    [[nodiscard]] Result<ClusterService*> serviceOf(const ClusterId& id);
+
+    Context& m_context;
+    ClusterRegistryImpl& m_registry;
+    Pool& m_pool;
+    mutable std::optional<ProcedureLibrary> m_library;
+};
+
+/// Reads and verifies the package of a plan again, on the pool.
+[[nodiscard]] Async<Package> inspectPlanned(Pool& pool, Context& context,
+                                            const ClusterRegistryImpl& registry,
+                                            const procedure::PlanPackage& planned,
+                                            const ClusterId& cluster);
+Error unknownCluster(const ClusterId& id);
+
+} // namespace quorate::service
