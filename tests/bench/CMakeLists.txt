@@ -4,7 +4,7 @@
 add_custom_target(benchmarks)
 add_subdirectory(support)
 
-# quorate_bench(NAME journal SOURCES JournalBench.cpp LINKS quorate::store)  → bench/journal
+# quorate_bench(NAME idle SOURCES IdleBench.cpp LINKS quorate::domain)  → bench/idle
 function(quorate_bench)
   cmake_parse_arguments(PARSE_ARGV 0 arg "" "NAME" "SOURCES;LINKS")
   _quorate_reject_unparsed(arg)

@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_bench(NAME certificate SOURCES ../sweep/Endpoints.cpp CertificateBench.cpp LINKS quorate::net quorate::certificate)
+quorate_bench(NAME certificate SOURCES Endpoints.cpp CertificateBench.cpp LINKS quorate::net)
 add_dependencies(certificate_bench quoratectl)

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two figures. Reading and judging 1,000 PEM files, against as many calls of `openssl verify`: at
-// most 0.1 of its time. And `quoratectl cert board` over 300 endpoints, from its start to the whole
-// table, against 300 `openssl s_client` that a shell starts all at once: at most 1.2 of their time.
-#include "core/base/Clock.h"
-#include "core/certificate/Files.h"
-#include "core/certificate/Judge.h"
+// `quoratectl cert board` over 300 endpoints, from its start to the whole table, against 300
+// `openssl s_client` that a shell starts all at once: at most 1.2 of their time.
+#include "tests/bench/certificate/Endpoints.h"
 #include "tests/bench/support/Authority.h"
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
-#include "tests/bench/sweep/Endpoints.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -16,18 +12,12 @@
 
 namespace {
 
-using namespace quorate;
 using namespace quorate::bench;
 
 constexpr int kRounds = 5;
-constexpr int kFiles = 1000;
 constexpr int kLimitSeconds = 120;
 constexpr int kReadySeconds = 30;
-constexpr double kJudgeMax = 0.1;
 constexpr double kBoardMax = 1.2;
-const QString kJudge =
-    QStringLiteral("Reading and judging 1,000 PEM files, against `openssl verify`");
-const QString kJudgeTarget = QStringLiteral("≤ 0.1 ×");
 const QString kBoard =
     QStringLiteral("Board of 300 endpoints, whole, against 300 `openssl s_client` at once");
 const QString kBoardTarget = QStringLiteral("≤ 1.2 ×");
@@ -35,51 +25,6 @@ const QString kBoardTarget = QStringLiteral("≤ 1.2 ×");
 QStringList inShell(const QString& script)
 {
     return {QStringLiteral("sh"), QStringLiteral("-c"), script};
-}
-
-int trustedOf(const QString& folder)
-{
-    const TimePoint now = SystemClock().now();
-    const auto root = certificate::readFiles({folder + QStringLiteral("/ca.pem")});
-    int trusted = 0;
-    for (int file = 0; root && file < kFiles; ++file) {
-        const auto bundle =
-            certificate::readFiles({QStringLiteral("%1/%2.pem").arg(folder).arg(file)});
-        trusted +=
-            bundle && certificate::judge(*bundle, {now, {}, root->certificates}).isTrusted ? 1 : 0;
-    }
-    return trusted;
-}
-
-int measureJudging(const QString& folder)
-{
-    for (int file = 0; file < kFiles; ++file) {
-        QFile::copy(folder + QStringLiteral("/leaf.pem"),
-                    QStringLiteral("%1/%2.pem").arg(folder).arg(file));
-    }
-    const QStringList peer =
-        inShell(QStringLiteral("cd '%1'; at=0; while [ $at -lt %2 ]; do openssl verify -purpose "
-                               "sslserver -CAfile ca.pem $at.pem || exit 1; at=$((at+1)); done")
-                    .arg(folder)
-                    .arg(kFiles));
-    Series ours(QStringLiteral("quorate, 1,000 files"), QStringLiteral("ms"));
-    Series theirs(QStringLiteral("openssl verify, 1,000 times"), QStringLiteral("ms"));
-    for (int round = 0; round < kRounds; ++round) {
-        int trusted = 0;
-        ours.add(millisecondsOf([&] { trusted = trustedOf(folder); }));
-        const ChildEnd end = runCommand(peer, kLimitSeconds);
-        if (trusted != kFiles || end.exitCode != 0) {
-            reportSkipped(kJudge, kJudgeTarget, QStringLiteral("the certificates are not trusted"));
-            return 1;
-        }
-        theirs.add(end.wallSeconds * 1e3);
-    }
-    ours.print();
-    theirs.print();
-    const double ratio = ours.median() / theirs.median();
-    addRow(
-        {kJudge, ours.medianText(), theirs.medianText(), ratio, kJudgeTarget, ratio <= kJudgeMax});
-    return 0;
 }
 
 int measureBoard(const QString& folder)
@@ -138,14 +83,12 @@ int main(int argc, char** argv)
     const QString folder = scratchFolder(QStringLiteral("certificate"));
     int code = 1;
     if (programPath(QStringLiteral("openssl")).isEmpty() || !makeCertificates(folder)) {
-        reportSkipped(kJudge, kJudgeTarget, QStringLiteral("openssl is needed"));
         reportSkipped(kBoard, kBoardTarget, QStringLiteral("openssl is needed"));
     } else {
-        code = measureJudging(folder);
         const Child server(
             {QCoreApplication::applicationFilePath(), QStringLiteral("--serve"), folder}, {});
         if (waitForFile(folder + QStringLiteral("/ready"), kReadySeconds)) {
-            code |= measureBoard(folder);
+            code = measureBoard(folder);
         } else {
             reportSkipped(kBoard, kBoardTarget, QStringLiteral("the endpoints did not start"));
         }

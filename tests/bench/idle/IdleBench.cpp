@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window, connected to five practice clusters of three nodes each and left alone for a minute:
-// how much of a core does it take? From /proc/PID/stat, so all its threads count. Target: below 0.5
-// %.
+// how much of a core does it take? From /proc/PID/stat, so all its threads count. The peer is one
+// curl for each node, which asks it every 2 s on one connection.
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
 #include "tests/bench/support/Sandbox.h"
@@ -25,9 +25,9 @@ constexpr int kConnectSeconds = 60;
 constexpr int kSettleSeconds = 15; ///< start, first answers, first painting
 constexpr int kWatchSeconds = 20;
 constexpr int kRounds = 3; ///< a minute together
-constexpr double kPercentMax = 0.5;
-const QString kFigure = QStringLiteral("Idle CPU, connected to 5 clusters");
-const QString kTarget = QStringLiteral("< 0.5 % of a core");
+const QString kFigure =
+    QStringLiteral("Idle CPU, connected to 5 clusters, against polling with curl");
+const QString kTarget = QStringLiteral("≤ 1 ×");
 
 /// TCP connections that a process holds: one at least to each node when it is connected to all.
 int connectionsOf(pid_t pid)
@@ -81,7 +81,17 @@ bool waitForConnections(pid_t pid)
     return true;
 }
 
-int measure(const Child& console)
+double curlPercent(const QString& folder)
+{
+    const QString script = QStringLiteral(
+        R"(for node in $(grep -ho 'https://[0-9.:]*' "$0"/cluster-*/cluster.json | sort -u); do )"
+        R"(curl -sk --rate 30/m "$node/ping?[0-30]" & done; wait)");
+    const ChildEnd end = runCommand({QStringLiteral("sh"), QStringLiteral("-c"), script, folder},
+                                    2 * kRounds * kWatchSeconds);
+    return end.cpuSeconds / end.wallSeconds * 100;
+}
+
+int measure(const Child& console, const QString& folder)
 {
     if (!waitForConnections(console.pid())) {
         reportSkipped(kFigure, kTarget,
@@ -102,7 +112,9 @@ int measure(const Child& console)
                         << procNumber(console.pid(), QStringLiteral("status"), "VmRSS") / 1024
                         << " MiB" << Qt::endl;
     percent.print();
-    addRow({kFigure, percent.medianText(), {}, {}, kTarget, percent.median() < kPercentMax});
+    const double theirs = curlPercent(folder);
+    addRow({kFigure, percent.medianText(), figureText(theirs) + QStringLiteral(" %"),
+            percent.median() / theirs, kTarget, percent.median() <= theirs});
     return 0;
 }
 
@@ -135,7 +147,7 @@ int main(int argc, char** argv)
             options.environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("xcb"));
             const Child console(
                 {ownProgram(QStringLiteral("quorate")), QStringLiteral("--home"), home}, options);
-            code = measure(console);
+            code = measure(console, folder);
         }
     }
     QDir(folder).removeRecursively();

@@ -2,19 +2,16 @@
 #include "tests/bench/kube/NodeServer.h"
 
 #include "tests/bench/kube/NodeAnswers.h"
-#include "tests/bench/kube/WorkloadAnswers.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QFile>
 #include <QJsonDocument>
 #include <QLocale>
-#include <QPointer>
 #include <QSslConfiguration>
 #include <QSslKey>
 #include <QSslServer>
 #include <QSslSocket>
-#include <QTimer>
 #include <QUrl>
 #include <QUrlQuery>
 
@@ -24,8 +21,6 @@ namespace quorate::bench {
 namespace {
 
 constexpr quint64 kFirstVersion = 1'000'000;
-constexpr int kTickMs = 20;          ///< between two writes to the watches
-constexpr int kBookmarkTicks = 3000; ///< a minute, as the real one
 constexpr qsizetype kPiece =
     64 * 1024; ///< handed to the socket at once: it copies all that waits several times
 const QByteArray kVersionText = R"({"major":"1","minor":"29","gitVersion":"v1.29.4"})";
@@ -55,11 +50,6 @@ QByteArray answerOf(const QByteArray& body, const QByteArray& type = "applicatio
                     int status = 200)
 {
     return headOf("Content-Length: " + QByteArray::number(body.size()), type, status) + body;
-}
-
-QByteArray chunkOf(const QByteArray& bytes)
-{
-    return QByteArray::number(bytes.size(), 16) + "\r\n" + bytes + "\r\n";
 }
 
 /// Sends what is long in pieces as the socket takes them, as real servers do.
@@ -104,6 +94,14 @@ private:
     QByteArray m_piece;
 };
 
+/// A list as the server keeps it: each item as an object and as a row of a Table.
+struct Collection {
+    QByteArray head{};
+    QByteArray columns{};
+    QByteArrayList objects{};
+    QByteArrayList rows{};
+};
+
 class NodeServer {
 public:
     explicit NodeServer(const NodeServerOptions& options)
@@ -114,9 +112,6 @@ public:
             m_nodes.objects.append(jsonOf(node));
             m_nodes.rows.append(jsonOf(nodeTableRow(node)));
         }
-        QObject::connect(&m_tick, &QTimer::timeout, &m_tick, [this] { tick(); });
-        m_tick.setTimerType(Qt::PreciseTimer);
-        m_tick.start(kTickMs);
     }
 
     void add(QSslSocket* socket)
@@ -157,12 +152,9 @@ private:
             if (query.hasQueryItem(QStringLiteral("watch"))) {
                 out.add("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: "
                         "chunked\r\n\r\n");
-                m_watches.append(&out);
             } else {
                 sendPage(out, m_nodes, query, head.contains("as=Table"));
             }
-        } else if (m_others.contains(path)) {
-            sendPage(out, m_others.at(path), query, head.contains("as=Table"));
         } else if (path.startsWith(QLatin1String("/api/v1/nodes/"))) {
             out.add(answerOf(one(path.section(QLatin1Char('/'), -1))));
         } else if (path.contains(QLatin1String("/kube-node-lease/leases/"))) {
@@ -184,15 +176,7 @@ private:
             return answerOf(R"({"kind":"APIVersions","versions":["v1"]})");
         }
         if (path == QLatin1String("/apis")) {
-            return answerOf(R"({"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"apps",
-                "versions":[{"groupVersion":"apps/v1","version":"v1"}],
-                "preferredVersion":{"groupVersion":"apps/v1","version":"v1"}}]})");
-        }
-        if (path == QLatin1String("/apis/apps/v1")) {
-            return answerOf(R"({"kind":"APIResourceList","groupVersion":"apps/v1","resources":[
-                {"name":"deployments","namespaced":true,"kind":"Deployment","shortNames":["deploy"]},
-                {"name":"statefulsets","namespaced":true,"kind":"StatefulSet","shortNames":["sts"]},
-                {"name":"daemonsets","namespaced":true,"kind":"DaemonSet","shortNames":["ds"]}]})");
+            return answerOf(R"({"kind":"APIGroupList","apiVersion":"v1","groups":[]})");
         }
         if (path == QLatin1String("/api/v1")) {
             return answerOf(
@@ -233,7 +217,7 @@ private:
         QByteArray opening =
             '{' + (asTable ? R"("kind":"Table","apiVersion":"meta.k8s.io/v1")" : all.head)
             + R"(,"metadata":{"resourceVersion":")";
-        opening += QByteArray::number(m_version);
+        opening += QByteArray::number(kFirstVersion);
         if (end < count) {
             opening += R"(","continue":")" + QByteArray::number(end) + R"(","remainingItemCount":)"
                        + QByteArray::number(count - end) + "}";
@@ -274,53 +258,17 @@ private:
         return std::clamp(name.section(QLatin1Char('-'), 1).toInt() - 1, 0, m_options.nodes - 1);
     }
 
-    /// As many kubelets as come in that time report.
-    void tick()
-    {
-        ++m_ticks;
-        m_watches.removeIf([](const QPointer<Outbox>& watch) { return watch.isNull(); });
-        if (m_watches.isEmpty()) {
-            return;
-        }
-        QByteArray lines;
-        const qint64 due = qint64(m_ticks) * kTickMs * m_options.changesPerSecond / 1000;
-        for (; m_changes < due; ++m_changes) {
-            const int index = int(m_changes % m_options.nodes);
-            m_nodes.objects[index] = jsonOf(
-                nodeObject(index, ++m_version, m_ticks * kTickMs / 1000, m_options.controlPlane));
-            lines += R"({"type":"MODIFIED","object":{"kind":"Node","apiVersion":"v1",)"
-                     + m_nodes.objects[index].mid(1) + "}\n";
-        }
-        if (m_ticks % kBookmarkTicks == 0) {
-            lines += R"({"type":"BOOKMARK","object":{"kind":"Node","metadata":{"resourceVersion":")"
-                     + QByteArray::number(m_version) + "\"}}}\n";
-        }
-        for (const QPointer<Outbox>& watch : std::as_const(m_watches)) {
-            if (!lines.isEmpty()) {
-                watch->add(chunkOf(lines));
-            }
-        }
-    }
-
     NodeServerOptions m_options;
     Collection m_nodes{.head = R"("kind":"NodeList","apiVersion":"v1")",
                        .columns = QJsonDocument(nodeTableColumns()).toJson(QJsonDocument::Compact)};
-    std::map<QString, Collection> m_others = workloadCollections(m_options.workloads);
-    QList<QPointer<Outbox>> m_watches;
-    QTimer m_tick;
-    quint64 m_version = kFirstVersion;
-    qint64 m_changes = 0;
-    int m_ticks = 0;
 };
 
 } // namespace
 
 QStringList toArguments(const NodeServerOptions& options)
 {
-    return {QStringLiteral("--serve"),         options.folder,
-            QString::number(options.nodes),    QString::number(options.controlPlane),
-            QString::number(options.port),     QString::number(options.changesPerSecond),
-            QString::number(options.workloads)};
+    return {QStringLiteral("--serve"), options.folder, QString::number(options.nodes),
+            QString::number(options.controlPlane), QString::number(options.port)};
 }
 
 namespace {
@@ -330,9 +278,7 @@ NodeServerOptions nodeServerFrom(const QStringList& arguments)
     return {.folder = arguments.value(1),
             .nodes = arguments.value(2).toInt(),
             .controlPlane = arguments.value(3).toInt(),
-            .port = arguments.value(4).toInt(),
-            .changesPerSecond = arguments.value(5).toInt(),
-            .workloads = arguments.value(6).toInt()};
+            .port = arguments.value(4).toInt()};
 }
 
 int serveNodes(int argc, char** argv, const NodeServerOptions& options)

@@ -14,14 +14,12 @@ struct NodeServerOptions {
     int nodes = 5000;
     int controlPlane = 1; ///< of them, at most 3: 127.0.0.1 to .3
     int port = 28600;
-    int changesPerSecond = 0; ///< on every watch of the nodes
-    int workloads = 0;
 };
 
 QStringList toArguments(const NodeServerOptions& options);
 
 /// Serves until it is killed: lists of nodes in pages (limit, continue) as objects or as a Table,
-/// watches with bookmarks, single nodes and leases, health, version, discovery, reviews of access.
+/// watches without events, single nodes and leases, health, version, discovery, reviews of access.
 /// A program that was started with the arguments of `toArguments` does only this, and ends with the
 /// code; others get none.
 std::optional<int> serveIfAsked(int argc, char** argv);

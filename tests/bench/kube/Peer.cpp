@@ -23,9 +23,6 @@ ChildEnd runOne(const Contest& contest, const QStringList& command, const char* 
     options.environment.insert(QStringLiteral("XDG_DATA_HOME"),
                                contest.home + QStringLiteral("/data"));
     options.environment.remove(QStringLiteral("DBUS_SESSION_BUS_ADDRESS"));
-    if (contest.plainOpenSsl) {
-        options.environment.insert(QStringLiteral("OPENSSL_CONF"), QStringLiteral("/dev/null"));
-    }
     options.output = outputOf(contest, who);
     return runCommand(command, kRunSeconds, options);
 }
@@ -69,7 +66,7 @@ ContestResult compete(const Contest& contest)
     for (int round = -1; round < contest.rounds; ++round) {
         const ChildEnd ours = runOne(contest, contest.ours, "quoratectl");
         const ChildEnd theirs = runOne(contest, contest.theirs, "kubectl");
-        if (!ours.exited || ours.exitCode != contest.ourCode) {
+        if (!ours.exited || ours.exitCode != 0) {
             result.failure =
                 QStringLiteral("quoratectl failed: ") + lastWords(contest, "quoratectl");
             return result;

@@ -1,4 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-if(QUORATE_WIDGETS)
-  quorate_bench(NAME metering SOURCES MeteringBench.cpp PaneBench.cpp UsageYear.cpp LINKS quorate::scenes)
-endif()
+quorate_bench(NAME metering SOURCES MeteringBench.cpp UsageYear.cpp LINKS quorate::store quorate::metering)
+add_dependencies(metering_bench quoratectl)

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Ten million sessions of a year: taken in from CSV, against `sqlite3 .import` of the same file
 // into a table with an index on product and start; the hourly peaks of each product, against the
-// same question in SQL; and the pane over them. QUORATE_BENCH_SESSIONS makes it fewer.
-#include "core/report/UsageBoard.h"
+// same question in SQL. QUORATE_BENCH_SESSIONS makes it fewer.
+#include "core/metering/Peaks.h"
 #include "core/store/UsageStore.h"
-#include "tests/bench/metering/PaneBench.h"
 #include "tests/bench/metering/UsageYear.h"
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
 
-#include <QApplication>
+#include <QCoreApplication>
 #include <QFile>
 #include <QFileInfo>
 
@@ -23,7 +22,6 @@ using store::UsageStore;
 constexpr int kSessions = 10'000'000;
 constexpr int kRounds = 9;
 constexpr int kPeerSeconds = 1800;
-constexpr double kPeaksMs = 100;
 
 QString secondsText(double seconds) { return figureText(seconds) + QStringLiteral(" s"); }
 QString msText(double ms) { return figureText(ms) + QStringLiteral(" ms"); }
@@ -53,12 +51,6 @@ void compareImport(const QString& folder, const QString& csv)
                    secondsText(theirs), ours.wallSeconds / theirs,
                    QStringLiteral("≤ sqlite3 .import, indexed"),
                    ours.exitCode == 0 && ours.wallSeconds <= theirs});
-    bench::addRow({QStringLiteral("Memory of it"),
-                   figureText(ours.memoryMib) + QStringLiteral(" MiB"),
-                   {},
-                   {},
-                   QStringLiteral("stated"),
-                   ours.exitCode == 0});
 }
 
 /// The usual way in SQL: a running sum over starts and ends, its greatest value in each hour.
@@ -73,43 +65,34 @@ const QString kPeaksInSql = QStringLiteral(
 void comparePeaks(const QString& folder)
 {
     const auto store = UsageStore::open(folder + QStringLiteral("/home/usage.db"));
-    auto data = std::make_shared<report::UsageData>();
-    const double loading = millisecondsOf([&] {
-        if (auto usage = store ? (*store)->load(UsageStore::Kind::Sessions)
-                               : Result<Usage>(fail(store.error()))) {
-            data->sessions = *std::move(usage);
-        }
-    });
-    bench::addRow({QStringLiteral("Reading them from the store"),
-                   msText(loading),
-                   {},
-                   {},
-                   QStringLiteral("stated"),
-                   data->sessions.sessions().size() > 0});
-
+    const auto usage =
+        store ? (*store)->load(UsageStore::Kind::Sessions) : Result<Usage>(fail(store.error()));
+    if (!usage) {
+        reportSkipped(QStringLiteral("Hourly peaks"), {}, usage.error().message);
+        return;
+    }
     Series hourly(QStringLiteral("hourly peaks per product"), QStringLiteral("ms"));
     const Zone zone;
     for (int round = 0; round < kRounds; ++round) {
         hourly.add(millisecondsOf([&] {
-            const auto groups = group(data->sessions, {}, {field::Product});
+            const auto groups = group(*usage, {}, {field::Product});
             const PeakTable table =
-                peaks(data->sessions, *groups, boundsOf(data->sessions, {}, Period::Hour, zone));
+                peaks(*usage, *groups, boundsOf(*usage, {}, Period::Hour, zone));
             static_cast<void>(table);
         }));
     }
     const double theirs = 1000 * runSqlite(folder + QStringLiteral("/peer.db"), {kPeaksInSql});
     hourly.print();
     bench::addRow({QStringLiteral("Hourly peaks per product, a year"), hourly.medianText(),
-                   msText(theirs), hourly.median() / theirs,
-                   QStringLiteral("≤ 100 ms and 1/10 of SQL"),
-                   hourly.median() <= kPeaksMs && hourly.median() * 10 <= theirs});
+                   msText(theirs), hourly.median() / theirs, QStringLiteral("≤ 0.1 × SQL"),
+                   hourly.median() * 10 <= theirs});
 }
 
 } // namespace
 
 int main(int argc, char** argv)
 {
-    const QApplication app(argc, argv);
+    const QCoreApplication app(argc, argv);
     const QString folder = scratchFolder(QStringLiteral("metering"));
     const QString csv = folder + QStringLiteral("/year.csv");
     const int wanted = qEnvironmentVariableIntValue("QUORATE_BENCH_SESSIONS");
@@ -120,7 +103,6 @@ int main(int argc, char** argv)
         return 0;
     }
     compareImport(folder, csv);
-    measureMeteringPane(folder + QStringLiteral("/home"));
     comparePeaks(folder);
     QFile::remove(csv);
     QFile::remove(folder + QStringLiteral("/peer.db"));

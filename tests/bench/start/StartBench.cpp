@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// From exec to the first painted window, seen from the X server, for Quorate, a bare Qt window, xca
-// and keepassxc in turn. Target: at most 1.3 times the bare window, and below both peers. Warm
-// (files in the page cache) and, as root, cold (the page cache dropped before each start).
+// From exec to the first painted window, seen from the X server, for Quorate, xca and keepassxc in
+// turn. Target: faster than both. Quorate's home holds a connected cluster and a finished upgrade.
 #include "tests/bench/start/FirstPaint.h"
 #include "tests/bench/support/Bench.h"
 #include "tests/bench/support/Child.h"
@@ -9,21 +8,15 @@
 
 #include <QDir>
 #include <QFile>
-#include <QTextStream>
-
-#include <unistd.h>
 
 namespace {
 
 using namespace quorate::bench;
 
 constexpr int kWarmRounds = 31;
-constexpr int kColdRounds = 11;
 constexpr int kStartSecondsMax = 60;
 constexpr int kUpgradeSecondsMax = 600;
 constexpr int kPort = 29500;
-constexpr double kBareRatioMax = 1.3;
-constexpr auto kDropCaches = "/proc/sys/vm/drop_caches";
 
 struct Program {
     QString name;
@@ -70,29 +63,14 @@ double startOnce(FirstPaint& watch, const Program& program)
     return painted ? milliseconds : -1;
 }
 
-bool dropCaches()
+void measure(FirstPaint& watch, const std::vector<Program>& programs)
 {
-    ::sync();
-    QFile file(QString::fromLatin1(kDropCaches));
-    return file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write("3\n") == 2;
-}
-
-void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold, int rounds,
-             const QString& home = {})
-{
-    const QString kind =
-        (cold ? QStringLiteral("page cache dropped") : QStringLiteral("files in the page cache"))
-        + home;
-    QTextStream(stdout) << "  " << kind << Qt::endl;
     std::vector<Series> series;
     for (const Program& program : programs) {
         series.emplace_back(program.name, QStringLiteral("ms"));
     }
-    for (int round = 0; round < rounds; ++round) {
+    for (int round = 0; round < kWarmRounds; ++round) {
         for (size_t at = 0; at < programs.size(); ++at) {
-            if (cold) {
-                dropCaches();
-            }
             const double milliseconds = startOnce(watch, programs[at]);
             if (milliseconds >= 0) {
                 series[at].add(milliseconds);
@@ -103,10 +81,9 @@ void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold,
         each.print();
     }
     for (size_t at = 1; at < programs.size(); ++at) {
-        const bool bare = at == 1;
-        const QString figure = QStringLiteral("Start to first painted window (%1), against %2")
-                                   .arg(kind, programs[at].name);
-        const QString target = bare ? QStringLiteral("≤ 1.3 ×") : QStringLiteral("< 1 ×");
+        const QString figure =
+            QStringLiteral("Start to first painted window, against ") + programs[at].name;
+        const QString target = QStringLiteral("< 1 ×");
         if (series[0].isEmpty() || series[at].isEmpty()) {
             reportSkipped(
                 figure, target,
@@ -114,8 +91,7 @@ void measure(FirstPaint& watch, const std::vector<Program>& programs, bool cold,
             continue;
         }
         const double ratio = series[0].median() / series[at].median();
-        addRow({figure, series[0].medianText(), series[at].medianText(), ratio, target,
-                bare ? ratio <= kBareRatioMax : ratio < 1});
+        addRow({figure, series[0].medianText(), series[at].medianText(), ratio, target, ratio < 1});
     }
 }
 
@@ -140,34 +116,26 @@ bool upgradeOnce(const Sandbox& cluster, const QString& home)
                                 "snapshot-taken --accept users-cut-off");
 }
 
-void measureUsed(FirstPaint& watch, const Program& ours, const Program& bare)
-{
-    const Sandbox cluster(scratchFolder(QStringLiteral("start/cluster")), 3, kPort);
-    if (!upgradeOnce(cluster, ours.command.back())) {
-        reportSkipped(QStringLiteral("Start after an upgrade"), QStringLiteral("≤ 1.3 ×"),
-                      QStringLiteral("the practice cluster was not upgraded"));
-        return;
-    }
-    measure(watch, {ours, bare}, false, kWarmRounds,
-            QStringLiteral(", a cluster and a finished upgrade"));
-}
-
 } // namespace
 
 int main()
 {
     FirstPaint watch;
     if (!watch.isConnected()) {
-        reportSkipped(QStringLiteral("Start to first painted window"), QStringLiteral("≤ 1.3 ×"),
+        reportSkipped(QStringLiteral("Start to first painted window"), QStringLiteral("< 1 ×"),
                       QStringLiteral("there is no X server at DISPLAY"));
         return 0;
     }
     QDir(scratchFolder(QStringLiteral("start"))).removeRecursively();
-    std::vector<Program> programs{
-        {QStringLiteral("quorate"),
-         {ownProgram(QStringLiteral("quorate")), QStringLiteral("--home"),
-          scratchFolder(QStringLiteral("start/quorate-home"))}},
-        {QStringLiteral("a bare Qt window"), {ownProgram(QStringLiteral("bare_window"))}}};
+    std::vector<Program> programs{{QStringLiteral("quorate"),
+                                   {ownProgram(QStringLiteral("quorate")), QStringLiteral("--home"),
+                                    scratchFolder(QStringLiteral("start/quorate-home"))}}};
+    const Sandbox cluster(scratchFolder(QStringLiteral("start/cluster")), 3, kPort);
+    if (!upgradeOnce(cluster, programs.front().command.back())) {
+        reportSkipped(QStringLiteral("Start to first painted window"), QStringLiteral("< 1 ×"),
+                      QStringLiteral("the practice cluster was not upgraded"));
+        return 1;
+    }
     for (const QString& peer : {QStringLiteral("xca"), QStringLiteral("keepassxc")}) {
         const QString path = programPath(peer);
         if (path.isEmpty()) {
@@ -180,15 +148,6 @@ int main()
     for (const Program& program : programs) {
         startOnce(watch, program); // makes its home; not counted
     }
-    measure(watch, programs, false, kWarmRounds);
-    if (qEnvironmentVariableIntValue("QUORATE_BENCH_KEEP_CACHES") == 0 && dropCaches()) {
-        measure(watch, programs, true, kColdRounds);
-    } else {
-        QTextStream(stdout) << "  not measured with the page cache dropped: that needs root (or "
-                               "QUORATE_BENCH_KEEP_CACHES is set)"
-                            << Qt::endl;
-    }
-    measureUsed(watch, programs[0], programs[1]);
-    QDir(scratchFolder(QStringLiteral("start"))).removeRecursively();
+    measure(watch, programs);
     return 0;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/bench/sweep/Endpoints.h"
+#include "tests/bench/certificate/Endpoints.h"
 
 #include <QCoreApplication>
 #include <QFile>
