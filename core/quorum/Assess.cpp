@@ -110,32 +110,6 @@ Said tellGrace(const PeerWords& words)
              QStringLiteral(" (their peers wait %1)").arg(limit)}};
 }
 
-/// Why we get no data from a node. One that responds but rejects us is not called unreachable.
-Predicate unheard(const NodeRecord& record)
-{
-    if (record.error && record.error->code == QLatin1String("prompt-declined")) {
-        return {QStringLiteral("is not connected because a login prompt was not answered"),
-                QStringLiteral("are not connected because a login prompt was not answered")};
-    }
-    if (record.error && record.error->kind == ErrorKind::Unauthorized) {
-        return {QStringLiteral("does not accept our credentials"),
-                QStringLiteral("do not accept our credentials")};
-    }
-    if (record.error && record.error->code.startsWith(QLatin1String("host-key"))) {
-        return {QStringLiteral("presents an untrusted host key"),
-                QStringLiteral("present untrusted host keys")};
-    }
-    if (record.error && record.error->code == QLatin1String("bad-observation")) {
-        return {QStringLiteral("gives an answer that its system definition cannot read"),
-                QStringLiteral("give answers that their system definition cannot read")};
-    }
-    if (record.error && record.error->kind == ErrorKind::Tls) {
-        return {QStringLiteral("shows a certificate that is not trusted"),
-                QStringLiteral("show certificates that are not trusted")};
-    }
-    return same(QStringLiteral("cannot be reached"));
-}
-
 Said tellSilence(const NodeRecord* record, const PeerWords& words)
 {
     QString peersWait; // if peers still see the node: when their grace time ends
@@ -148,10 +122,10 @@ Said tellSilence(const NodeRecord* record, const PeerWords& words)
                 QStringLiteral(", so Quorate cannot ask it")};
     }
     if (!record->last) {
-        return record->error
-                   ? Said{unheard(*record), QStringLiteral(" and has not answered yet") + peersWait}
-                   : Said{{QStringLiteral("has not answered yet"),
-                           QStringLiteral("have not answered yet")}};
+        return record->error ? Said{silenceOf(record->error).predicate,
+                                    QStringLiteral(" and has not answered yet") + peersWait}
+                             : Said{{QStringLiteral("has not answered yet"),
+                                     QStringLiteral("have not answered yet")}};
     }
     if (!record->error) {
         const QString since = clockText(record->last->observedAt);
@@ -169,7 +143,7 @@ Said tellSilence(const NodeRecord* record, const PeerWords& words)
     } else if (words.ready > 0) {
         addition += peersWait.isEmpty() ? QStringLiteral("; its peers still see it") : peersWait;
     }
-    return {unheard(*record), addition};
+    return {silenceOf(record->error).predicate, addition};
 }
 
 } // namespace
@@ -350,7 +324,7 @@ Assessment findFaults(const Reading& reading)
                                                 .reason = judgement.reason}
                                  : detail::tell(evidence, voter, judgement).verdict);
     }
-    a.disagreements = detail::findConflicts(evidence, true);
+    a.disagreements = detail::findConflicts(evidence);
     return a;
 }
 

@@ -8,45 +8,27 @@
 namespace quorate::quorum::detail {
 namespace {
 
-/// Collects disagreements. Builds their texts only if requested.
-class List {
-public:
-    explicit List(bool explains)
-        : m_explains(explains)
-    {}
-    template <typename Tell>
-    void add(DisagreementKind kind, Severity severity, Tell tell)
-    {
-        m_found.push_back({kind, severity, m_explains ? tell() : QString()});
-    }
-    [[nodiscard]] std::vector<Disagreement> take() { return std::move(m_found); }
-
-private:
-    std::vector<Disagreement> m_found;
-    bool m_explains;
-};
+using List = std::vector<Disagreement>;
 
 void unlisted(const Evidence& evidence, const NodeId& member, List& list)
 {
-    list.add(DisagreementKind::Membership, Severity::Warning, [&] {
-        return QStringLiteral("%1 is a member of the cluster, but is not in the cluster file")
-            .arg(evidence.nameOf(member));
-    });
+    list.push_back({DisagreementKind::Membership, Severity::Warning,
+                    QStringLiteral("%1 is a member of the cluster, but is not in the cluster file")
+                        .arg(evidence.nameOf(member))});
 }
 
 void membership(const Evidence& evidence, List& list)
 {
     for (const Observation* answer : evidence.odd) {
         if (evidence.members.contains(answer->node)) {
-            list.add(DisagreementKind::Membership, Severity::Warning, [&] {
-                return QStringLiteral("%1 names other voters or learners than most nodes do")
-                    .arg(evidence.nameOf(answer->node));
-            });
+            list.push_back({DisagreementKind::Membership, Severity::Warning,
+                            QStringLiteral("%1 names other voters or learners than most nodes do")
+                                .arg(evidence.nameOf(answer->node))});
         } else if (answer->viewOf(answer->node)) {
-            list.add(DisagreementKind::StaleMember, Severity::Warning, [&] {
-                return QStringLiteral("%1 counts itself as a member, but the other nodes do not")
-                    .arg(evidence.nameOf(answer->node));
-            });
+            list.push_back(
+                {DisagreementKind::StaleMember, Severity::Warning,
+                 QStringLiteral("%1 counts itself as a member, but the other nodes do not")
+                     .arg(evidence.nameOf(answer->node))});
         }
     }
     if (!evidence.membersKnown) {
@@ -61,20 +43,18 @@ void membership(const Evidence& evidence, List& list)
         const bool inFile = !record.address.isEmpty() || record.last || record.attemptedAt;
         if (!role) {
             if (inFile && (!answer || !answer->viewOf(record.id))) {
-                list.add(DisagreementKind::Membership, Severity::Info, [&] {
-                    return QStringLiteral(
-                               "%1 is in the cluster file, but is not a member of the cluster")
-                        .arg(evidence.nameOf(record.id));
-                });
+                list.push_back(
+                    {DisagreementKind::Membership, Severity::Info,
+                     QStringLiteral("%1 is in the cluster file, but is not a member of the cluster")
+                         .arg(evidence.nameOf(record.id))});
             }
         } else if (!inFile) {
             unlisted(evidence, record.id, list);
         } else if (answer && answer->self.learner && evidence.isVoter(record.id)) {
-            list.add(DisagreementKind::Membership, Severity::Warning, [&] {
-                return QStringLiteral(
-                           "%1 calls itself a learner, but the nodes count it as a voter")
-                    .arg(evidence.nameOf(record.id));
-            });
+            list.push_back(
+                {DisagreementKind::Membership, Severity::Warning,
+                 QStringLiteral("%1 calls itself a learner, but the nodes count it as a voter")
+                     .arg(evidence.nameOf(record.id))});
         }
     }
     for (const Known& voter : evidence.voters) {
@@ -103,25 +83,23 @@ void leaders(const Evidence& evidence, List& list)
         const auto name = [&evidence](const NodeId& node) { return evidence.nameOf(node); };
         if (!named) {
             if (answer->self.state == NodeState::Ready) {
-                list.add(DisagreementKind::Leader, Severity::Warning, [&] {
-                    return QStringLiteral("%1 names no leader, others name %2")
-                        .arg(name(answer->node), name(*evidence.leader));
-                });
+                list.push_back({DisagreementKind::Leader, Severity::Warning,
+                                QStringLiteral("%1 names no leader, others name %2")
+                                    .arg(name(answer->node), name(*evidence.leader))});
             }
         } else if (answer->cluster.term < term) {
-            list.add(DisagreementKind::Leader, Severity::Warning, [&] {
-                return QStringLiteral("%1 names %2 as leader of term %3; %4 leads since term %5")
-                    .arg(name(answer->node), name(*named))
-                    .arg(answer->cluster.term)
-                    .arg(name(*evidence.leader))
-                    .arg(term);
-            });
+            list.push_back(
+                {DisagreementKind::Leader, Severity::Warning,
+                 QStringLiteral("%1 names %2 as leader of term %3; %4 leads since term %5")
+                     .arg(name(answer->node), name(*named))
+                     .arg(answer->cluster.term)
+                     .arg(name(*evidence.leader))
+                     .arg(term)});
         } else {
-            list.add(DisagreementKind::Leader, Severity::Error, [&] {
-                return QStringLiteral("Two leaders in term %1: %2 names %3, others name %4")
-                    .arg(term)
-                    .arg(name(answer->node), name(*named), name(*evidence.leader));
-            });
+            list.push_back({DisagreementKind::Leader, Severity::Error,
+                            QStringLiteral("Two leaders in term %1: %2 names %3, others name %4")
+                                .arg(term)
+                                .arg(name(answer->node), name(*named), name(*evidence.leader))});
         }
     }
 }
@@ -141,24 +119,23 @@ void reachability(const Evidence& evidence, List& list)
         };
         if (!answer) {
             if (words.down > 0 && words.ready > 0) {
-                list.add(DisagreementKind::Reachability, Severity::Warning,
-                         [&] { return whoReports("%1 %2 as down, but other peers still see it"); });
+                list.push_back({DisagreementKind::Reachability, Severity::Warning,
+                                whoReports("%1 %2 as down, but other peers still see it")});
             }
         } else if (answer->cluster.majority == std::optional(true)) {
             // The node just passed a quorum read, so it votes whatever its peers last saw.
         } else if (isReady && words.down > 0) {
-            list.add(DisagreementKind::Reachability,
-                     words.mostSayDown() ? Severity::Error : Severity::Warning, [&] {
-                         return whoReports("%1 %2 as down, but %2 answers and calls itself ready");
-                     });
+            list.push_back({DisagreementKind::Reachability,
+                            words.mostSayDown() ? Severity::Error : Severity::Warning,
+                            whoReports("%1 %2 as down, but %2 answers and calls itself ready")});
         }
         if (isReady && !answer->cluster.majority && lacksMajority(evidence, *answer)) {
-            list.add(DisagreementKind::Reachability, Severity::Error, [&] {
-                return QStringLiteral(
-                           "%1 calls itself ready, but has no contact with a majority, while "
-                           "others that it does not see are ready: the cluster may be partitioned")
-                    .arg(evidence.nameOf(voter.id));
-            });
+            list.push_back(
+                {DisagreementKind::Reachability, Severity::Error,
+                 QStringLiteral(
+                     "%1 calls itself ready, but has no contact with a majority, while "
+                     "others that it does not see are ready: the cluster may be partitioned")
+                     .arg(evidence.nameOf(voter.id))});
         }
     }
 }
@@ -167,18 +144,17 @@ void learners(const Evidence& evidence, List& list)
 {
     for (const auto& [id, role] : evidence.members.butWorkers()) {
         if (role == Role::Learner) {
-            list.add(DisagreementKind::Learner, Severity::Info, [&evidence, &id = id] {
-                return QStringLiteral("%1 is a learner: it follows, but does not vote yet")
-                    .arg(evidence.nameOf(id));
-            });
+            list.push_back({DisagreementKind::Learner, Severity::Info,
+                            QStringLiteral("%1 is a learner: it follows, but does not vote yet")
+                                .arg(evidence.nameOf(id))});
         }
     }
 }
 
 void inventory(const Evidence& evidence, List& list)
 {
-    for (const QString& text : inventoryConflicts(evidence)) {
-        list.add(DisagreementKind::Membership, Severity::Error, [&text] { return text; });
+    for (const QString& text : evidence.inventoryConflicts) {
+        list.push_back({DisagreementKind::Membership, Severity::Error, text});
     }
     std::vector<NodeId> leading;
     for (const Observation* answer : evidence.fresh) {
@@ -187,10 +163,9 @@ void inventory(const Evidence& evidence, List& list)
         }
     }
     if (leading.size() > 1) {
-        list.add(DisagreementKind::Leader, Severity::Error, [&] {
-            return QStringLiteral("%1 claim the leading role at the same time")
-                .arg(joined(evidence.namesOf(leading)));
-        });
+        list.push_back({DisagreementKind::Leader, Severity::Error,
+                        QStringLiteral("%1 claim the leading role at the same time")
+                            .arg(joined(evidence.namesOf(leading)))});
     }
 }
 
@@ -222,8 +197,8 @@ void versions(const Evidence& evidence, bool planned, List& list)
         parts.append(
             QStringLiteral("%1 on %2").arg(version.toString(), joined(evidence.namesOf(nodes))));
     }
-    list.add(DisagreementKind::MixedVersions, planned ? Severity::Info : Severity::Warning,
-             [&] { return QStringLiteral("Mixed versions: ") + parts.join(QStringLiteral("; ")); });
+    list.push_back({DisagreementKind::MixedVersions, planned ? Severity::Info : Severity::Warning,
+                    QStringLiteral("Mixed versions: ") + parts.join(QStringLiteral("; "))});
 }
 
 void evenVoters(const Evidence& evidence, List& list)
@@ -233,29 +208,28 @@ void evenVoters(const Evidence& evidence, List& list)
         || !countsVoters(evidence.snapshot->identity.rules)) {
         return;
     }
-    list.add(DisagreementKind::EvenVoters, Severity::Warning, [count] {
-        return QStringLiteral("%1 voters survive no more failures than %2 would")
-            .arg(count)
-            .arg(count - 1);
-    });
+    list.push_back({DisagreementKind::EvenVoters, Severity::Warning,
+                    QStringLiteral("%1 voters survive no more failures than %2 would")
+                        .arg(count)
+                        .arg(count - 1)});
 }
 
 } // namespace
 
-std::vector<Disagreement> findConflicts(const Evidence& evidence, bool explains)
+std::vector<Disagreement> findConflicts(const Evidence& evidence)
 {
-    List list(explains);
+    List list;
     conflicts(evidence, list);
-    return list.take();
+    return list;
 }
 
 std::vector<Disagreement> findDisagreements(const Evidence& evidence, bool planned)
 {
-    List list(true);
+    List list;
     conflicts(evidence, list);
     versions(evidence, planned, list);
     evenVoters(evidence, list);
-    return list.take();
+    return list;
 }
 
 } // namespace quorate::quorum::detail

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/quorum/Rules.h"
+
 #include "core/domain/Act.h"
 #include "core/quorum/Rules.h"
 
@@ -297,6 +299,7 @@ Evidence gather(const ClusterSnapshot& snapshot, TimePoint now, const Policy& po
                != answer->cluster.members.end();
     });
     evidence.othersMayServe = mayOthersServe(evidence);
+    evidence.inventoryConflicts = findInventoryConflicts(evidence);
     return evidence;
 }
 

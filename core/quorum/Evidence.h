@@ -34,7 +34,8 @@ struct Evidence {
     /// The silent voters could form a majority on their own. Even if the answering nodes cannot
     /// reach them either, this may be a partition with us on the smaller side.
     bool othersMayServe = false;
-    bool anyCalledDown = false; ///< some fresh answer reports a member as down
+    bool anyCalledDown = false;       ///< some fresh answer reports a member as down
+    QStringList inventoryConflicts{}; ///< see Rules.h
 
     [[nodiscard]] const Observation* freshOf(const NodeId& node) const;
     [[nodiscard]] Known known(const NodeId& node) const;
@@ -90,8 +91,8 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
 std::vector<Judgement> countInto(const Evidence& evidence, Assessment& a);
 
 std::vector<Disagreement> findDisagreements(const Evidence& evidence, bool planned);
-/// Only the disagreements about membership, leader and reachability. No texts unless `explains`.
-std::vector<Disagreement> findConflicts(const Evidence& evidence, bool explains);
+/// Only the disagreements about membership, leader and reachability.
+std::vector<Disagreement> findConflicts(const Evidence& evidence);
 Sentence makeSentence(const Evidence& evidence, const Assessment& assessment,
                       const std::vector<Judged>& judged, const std::vector<NodeId>& planned);
 

@@ -21,7 +21,8 @@ struct Case {
     const GateRequest& request;
     const Judgement* leaving = nullptr; ///< null: it is not a voter
     QString name{};
-    int cost = 0; ///< ready voters that the act takes away
+    int cost = 0;                                ///< ready voters that the act takes away
+    std::optional<detail::RulesWithout> rules{}; ///< set if they replace the majority of voters
 
     [[nodiscard]] bool isOnlyNode() const { return assessment.voters == 1 && leaving; }
     /// Voters that must be ready afterwards.
@@ -37,39 +38,30 @@ struct Case {
     }
 };
 
-/// Collects a rule's findings; No beats Unknown, Unknown beats Yes. Builds texts only if requested.
+/// Collects a rule's findings; No beats Unknown, Unknown beats Yes.
 class Finding {
 public:
-    Finding(GateRule rule, const Case& c)
+    explicit Finding(GateRule rule)
         : m_rule(rule)
-        , m_explains(c.request.explains)
     {}
-    template <typename Tell>
-    void add(Verdict verdict, Tell tell)
+    void add(Verdict verdict, const QString& text)
     {
         if (verdict == Verdict::No && m_verdict != Verdict::No) {
             m_texts.clear(); // a definite No replaces the uncertain findings
         }
         if (m_verdict != Verdict::No || verdict == Verdict::No) {
             m_verdict = verdict;
-            if (m_explains) {
-                m_texts.append(tell());
-            }
+            m_texts.append(text);
         }
     }
-    template <typename Tell>
-    [[nodiscard]] GateReason finish(Tell tellOnYes) const
+    [[nodiscard]] GateReason finish(const QString& textOnYes) const
     {
-        if (!m_explains) {
-            return {m_rule, m_verdict, {}};
-        }
         return {m_rule, m_verdict,
-                m_texts.isEmpty() ? tellOnYes() : m_texts.join(QStringLiteral("; "))};
+                m_texts.isEmpty() ? textOnYes : m_texts.join(QStringLiteral("; "))};
     }
 
 private:
     GateRule m_rule;
-    bool m_explains;
     Verdict m_verdict = Verdict::Yes;
     QStringList m_texts;
 };
@@ -114,17 +106,16 @@ void forOthers(const Case& c, Each each)
 
 GateReason freshness(const Case& c)
 {
-    Finding finding(GateRule::Freshness, c);
+    Finding finding(GateRule::Freshness);
     const auto missing = [&](const NodeId& node) {
-        finding.add(Verdict::Unknown, [&] {
-            const NodeRecord* record = c.evidence.snapshot->node(node);
-            const QString last = record && record->last
-                                     ? QStringLiteral("its last answer is of ")
-                                           + detail::clockText(record->last->observedAt)
-                                     : QStringLiteral("it has not answered yet");
-            return QStringLiteral("%1 gives no fresh answer (%2)")
-                .arg(c.evidence.nameOf(node), last);
-        });
+        const NodeRecord* record = c.evidence.snapshot->node(node);
+        const QString last = record && record->last
+                                 ? QStringLiteral("its last answer is of ")
+                                       + detail::clockText(record->last->observedAt)
+                                 : QStringLiteral("it has not answered yet");
+        finding.add(
+            Verdict::Unknown,
+            QStringLiteral("%1 gives no fresh answer (%2)").arg(c.evidence.nameOf(node), last));
     };
     // The target node must have answered directly. For the others, peer reports are enough.
     if (!c.evidence.freshOf(c.request.leaving) && !isSeenWorker(c.evidence, c.request.leaving)) {
@@ -135,33 +126,27 @@ GateReason freshness(const Case& c)
             missing(voter.id);
         }
     });
-    return finding.finish([&] {
-        return QStringLiteral("all answers are at most %1 old")
-            .arg(toDurationText(c.evidence.policy.freshnessMax));
-    });
+    return finding.finish(QStringLiteral("all answers are at most %1 old")
+                              .arg(toDurationText(c.evidence.policy.freshnessMax)));
 }
 
 GateReason nodeKnown(const Case& c)
 {
-    Finding finding(GateRule::NodeKnown, c);
+    Finding finding(GateRule::NodeKnown);
     if (c.evidence.membersKnown ? !c.evidence.members.contains(c.request.leaving)
                                 : !c.evidence.snapshot->node(c.request.leaving)) {
-        finding.add(Verdict::No,
-                    [&] { return c.name + QStringLiteral(" is not a member of this cluster"); });
+        finding.add(Verdict::No, c.name + QStringLiteral(" is not a member of this cluster"));
     } else if (!c.evidence.membersKnown) {
-        finding.add(Verdict::Unknown, [&] {
-            return c.evidence.fresh.empty() ? QStringLiteral("no node gives a fresh answer")
-                                            : QStringLiteral("no node says who the members are");
-        });
+        finding.add(Verdict::Unknown, c.evidence.fresh.empty()
+                                          ? QStringLiteral("no node gives a fresh answer")
+                                          : QStringLiteral("no node says who the members are"));
     }
-    return finding.finish([&] {
-        if (!c.assessment.rules.empty()) {
-            return QStringLiteral("%1 is a node of this cluster").arg(c.name);
-        }
-        return c.name
-               + (c.leaving ? QStringLiteral(" is a voter")
-                            : QStringLiteral(" is a member that does not vote"));
-    });
+    if (!c.assessment.rules.empty()) {
+        return finding.finish(QStringLiteral("%1 is a node of this cluster").arg(c.name));
+    }
+    return finding.finish(c.name
+                          + (c.leaving ? QStringLiteral(" is a voter")
+                                       : QStringLiteral(" is a member that does not vote")));
 }
 
 /// True if the node or its peers report it as busy. Learners and workers count too.
@@ -179,59 +164,47 @@ bool isOtherMemberOut(const Evidence& evidence, const NodeId& node)
 
 GateReason nobodyElse(const Case& c)
 {
-    Finding finding(GateRule::NobodyElseLeaving, c);
+    Finding finding(GateRule::NobodyElseLeaving);
     // Whatever the size of the cluster: no failed voter is accepted. Source: docs/limits.md,
     // failed-node budget.
     forOthers(c, [&](const Known& voter, const Judgement& judgement) {
         if (judgement.state != VoterState::Ready) {
             finding.add(judgement.state == VoterState::Down ? Verdict::No : Verdict::Unknown,
-                        [&] { return detail::tell(c.evidence, voter, judgement).verdict.text; });
+                        detail::tell(c.evidence, voter, judgement).verdict.text);
             return;
         }
         if (isCordoned(voter)) {
-            finding.add(Verdict::No, [&] {
-                return c.evidence.nameOf(voter.id) + QStringLiteral(" is cordoned");
-            });
+            finding.add(Verdict::No, c.evidence.nameOf(voter.id) + QStringLiteral(" is cordoned"));
         }
         for (const QString& service : detail::missingServices(c.evidence, voter)) {
-            finding.add(Verdict::No, [&] {
-                return QStringLiteral("%1 does not run on %2")
-                    .arg(service, c.evidence.nameOf(voter.id));
-            });
+            finding.add(
+                Verdict::No,
+                QStringLiteral("%1 does not run on %2").arg(service, c.evidence.nameOf(voter.id)));
         }
     });
     for (const auto& [node, role] : c.evidence.members.butWorkers()) {
         if (role != detail::Role::Voter && node != c.request.leaving
             && isOtherMemberOut(c.evidence, node)) {
-            finding.add(Verdict::No, [&c, &node = node] {
-                return c.evidence.nameOf(node) + QStringLiteral(" is out");
-            });
+            finding.add(Verdict::No, c.evidence.nameOf(node) + QStringLiteral(" is out"));
         }
     }
-    return finding.finish([] { return QStringLiteral("nobody else is out"); });
+    return finding.finish(QStringLiteral("nobody else is out"));
 }
 
 GateReason keepsMajority(const Case& c)
 {
-    Finding finding(GateRule::KeepsMajority, c);
+    Finding finding(GateRule::KeepsMajority);
     const Assessment& a = c.assessment;
-    if (!a.rules.empty()) {
-        const auto without = detail::rulesWithout(c.evidence, a, c.request, c.cost > 0);
-        return {GateRule::KeepsMajority, without.verdict, without.text};
-    }
     const int needed = c.needed();
     if (c.cost == 0) {
-        return finding.finish([&] {
-            return (c.leaving ? QStringLiteral("%1 isn't a ready voter now, so none is lost")
-                              : QStringLiteral("%1 doesn't vote, so no voter is lost"))
-                .arg(c.name);
-        });
+        return finding.finish((c.leaving
+                                   ? QStringLiteral("%1 isn't a ready voter now, so none is lost")
+                                   : QStringLiteral("%1 doesn't vote, so no voter is lost"))
+                                  .arg(c.name));
     }
     if (c.isOnlyNode() && c.request.outageAccepted) {
-        return finding.finish([&] {
-            return QStringLiteral("%1 is the only node; that the service stops was accepted")
-                .arg(c.name);
-        });
+        return finding.finish(
+            QStringLiteral("%1 is the only node; that the service stops was accepted").arg(c.name));
     }
     const int after = a.ready - c.cost;
     const auto right = [&] {
@@ -247,73 +220,60 @@ GateReason keepsMajority(const Case& c)
                                 .arg(after);
     };
     if (after < needed && after + a.unknown >= needed) {
-        finding.add(Verdict::Unknown,
-                    [&] { return QStringLiteral("%1 for certain, %2").arg(left(), right()); });
+        finding.add(Verdict::Unknown, QStringLiteral("%1 for certain, %2").arg(left(), right()));
     } else if (after < needed) {
-        finding.add(Verdict::No, [&] { return QStringLiteral("%1, %2").arg(left(), right()); });
+        finding.add(Verdict::No, QStringLiteral("%1, %2").arg(left(), right()));
     } else if (c.failsWorstCase()) {
-        finding.add(Verdict::No, [&] {
-            return QStringLiteral("nothing proves that nobody else votes, and then the %1 ready "
-                                  "voters may be just enough")
-                .arg(a.ready);
-        });
+        finding.add(Verdict::No,
+                    QStringLiteral("nothing proves that nobody else votes, and then the %1 ready "
+                                   "voters may be just enough")
+                        .arg(a.ready));
     }
-    return finding.finish([&] {
-        return (after == 1 ? QStringLiteral("%1 voter remains, %2")
-                           : QStringLiteral("%1 voters remain, %2"))
-            .arg(after)
-            .arg(right());
-    });
+    return finding.finish((after == 1 ? QStringLiteral("%1 voter remains, %2")
+                                      : QStringLiteral("%1 voters remain, %2"))
+                              .arg(after)
+                              .arg(right()));
 }
 
 GateReason leaderLast(const Case& c)
 {
-    Finding finding(GateRule::LeaderLast, c);
+    Finding finding(GateRule::LeaderLast);
     const auto isOther = [&c](const NodeId& node) { return node != c.request.leaving; };
     const bool leads = c.assessment.leader == c.request.leaving;
     if (c.cost > 0 && std::ranges::any_of(c.request.stillToLeave, isOther)) {
         if (leads) {
-            finding.add(Verdict::No, [&] {
-                std::vector<NodeId> others;
-                std::ranges::copy_if(c.request.stillToLeave, std::back_inserter(others), isOther);
-                return QStringLiteral("%1 leads; %2 %3")
-                    .arg(c.name, detail::joined(c.evidence.namesOf(others)),
-                         others.size() == 1 ? QStringLiteral("goes first")
-                                            : QStringLiteral("go first"));
-            });
+            std::vector<NodeId> others;
+            std::ranges::copy_if(c.request.stillToLeave, std::back_inserter(others), isOther);
+            finding.add(Verdict::No, QStringLiteral("%1 leads; %2 %3")
+                                         .arg(c.name, detail::joined(c.evidence.namesOf(others)),
+                                              others.size() == 1 ? QStringLiteral("goes first")
+                                                                 : QStringLiteral("go first")));
         } else if (!c.assessment.leader && c.evidence.leaderExpected) {
-            finding.add(Verdict::Unknown, [] {
-                return QStringLiteral("no node names the leader, which has to go last");
-            });
+            finding.add(Verdict::Unknown,
+                        QStringLiteral("no node names the leader, which has to go last"));
         }
     }
-    return finding.finish([&] {
-        if (!leads) {
-            return QStringLiteral("%1 does not lead").arg(c.name);
-        }
-        return (c.isOnlyNode() ? QStringLiteral("%1 is the only node")
-                               : QStringLiteral("%1 leads; another node is elected when it leaves"))
-            .arg(c.name);
-    });
+    const QString text = !leads ? QStringLiteral("%1 does not lead")
+                         : c.isOnlyNode()
+                             ? QStringLiteral("%1 is the only node")
+                             : QStringLiteral("%1 leads; another node is elected when it leaves");
+    return finding.finish(text.arg(c.name));
 }
 
 GateReason noConflict(const Case& c)
 {
-    Finding finding(GateRule::NoConflict, c);
-    for (const Disagreement& conflict : detail::findConflicts(c.evidence, c.request.explains)) {
+    Finding finding(GateRule::NoConflict);
+    for (const Disagreement& conflict : detail::findConflicts(c.evidence)) {
         if (conflict.severity != Severity::Info) {
-            finding.add(Verdict::Unknown, [&conflict] { return conflict.text; });
+            finding.add(Verdict::Unknown, conflict.text);
         }
     }
-    return finding.finish([] { return QStringLiteral("the nodes agree"); });
+    return finding.finish(QStringLiteral("the nodes agree"));
 }
 
 QString gateSentence(const Case& c, Verdict verdict)
 {
     const Assessment& a = c.assessment;
-    if (!a.rules.empty()) {
-        return detail::rulesWithout(c.evidence, a, c.request, c.cost > 0).sentence;
-    }
     QString text = a.proofMissing.isEmpty()
                        ? QStringLiteral("%1 of %2 ready, needs %3. ")
                              .arg(a.ready)
@@ -462,19 +422,23 @@ GateVerdict decideLeave(const Reading& reading, const GateRequest& request)
     }
     c.name = evidence.nameOf(request.leaving);
     c.cost = c.leaving && c.leaving->state == VoterState::Ready ? 1 : 0;
+    if (!numbers.rules.empty()) {
+        c.rules = detail::rulesWithout(evidence, numbers, request, c.cost > 0);
+    }
+    const GateReason available =
+        c.rules ? GateReason{GateRule::KeepsMajority, c.rules->verdict, c.rules->text}
+                : keepsMajority(c);
     GateVerdict gate;
-    gate.reasons = {freshness(c),     nodeKnown(c),  nobodyElse(c),
-                    keepsMajority(c), leaderLast(c), noConflict(c)};
+    gate.reasons = {freshness(c), nodeKnown(c),  nobodyElse(c),
+                    available,    leaderLast(c), noConflict(c)};
     const auto any = [&](Verdict verdict) {
         return std::ranges::find(gate.reasons, verdict, &GateReason::verdict) != gate.reasons.end();
     };
     gate.verdict = any(Verdict::No)        ? Verdict::No
                    : any(Verdict::Unknown) ? Verdict::Unknown
                                            : Verdict::Yes;
-    if (request.tells) {
-        gate.sentence = gateSentence(c, gate.verdict);
-    }
-    if (gate.verdict != Verdict::Yes && request.explains) {
+    gate.sentence = c.rules ? c.rules->sentence : gateSentence(c, gate.verdict);
+    if (gate.verdict != Verdict::Yes) {
         gate.refusal = gate.verdict == Verdict::No ? refuse(c, gate) : couldNotTell(c, gate);
     }
     return gate;

@@ -160,10 +160,6 @@ struct GateRequest {
     std::vector<NodeId> stillToLeave{};
     /// The operator explicitly accepted an outage. Only applies to a single-node cluster.
     bool outageAccepted = false;
-    /// False: omit the texts of the reasons and the refusal. For frequent callers that simply
-    /// continue after a Yes.
-    bool explains = true;
-    bool tells = true; ///< false: omit the sentence too
 };
 
 struct GateVerdict {

@@ -81,12 +81,12 @@ void countRules(const Evidence& evidence, const std::vector<Judgement>& judgemen
                   : a.margin == 0 && (a.voters > 1 || a.ready == 0) ? ClusterState::AtRisk
                                                                     : ClusterState::Quorate;
     }
-    if (!inventoryConflicts(evidence).isEmpty()) {
+    if (!evidence.inventoryConflicts.isEmpty()) {
         a.state = ClusterState::Unknown;
     }
 }
 
-QStringList inventoryConflicts(const Evidence& evidence)
+QStringList findInventoryConflicts(const Evidence& evidence)
 {
     QStringList texts;
     if (!hasDefinition(evidence)) {
@@ -97,8 +97,8 @@ QStringList inventoryConflicts(const Evidence& evidence)
     for (const Observation* answer : evidence.fresh) {
         const QString name = evidence.nameOf(answer->node);
         const ClusterView& view = answer->cluster;
-        if (first == nullptr && !view.clusterKey.isEmpty()) {
-            first = answer;
+        if (first == nullptr) {
+            first = view.clusterKey.isEmpty() ? nullptr : answer;
         } else if (!view.clusterKey.isEmpty() && view.clusterKey != first->cluster.clusterKey) {
             texts.append(QStringLiteral("%1 and %2 belong to different clusters")
                              .arg(evidence.nameOf(first->node), name));

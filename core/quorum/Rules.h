@@ -13,7 +13,7 @@ namespace quorate::quorum::detail {
 void countRules(const Evidence& evidence, const std::vector<Judgement>& judgements, Assessment& a);
 
 /// Reasons to doubt that the hosts are the members of one cluster, each listed once.
-[[nodiscard]] QStringList inventoryConflicts(const Evidence& evidence);
+[[nodiscard]] QStringList findInventoryConflicts(const Evidence& evidence);
 
 /// "primary: host-1", "replica in sync: 2 ready, 1 needed".
 [[nodiscard]] QString ruleText(const Evidence& evidence, const RuleCount& count);

@@ -3,6 +3,8 @@
 
 #include "core/quorum/Rules.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace quorate::quorum::detail {
@@ -47,24 +49,13 @@ QString whoIsOut(const std::vector<Judged>& judged, const std::vector<NodeId>& p
 /// For when every node fails. Names the cause if it is the same for all and is not just silence.
 QString whyNone(const std::vector<NodeRecord>& nodes)
 {
-    const auto all = [&nodes](ErrorKind kind) {
-        return std::ranges::all_of(nodes, [kind](const NodeRecord& record) {
-            return record.error ? record.error->kind == kind : record.address.isEmpty();
-        });
-    };
-    const auto asked = [](const NodeRecord& record) { return record.error.has_value(); };
-    if (std::ranges::any_of(nodes, asked) && all(ErrorKind::Unauthorized)) {
-        return nodes.front().error && nodes.front().error->code == QLatin1String("prompt-declined")
-                   ? QStringLiteral("No node is connected because a login prompt was not answered")
-                   : QStringLiteral("No node accepts our credentials");
+    QSet<QString> causes;
+    for (const NodeRecord& record : nodes) {
+        if (record.error || !record.address.isEmpty()) {
+            causes.insert(silenceOf(record.error).ofAll);
+        }
     }
-    if (std::ranges::any_of(nodes, asked) && all(ErrorKind::Tls)) {
-        return nodes.front().error
-                       && nodes.front().error->code.startsWith(QLatin1String("host-key"))
-                   ? QStringLiteral("No node presents a trusted host key")
-                   : QStringLiteral("No node shows a certificate that is trusted");
-    }
-    return QStringLiteral("Quorate cannot reach any node");
+    return causes.size() == 1 ? *causes.cbegin() : silenceOf({}).ofAll;
 }
 
 /// The sentence for when there is no fresh answer. It claims nothing about the cluster's state.
@@ -153,7 +144,7 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
         return cutOff(evidence);
     }
     const QString out = whoIsOut(judged, planned);
-    if (const QStringList conflicts = inventoryConflicts(evidence); !conflicts.isEmpty()) {
+    if (const QStringList& conflicts = evidence.inventoryConflicts; !conflicts.isEmpty()) {
         return {QStringLiteral("These hosts do not match one cluster"),
                 QStringLiteral(": %1. Connect again with each member listed once.")
                     .arg(conflicts.first())};

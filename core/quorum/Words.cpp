@@ -34,6 +34,37 @@ Predicate predicateOf(NodeState state, const QString& word)
             QStringLiteral("report the unknown state \"%1\"").arg(shown)};
 }
 
+Silence silenceOf(const std::optional<Error>& error)
+{
+    if (error && error->code == QLatin1String("prompt-declined")) {
+        return {{QStringLiteral("is not connected because a login prompt was not answered"),
+                 QStringLiteral("are not connected because a login prompt was not answered")},
+                QStringLiteral("No node is connected because a login prompt was not answered")};
+    }
+    if (error && error->kind == ErrorKind::Unauthorized) {
+        return {{QStringLiteral("does not accept our credentials"),
+                 QStringLiteral("do not accept our credentials")},
+                QStringLiteral("No node accepts our credentials")};
+    }
+    if (error && error->code.startsWith(QLatin1String("host-key"))) {
+        return {{QStringLiteral("presents an untrusted host key"),
+                 QStringLiteral("present untrusted host keys")},
+                QStringLiteral("No node presents a trusted host key")};
+    }
+    if (error && error->code == QLatin1String("bad-observation")) {
+        return {{QStringLiteral("gives an answer that its system definition cannot read"),
+                 QStringLiteral("give answers that their system definition cannot read")},
+                QStringLiteral("No node gives an answer that the system definition can read")};
+    }
+    if (error && error->kind == ErrorKind::Tls) {
+        return {{QStringLiteral("shows a certificate that is not trusted"),
+                 QStringLiteral("show certificates that are not trusted")},
+                QStringLiteral("No node shows a certificate that is trusted")};
+    }
+    return {same(QStringLiteral("cannot be reached")),
+            QStringLiteral("Quorate cannot reach any node")};
+}
+
 QString clockText(TimePoint time)
 {
     // ISO format: 2026-11-21T10:41:20.123Z

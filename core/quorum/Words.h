@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Error.h"
 #include "core/base/Time.h"
 #include "core/domain/Enums.h"
 
@@ -19,6 +20,13 @@ struct Predicate {
 Predicate predicateOf(NodeState state, const QString& word);
 /// Uses the same text for singular and plural.
 Predicate same(const QString& text);
+
+/// Why we get no data from a node. One that responds but rejects us is not called unreachable.
+struct Silence {
+    Predicate predicate{};
+    QString ofAll{}; ///< the sentence for when it is true of every node
+};
+[[nodiscard]] Silence silenceOf(const std::optional<Error>& error);
 
 /// "10:41:20 UTC": absolute, so that a text stays the same from one reading to the next.
 QString clockText(TimePoint time);

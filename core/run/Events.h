@@ -25,9 +25,6 @@ struct Started {
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.
 struct Observed {
     SnapshotPtr snapshot;
-    /// Every node gave the same answer as in the previous poll, apart from timestamps, so voters
-    /// need no recount. Gates and waits still evaluate the snapshot. Not journalled.
-    bool repeats = false;
     bool operator==(const Observed& other) const
     {
         return snapshot == other.snapshot

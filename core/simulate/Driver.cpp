@@ -168,9 +168,7 @@ void Driver::handle(const Item& item)
     switch (item.work) {
     case Work::Look: {
         m_state.live.snapshot.reset(); // about to be replaced; Looks then needs no copy
-        run::event::Observed look = m_looks.take(item.nodes, item.askedAt, m_now);
-        look.repeats = look.repeats && !m_scenario.asksAlways;
-        feed(std::move(look));
+        feed(m_looks.take(item.nodes, item.askedAt, m_now));
         break;
     }
     case Work::Resume: restart(); break;

@@ -22,7 +22,6 @@ void Looks::forget()
     for (const ModelNode& node : m_cluster.nodes()) {
         m_known->nodes.push_back({.id = node.id, .name = node.id.value, .address = node.id.value});
     }
-    m_allAnswered = false;
 }
 
 bool Looks::isKnownSince(TimePoint since) const
@@ -38,10 +37,8 @@ run::event::Observed Looks::take(const std::vector<std::size_t>& nodes, TimePoin
     if (m_known.use_count() > 1) { // copy on write
         m_known = std::make_shared<ClusterSnapshot>(*m_known);
     }
-    const bool isSame = m_allAnswered && m_cluster.sameSince(now) < m_known->takenAt;
     m_known->takenAt = now;
     ModelAnswers(m_cluster).view(now, m_view);
-    std::size_t answered = 0;
     for (const std::size_t index : nodes) {
         NodeRecord& record = m_known->nodes[index];
         const ModelNode& node = m_cluster.nodes()[index];
@@ -50,7 +47,6 @@ run::event::Observed Looks::take(const std::vector<std::size_t>& nodes, TimePoin
         }
         record.attemptedAt = askedAt;
         if (node.answers() && now - askedAt < kSilence) {
-            ++answered;
             if (!record.last) {
                 record.last.emplace();
             }
@@ -62,8 +58,7 @@ run::event::Observed Looks::take(const std::vector<std::size_t>& nodes, TimePoin
             record.failingSince = askedAt;
         }
     }
-    m_allAnswered = answered == m_known->nodes.size();
-    return {m_known, isSame && m_allAnswered};
+    return {m_known};
 }
 
 } // namespace quorate::simulate

@@ -28,7 +28,6 @@ private:
     const ModelCluster& m_cluster;
     std::shared_ptr<ClusterSnapshot> m_known; ///< its nodes are in the order of the model's
     ClusterView m_view;
-    bool m_allAnswered = false; ///< in the last look
 };
 
 } // namespace quorate::simulate

@@ -88,7 +88,7 @@ bool Engine::handle(const event::Observed& observed)
         return true; // display only: a replay has no overlay and would evaluate the snapshot
     }
     // Recount on every poll: peer reports or time alone can change the count.
-    if (!observed.repeats && everyNodeWasAsked(*observed.snapshot)) {
+    if (everyNodeWasAsked(*observed.snapshot)) {
         countVoters();
     }
     if (m_state.phase == RunPhase::Paused || pausesForHostKey()) {

@@ -275,13 +275,7 @@ bool StepStart::mayLeave(QString* sentence)
         && std::ranges::find(m_state.postponed, leaving) == m_state.postponed.end()) {
         request.stillToLeave = stillToLeave(m_plan, m_state, leaving);
     }
-    request.explains = false;
-    request.tells = sentence != nullptr;
-    quorum::GateVerdict verdict = quorum::decideLeave(m_flow.reading(), request);
-    if (verdict.verdict != quorum::Verdict::Yes) {
-        request.explains = true;
-        verdict = quorum::decideLeave(m_flow.reading(), request);
-    }
+    const quorum::GateVerdict verdict = quorum::decideLeave(m_flow.reading(), request);
     switch (withDefects(verdict, m_flow.guards())) {
     case quorum::Verdict::Yes:
         if (sentence != nullptr) {
