@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the C++ files that were created after the commit BASE. A moved file is not new.
+
+new_files.py tidy BUILD [FILE…]   run clang-tidy on them, or on the given files
+new_files.py warnings LOG         fail if the build log has a compiler warning about one of them
+"""
+import hashlib
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+BASE = "63e04a1"
+ROOT = Path(__file__).resolve().parent.parent
+CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
+OTHER_SYSTEMS = {"core/os/Windows.cpp"}
+
+
+def output(*command: str) -> str:
+    return subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def new_files() -> list[str]:
+    if output("git", "rev-parse", "--is-shallow-repository").strip() == "true":
+        output("git", "fetch", "--unshallow")
+    added = output("git", "diff", "--name-only", "--diff-filter=A", "-M30%", "-l0", BASE)
+    untracked = output("git", "ls-files", "--others", "--exclude-standard")
+    return sorted(name for name in (added + untracked).splitlines() if name.endswith((".cpp", ".h")))
+
+
+def compile_flags(build: Path) -> dict[str, list[str]]:
+    """The compiler's options for each source, from the first target that compiles it."""
+    flags: dict[str, list[str]] = {}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        words = shlex.split(entry["command"])
+        flags.setdefault(os.path.relpath(entry["file"], ROOT), words[1 : words.index("-o")])
+    return flags
+
+
+def inputs_of(name: str, flags: list[str]) -> list[str]:
+    """The file and the headers of this project that it includes."""
+    rule = output("clang++", "-MM", *flags, name)
+    return sorted({os.path.relpath(ROOT / word, ROOT) for word in shlex.split(rule.replace("\\\n", ""))[1:]})
+
+
+def tidy_file(name: str, flags: list[str], inputs: list[str], checked: list[str], version: str) -> bool:
+    """A pass is remembered by the content of all inputs, because one file takes half a minute."""
+    headers = "|".join(re.escape(each) for each in inputs if each in checked)
+    command = ["clang-tidy", "--quiet", f"--header-filter=({headers})$", name, "--", *flags]
+    key = hashlib.sha256((version + shlex.join(command).replace(str(ROOT), "")).encode())
+    for each in [".clang-tidy", *inputs]:
+        key.update((ROOT / each).read_bytes())
+    passed = CACHE / key.hexdigest()
+    if passed.exists():
+        return True
+    result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    if result.returncode == 0:
+        passed.touch()
+    else:
+        print(f"clang-tidy failed on {name}:\n{result.stdout}", flush=True)
+    return result.returncode == 0
+
+
+def tidy(build: Path, given: list[str]) -> bool:
+    checked = sorted(set(new_files() + given))
+    names = [name for name in given or checked if name not in OTHER_SYSTEMS]
+    known = compile_flags(build)
+
+    def flags_of(name: str) -> list[str]:
+        if name.endswith(".cpp"):
+            return known[name]
+        neighbour = max(known, key=lambda source: len(os.path.commonprefix([source, name])))
+        return [*known[neighbour], "-x", "c++-header"]
+
+    CACHE.mkdir(parents=True, exist_ok=True)
+    version = output("clang-tidy", "--version")
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        inputs = dict(zip(names, pool.map(lambda name: inputs_of(name, flags_of(name)), names)))
+        included = {each for name in names if name.endswith(".cpp") for each in inputs[name]}
+        units = [name for name in names if name.endswith(".cpp") or name not in included]
+        results = list(pool.map(lambda name: tidy_file(name, flags_of(name), inputs[name], checked, version), units))
+    print(f"clang-tidy: {len(names)} files in {len(units)} runs, {results.count(False)} failed")
+    return all(results)
+
+
+def warnings(log: Path) -> bool:
+    lines = [line for line in log.read_text(errors="replace").splitlines() if ": warning: " in line]
+    clean = True
+    for name in new_files():
+        for line in lines:
+            if f"{name}:" in line:
+                print(f"A new file must compile without a warning: {line}")
+                (ROOT / name).touch()  # so that the next build reports it again
+                clean = False
+    return clean
+
+
+if __name__ == "__main__":
+    match sys.argv[1:]:
+        case ["tidy", folder, *files]:
+            sys.exit(not tidy(Path(folder), files))
+        case ["warnings", file]:
+            sys.exit(not warnings(Path(file)))
+        case _:
+            sys.exit(__doc__)
