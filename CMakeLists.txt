@@ -28,7 +28,7 @@ file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/generated/quorate_platforms.h
 
 # Bottom up: a folder may link only folders above it in this list (tests/tidy checks the includes).
 set(folders
-  core/base core/domain core/language
+  core/os core/base core/domain core/language core/log
   core/quorum core/certificate core/metering core/product core/package
   core/procedure core/system core/run core/simulate core/net core/ssh
   core/platform core/store core/secret core/report

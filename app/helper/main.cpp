@@ -10,19 +10,15 @@
 #include <string>
 
 extern "C" {
+#include "core/os/Os.h"
 #include <jq.h>
 }
-
-#ifdef Q_OS_UNIX
-#include <sys/resource.h>
-#include <unistd.h>
-#endif
 
 namespace {
 
 constexpr unsigned long kMemoryBytesMax = 512UL * 1024 * 1024;
-constexpr unsigned kSecondsMax = 30; ///< ends a loop even if the parent is gone
-constexpr int kOutputsMax = 2;       ///< enough to tell that there is more than one
+constexpr std::chrono::seconds kTimeout{30}; ///< ends a loop even if the parent is gone
+constexpr int kOutputsMax = 2;               ///< enough to tell that there is more than one
 
 void writeLine(const QByteArray& line)
 {
@@ -30,17 +26,6 @@ void writeLine(const QByteArray& line)
     if (out.open(stdout, QIODevice::WriteOnly)) {
         out.write(line + '\n');
     }
-}
-
-void limitResources([[maybe_unused]] unsigned seconds)
-{
-#ifdef Q_OS_UNIX
-    const rlimit memory{kMemoryBytesMax, kMemoryBytesMax};
-    const rlimit none{0, 0};
-    ::setrlimit(RLIMIT_AS, &memory);
-    ::setrlimit(RLIMIT_CORE, &none);
-    ::alarm(seconds);
-#endif
 }
 
 /// Keeps the last program compiled, because compiling takes far longer than running.
@@ -116,7 +101,7 @@ int serveJq()
     Evaluator evaluator;
     std::ios::sync_with_stdio(false);
     for (std::string line; std::getline(std::cin, line);) {
-        limitResources(kSecondsMax);
+        quorate::os::limitThisProcess(kMemoryBytesMax, kTimeout);
         const jv request = jv_parse(line.c_str());
         if (jv_get_kind(request) != JV_KIND_ARRAY) {
             return 1;
@@ -124,7 +109,7 @@ int serveJq()
         const jv text = jv_dump_string(evaluator.answer(request), 0);
         writeLine(jv_string_value(text));
         jv_free(text);
-        limitResources(0);
+        quorate::os::limitThisProcess(kMemoryBytesMax, {});
     }
     return 0;
 }

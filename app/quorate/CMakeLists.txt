@@ -9,6 +9,5 @@ endif()
 quorate_program(NAME quorate
   SOURCES DemoDriver.cpp main.cpp
   LINKS quorate::program quorate::service)
-quorate_link_first(quorate Qt6::Widgets Qt6::Gui)
 add_dependencies(quorate quorate-helper)
 target_compile_definitions(quorate PRIVATE QUORATE_VERSION="${PROJECT_VERSION}")

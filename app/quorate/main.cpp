@@ -2,10 +2,14 @@
 #include "app/quorate/DemoDriver.h"
 #include "app/quorate/Instance.h"
 #include "app/quorate/WindowHolder.h"
+#include "core/base/Log.h"
 #include "core/language/Languages.h"
 #include "core/language/ShownText.h"
+#include "core/log/LogFile.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/PromptDialog.h"
+#include "core/os/Os.h"
+#include "ui/shell/Support.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -17,12 +21,6 @@
 #include <QTimer>
 
 #include <algorithm>
-#include <clocale>
-#include <thread>
-
-#ifdef Q_OS_LINUX
-#include <dlfcn.h>
-#endif
 
 namespace {
 
@@ -38,6 +36,7 @@ struct Arguments {
     QString sha256;
     Millis demoLook{0};
     bool firstPaint = false;
+    bool verbose = false;
 };
 
 Arguments parseArguments(const QCoreApplication& app)
@@ -74,7 +73,10 @@ Arguments parseArguments(const QCoreApplication& app)
     const QCommandLineOption firstPaint(
         QStringLiteral("exit-after-first-paint"),
         QStringLiteral("End once the window is painted (for measuring the start)."));
-    parser.addOptions({home, open, demo, package, sha256, look, firstPaint});
+    const QCommandLineOption verbose(
+        QStringLiteral("verbose"),
+        QStringLiteral("Log more detail, and copy the log to standard error."));
+    parser.addOptions({home, open, verbose, demo, package, sha256, look, firstPaint});
     parser.process(app);
     Arguments arguments;
     arguments.home = parser.isSet(home)
@@ -87,13 +89,8 @@ Arguments parseArguments(const QCoreApplication& app)
     arguments.sha256 = parser.value(sha256);
     arguments.demoLook = Millis(parser.value(look).toInt());
     arguments.firstPaint = parser.isSet(firstPaint);
+    arguments.verbose = parser.isSet(verbose);
     return arguments;
-}
-
-QString userName()
-{
-    const QString user = qEnvironmentVariable("USER");
-    return user.isEmpty() ? qEnvironmentVariable("USERNAME", QStringLiteral("operator")) : user;
 }
 
 void sayKeychainWait(const app::WindowHolder* holder)
@@ -128,24 +125,24 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .systems = &all.systems()};
 }
 
-int showFailure(const ui::Theme& theme, const Error& error)
+/// There is no window and so no Help menu, which is why the support bundle is offered here.
+int showFailure(const ui::Theme& theme, const Error& error, const QString& home)
 {
     QTextStream(stderr) << shownText(describe(error)) << Qt::endl;
     ui::WidgetDialogs dialogs(theme, nullptr);
-    dialogs.showError(error, [] { QApplication::exit(1); });
+    const auto quit = [] { QApplication::exit(1); };
+    const auto onChoice = [&](int option) {
+        option == 0 ? ui::saveSupportBundle(dialogs, home, qApp, quit) : quit();
+    };
+    QApplication::setQuitOnLastWindowClosed(false);
+    dialogs.showError(error, [&] {
+        dialogs.choose({.title = ui::MainWindow::tr("Quorate cannot start"),
+                        .text = ui::MainWindow::tr("A support bundle contains the logs and versions "
+                                                   "that help to find the cause."),
+                        .options = {ui::MainWindow::tr("Save support bundle…")}},
+                       onChoice);
+    });
     return QApplication::exec();
-}
-
-/// Fontconfig reads a few hundred files before any text is drawn. It can do that while Qt opens the
-/// display and we open the store.
-void prepareFonts()
-{
-#ifdef Q_OS_LINUX
-    // Do not use Qt here: it treats the first thread to create a QObject as the main thread.
-    if (void* init = dlsym(RTLD_DEFAULT, "FcInit")) {
-        reinterpret_cast<int (*)()>(init)();
-    }
-#endif
 }
 
 void startDemo(const Arguments& arguments, app::WindowHolder& holder, service::Services& all)
@@ -175,11 +172,10 @@ int main(int argc, char** argv)
     if (isForHelp(argc, argv)) {
         parseArguments(QCoreApplication(argc, argv)); // ends the program
     }
-    std::setlocale(LC_ALL, ""); // Qt would do this later, while fontconfig is parsing numbers
-    std::jthread fonts(prepareFonts);
     QApplication app(argc, argv);
     const Arguments arguments = parseArguments(app);
 
+    const log::LogFile logFile(arguments.home, QStringLiteral("quorate"), arguments.verbose);
     app::Instance instance(arguments.home);
     if (instance.handOver(arguments.clusterFile)) {
         return 0;
@@ -190,17 +186,17 @@ int main(int argc, char** argv)
 
     service::Services::Options options;
     options.home = arguments.home;
-    options.userName = userName();
+    options.userName = os::userName();
     const app::WindowHolder* shown = nullptr;
     options.onKeychainWait = [&shown] { sayKeychainWait(shown); };
     auto services = service::Services::open(options);
-    fonts.join();
     ui::Theme theme;
     theme.setMode(static_cast<ui::ThemeMode>(settings.value(QStringLiteral("theme"), 0).toInt()));
-    theme.install(app, services ? ui::Theme::Sheet::Later : ui::Theme::Sheet::Now);
+    theme.install(app);
     if (!services) {
-        return showFailure(theme, services.error());
+        return showFailure(theme, services.error(), arguments.home);
     }
+    qCInfo(log::app).noquote() << "Started on" << QApplication::platformName();
 
     service::Services& all = **services;
     ui::WidgetDialogs dialogs(theme, nullptr);
@@ -208,7 +204,6 @@ int main(int argc, char** argv)
     app::WindowHolder holder(context);
     shown = &holder;
     all.setPrompter(ui::makePrompter(theme, &holder));
-    theme.applySheet();
     const auto takeDialogs = [&] { dialogs.setParent(&holder.window()); };
     takeDialogs();
     QObject::connect(&holder, &app::WindowHolder::windowMade, &holder, takeDialogs);

@@ -4,31 +4,17 @@
 #include "app/quoratectl/Json.h"
 #include "core/base/VisibleText.h"
 #include "core/language/ShownText.h"
+#include "core/os/Os.h"
 
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
-
-#ifdef Q_OS_WIN
-#include <io.h>
-#else
-#include <unistd.h>
-#endif
 
 namespace quorate::ctl {
 namespace {
 
 bool colorsAllowed = true; ///< process-wide; set once from the arguments
 int outputErrno = 0;       ///< why a write to standard output failed
-
-bool isTerminalFile(FILE* file)
-{
-#ifdef Q_OS_WIN
-    return _isatty(_fileno(file)) != 0;
-#else
-    return isatty(fileno(file)) != 0;
-#endif
-}
 
 void writeBytes(FILE* file, const QByteArray& bytes)
 {
@@ -86,14 +72,14 @@ void printJson(const QJsonObject& object) { write(stdout, visibleJson(object)); 
 
 void printData(const QString& text)
 {
-    write(stdout, isTerminalFile(stdout) ? visibleText(text).toUtf8() : text.toUtf8());
+    write(stdout, os::isTerminal(stdout) ? visibleText(text).toUtf8() : text.toUtf8());
 }
 
 void printBytes(const QByteArray& bytes) { writeBytes(stdout, bytes); }
 
 void printHead(const QString& head, const QString& rest)
 {
-    const bool isBold = colorsAllowed && isTerminalFile(stdout);
+    const bool isBold = colorsAllowed && os::isTerminal(stdout);
     const QByteArray first = shownText(head).toUtf8();
     write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first) + shownText(rest).toUtf8());
 }
@@ -143,6 +129,6 @@ void printTable(QStringList head, std::vector<QStringList> rows, bool translated
 
 void setColors(bool allowed) { colorsAllowed = allowed; }
 
-bool isTerminal() { return isTerminalFile(stdin) && isTerminalFile(stdout); }
+bool isTerminal() { return os::isTerminal(stdin) && os::isTerminal(stdout); }
 
 } // namespace quorate::ctl

@@ -3,6 +3,8 @@
 
 #include <QObject>
 
+#include <memory>
+
 namespace quorate::ctl {
 
 /// Turns Ctrl-C into a Qt signal. Only one instance may exist at a time. While it does, SIGINT and
@@ -11,10 +13,12 @@ class Signals final : public QObject {
     Q_OBJECT
 public:
     explicit Signals(QObject* parent = nullptr);
-    ~Signals() override;
 
 Q_SIGNALS:
     void interrupted();
+
+private:
+    std::unique_ptr<QObject> m_catcher;
 };
 
 } // namespace quorate::ctl

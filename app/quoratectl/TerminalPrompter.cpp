@@ -3,15 +3,9 @@
 
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/Session.h"
+#include "core/os/Os.h"
 
 #include <QRegularExpression>
-#include <QSocketNotifier>
-
-#ifdef Q_OS_UNIX
-#include <fcntl.h>
-#include <termios.h>
-#include <unistd.h>
-#endif
 
 namespace quorate::ctl {
 namespace {
@@ -36,85 +30,33 @@ Error notAnswered(const Prompt& prompt, const QString& cure)
                      cure);
 }
 
-#ifdef Q_OS_UNIX
-/// Reads one line from the terminal, and restores its settings afterwards.
-class TerminalLine final : public QObject {
-public:
-    TerminalLine(int terminal, Prompt prompt, QObject* parent)
-        : QObject(parent)
-        , m_terminal(terminal)
-        , m_prompt(std::move(prompt))
-        , m_notifier(terminal, QSocketNotifier::Read)
-    {
-        ::tcgetattr(m_terminal, &m_before);
-        termios quiet = m_before;
-        // Ctrl-C ends the line instead of the program, so that the echo always comes back.
-        quiet.c_lflag &=
-            ~tcflag_t(m_prompt.kind == Prompt::Kind::Confirmation ? ISIG : ISIG | ECHO);
-        quiet.c_cc[VEOL] = kControlC;
-        ::tcsetattr(m_terminal, TCSAFLUSH, &quiet);
-        connect(&m_notifier, &QSocketNotifier::activated, this, [this] { read(); });
-    }
-    ~TerminalLine() override { restore(); }
-
-    [[nodiscard]] Async<Typed> answer() const { return m_out.future(); }
-
-private:
-    static constexpr char kControlC = 3;
-    static constexpr qsizetype kLineMax = 4096;
-
-    void restore()
-    {
-        if (m_terminal >= 0) {
-            m_notifier.setEnabled(false);
-            ::tcsetattr(m_terminal, TCSANOW, &m_before);
-            ::close(std::exchange(m_terminal, -1));
-        }
-    }
-
-    void read()
-    {
-        QByteArray line(kLineMax, '\0');
-        line.truncate(
-            std::max<qsizetype>(::read(m_terminal, line.data(), std::size_t(line.size())), 0));
-        restore();
-        deleteLater();
-        const bool isComplete = line.endsWith('\n');
-        line.chop(1);
-        const bool isRefused = m_prompt.kind == Prompt::Kind::Confirmation
-                                   ? line.trimmed().toLower() != "yes"
-                                   : line.isEmpty();
-        if (!isComplete || isRefused) {
-            wipeBytes(line);
-            m_out.resolve(fail(
-                notAnswered(m_prompt, QStringLiteral("Repeat the command to be asked again"))));
-        } else {
-            m_out.resolve(std::make_shared<const Secret>(std::move(line)));
-        }
-    }
-
-    int m_terminal;
-    Prompt m_prompt;
-    QSocketNotifier m_notifier;
-    termios m_before{};
-    Resolver<Typed> m_out;
-};
-#endif
-
-Async<Typed> askOnTerminal(const Prompt& prompt, [[maybe_unused]] QObject* owner)
+Result<Typed> answerIn(QByteArray line, const Prompt& prompt)
 {
-#ifdef Q_OS_UNIX
-    if (const int terminal =
-            ::isatty(STDERR_FILENO) == 1 ? ::open("/dev/tty", O_RDONLY | O_CLOEXEC) : -1;
-        terminal >= 0) {
-        Async<Typed> answer = (new TerminalLine(terminal, prompt, owner))->answer();
+    const bool isComplete = line.endsWith('\n');
+    line.chop(1);
+    const bool isRefused = prompt.kind == Prompt::Kind::Confirmation
+                               ? line.trimmed().toLower() != "yes"
+                               : line.isEmpty();
+    if (!isComplete || isRefused) {
+        wipeBytes(line);
+        return fail(notAnswered(prompt, QStringLiteral("Repeat the command to be asked again")));
+    }
+    return std::make_shared<const Secret>(std::move(line));
+}
+
+Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
+{
+    const auto out = std::make_shared<Resolver<Typed>>();
+    const auto echo = prompt.kind == Prompt::Kind::Confirmation ? os::Echo::On : os::Echo::Off;
+    if (os::readTerminalLine(echo, owner, [out, prompt](QByteArray line) {
+            out->resolve(answerIn(std::move(line), prompt));
+        })) {
         printError((prompt.isRetry ? QStringLiteral("That was rejected. Logging in to %1:")
                                    : QStringLiteral("Logging in to %1:"))
                        .arg(prompt.host));
         printErrorLines(prompt.text);
-        return answer;
+        return out->future();
     }
-#endif
     return ready<Typed>(fail(notAnswered(
         prompt,
         QStringLiteral("Run this on a terminal, or give a password with --password-stdin"))));

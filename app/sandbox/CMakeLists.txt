@@ -10,5 +10,5 @@ quorate_plain_program(NAME quorate-sandbox
           api/Api.cpp node/ClusterCertificate.cpp cli/Commands.cpp cli/CommandsControl.cpp node/Consensus.cpp node/EventHub.cpp node/Faults.cpp api/LeaseRoutes.cpp node/Node.cpp
           node/Backups.cpp node/Host.cpp node/Members.cpp node/Operations.cpp node/Products.cpp node/Replication.cpp node/Services.cpp node/Software.cpp node/Views.cpp node/NodeRecord.cpp cli/Options.cpp
           node/Peers.cpp api/Server.cpp node/ServiceSettings.cpp cli/Supervisor.cpp node/Uploads.cpp main.cpp cli/ActivationCommand.cpp
-  OF sandbox base
+  OF sandbox base os
   LINKS tl::expected OpenSSL::SSL OpenSSL::Crypto Threads::Threads PkgConfig::HTTPLIB)

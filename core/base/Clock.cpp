@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Clock.h"
 
-#include <QTimer>
+#include "core/os/Os.h"
 
-#ifdef Q_OS_LINUX
-#include <ctime>
-#endif
+#include <QTimer>
 
 namespace quorate {
 namespace {
@@ -16,24 +14,11 @@ constexpr Millis kBeat = Seconds(2);
 /// for anything, shorter than a response stays fresh (15 s).
 constexpr Millis kGapMin = Seconds(5);
 
-/// Monotonic time that includes sleep. std::chrono::steady_clock stops during sleep on Linux, but
-/// not on Windows (QueryPerformanceCounter) or macOS (CLOCK_MONOTONIC_RAW).
-std::chrono::nanoseconds steadyNow()
-{
-#ifdef Q_OS_LINUX
-    timespec now{};
-    clock_gettime(CLOCK_BOOTTIME, &now);
-    return std::chrono::seconds(now.tv_sec) + std::chrono::nanoseconds(now.tv_nsec);
-#else
-    return std::chrono::steady_clock::now().time_since_epoch();
-#endif
-}
-
 } // namespace
 
 SystemClock::SystemClock()
     : m_start(std::chrono::floor<Millis>(std::chrono::system_clock::now()))
-    , m_steadyStart(steadyNow())
+    , m_steadyStart(os::steadyNow())
     , m_lastBeat(m_start)
     , m_awakeSince(m_start)
 {}
@@ -42,7 +27,7 @@ SystemClock::~SystemClock() = default;
 
 TimePoint SystemClock::now() const
 {
-    return m_start + std::chrono::floor<Millis>(steadyNow() - m_steadyStart);
+    return m_start + std::chrono::floor<Millis>(os::steadyNow() - m_steadyStart);
 }
 
 TimePoint SystemClock::awakeSince() const

@@ -2,9 +2,10 @@
 #include "core/net/BulkUpload.h"
 
 #include "core/base/Owned.h"
-#include "core/net/Curl.h"
 #include "core/net/CurlProxy.h"
 #include "core/net/UploadTransfer.h"
+
+#include <curl/curl.h>
 
 #include <algorithm>
 

@@ -4,6 +4,6 @@ quorate_library(NAME net
     FileWindow.cpp Http.cpp
     HttpClient.cpp HttpExchange.cpp TrustStore.cpp
     UploadTransfer.cpp
-    Handshake.cpp Opening.cpp Visits.cpp WarmUp.cpp
+    Handshake.cpp Opening.cpp Visits.cpp
   LINKS quorate::base Qt6::Network
   PRIVATE_LINKS CURL::libcurl OpenSSL::SSL OpenSSL::Crypto Threads::Threads)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/CurlError.h"
 
-#include "core/net/Curl.h"
+#include <curl/curl.h>
 
 #include <cerrno>
 
@@ -133,6 +133,13 @@ Error throughProxy(Error error, const QString& proxy)
         error.cure = QStringLiteral("Check the proxy, and the node behind it");
     }
     return error;
+}
+
+Millis transferTime(void* handle)
+{
+    curl_off_t microseconds = 0;
+    curl_easy_getinfo(handle, CURLINFO_TOTAL_TIME_T, &microseconds);
+    return Millis(microseconds / 1000);
 }
 
 Error tooLargeError(const QString& what, qint64 limit)

@@ -33,4 +33,7 @@ Error tooLargeError(const QString& what, qint64 limit);
 /// A Timeout error; `text` has a placeholder for the seconds.
 Error timeoutError(const QString& code, const QString& text, Millis limit);
 
+/// How long the transfer has taken so far; zero for a null handle.
+[[nodiscard]] Millis transferTime(void* handle);
+
 } // namespace quorate::net

@@ -2,10 +2,11 @@
 #include "core/net/CurlLoop.h"
 
 #include "core/base/Secret.h"
-#include "core/net/Curl.h"
 
 #include <QPointer>
 #include <QSocketNotifier>
+
+#include <curl/curl.h>
 
 #include <openssl/crypto.h>
 

@@ -2,12 +2,13 @@
 #include "core/net/CurlProxy.h"
 
 #include "core/base/Secret.h"
-#include "core/net/Curl.h"
 #include "core/net/Http.h"
 #include "core/net/TrustStore.h"
 
 #include <QHostAddress>
 #include <QNetworkProxyFactory>
+
+#include <curl/curl.h>
 
 #include <algorithm>
 

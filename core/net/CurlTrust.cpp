@@ -2,11 +2,12 @@
 #include "core/net/CurlTrust.h"
 
 #include "core/base/Secret.h"
-#include "core/net/Curl.h"
 
 #include <QDir>
 #include <QFile>
 #include <QSslConfiguration>
+
+#include <curl/curl.h>
 
 #include <openssl/err.h>
 #include <openssl/pem.h>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/Handshake.h"
 
+#include "core/base/Log.h"
 #include "core/base/Owned.h"
 #include "core/net/CurlProxy.h"
 #include "core/net/TrustStore.h"
@@ -209,6 +210,9 @@ private:
             result.error().endpoint = m_endpoint;
         }
         deleteLater();
+        qCInfo(log::poll).noquote()
+            << QStringLiteral("[%1] TLS handshake with %2")
+                   .arg(result ? QStringLiteral("done") : result.error().code, m_endpoint);
         m_out.resolve(std::move(result));
     }
 

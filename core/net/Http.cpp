@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/Http.h"
 
-#include "core/net/Curl.h"
 #include "core/net/TrustStore.h"
 
 #include <QRegularExpression>
+
+#include <curl/curl.h>
 
 #include <algorithm>
 

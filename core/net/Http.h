@@ -55,6 +55,8 @@ struct HttpRequest {
     bool newConnection = false;             ///< do not reuse a cached connection, which may be dead
     bool anyStatus = false;                 ///< accept any status, not only 2xx and 304
     bool plainHttp = false; ///< also allow an http URL; never for a request with credentials
+    bool secretPath = false; ///< keep the URL's path out of errors and the log
+    bool isPoll = false;     ///< log it as a routine read, whatever its method
 
     /// GET, HEAD and OPTIONS change nothing on the server and may be retried.
     [[nodiscard]] bool isSafe() const;

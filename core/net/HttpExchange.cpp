@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/HttpExchange.h"
 
-#include "core/net/Curl.h"
 #include "core/net/CurlError.h"
 #include "core/net/CurlProxy.h"
+
+#include <curl/curl.h>
 
 namespace quorate::net {
 namespace {
@@ -57,7 +58,10 @@ HttpExchange::HttpExchange(HttpRequest request, const HttpSettings& settings, QO
     , m_peerName(settings.peerName)
     , m_trust(settings.tls, m_request.url, settings.clock->now())
 {
-    m_response.endpoint = endpointOf(m_request.url);
+    m_response.endpoint =
+        endpointOf(m_request.secretPath ? m_request.url.adjusted(QUrl::RemovePath) : m_request.url);
+    m_call = {.what = QString::fromLatin1(m_request.method) + u' ' + m_response.endpoint,
+              .readsOnly = m_request.isSafe() || m_request.isPoll};
     for (QTimer* timer : {&m_totalTimer, &m_idleTimer}) {
         timer->setSingleShot(true);
     }
@@ -76,6 +80,9 @@ HttpExchange::HttpExchange(HttpRequest request, const HttpSettings& settings, QO
 HttpExchange::~HttpExchange()
 {
     m_onStop.reset();
+    if (!hasEnded()) {
+        logResult(fail(cancelledError()));
+    }
     if (m_loop) {
         m_loop->remove(m_handle);
     }
@@ -113,6 +120,7 @@ void HttpExchange::launch(CurlLoop& loop, const QNetworkProxy& proxy)
         stopWith(*m_headers.error());
         return;
     }
+    m_call.sent();
     loop.add(m_handle, *this);
 }
 
@@ -277,11 +285,21 @@ void HttpExchange::finish(Result<HttpResponse> result)
         m_loop->remove(m_handle);
     }
     m_headers.clear();
+    logResult(result);
     m_result = std::move(result);
     Q_EMIT ended();
     // Queued, so that a continuation may delete the client and its loop.
     QMetaObject::invokeMethod(this, &HttpExchange::answer, Qt::QueuedConnection);
     deleteLater();
+}
+
+void HttpExchange::logResult(const Result<HttpResponse>& result) const
+{
+    if (result) {
+        m_call.answered(result->status, result->status < 400, transferTime(m_handle));
+    } else {
+        m_call.failed(result.error(), transferTime(m_handle));
+    }
 }
 
 void HttpExchange::answer()

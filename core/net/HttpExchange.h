@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Clock.h"
+#include "core/base/Log.h"
 #include "core/net/CurlLoop.h"
 #include "core/net/CurlTrust.h"
 #include "core/net/Http.h"
@@ -59,9 +60,11 @@ private:
     [[nodiscard]] Error withPlace(Error error) const;
     [[nodiscard]] Result<HttpResponse> outcome(int curlCode);
     void finish(Result<HttpResponse> result);
+    void logResult(const Result<HttpResponse>& result) const;
     void answer();
 
     HttpRequest m_request;
+    log::Call m_call;
     QString m_peerName;
     CurlTrust m_trust;
     CURL* m_handle = nullptr;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/UploadTransfer.h"
 
-#include "core/net/Curl.h"
 #include "core/net/CurlError.h"
 #include "core/net/CurlProxy.h"
+
+#include <curl/curl.h>
 
 #include <algorithm>
 
@@ -142,6 +143,7 @@ void UploadTransfer::launch(State state)
         return;
     }
     m_state = state;
+    call().sent();
     m_paused = false;
     m_movedAtMs = m_pack.nowMs();
     m_movedBytes = 0;
@@ -190,6 +192,14 @@ void UploadTransfer::sendRest()
     launch(State::Sending);
 }
 
+log::Call UploadTransfer::call() const
+{
+    const QString method = m_state == State::Creating ? QStringLiteral("POST ")
+                           : m_state == State::Asking ? QStringLiteral("HEAD ")
+                                                      : QStringLiteral("PATCH ");
+    return {.what = method + response(0).endpoint};
+}
+
 qint64 UploadTransfer::sentNow() const
 {
     curl_off_t sent = 0;
@@ -227,6 +237,7 @@ void UploadTransfer::onDone(int curlCode)
         const Error error = curlError(curlCode);
         error.kind == ErrorKind::Tls ? failWith(error) : tryAgain(error);
     } else {
+        call().answered(static_cast<int>(status), true, transferTime(m_handle));
         onAnswer(static_cast<int>(status));
     }
 }
@@ -289,6 +300,7 @@ void UploadTransfer::onStatusError(int status)
     const Error error = errorForStatus(response(status));
     const bool gone = (status == 404 || status == 410) && m_state != State::Creating;
     if (gone && !m_created) {
+        call().failed(error, transferTime(m_handle));
         m_outcome.url.clear();
         create();
     } else if (error.retryable || error.code == QStringLiteral("offset-mismatch")
@@ -306,6 +318,7 @@ void UploadTransfer::tryAgain(Error error)
         failWith(error.withContext(QStringLiteral("after %1 attempts").arg(m_attempt)));
         return;
     }
+    call().failed(error, transferTime(m_handle));
     m_state = State::Resting;
     m_restUntilMs = m_pack.nowMs() + retryDelay(m_pack.options.retry, m_attempt).count();
 }
@@ -315,6 +328,7 @@ void UploadTransfer::failWith(Error error)
     if (error.endpoint.isEmpty()) {
         error.endpoint = endpointOf(m_target.createUrl);
     }
+    call().failed(error, transferTime(m_handle));
     m_state = State::Failed;
     m_outcome.error = std::move(error);
     finish();

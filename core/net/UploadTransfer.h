@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Log.h"
 #include "core/net/BulkUpload.h"
 #include "core/net/CurlLoop.h"
 #include "core/net/CurlTrust.h"
@@ -85,6 +86,7 @@ private:
     void tryAgain(Error error);
     void failWith(Error error);
     void finish();
+    [[nodiscard]] log::Call call() const; ///< the current request
     [[nodiscard]] qint64 sentNow() const;
     [[nodiscard]] Error curlError(int code) const;
     [[nodiscard]] Error limitError(const QString& code, const QString& what, Millis limit) const;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Zip.h"
 
-#include "core/base/DelayLoad.h"
 #include "core/base/Owned.h"
 
 #include <archive.h>
@@ -12,37 +11,6 @@
 
 namespace quorate::report::detail {
 namespace {
-
-[[maybe_unused]] constexpr auto kLibarchive = "libarchive.so.13";
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_filetype);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_free);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_hardlink);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_new);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_pathname_utf8);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_filetype);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_gid);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_mtime);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_pathname_utf8);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_perm);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_size);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_set_uid);
-QUORATE_DELAY_LOAD(kLibarchive, archive_entry_symlink);
-QUORATE_DELAY_LOAD(kLibarchive, archive_error_string);
-QUORATE_DELAY_LOAD(kLibarchive, archive_read_data);
-QUORATE_DELAY_LOAD(kLibarchive, archive_read_free);
-QUORATE_DELAY_LOAD(kLibarchive, archive_read_new);
-QUORATE_DELAY_LOAD(kLibarchive, archive_read_next_header);
-QUORATE_DELAY_LOAD(kLibarchive, archive_read_open_memory);
-QUORATE_DELAY_LOAD(kLibarchive, archive_read_support_format_zip_seekable);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_close);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_data);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_free);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_header);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_new);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_open);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_set_bytes_in_last_block);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_set_format_zip);
-QUORATE_DELAY_LOAD(kLibarchive, archive_write_zip_set_compression_deflate);
 
 constexpr std::size_t kChunkBytes = 64 * 1024;
 

@@ -2,8 +2,8 @@
 #include "core/ssh/Client.h"
 
 #include "core/base/Async.h"
-#include "core/base/ProcessGroup.h"
 #include "core/base/ShellQuote.h"
+#include "core/os/Os.h"
 #include "core/ssh/Diagnosis.h"
 
 namespace quorate::ssh {
@@ -68,7 +68,7 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     connect(&m_process, &QProcess::errorOccurred, this, onError, Qt::QueuedConnection);
     m_process.setProcessEnvironment(
         prompts.attach(this, [this](const Prompt& prompt) { return ask(prompt, {prompt.text}); }));
-    giveOwnSession(m_process);
+    os::giveOwnSession(m_process);
 }
 
 Client::~Client()
@@ -111,7 +111,7 @@ void Client::close()
     m_hasEnded = true;
     m_timer.stop();
     m_process.disconnect(this);
-    killGroup(m_process);
+    os::killGroup(m_process);
 }
 
 void Client::read()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/Activity.h"
 
+#include "core/base/Log.h"
 #include "core/store/Sql.h"
 
 #include <QCryptographicHash>
@@ -49,6 +50,10 @@ ActivityEntry entryOf(const QSqlQuery& query)
 Result<void> Activity::addActivity(const QString& actor, const std::optional<ClusterId>& cluster,
                                    const QString& kind, const QString& text)
 {
+    qCInfo(log::change).noquote() << QStringLiteral("[%1 by %2%3] %4")
+                                         .arg(kind, actor,
+                                              cluster ? QLatin1String(", ") + cluster->value : QString(),
+                                              text);
     QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto last = detail::execute(

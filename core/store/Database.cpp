@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/Database.h"
 
+#include "core/os/Os.h"
 #include "core/store/Migrations.h"
 #include "core/store/Sql.h"
 
@@ -13,10 +14,6 @@
 
 #include <atomic>
 
-#ifdef Q_OS_UNIX
-#include <sys/stat.h>
-#endif
-
 namespace quorate::store {
 namespace {
 
@@ -27,20 +24,6 @@ QString nextConnectionName()
 {
     static std::atomic_int counter = 0;
     return QStringLiteral("quorate-store-%1").arg(++counter);
-}
-
-/// The identity of the file currently at `path`; empty if there is none.
-QByteArray fileAt(const QString& path)
-{
-#ifdef Q_OS_UNIX
-    struct stat found {};
-    return ::stat(QFile::encodeName(path).constData(), &found) == 0
-               ? QByteArray::number(qulonglong(found.st_dev)) + ':'
-                     + QByteArray::number(qulonglong(found.st_ino))
-               : QByteArray();
-#else
-    return QFileInfo::exists(path) ? "there" : ""; // an open file cannot be moved or deleted
-#endif
 }
 
 Error openError(const QString& path, const QString& reason)
@@ -121,7 +104,7 @@ Result<void> Database::open(const QString& path)
     if (auto ready = prepare(database); !ready) {
         return fail(std::move(ready).error().withContext(QStringLiteral("opening the store")));
     }
-    m_file = fileAt(path);
+    m_file = os::fileIdentity(path);
     return {};
 }
 
@@ -129,7 +112,7 @@ Result<void> Database::open(const QString& path)
 Result<void> Database::checkPlace() const
 {
     const QString path = database().databaseName();
-    if (fileAt(path) == m_file) {
+    if (os::fileIdentity(path) == m_file) {
         return {};
     }
     return fail(ErrorKind::Storage, QStringLiteral("store-gone"),

@@ -4,7 +4,7 @@
 #include "core/base/Async.h"
 #include "core/base/HelperProgram.h"
 #include "core/base/Json.h"
-#include "core/base/ProcessGroup.h"
+#include "core/os/Os.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -158,7 +158,7 @@ void Jq::sendNext()
         environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
         m_process->setProcessEnvironment(environment);
         m_process->setStandardErrorFile(QProcess::nullDevice());
-        giveOwnGroup(*m_process); // Ctrl-C is meant for the run
+        os::giveOwnGroup(*m_process); // Ctrl-C is meant for the run
         connect(m_process, &QProcess::readyRead, this, &Jq::read);
         connect(m_process, &QProcess::finished, this,
                 [this] { abort(QStringLiteral("it ran out of memory or crashed")); });

@@ -63,6 +63,9 @@ const std::vector<Ban>& asyncBans()
          everywhere},
         {"string-connect", R"(\b(SIGNAL|SLOT)\s*\()", "connect pointers to members", Reading::Code,
          everywhere},
+        {"os-condition", R"(\bQ_OS_\w+|\b(_WIN32|__linux__|__APPLE__|__GLIBC__)\b)",
+         "what depends on the operating system belongs in core/os", Reading::Code,
+         inProgramOutside("core/os/")},
         {"foreach", R"(\b(foreach|Q_FOREACH)\s*\()", "use a range for", Reading::Code, everywhere},
     };
     return bans;

@@ -17,16 +17,49 @@ struct Layer {
 /// rank do not know each other. What is not listed may not exist: a new folder finds its place here
 /// first.
 constexpr Layer kLayers[] = {
-    {"core/base", 0},        {"core/domain", 1},     {"core/language", 1}, {"core/quorum", 2},
-    {"core/certificate", 2}, {"core/metering", 2},   {"core/product", 2},  {"core/package", 2},
-    {"core/procedure", 3},   {"core/net", 3},        {"core/secret", 3},   {"core/ssh", 3},
-    {"core/system", 4},      {"core/run", 5},        {"core/platform", 5}, {"core/simulate", 6},
-    {"core/store", 6},       {"core/report", 6},     {"core/service", 7},  {"ui/common", 8},
-    {"ui/connect", 9},       {"ui/cluster", 9},      {"ui/shell", 11},     {"app/sandbox", 12},
-    {"app/helper", 12},      {"app/quoratectl", 12}, {"app/quorate", 12},  {"app/screenshots", 12},
+    {"core/os", 0},       {"core/base", 1},        {"core/domain", 2},   {"core/language", 2},
+    {"core/quorum", 3},   {"core/certificate", 3}, {"core/metering", 3}, {"core/product", 3},
+    {"core/package", 3},  {"core/procedure", 4},   {"core/net", 4},      {"core/secret", 4},
+    {"core/ssh", 4},      {"core/system", 5},      {"core/run", 6},      {"core/platform", 6},
+    {"core/simulate", 7}, {"core/store", 7},       {"core/report", 7},   {"core/service", 8},
+    {"ui/common", 9},     {"ui/context", 10},      {"ui/connect", 11},   {"ui/cluster", 11},
+    {"ui/shell", 13},     {"app/sandbox", 14},     {"app/helper", 14},   {"app/quoratectl", 14},
+    {"app/quorate", 14},  {"app/screenshots", 14},
 };
 
-constexpr int kPaneRank = 10; ///< of every other folder of ui
+/// The subfolders of one folder may include those of the same or a lower rank. The files directly
+/// in that folder, which are what its subfolders share and what joins them, have no rank.
+constexpr Layer kParts[] = {
+    {"core/service/cluster/", 0},
+    {"core/service/change/", 0},
+    {"core/service/run/", 1},
+    {"core/service/certificate/", 1},
+    {"core/service/alert/", 2},
+    {"core/platform/kubernetes/config/", 0},
+    {"core/platform/kubernetes/client/", 1},
+    {"core/platform/kubernetes/observe/", 2},
+    {"core/platform/kubernetes/act/", 3},
+    {"ui/common/theme/", 0},
+    {"ui/common/widget/", 1},
+    {"ui/common/chart/", 2},
+    {"ui/common/table/", 2},
+    {"ui/common/dialog/", 2},
+    {"app/sandbox/node/", 0},
+    {"app/sandbox/api/", 1},
+    {"app/sandbox/cli/", 2},
+};
+
+std::optional<int> partRankOf(const QString& path)
+{
+    for (const Layer& part : kParts) {
+        if (path.startsWith(QLatin1String(part.folder))) {
+            return part.rank;
+        }
+    }
+    return std::nullopt;
+}
+
+constexpr int kPaneRank = 12; ///< of every other folder of ui
 
 int rankOf(const QString& folder)
 {
@@ -41,8 +74,16 @@ int rankOf(const QString& folder)
 QString judge(const SourceText& source, const QString& included)
 {
     const QString target = included.section(QLatin1Char('/'), 0, 1);
-    if (target == source.folder() || source.area() == QStringLiteral("tests")) {
+    if (source.area() == QStringLiteral("tests")) {
         return {};
+    }
+    if (target == source.folder()) {
+        const auto own = partRankOf(source.path);
+        return own && partRankOf(included) > own
+                   ? QStringLiteral("%1 includes %2, which is in a higher part of its folder "
+                                    "(tests/tidy/LayerRules.cpp)")
+                         .arg(source.path, included)
+                   : QString();
     }
     if (target.startsWith(QStringLiteral("tests/"))) {
         return QStringLiteral("%1 includes %2: the program does not know its tests")

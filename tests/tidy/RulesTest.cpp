@@ -118,6 +118,8 @@ TEST(LayerRules, UpwardsAndSidewaysAreRefused)
                 ElementsAre("layer:2"));
     EXPECT_THAT(broken("core/run/A.cpp", "#include \"tests/support/Wait.h\"\n"),
                 ElementsAre("layer:2"));
+    EXPECT_THAT(broken("core/service/cluster/A.cpp", "#include \"core/service/alert/Alerts.h\"\n"),
+                ElementsAre("layer:2"));
     EXPECT_THAT(broken("core/novelty/A.cpp", "int a;\n"), ElementsAre("layer:0"));
 }
 
@@ -193,6 +195,7 @@ INSTANTIATE_TEST_SUITE_P(
         Planted{"sender", "ui/shell/A.cpp", "auto* who = sender();"},
         Planted{"string-connect", "ui/shell/A.cpp", "connect(a, SIGNAL(b()), c, d);"},
         Planted{"string-connect", "ui/shell/A.cpp", "connect(a, b, c, SLOT(d()));"},
+        Planted{"os-condition", "core/net/A.cpp", "#ifdef Q_OS_WIN"},
         Planted{"foreach", "core/run/A.cpp", "foreach (const auto& a, list) {"},
         Planted{"clock", "core/run/A.cpp", "QDateTime::currentDateTimeUtc();"},
         Planted{"clock", "ui/shell/A.cpp", "auto a = std::chrono::steady_clock::now();"},

@@ -20,6 +20,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/procedure/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
     {"^core/procedure/Checks", "^bytes-min "},
     {"^core/report/Sheet", ""}, // PDF
+    {"^core/report/PdfWriter", "begin|endcmap"}, // a character map
     {"^core/store/",
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
      "VALUES|LIMIT|LOCK TABLE|TEXT|INTEGER|BIGINT|SET)\\b| = \\?|^[a-z_]+(, [a-z_]+){3}"},

@@ -26,6 +26,8 @@ const std::vector<Allowance>& allowances()
     static const std::vector<Allowance> list = {
         {"ssl-errors", "core/net/CurlTrust.cpp",
          "is the trust store's judge inside the handshake, for every connection"},
+        {"clock", "core/os/", "is the source of quorate::SystemClock"},
+        {"sleepless-timer", "core/os/Unix.cpp", "reads the clock that goes on during sleep"},
         {"sleepless-timer", "core/net/CurlProxy.h",
          "the client forgets what it holds after each gap, and counts only between them"},
         {"sleepless-timer", "core/net/UploadTransfer.h",
@@ -44,6 +46,8 @@ const std::vector<Allowance>& allowances()
          "a practice node has threads of its own, which pace heartbeats and pretended work"},
         {"platform-name", "app/sandbox/cli/Commands.cpp",
          "practice nodes speak this API, and their cluster file says so"},
+        {"layer", "core/service/change/ChangeRun.cpp",
+         "releases its lease with the runner's retries"},
         {"layer", "app/screenshots/",
          "draws the scenes of tests/fixtures; a tool for us that is never shipped"},
         {"event-loop", "app/screenshots/",

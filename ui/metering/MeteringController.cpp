@@ -8,10 +8,6 @@
 #include <QPointer>
 #include <QTimer>
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-
 namespace quorate::ui {
 namespace {
 
@@ -22,18 +18,6 @@ using store::UsageStore;
 
 /// Our own limit: the file is built in memory, and spreadsheets cannot load many more rows.
 constexpr std::size_t kCsvRowsMax = 1'000'000;
-
-/// Each query briefly needs two bytes per session. By default glibc would keep such blocks forever,
-/// per thread.
-void returnLargeBlocks()
-{
-#ifdef __GLIBC__
-    constexpr int kLargeBytes = 4 << 20; // our choice: larger than one page of an API server list
-    mallopt(M_MMAP_THRESHOLD, kLargeBytes);
-    mallopt(M_TRIM_THRESHOLD, kLargeBytes);
-    malloc_trim(0);
-#endif
-}
 
 /// Loads only the recent days that the curve needs, typically a twelfth of a year.
 [[nodiscard]] Result<UsageBoard>
@@ -70,7 +54,6 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
         return fail(std::move(denials).error());
     }
     const report::Pseudonyms pseudonyms(*key, denials->names());
-    returnLargeBlocks();
     return std::make_shared<const UsageData>(
         UsageData{*std::move(sessions), *std::move(denials), *days, pseudonyms});
 }
@@ -207,7 +190,6 @@ void MeteringController::load()
         return;
     }
     setState(State::Loading);
-    returnLargeBlocks();
     if (m_data || m_question.days == 0 || m_question.first.isValid()) {
         readAll();
         return;

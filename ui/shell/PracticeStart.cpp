@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/PracticeStart.h"
 
+#include "core/os/Os.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
@@ -12,11 +14,8 @@ constexpr qsizetype kSaidMax = 400; ///< limit on the sandbox program's error ou
 
 QString sandboxProgram()
 {
-#ifdef Q_OS_WIN
-    const auto name = QStringLiteral("quorate-sandbox.exe");
-#else
-    const auto name = QStringLiteral("quorate-sandbox");
-#endif
+    const auto name = os::family() == os::Family::Windows ? QStringLiteral("quorate-sandbox.exe")
+                                                          : QStringLiteral("quorate-sandbox");
     return QCoreApplication::applicationDirPath() + QLatin1Char('/') + name;
 }
 

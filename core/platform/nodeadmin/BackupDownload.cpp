@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/nodeadmin/BackupDownload.h"
 
+#include "core/os/Os.h"
+
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
-
-#ifdef Q_OS_UNIX
-#include <fcntl.h>
-#include <unistd.h>
-#endif
 
 namespace quorate::platform::nodeadmin {
 namespace {
@@ -23,29 +20,6 @@ Error storageError(const QString& path, const QString& reason)
     return makeError(ErrorKind::Storage, QStringLiteral("backup-not-written"),
                      QStringLiteral("%1 cannot be written: %2").arg(path, reason),
                      QStringLiteral("Choose a folder that you can write to, with enough room"));
-}
-
-bool syncHandle(int handle)
-{
-#ifdef Q_OS_UNIX
-    return ::fsync(handle) == 0;
-#else
-    return handle >= 0;
-#endif
-}
-
-/// The rename itself must be on disk too.
-void syncFolder(const QString& folder)
-{
-#ifdef Q_OS_UNIX
-    const int handle = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);
-    if (handle >= 0) {
-        ::fsync(handle);
-        ::close(handle);
-    }
-#else
-    Q_UNUSED(folder)
-#endif
 }
 
 /// A file that gets its final name only when complete. An incomplete one is removed.
@@ -83,7 +57,7 @@ public:
     }
     Result<void> keep()
     {
-        if (!syncHandle(m_file.handle())) {
+        if (!os::syncFile(m_file.handle())) {
             return fail(storageError(m_file.fileName(), QStringLiteral("it cannot be synced")));
         }
         m_file.close();
@@ -92,7 +66,7 @@ public:
             return fail(storageError(m_path, m_file.errorString()));
         }
         m_kept = true;
-        syncFolder(QFileInfo(m_path).absolutePath());
+        os::syncFolder(QFileInfo(m_path).absolutePath());
         return {};
     }
     [[nodiscard]] QByteArray sha256() const { return m_hash.result(); }

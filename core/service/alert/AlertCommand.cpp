@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/AlertCommand.h"
 
-#include "core/base/ProcessGroup.h"
 #include "core/base/VisibleText.h"
+#include "core/os/Os.h"
 
 #include <QJsonObject>
 #include <QProcess>
@@ -68,7 +68,7 @@ public:
     ~CommandRun() override
     {
         m_process.disconnect(this);
-        killGroup(m_process);
+        os::killGroup(m_process);
         m_out.resolve(fail(cancelledError()));
     }
 
@@ -86,10 +86,10 @@ public:
                                visibleText(fact.value().toString()));
         }
         m_process.setProcessEnvironment(environment);
-        giveOwnGroup(m_process);
+        os::giveOwnGroup(m_process);
         QTimer::singleShot(kCommandLimit, this, [this] {
             m_isLate = true;
-            killGroup(m_process);
+            os::killGroup(m_process);
         });
         m_process.start(m_words.front(), m_words.mid(1));
         m_process.write(toJson(need) + '\n');

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/alert/Alerts.h"
 
+#include "core/base/Log.h"
 #include "core/base/Retry.h"
 #include "core/net/HttpClient.h"
 #include "core/service/alert/AlertCommand.h"
@@ -175,6 +176,9 @@ void Alerts::tell(const Need& need)
 
 void Alerts::note(const Result<bool>& sent)
 {
+    if (!sent) {
+        log::failure(sent.error());
+    }
     if (!sent || m_problem) {
         m_problem = sent ? std::nullopt : std::optional(sent.error());
         m_attention.look();
@@ -221,6 +225,7 @@ Async<bool> Alerts::post(const Need& need, const QString& webhook)
     net::HttpRequest request;
     request.method = "POST";
     request.url = QUrl(webhook);
+    request.secretPath = true;
     request.body = toJson(need);
     // The same key for every attempt, so the receiver can drop duplicates.
     request.idempotencyKey = QString::fromLatin1(

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/Doors.h"
 
+#include "core/os/Os.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -29,21 +31,19 @@ QUrl urlOf(const platform::NodeDoor& door, const QString& host)
 /// Commands that run `ssh` in its own window, in order of preference.
 std::vector<QStringList> terminals(const QUrl& url)
 {
-#if defined(Q_OS_MACOS)
-    return {{QStringLiteral("open"), QStringLiteral("-a"), QStringLiteral("Terminal"),
-             url.toString(QUrl::FullyEncoded)}};
-#elif defined(Q_OS_WIN)
-    Q_UNUSED(url)
-    return {{QStringLiteral("wt"), QStringLiteral("ssh")},
-            {QStringLiteral("ssh")}}; // plain ssh gets its own console
-#else
-    Q_UNUSED(url)
+    if (os::family() == os::Family::MacOs) {
+        return {{QStringLiteral("open"), QStringLiteral("-a"), QStringLiteral("Terminal"),
+                 url.toString(QUrl::FullyEncoded)}};
+    }
+    if (os::family() == os::Family::Windows) {
+        return {{QStringLiteral("wt"), QStringLiteral("ssh")},
+                {QStringLiteral("ssh")}}; // plain ssh gets its own console
+    }
     return {{QStringLiteral("x-terminal-emulator"), QStringLiteral("-e"), QStringLiteral("ssh")},
             {QStringLiteral("gnome-terminal"), QStringLiteral("--"), QStringLiteral("ssh")},
             {QStringLiteral("konsole"), QStringLiteral("-e"), QStringLiteral("ssh")},
             {QStringLiteral("xfce4-terminal"), QStringLiteral("-x"), QStringLiteral("ssh")},
             {QStringLiteral("xterm"), QStringLiteral("-e"), QStringLiteral("ssh")}};
-#endif
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "ui/common/theme/Theme.h"
 
 #include "core/base/PlainFile.h"
+#include "core/os/Os.h"
 #include "ui/common/TabOrder.h"
 
 #include <QAccessibleWidget>
@@ -195,13 +196,10 @@ bool isUnchosenFamily(const QString& family)
 /// The desktop's text size relative to this platform's default.
 double scaleOf(const QFont& font)
 {
-#if defined(Q_OS_WIN)
-    constexpr double points = 9.0;
-#elif defined(Q_OS_MACOS)
-    constexpr double points = 13.0;
-#else
-    constexpr double points = 10.0; // GNOME 11, KDE 10, bare X11 9: all within the tolerance below
-#endif
+    // GNOME 11, KDE 10, bare X11 9: all within the tolerance below
+    const double points = os::family() == os::Family::Windows ? 9.0
+                          : os::family() == os::Family::MacOs ? 13.0
+                                                              : 10.0;
     const double scale = font.pointSizeF() > 0 ? font.pointSizeF() / points
                                                : double(QFontInfo(font).pixelSize()) / kBodyPixels;
     const bool isNormal = scale > 0.85 && scale < 1.15;
@@ -245,23 +243,13 @@ void Theme::readSystem()
         system.color(QPalette::Window).lightness() < system.color(QPalette::WindowText).lightness();
 }
 
-void Theme::install(QApplication& application, Sheet sheet)
+void Theme::install(QApplication& application)
 {
     QAccessible::installFactory(safeScrollArea);
     m_application = &application;
-    m_hasSheet = sheet == Sheet::Now;
     QApplication::setStyle(new ThemeStyle(this));
     application.installEventFilter(this);
     refresh();
-}
-
-void Theme::applySheet()
-{
-    m_hasSheet = true;
-    // Clear the sheet first, so each widget is styled once. When one sheet replaces another, Qt
-    // also restyles each widget once per ancestor, which took over a second with all panes open.
-    m_application->setStyleSheet(QString());
-    m_application->setStyleSheet(styleSheet());
 }
 
 void Theme::setMode(ThemeMode mode)
@@ -388,9 +376,11 @@ void Theme::refresh()
     if (m_application != nullptr) {
         QApplication::setPalette(palette());
         QApplication::setFont(font(TextStyle::Body));
-        if (m_hasSheet) {
-            applySheet();
-        }
+        // Clear the sheet first, so each widget is styled once. When one sheet replaces another, Qt
+        // also restyles each widget once per ancestor, which took over a second with all panes
+        // open.
+        m_application->setStyleSheet(QString());
+        m_application->setStyleSheet(styleSheet());
     }
     Q_EMIT changed();
 }

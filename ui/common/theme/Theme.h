@@ -37,13 +37,9 @@ public:
     explicit Theme(QObject* parent = nullptr);
     ~Theme() override;
 
-    enum class Sheet { Now, Later };
     /// Applies Fusion, the palette, style sheet and font to the application, now and on every
-    /// change. `Later` defers the style sheet until applySheet(). Qt restyles a widget and its
-    /// children on each reparenting, so it is much faster to build a window first and style it
-    /// afterwards.
-    void install(QApplication& application, Sheet sheet = Sheet::Now);
-    void applySheet();
+    /// change.
+    void install(QApplication& application);
 
     void setMode(ThemeMode mode);
     [[nodiscard]] ThemeMode mode() const { return m_mode; }
@@ -87,7 +83,6 @@ private:
     QString m_family;
     QString m_fixedFamily;
     bool m_systemIsDark = false;
-    bool m_hasSheet = false;
 };
 
 } // namespace quorate::ui

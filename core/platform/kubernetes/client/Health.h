@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/Result.h"
-#include "core/platform/kubernetes/observe/NodeObject.h"
+#include "core/platform/kubernetes/client/Fields.h"
 
 /// Health reports of API servers and etcd. Pure.
 namespace quorate::platform::kubernetes {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/config/ExecPlugin.h"
 
-#include "core/base/ProcessGroup.h"
+#include "core/os/Os.h"
 
 #include <QProcess>
 #include <QThread>
@@ -40,11 +40,11 @@ public:
         environment.insert(QStringLiteral("KUBERNETES_EXEC_INFO"), QString::fromUtf8(info));
         m_process.setProcessEnvironment(environment);
         m_process.setStandardInputFile(QProcess::nullDevice());
-        giveOwnGroup(m_process);
+        os::giveOwnGroup(m_process);
         auto future = m_out.future();
         m_onStop.emplace(std::move(stop), [this] {
             if (QThread::currentThread() == thread()) {
-                killGroup(m_process); // works even if the event loop has stopped
+                os::killGroup(m_process); // works even if the event loop has stopped
             }
             QMetaObject::invokeMethod(
                 this, [this] { end(cancelledError()); }, Qt::QueuedConnection);
@@ -125,7 +125,7 @@ private:
         if (m_out.isResolved()) {
             return;
         }
-        killGroup(m_process);
+        os::killGroup(m_process);
         resolve(fail(std::move(error)));
     }
 

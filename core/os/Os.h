@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+#include <QString>
+
+#include <chrono>
+#include <cstdio>
+#include <functional>
+#include <memory>
+
+class QObject;
+class QProcess;
+
+/// Everything that differs between operating systems. Unix.cpp and Windows.cpp implement it.
+namespace quorate::os {
+
+enum class Family { Linux, MacOs, Windows };
+[[nodiscard]] Family family();
+
+/// The login name of the user, or "operator" if the environment has none.
+[[nodiscard]] QString userName();
+
+/// Monotonic time that includes the time during which the computer slept.
+[[nodiscard]] std::chrono::nanoseconds steadyNow();
+
+/// Flushes an open file to the disk.
+[[nodiscard]] bool syncFile(int handle);
+/// Flushes a folder to the disk, which makes a rename in it durable.
+void syncFolder(const QString& folder);
+/// Identifies the file that is at `path` now, so that a replacement can be noticed. Empty if there
+/// is none.
+[[nodiscard]] QByteArray fileIdentity(const QString& path);
+
+/// Call before starting the process. Gives it its own process group, so that its children can be
+/// killed with it. Windows has no groups; there only the process itself is killed.
+void giveOwnGroup(QProcess& process);
+/// Like giveOwnGroup, and also detaches the process from the terminal.
+void giveOwnSession(QProcess& process);
+/// Kills the process and its group. Does nothing if it is not running.
+void killGroup(QProcess& process);
+/// Limits the memory of this process, and ends it after `timeout`. Zero cancels the timeout.
+void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout);
+
+/// Makes a write to a closed pipe fail instead of ending this process.
+void ignoreBrokenPipes();
+/// While the result exists, Ctrl-C and a request to terminate call `handler` in the event loop
+/// instead of ending this process. Only one may exist at a time. Null if they cannot be caught.
+[[nodiscard]] std::unique_ptr<QObject> catchInterrupts(const std::function<void()>& handler);
+
+[[nodiscard]] bool isTerminal(std::FILE* file);
+enum class Echo { On, Off };
+/// Reads one line from the terminal without blocking, and restores the terminal's settings
+/// afterwards or when `owner` is destroyed. The line lacks its line feed if Ctrl-C or Ctrl-D ended
+/// it. Returns false, and never calls `done`, if there is no terminal.
+[[nodiscard]] bool readTerminalLine(Echo echo, QObject* owner,
+                                    const std::function<void(QByteArray)>& done);
+
+} // namespace quorate::os

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/Os.h"
+
+#include <QFile>
+#include <QProcess>
+#include <QSocketNotifier>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <ctime>
+#include <utility>
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <termios.h>
+#include <unistd.h>
+
+namespace quorate::os {
+namespace {
+
+std::array<int, 2> interruptPipe{-1, -1};
+
+/// Must be async-signal-safe.
+void onInterrupt(int /*signal*/)
+{
+    const char byte = 1;
+    [[maybe_unused]] const auto written = ::write(interruptPipe[1], &byte, 1);
+}
+
+class InterruptCatcher final : public QObject {
+public:
+    explicit InterruptCatcher(const std::function<void()>& handler)
+        : m_notifier(interruptPipe[0], QSocketNotifier::Read)
+    {
+        connect(&m_notifier, &QSocketNotifier::activated, this, [handler] {
+            char byte = 0;
+            if (::read(interruptPipe[0], &byte, 1) == 1) {
+                handler();
+            }
+        });
+        struct sigaction action = {};
+        action.sa_handler = onInterrupt;
+        action.sa_flags = SA_RESTART;
+        ::sigaction(SIGINT, &action, nullptr);
+        ::sigaction(SIGTERM, &action, nullptr);
+    }
+    ~InterruptCatcher() override
+    {
+        std::signal(SIGINT, SIG_DFL);
+        std::signal(SIGTERM, SIG_DFL);
+        m_notifier.setEnabled(false);
+        for (int& end : interruptPipe) {
+            ::close(std::exchange(end, -1));
+        }
+    }
+
+private:
+    QSocketNotifier m_notifier;
+};
+
+class TerminalLine final : public QObject {
+public:
+    TerminalLine(int terminal, Echo echo, const std::function<void(QByteArray)>& done,
+                 QObject* parent)
+        : QObject(parent)
+        , m_terminal(terminal)
+        , m_notifier(terminal, QSocketNotifier::Read)
+    {
+        ::tcgetattr(m_terminal, &m_before);
+        termios quiet = m_before;
+        // Ctrl-C ends the line instead of the program, so that the echo always comes back.
+        quiet.c_lflag &= ~tcflag_t(echo == Echo::On ? ISIG : ISIG | ECHO);
+        quiet.c_cc[VEOL] = kControlC;
+        ::tcsetattr(m_terminal, TCSAFLUSH, &quiet);
+        connect(&m_notifier, &QSocketNotifier::activated, this, [this, done] { done(read()); });
+    }
+    ~TerminalLine() override { restore(); }
+
+private:
+    static constexpr char kControlC = 3;
+    static constexpr qsizetype kLineMax = 4096;
+
+    void restore()
+    {
+        if (m_terminal >= 0) {
+            m_notifier.setEnabled(false);
+            ::tcsetattr(m_terminal, TCSANOW, &m_before);
+            ::close(std::exchange(m_terminal, -1));
+        }
+    }
+
+    QByteArray read()
+    {
+        QByteArray line(kLineMax, '\0');
+        line.truncate(
+            std::max<qsizetype>(::read(m_terminal, line.data(), std::size_t(line.size())), 0));
+        restore();
+        deleteLater();
+        return line;
+    }
+
+    int m_terminal;
+    QSocketNotifier m_notifier;
+    termios m_before{};
+};
+
+} // namespace
+
+Family family()
+{
+#ifdef Q_OS_MACOS
+    return Family::MacOs;
+#else
+    return Family::Linux;
+#endif
+}
+
+QString userName()
+{
+    const QString user = qEnvironmentVariable("USER");
+    return user.isEmpty() ? qEnvironmentVariable("USERNAME", QStringLiteral("operator")) : user;
+}
+
+std::chrono::nanoseconds steadyNow()
+{
+#ifdef Q_OS_LINUX // where steady_clock stops during sleep; on macOS it does not
+    timespec now{};
+    clock_gettime(CLOCK_BOOTTIME, &now);
+    return std::chrono::seconds(now.tv_sec) + std::chrono::nanoseconds(now.tv_nsec);
+#else
+    return std::chrono::steady_clock::now().time_since_epoch();
+#endif
+}
+
+bool syncFile(int handle) { return ::fsync(handle) == 0; }
+
+void syncFolder(const QString& folder)
+{
+    const int handle = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);
+    if (handle >= 0) {
+        ::fsync(handle);
+        ::close(handle);
+    }
+}
+
+QByteArray fileIdentity(const QString& path)
+{
+    struct stat found {};
+    return ::stat(QFile::encodeName(path).constData(), &found) == 0
+               ? QByteArray::number(qulonglong(found.st_dev)) + ':'
+                     + QByteArray::number(qulonglong(found.st_ino))
+               : QByteArray();
+}
+
+void giveOwnGroup(QProcess& process)
+{
+    process.setChildProcessModifier([] { ::setpgid(0, 0); });
+}
+
+void giveOwnSession(QProcess& process)
+{
+    process.setChildProcessModifier([] { ::setsid(); });
+}
+
+void killGroup(QProcess& process)
+{
+    if (process.processId() > 0) {
+        ::kill(-pid_t(process.processId()), SIGKILL);
+    }
+    process.kill();
+}
+
+void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)
+{
+    const rlimit memory{memoryBytes, memoryBytes};
+    const rlimit none{0, 0};
+    ::setrlimit(RLIMIT_AS, &memory);
+    ::setrlimit(RLIMIT_CORE, &none);
+    ::alarm(static_cast<unsigned>(timeout.count()));
+}
+
+void ignoreBrokenPipes() { std::signal(SIGPIPE, SIG_IGN); }
+
+std::unique_ptr<QObject> catchInterrupts(const std::function<void()>& handler)
+{
+    return ::pipe(interruptPipe.data()) == 0 ? std::make_unique<InterruptCatcher>(handler)
+                                             : nullptr;
+}
+
+bool isTerminal(std::FILE* file) { return ::isatty(::fileno(file)) == 1; }
+
+bool readTerminalLine(Echo echo, QObject* owner, const std::function<void(QByteArray)>& done)
+{
+    const int terminal = isTerminal(stderr) ? ::open("/dev/tty", O_RDONLY | O_CLOEXEC) : -1;
+    if (terminal >= 0) {
+        new TerminalLine(terminal, echo, done, owner);
+    }
+    return terminal >= 0;
+}
+
+} // namespace quorate::os
