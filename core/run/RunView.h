@@ -85,7 +85,7 @@ struct VotersPoint {
     bool operator==(const VotersPoint&) const = default;
 };
 
-/// What lists and reminders show of a run. Stored once the run has ended (docs/adr/0019).
+/// What lists and reminders show of a run. Stored once the run has ended.
 struct RunSummary {
     RunId id;
     ClusterIdentity cluster;
