@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Board.h"
 
+#include "core/base/Csv.h"
+
 #include <QDateTime>
 #include <QMap>
 
@@ -65,19 +67,6 @@ QMap<QByteArray, Ending> endingsOf(const std::vector<BoardRow>& rows)
     return endings;
 }
 
-QString cell(QString text)
-{
-    static const QString formula = QStringLiteral("=+-@\t\r");
-    if (!text.isEmpty() && formula.contains(text.at(0))) {
-        text.prepend(QLatin1Char('\''));
-    }
-    const bool needsQuotes = text.contains(QLatin1Char(',')) || text.contains(QLatin1Char('"'))
-                             || text.contains(QLatin1Char('\n'));
-    return needsQuotes ? QLatin1Char('"') + text.replace(QLatin1Char('"'), QLatin1String("\"\""))
-                             + QLatin1Char('"')
-                       : text;
-}
-
 QStringList cellsOf(const BoardRow& row, TimePoint now)
 {
     QStringList problems;
@@ -140,11 +129,7 @@ QByteArray toCsv(const std::vector<BoardRow>& rows, TimePoint now)
     QByteArray out = "cluster,role,endpoint,address,name,names,issuer,ends,days,sha256,protocol,"
                      "problems\r\n";
     for (const BoardRow& row : rows) {
-        QStringList cells = cellsOf(row, now);
-        for (QString& text : cells) {
-            text = cell(text);
-        }
-        out += cells.join(QLatin1Char(',')).toUtf8() + "\r\n";
+        out += csvRecord(cellsOf(row, now)).toUtf8() + "\r\n";
     }
     return out;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Sheet.h"
 
+#include "core/base/Csv.h"
 #include "core/metering/Sessions.h"
 
 #include <QDateTime>
@@ -14,23 +15,6 @@ QString isoText(const QDateTime& local)
 {
     return local.toString(local.time().msec() == 0 ? QStringLiteral("yyyy-MM-ddTHH:mm:ss")
                                                    : QStringLiteral("yyyy-MM-ddTHH:mm:ss.zzz"));
-}
-
-/// Escapes a cell, including a leading character that a spreadsheet would treat as a formula.
-QString csvCell(QString text)
-{
-    bool isNumber = false;
-    static_cast<void>(text.toDouble(&isNumber));
-    if (!text.isEmpty() && !isNumber && QStringLiteral("=+-@\t\r").contains(text.front())) {
-        text.prepend(QLatin1Char('\''));
-    }
-    for (const char sign : {',', '"', '\n', '\r'}) {
-        if (text.contains(QLatin1Char(sign))) {
-            text.replace(QLatin1Char('"'), QStringLiteral("\"\""));
-            return QLatin1Char('"') + text + QLatin1Char('"');
-        }
-    }
-    return text;
 }
 
 } // namespace
@@ -77,17 +61,17 @@ QJsonObject rowJson(const Sheet& sheet, std::size_t row)
     return object;
 }
 
-QString csvHead(const Sheet& sheet) { return sheet.keys.join(QLatin1Char(',')); }
+QString csvHead(const Sheet& sheet) { return csvRecord(sheet.keys); }
 
 QString csvRow(const Sheet& sheet, std::size_t row, const metering::Zone& zone)
 {
     QStringList texts;
     for (const QVariant& cell : sheet.row(row)) {
-        texts.append(csvCell(cell.typeId() == QMetaType::QDateTime
-                                 ? isoIn(cell.toDateTime().toMSecsSinceEpoch(), zone)
-                                 : cell.toString()));
+        texts.append(cell.typeId() == QMetaType::QDateTime
+                         ? isoIn(cell.toDateTime().toMSecsSinceEpoch(), zone)
+                         : cell.toString());
     }
-    return texts.join(QLatin1Char(','));
+    return csvRecord(std::move(texts));
 }
 
 } // namespace quorate::report

@@ -120,6 +120,14 @@ TEST_F(Boards, FilesOfOthersAreNoFormulasAndNoNewLines)
     EXPECT_EQ(toCalendar({bad}, kForged).count("\r\nBEGIN:VEVENT"), 1);
 }
 
+TEST_F(Boards, CsvQuotesCarriageReturnsAndKeepsNegativeDaysANumber)
+{
+    const Forged server = serverUntil(100, &root);
+    const QByteArray csv = toCsv({row("a\rb", {&server})}, kForged + days(105));
+    EXPECT_TRUE(csv.contains(",\"a\rb\",")) << csv.toStdString();
+    EXPECT_TRUE(csv.contains(",-5,")) << csv.toStdString();
+}
+
 TEST_F(Boards, ARehearsalSaysWhichNameIsMissingAndWhoStopsTrusting)
 {
     const Forged now = serverUntil(50, &root, "DNS:a.example.org,DNS:old.example.org");
