@@ -1,6 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME report
-  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp Html.cpp HtmlTables.cpp Json.cpp SessionRows.cpp Sheet.cpp SheetPdf.cpp Signer.cpp UsageBoard.cpp UsageSheets.cpp UsageSummary.cpp Verdict.cpp VerdictText.cpp
+  SOURCES Evidence.cpp EvidenceFiles.cpp History.cpp Html.cpp HtmlTables.cpp Json.cpp PdfWriter.cpp SessionRows.cpp Sheet.cpp SheetPdf.cpp Signer.cpp UsageBoard.cpp UsageSheets.cpp UsageSummary.cpp Verdict.cpp VerdictText.cpp
     VotersChart.cpp Zip.cpp
   LINKS quorate::metering quorate::run quorate::procedure quorate::domain quorate::base
-  PRIVATE_LINKS LibArchive::LibArchive OpenSSL::Crypto)
+  PRIVATE_LINKS LibArchive::LibArchive OpenSSL::Crypto haru::haru)
+
+# PDF reports embed DejaVu Sans. It is compiled in, so that a server needs no fonts.
+find_path(QUORATE_FONT_DIR DejaVuSans.ttf REQUIRED
+  PATHS /usr/share/fonts /usr/local/share/fonts /Library/Fonts $ENV{HOME}/Library/Fonts
+  PATH_SUFFIXES truetype/dejavu dejavu-sans-fonts dejavu TTF
+  DOC "Folder with DejaVuSans.ttf and DejaVuSans-Bold.ttf (Debian: fonts-dejavu-core)")
+function(quorate_add_fonts target)
+  qt_add_resources(${target} quorate_fonts PREFIX /quorate/fonts BASE ${QUORATE_FONT_DIR}
+    FILES ${QUORATE_FONT_DIR}/DejaVuSans.ttf ${QUORATE_FONT_DIR}/DejaVuSans-Bold.ttf)
+endfunction()
+quorate_add_fonts(quorate_report)

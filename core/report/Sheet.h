@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Result.h"
 #include "core/metering/Zone.h"
 
 #include <QJsonObject>
@@ -44,8 +45,9 @@ struct Cover {
     double limit = 0;            ///< a line across the curve; 0: none
     QString curveText{};         ///< the curve's caption
 };
-/// An A4 document with all rows of all sheets. Letters that its font lacks are written as "?".
-[[nodiscard]] QByteArray toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
-                               const metering::Zone& zone);
+/// An A4 document with all rows of all sheets. Characters that it cannot display are marked,
+/// and explained in the footer of their page.
+[[nodiscard]] Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
+                                       const metering::Zone& zone);
 
 } // namespace quorate::report

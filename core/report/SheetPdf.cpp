@@ -1,215 +1,143 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/Sheet.h"
 
+#include "core/report/PdfWriter.h"
+
 #include <algorithm>
-#include <array>
 #include <numeric>
+#include <set>
 #include <utility>
 
-// A minimal PDF writer: a few objects, drawing commands for each page, and a table of offsets.
-// Every PDF reader has Helvetica, so we need no fonts and no window system, which a server that
-// mails reports would lack.
+// The page layout of a report.
 
 namespace quorate::report {
 namespace {
 
-// In points (72 per inch); A4.
-constexpr double kShortSide = 595;
-constexpr double kLongSide = 842;
+// In points (72 per inch).
+constexpr QSizeF kA4(595, 842);
 constexpr double kMargin = 40;
 constexpr double kRowHeight = 13;
-constexpr double kTextSize = 8.5;
 constexpr double kCellGap = 10;
 constexpr std::size_t kRowsMeasured = 300; ///< for the widths of columns
 constexpr qsizetype kPortraitColumns = 6;
 
-/// Helvetica character widths, starting at the space, in thousandths of the font size.
-constexpr std::array<short, 95> kWidths{
-    278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333,  278, 278, 556, 556, 556,
-    556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722, 667,
-    611, 778, 722, 278, 500, 667, 556, 833, 722, 778, 667, 778, 722, 667,  611, 722, 667, 944, 667,
-    667, 611, 278, 278, 278, 469, 556, 333, 556, 556, 500, 556, 556, 278,  556, 556, 222, 222, 500,
-    222, 833, 556, 556, 556, 556, 333, 500, 278, 556, 500, 722, 500, 500,  500, 334, 260, 334, 584};
+constexpr PdfFont kTitleFont{.size = 14, .isBold = true};
+constexpr PdfFont kSectionFont{.size = 10, .isBold = true};
+constexpr PdfFont kCoverFont{.size = 9};
+constexpr PdfFont kHeadFont{.size = 7.5, .isBold = true};
+constexpr PdfFont kCellFont{.size = 7.5};
+constexpr PdfPen kRulePen{.grey = 0.7};
+constexpr PdfPen kCurvePen{.grey = 0.2, .width = 0.8};
+constexpr PdfPen kLimitPen{.grey = 0.4, .width = 0.8, .isDashed = true};
 
-/// Converts to the font's encoding, Windows-1252. Other letters lose their accent or become "?".
-QByteArray encoded(const QString& text)
-{
-    static const QString special = QString::fromUtf16(
-        u"\u20ac?\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030\u0160\u2039\u0152?"
-        u"\u017d??\u2018\u2019\u201c\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a"
-        u"\u0153?\u017e\u0178");
-    QByteArray bytes;
-    for (const QChar c : text) {
-        const qsizetype at = special.indexOf(c);
-        if (c.unicode() < 0x80 || (c.unicode() >= 0xa0 && c.unicode() <= 0xff)) {
-            bytes += c.unicode() < 0x20 ? ' ' : char(c.unicode());
-        } else if (at >= 0) {
-            bytes += char(0x80 + at);
-        } else if (!c.isMark() && !c.isLowSurrogate()) {
-            const QString base = c.decomposition();
-            bytes += !base.isEmpty() && base.front().unicode() < 0x80 ? char(base.front().unicode())
-                                                                      : '?';
-        }
-    }
-    return bytes;
-}
-
-double widthOf(const QByteArray& bytes, double size)
-{
-    double width = 0;
-    for (const char c : bytes) {
-        const int at = uchar(c) - 32;
-        width += at >= 0 && at < int(kWidths.size()) ? kWidths[std::size_t(at)] : 556;
-    }
-    return width * size / 1000;
-}
-
-/// The drawing commands of one page. y counts from the top.
-class Page {
-public:
-    explicit Page(double height)
-        : m_height(height)
-    {}
-    enum class Face { Regular, Bold };
-    void text(double x, double y, const QByteArray& bytes, double size, Face face = Face::Regular)
-    {
-        QByteArray escaped = bytes;
-        escaped.replace('\\', "\\\\").replace('(', "\\(").replace(')', "\\)");
-        m_commands += QByteArrayLiteral("BT /") + (face == Face::Bold ? "B" : "R") + ' '
-                      + QByteArray::number(size) + " Tf " + point(x, y) + " Td (" + escaped
-                      + ") Tj ET\n";
-    }
-    /// Draws a line through the points. `grey` ranges from 0 (black) to 1.
-    void line(const std::vector<std::pair<double, double>>& points, double grey, double width = 0.5,
-              bool isDashed = false)
-    {
-        if (points.empty()) {
-            return;
-        }
-        m_commands += QByteArray::number(grey) + " G " + QByteArray::number(width) + " w "
-                      + (isDashed ? "[3 3] 0 d " : "[] 0 d ");
-        for (std::size_t at = 0; at < points.size(); ++at) {
-            m_commands += point(points[at].first, points[at].second) + (at == 0 ? " m " : " l ");
-        }
-        m_commands += "S\n";
-    }
-    [[nodiscard]] const QByteArray& commands() const { return m_commands; }
-
-private:
-    [[nodiscard]] QByteArray point(double x, double y) const
-    {
-        return QByteArray::number(x, 'f', 1) + ' ' + QByteArray::number(m_height - y, 'f', 1);
-    }
-    double m_height;
-    QByteArray m_commands;
-};
-
-/// Puts rows onto pages, and the pages into a file.
+/// Flows paragraphs and rows onto pages.
 class Document {
 public:
-    Document(bool isWide, const QString& title)
-        : m_width(isWide ? kLongSide : kShortSide)
-        , m_height(isWide ? kShortSide : kLongSide)
-        , m_title(encoded(title))
+    Document(QSizeF size, const QString& title)
+        : m_size(size)
+        , m_pdf(size, title)
     {
         newPage();
     }
-    [[nodiscard]] Page& page() { return m_pages.back(); }
+    [[nodiscard]] PdfWriter& pdf() { return m_pdf; }
     [[nodiscard]] double y() const { return m_y; }
-    [[nodiscard]] double width() const { return m_width - 2 * kMargin; }
+    [[nodiscard]] double width() const { return m_size.width() - 2 * kMargin; }
     void advance(double by) { m_y += by; }
     /// Starts a new page if `height` does not fit. Returns whether it did.
     bool makeRoom(double height)
     {
-        const bool isFull = m_y + height > m_height - kMargin;
+        const bool isFull = m_y + height > m_size.height() - kMargin;
         if (isFull) {
             newPage();
         }
         return isFull;
     }
-    void paragraph(const QString& text, double size, Page::Face face = Page::Face::Regular);
-    [[nodiscard]] QByteArray toBytes();
+    void paragraph(const QString& text, PdfFont font);
+    void row(const QStringList& cells, const std::vector<double>& widths, PdfFont font);
+    /// Adds the footers.
+    [[nodiscard]] Result<QByteArray> finish();
 
 private:
     void newPage()
     {
-        m_pages.emplace_back(m_height);
+        m_pdf.addPage();
         m_y = kMargin + kRowHeight;
     }
-    double m_width;
-    double m_height;
-    double m_y = 0;
-    QByteArray m_title;
-    std::vector<Page> m_pages;
-};
-
-void Document::paragraph(const QString& text, double size, Page::Face face)
-{
-    QByteArray line;
-    const auto put = [&] {
-        makeRoom(size * 1.5);
-        page().text(kMargin, m_y, line, size, face);
-        m_y += size * 1.5;
-    };
-    for (const QByteArray& word : encoded(text).split(' ')) {
-        const QByteArray longer = line.isEmpty() ? word : line + ' ' + word;
-        if (!line.isEmpty() && widthOf(longer, size) > width()) {
-            put();
-            line = word;
-        } else {
-            line = longer;
+    void put(double x, const QString& text, PdfFont font)
+    {
+        m_pdf.drawText({x, m_y}, text, font);
+        if (text.contains(QChar::ReplacementCharacter)) {
+            m_pagesWithReplacements.insert(m_pdf.pageCount() - 1);
         }
     }
-    put();
+    /// How many characters of `text` fit into `room`.
+    [[nodiscard]] qsizetype fitting(QStringView text, double room, PdfFont font) const;
+
+    QSizeF m_size;
+    PdfWriter m_pdf;
+    double m_y = 0;
+    std::set<std::size_t> m_pagesWithReplacements;
+};
+
+qsizetype Document::fitting(QStringView text, double room, PdfFont font) const
+{
+    for (qsizetype count = 0; count < text.size(); ++count) {
+        room -= m_pdf.widthOf(text.mid(count, 1), font);
+        if (room < 0) {
+            return count;
+        }
+    }
+    return text.size();
 }
 
-QByteArray Document::toBytes()
+void Document::paragraph(const QString& text, PdfFont font)
 {
-    QByteArray file = "%PDF-1.4\n%\xe2\xe3\xcf\xd3\n";
-    std::vector<qsizetype> places;
-    const auto object = [&](const QByteArray& content) {
-        places.push_back(file.size());
-        file += QByteArray::number(qulonglong(places.size())) + " 0 obj\n" + content + "\nendobj\n";
-    };
-    constexpr int kFirstPage = 6;
-    QByteArray kids;
-    for (std::size_t at = 0; at < m_pages.size(); ++at) {
-        kids += QByteArray::number(qulonglong(kFirstPage + 2 * at)) + " 0 R ";
+    QString rest = m_pdf.printable(text, font);
+    do {
+        qsizetype count = fitting(rest, width(), font);
+        if (count < rest.size()) {
+            const qsizetype space = rest.lastIndexOf(u' ', count);
+            count = space > 0 ? space + 1 : count;
+        }
+        makeRoom(font.size * 1.6);
+        put(kMargin, rest.left(count), font);
+        advance(font.size * 1.6);
+        rest.remove(0, count);
+    } while (!rest.isEmpty());
+}
+
+void Document::row(const QStringList& cells, const std::vector<double>& widths, PdfFont font)
+{
+    const QString ellipsis = QStringLiteral("…");
+    double x = kMargin;
+    for (qsizetype column = 0; column < cells.size(); ++column) {
+        const double room = widths[std::size_t(column)] + kCellGap / 2;
+        QString text = m_pdf.printable(cells.at(column), font);
+        if (fitting(text, room, font) < text.size()) {
+            text = text.left(fitting(text, room - m_pdf.widthOf(ellipsis, font), font)) + ellipsis;
+        }
+        put(x, text, font);
+        x += room + kCellGap / 2;
     }
-    QByteArray title = m_title;
-    title.replace('\\', "\\\\").replace('(', "\\(").replace(')', "\\)");
-    const auto font = [](const char* name) {
-        return QByteArray("<< /Type /Font /Subtype /Type1 /Encoding /WinAnsiEncoding /BaseFont /")
-               + name + " >>";
-    };
-    object("<< /Type /Catalog /Pages 2 0 R >>");
-    object("<< /Type /Pages /Count " + QByteArray::number(qulonglong(m_pages.size())) + " /Kids [ "
-           + kids + "] /MediaBox [0 0 " + QByteArray::number(m_width) + ' '
-           + QByteArray::number(m_height) + "] /Resources << /Font << /R 3 0 R /B 4 0 R >> >> >>");
-    object(font("Helvetica"));
-    object(font("Helvetica-Bold"));
-    object("<< /Producer (Quorate) /Title (" + title + ") >>");
-    for (std::size_t at = 0; at < m_pages.size(); ++at) {
-        const QByteArray number = QByteArray::number(qulonglong(at + 1)) + " / "
-                                  + QByteArray::number(qulonglong(m_pages.size()));
-        m_pages[at].text(m_width - kMargin - widthOf(number, kTextSize), m_height - kMargin / 2,
-                         number, kTextSize);
-        object("<< /Type /Page /Parent 2 0 R /Contents "
-               + QByteArray::number(qulonglong(kFirstPage + 2 * at + 1)) + " 0 R >>");
-        constexpr qsizetype kQtHead = 4; // qCompress writes the size before zlib's own data
-        const QByteArray packed = qCompress(m_pages[at].commands()).mid(kQtHead);
-        object("<< /Filter /FlateDecode /Length " + QByteArray::number(packed.size())
-               + " >>\nstream\n" + packed + "\nendstream");
+    advance(kRowHeight);
+}
+
+Result<QByteArray> Document::finish()
+{
+    const double y = m_size.height() - kMargin / 2;
+    for (std::size_t page = 0; page < m_pdf.pageCount(); ++page) {
+        m_pdf.selectPage(page);
+        if (m_pagesWithReplacements.contains(page)) {
+            m_pdf.drawText({kMargin, y},
+                           QStringLiteral("\ufffd marks a character that this PDF cannot display. "
+                                          "The CSV export contains the original text."),
+                           kCellFont);
+        }
+        const QString number = QStringLiteral("%1 / %2").arg(page + 1).arg(m_pdf.pageCount());
+        m_pdf.drawText({kMargin + width() - m_pdf.widthOf(number, kCellFont), y}, number,
+                       kCellFont);
     }
-    const qsizetype table = file.size();
-    file +=
-        "xref\n0 " + QByteArray::number(qulonglong(places.size() + 1)) + "\n0000000000 65535 f \n";
-    for (const qsizetype place : places) {
-        file += QByteArray::number(place).rightJustified(10, '0') + " 00000 n \n";
-    }
-    return file + "trailer\n<< /Root 1 0 R /Info 5 0 R /Size "
-           + QByteArray::number(qulonglong(places.size() + 1)) + " >>\nstartxref\n"
-           + QByteArray::number(table) + "\n%%EOF\n";
+    return m_pdf.finish();
 }
 
 /// Draws the step curve, the limit as a dashed line, and their labels.
@@ -218,116 +146,104 @@ void drawCurve(Document& document, const Cover& cover)
     constexpr double kHeight = 150;
     constexpr double kScale = 30; ///< space for the labels on the left
     document.makeRoom(kHeight + 2 * kRowHeight);
+    PdfWriter& pdf = document.pdf();
     const double most = std::max({cover.limit, *std::ranges::max_element(cover.curve), 1.0});
     const double bottom = document.y() + kHeight;
     const double left = kMargin + kScale;
     const double step = (document.width() - kScale) / double(cover.curve.size());
     const auto yOf = [&](double value) { return bottom - value / most * (kHeight - 10); };
     const auto figure = [&](double value) {
-        document.page().text(kMargin, yOf(value) + 3, QByteArray::number(value), kTextSize);
+        pdf.drawText({kMargin, yOf(value) + 3}, QString::number(value), kCellFont);
     };
-    std::vector<std::pair<double, double>> points;
+    std::vector<QPointF> points;
     for (std::size_t at = 0; at < cover.curve.size(); ++at) {
         if (cover.curve[at] < 0) {
-            document.page().line(std::exchange(points, {}), 0.2, 0.8);
+            pdf.drawLine(std::exchange(points, {}), kCurvePen);
             continue;
         }
         points.emplace_back(left + double(at) * step, yOf(cover.curve[at]));
         points.emplace_back(left + double(at + 1) * step, yOf(cover.curve[at]));
     }
     const double right = left + document.width() - kScale;
-    document.page().line({{left, bottom}, {right, bottom}}, 0.7);
-    document.page().line(points, 0.2, 0.8);
+    pdf.drawLine({{left, bottom}, {right, bottom}}, kRulePen);
+    pdf.drawLine(points, kCurvePen);
     figure(0);
     figure(std::max(*std::ranges::max_element(cover.curve), 0.0));
     if (cover.limit > 0) {
-        document.page().line({{left, yOf(cover.limit)}, {right, yOf(cover.limit)}}, 0.4, 0.8, true);
+        pdf.drawLine({{left, yOf(cover.limit)}, {right, yOf(cover.limit)}}, kLimitPen);
         figure(cover.limit);
     }
     document.advance(kHeight + kRowHeight);
-    document.paragraph(cover.curveText, kTextSize);
+    document.paragraph(cover.curveText, kCellFont);
 }
 
-using Row = std::vector<QByteArray>;
-
-Row encodedRow(const QVariantList& cells, const metering::Zone& zone)
+QStringList rowTexts(const QVariantList& cells, const metering::Zone& zone)
 {
-    Row row;
+    QStringList texts;
     for (const QVariant& cell : cells) {
-        row.push_back(encoded(cellText(cell, zone)));
+        texts.append(cellText(cell, zone));
     }
-    return row;
+    return texts;
 }
 
-/// Sizes columns to their text, and shrinks them if the page is too narrow.
-std::vector<double> columnWidths(const Sheet& sheet, const metering::Zone& zone, double room)
+/// Sizes columns to their text. If the page is too narrow, only the widest columns shrink, so that
+/// one long name does not cut off every date and number.
+std::vector<double> columnWidths(Document& document, const Sheet& sheet, const metering::Zone& zone)
 {
-    std::vector<double> widths;
-    for (const QString& head : sheet.heads) {
-        widths.push_back(widthOf(encoded(head), kTextSize) * 1.1); // headings are bold
-    }
+    std::vector<double> widths(std::size_t(sheet.heads.size()));
+    const auto measure = [&widths, &pdf = document.pdf()](const QStringList& cells, PdfFont font) {
+        for (qsizetype column = 0; column < cells.size(); ++column) {
+            double& width = widths[std::size_t(column)];
+            width = std::max(width, pdf.widthOf(pdf.printable(cells.at(column), font), font));
+        }
+    };
+    measure(sheet.heads, kHeadFont);
     for (std::size_t at = 0; at < std::min(sheet.count, kRowsMeasured); ++at) {
-        const Row row = encodedRow(sheet.row(at), zone);
-        for (std::size_t column = 0; column < row.size(); ++column) {
-            widths[column] = std::max(widths[column], widthOf(row[column], kTextSize));
-        }
+        measure(rowTexts(sheet.row(at), zone), kCellFont);
     }
-    const double gaps = kCellGap * double(widths.size());
-    const double all = std::accumulate(widths.begin(), widths.end(), 0.0);
-    const double share = std::min(1.0, (room - gaps) / std::max(all, 1.0));
-    std::ranges::transform(widths, widths.begin(), [share](double width) { return width * share; });
+    std::vector<std::size_t> narrowestFirst(widths.size());
+    std::iota(narrowestFirst.begin(), narrowestFirst.end(), 0);
+    std::ranges::sort(narrowestFirst, {}, [&widths](std::size_t column) { return widths[column]; });
+    double room = std::max(document.width() - kCellGap * double(widths.size()), 0.0);
+    std::size_t remaining = widths.size();
+    for (const std::size_t column : narrowestFirst) {
+        widths[column] = std::min(widths[column], room / double(remaining--));
+        room -= widths[column];
+    }
     return widths;
-}
-
-void putRow(Document& document, const Row& row, const std::vector<double>& widths, Page::Face face)
-{
-    double x = kMargin;
-    for (std::size_t column = 0; column < row.size(); ++column) {
-        QByteArray text = row[column];
-        while (!text.isEmpty() && widthOf(text, kTextSize) > widths[column] + kCellGap / 2) {
-            text.chop(text.endsWith("\x85") ? 2 : 1);
-            text += '\x85'; // an ellipsis
-        }
-        document.page().text(x, document.y(), text, kTextSize, face);
-        x += widths[column] + kCellGap;
-    }
-    document.advance(kRowHeight);
 }
 
 void putSheet(Document& document, const Sheet& sheet, const metering::Zone& zone)
 {
-    const auto widths = columnWidths(sheet, zone, document.width());
-    Row head;
-    for (const QString& text : sheet.heads) {
-        head.push_back(encoded(text));
-    }
+    const auto widths = columnWidths(document, sheet, zone);
     const auto putHead = [&] {
-        putRow(document, head, widths, Page::Face::Bold);
+        document.row(sheet.heads, widths, kHeadFont);
         const double y = document.y() - kRowHeight + 4;
-        document.page().line({{kMargin, y}, {kMargin + document.width(), y}}, 0.7);
+        document.pdf().drawLine({{kMargin, y}, {kMargin + document.width(), y}}, kRulePen);
     };
     document.advance(kRowHeight);
     document.makeRoom(4 * kRowHeight);
-    document.paragraph(sheet.title, 11, Page::Face::Bold);
+    document.paragraph(sheet.title, kSectionFont);
     putHead();
     for (std::size_t at = 0; at < sheet.count; ++at) {
         if (document.makeRoom(kRowHeight)) {
             putHead();
         }
-        putRow(document, encodedRow(sheet.row(at), zone), widths, Page::Face::Regular);
+        document.row(rowTexts(sheet.row(at), zone), widths, kCellFont);
     }
 }
 
 } // namespace
 
-QByteArray toPdf(const Cover& cover, const std::vector<Sheet>& sheets, const metering::Zone& zone)
+Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
+                         const metering::Zone& zone)
 {
     const bool isWide = std::ranges::any_of(
         sheets, [](const Sheet& sheet) { return sheet.heads.size() > kPortraitColumns; });
-    Document document(isWide, cover.title);
-    document.paragraph(cover.title, 15, Page::Face::Bold);
+    Document document(isWide ? kA4.transposed() : kA4, cover.title);
+    document.paragraph(cover.title, kTitleFont);
     for (const QString& line : cover.lines) {
-        document.paragraph(line, 10);
+        document.paragraph(line, kCoverFont);
     }
     if (!cover.curve.empty()) {
         document.advance(kRowHeight);
@@ -336,7 +252,7 @@ QByteArray toPdf(const Cover& cover, const std::vector<Sheet>& sheets, const met
     for (const Sheet& sheet : sheets) {
         putSheet(document, sheet, zone);
     }
-    return document.toBytes();
+    return document.finish();
 }
 
 } // namespace quorate::report

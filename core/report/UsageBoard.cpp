@@ -197,7 +197,7 @@ Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, c
     return summary({data.sessions, selectionOf(data.sessions, question, zone), zone,
                     namesFor(data, question)},
                    data.denials, 0)
-        .map([&](const Cover& cover) { return toPdf(cover, sheets, zone); });
+        .and_then([&](const Cover& cover) { return toPdf(cover, sheets, zone); });
 }
 
 } // namespace quorate::report
