@@ -4,3 +4,8 @@ quorate_test(NAME service_unit LABEL unit
     NodePollsTest.cpp PlanStartTest.cpp RunsTest.cpp RunWishesTest.cpp SigningRequestsTest.cpp StatusWordsTest.cpp TrustTest.cpp
     ../procedure/Samples.cpp ../run/RunPlans.cpp OldHomeTest.cpp
   LINKS quorate::fixtures quorate::service quorate::simulate quorate::transport_support)
+quorate_test(NAME old_release LABEL integration
+  SOURCES OldReleaseTest.cpp
+  LINKS quorate::service
+  PROGRAMS quoratectl)
+target_compile_definitions(old_release PRIVATE QUORATE_CMAKE="${CMAKE_COMMAND}")
