@@ -6,10 +6,10 @@
 #include "core/platform/LeaseRefusal.h"
 #include "core/service/certificate/BoardLook.h"
 #include "core/service/certificate/ByHand.h"
+#include "core/service/certificate/ExchangeChange.h"
 #include "core/service/certificate/SiteWatch.h"
 
 #include <QPointer>
-#include <QUuid>
 
 namespace quorate::service {
 namespace {
@@ -257,10 +257,10 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
         const auto send = [self, wish, preview](bool) {
             return self ? self->send(wish.cluster, exchangeOf(preview.pair, *preview.candidate,
                                                               preview.rehearsal.chain))
-                        : ready<bool>(fail(cancelledError()));
+                        : ready<int>(fail(cancelledError()));
         };
         return andThen(andThen(self->keepFormer(wish, preview.pair.id, leaf), send),
-                       [self, wish, preview, leaf](bool) {
+                       [self, wish, preview, leaf](int) {
                            return self ? self->watchFor(wish.cluster, preview.pair, leaf.name,
                                                         leaf.sha256)
                                        : ready<ExchangeProgress>(fail(cancelledError()));
@@ -334,43 +334,11 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
         });
 }
 
-Async<bool> ExchangeServiceImpl::send(const ClusterId& cluster, CertificateExchange exchange)
+Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const CertificateExchange& exchange)
 {
     ClusterService* service = m_clusters.service(cluster);
-    if (service == nullptr) {
-        return ready<bool>(fail(unknownCluster()));
-    }
-    const QString owner =
-        QStringLiteral("%1, certificate %2")
-            .arg(m_context.actor(), QUuid::createUuid().toString(QUuid::Id128).left(8));
-    const QString what = QStringLiteral("Exchange the certificate %1").arg(exchange.id);
-    const Resolver<bool> out;
-    const QPointer<ExchangeServiceImpl> self(this);
-    const auto give = [self, cluster, owner, out](const Result<bool>& sent) {
-        ClusterService* now = self ? self->m_clusters.service(cluster) : nullptr;
-        if (now == nullptr) {
-            out.resolve(sent);
-            return;
-        }
-        // Release first: the caller may exit on the result and must not leave the lease behind.
-        quorate::detail::onAnswer<bool>(now->platform().releaseLease(owner, {}),
-                                        [out, sent](const Result<bool>&) { out.resolve(sent); });
-    };
-    deliver(service->platform().acquireLease(owner, what, {}), this,
-            [this, cluster, exchange, what, out, give](const Result<platform::Lease>& lease) {
-                if (!lease) {
-                    out.resolve(fail(lease.error()));
-                    return;
-                }
-                note(cluster, what);
-                const platform::IdempotencyKey key{QUuid::createUuid().toString(QUuid::Id128)};
-                deliver(ask<bool>(cluster,
-                                  [exchange, key](Certificates& of) {
-                                      return of.exchange(exchange, key, {});
-                                  }),
-                        this, give);
-            });
-    return out.future();
+    return service == nullptr ? ready<int>(fail(unknownCluster()))
+                              : service->carryOut(exchangeChange(exchange));
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::watchFor(const ClusterId& cluster,
@@ -450,7 +418,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
                     }
                 }
                 return andThen(self->send(cluster, exchange),
-                               [self, cluster, found, name, wanted](bool) {
+                               [self, cluster, found, name, wanted](int) {
                                    return self ? self->watchFor(cluster, found, name, wanted)
                                                : ready<ExchangeProgress>(fail(cancelledError()));
                                });
@@ -469,7 +437,7 @@ void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)
 
 void ExchangeServiceImpl::note(const ClusterId& cluster, const QString& text)
 {
-    // The request has been sent, whether or not logging succeeds.
+    // Only an observation: the replacement itself was recorded before it was sent.
     (void)m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
                                             text);
 }

@@ -35,9 +35,8 @@ private:
                                          const certificate::Certificate& next);
     [[nodiscard]] Async<SecretPtr> readFormer(const ClusterId& cluster, const QString& pair,
                                               const QString& folder);
-    /// Holds the lease, so that two consoles cannot send at the same time.
-    [[nodiscard]] Async<bool> send(const ClusterId& cluster,
-                                   platform::CertificateExchange exchange);
+    [[nodiscard]] Async<int> send(const ClusterId& cluster,
+                                  const platform::CertificateExchange& exchange);
     [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,
                                                    const platform::CertificatePair& pair,
                                                    const QString& name, const QByteArray& wanted,

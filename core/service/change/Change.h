@@ -30,6 +30,9 @@ struct ChangeStep {
     QString whom{};       ///< display name, "node-2"; empty: derived from `target`
     bool byHand = false;  ///< a person does it: nothing is sent
     bool canStop = false; ///< at any time: it is done by hand, or the platform stops it
+    /// The activity gets the plain title before sending, and no entry for success: the caller
+    /// records the result.
+    bool logsTitleOnly = false;
     Millis limit = std::chrono::minutes(20); ///< timeout of the step; shorter on a practice cluster
 };
 
@@ -40,6 +43,9 @@ struct Change {
     QString consequence{}; ///< what it does to users, and what cannot be undone
     std::vector<ChangeStep> steps{};
     bool destructive = false; ///< production clusters ask for a typed name
+    /// Allowed while a node fails the TLS check, which the change may fix. That node is sent
+    /// nothing.
+    bool despiteTlsErrors = false;
 };
 
 /// What a change would mean at this moment.

@@ -11,11 +11,10 @@
 namespace quorate::service {
 namespace {
 
-constexpr int kSendsMax = 3;                   ///< docs/limits.md, attempts at one step; same key
-constexpr int kLeaseTriesMax = 6;              ///< three seconds in total; our own choice
-constexpr Millis kLookInterval{500};           ///< between polls of a step; our own choice
-constexpr Millis kReleaseLimit = Seconds(5);   ///< our own choice; a few short requests
-constexpr Millis kRenewInterval = Seconds(60); ///< a third of the lease lifetime: docs/limits.md
+constexpr int kSendsMax = 3;                 ///< docs/limits.md, attempts at one step; same key
+constexpr int kLeaseTriesMax = 6;            ///< three seconds in total; our own choice
+constexpr Millis kLookInterval{500};         ///< between polls of a step; our own choice
+constexpr Millis kReleaseLimit = Seconds(5); ///< our own choice; a few short requests
 
 template <typename Kind>
 bool isAct(const ChangeStep& step)
@@ -39,7 +38,7 @@ ChangeRun::ChangeRun(ChangeEnvironment environment, Change change, QObject* pare
     m_again.setSingleShot(true);
     m_again.setInterval(kLookInterval);
     m_limit.setSingleShot(true);
-    m_renew.setInterval(kRenewInterval);
+    m_renew.setInterval(m_environment.renewInterval);
     connect(&m_again, &QTimer::timeout, this, &ChangeRun::goOn);
     connect(&m_limit, &QTimer::timeout, this, &ChangeRun::onLimit);
     connect(&m_renew, &QTimer::timeout, this, [this] {
@@ -190,9 +189,10 @@ void ChangeRun::send()
     if (m_sends == 0 && step().act && step().target.node) {
         m_before = m_environment.lastObservation(*step().target.node);
     }
-    const QString line = step().byHand ? QStringLiteral("%1: to be done by hand; watching")
-                         : m_sends > 0 ? QStringLiteral("%1: sent again")
-                                       : QStringLiteral("%1: sent");
+    const QString line = step().byHand          ? QStringLiteral("%1: to be done by hand; watching")
+                         : m_sends > 0          ? QStringLiteral("%1: sent again")
+                         : step().logsTitleOnly ? QStringLiteral("%1")
+                                                : QStringLiteral("%1: sent");
     const auto noted = keep().and_then([&] { return m_environment.note(line.arg(step().title)); });
     if (!noted) {
         finish(fail(noted.error()));
@@ -361,7 +361,8 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
 void ChangeRun::stepDone(const OperationStatus& status)
 {
     m_limit.stop();
-    const auto noted = m_environment.note(QStringLiteral("%1: done").arg(step().title));
+    const QString line = QStringLiteral("%1: done").arg(step().title);
+    const auto noted = step().logsTitleOnly ? Result<void>() : m_environment.note(line);
     if (!noted) {
         finish(fail(noted.error()));
         return;

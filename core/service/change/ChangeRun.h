@@ -18,7 +18,8 @@ struct ChangeEnvironment {
     platform::Platform& platform;
     const Clock& clock;
     QString leaseOwner{};
-    double speed = 1; ///< a practice cluster's speed
+    double speed = 1;                   ///< a practice cluster's speed
+    Millis renewInterval = Seconds(60); ///< a third of the lease lifetime: docs/limits.md
     /// Observes every node. Resolves to a refusal, or to nullopt if the step may be sent.
     std::function<Async<std::optional<Error>>(const ChangeStep&)> askGate{};
     std::function<std::optional<Observation>(const NodeId&)> lastObservation{};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/change/ClusterActs.h"
 
+#include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/service/change/ActWords.h"
 #include "core/service/change/ChangeRun.h"
@@ -62,6 +63,9 @@ std::optional<Error> judgeStep(const ChangeStep& step, const ClusterStatus& stat
         return std::nullopt;
     }
     const auto gate = quorum::decideLeave(*status.snapshot, now, *step.leaving, policy);
+    qCInfo(log::gate).noquote() << QStringLiteral("%1: %2. %3 %4")
+                                       .arg(step.title, toString(gate.verdict), gate.sentence,
+                                            gate.refusal);
     return gate.verdict == quorum::Verdict::Yes
                ? std::nullopt
                : std::optional(makeError(ErrorKind::Precondition, QStringLiteral("gate-refused"),
@@ -246,7 +250,7 @@ std::vector<ActProgress> ClusterActs::activeActs() const
     return list;
 }
 
-std::optional<Error> ClusterActs::changeRefusal() const
+std::optional<Error> ClusterActs::changeRefusal(const Change& change) const
 {
     if (m_link.profile().readOnly) {
         return readOnlyError();
@@ -266,7 +270,7 @@ std::optional<Error> ClusterActs::changeRefusal() const
             return refusal;
         }
     }
-    return tlsRefusal(m_link.polls()->records());
+    return change.despiteTlsErrors ? std::nullopt : tlsRefusal(m_link.polls()->records());
 }
 
 ChangePreview ClusterActs::previewChange(const Change& change) const
@@ -293,7 +297,7 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
             preview.refusal = describe(*refusal);
         }
     }
-    if (const auto refusal = changeRefusal()) {
+    if (const auto refusal = changeRefusal(change)) {
         preview.refusal = refusal->message + QStringLiteral(". ") + refusal->cure;
     }
     return preview;
@@ -302,7 +306,7 @@ ChangePreview ClusterActs::previewChange(const Change& change) const
 Async<int> ClusterActs::carryOut(Change change)
 {
     m_link.adoptLeaseNamespace();
-    if (const auto refusal = changeRefusal()) {
+    if (const auto refusal = changeRefusal(change)) {
         return ready<int>(fail(*refusal));
     }
     return andThen(m_link.platform().prepare({}), [self = QPointer(this), change](bool) {
@@ -310,7 +314,7 @@ Async<int> ClusterActs::carryOut(Change change)
             return ready<int>(fail(cancelledError()));
         }
         self->m_link.onPrepared();
-        const auto refusal = self->changeRefusal();
+        const auto refusal = self->changeRefusal(change);
         return refusal ? ready<int>(fail(*refusal)) : self->startChange(change);
     });
 }

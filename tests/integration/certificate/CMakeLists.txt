@@ -7,5 +7,5 @@ quorate_test(NAME certificate_servers LABEL integration TIMEOUT 300
   PROGRAMS quoratectl)
 quorate_test(NAME certificate_exchange LABEL integration TIMEOUT 600
   SOURCES ExchangeTest.cpp
-  LINKS quorate::ctl_driver
+  LINKS quorate::ctl_driver Qt6::Sql
   PROGRAMS quorate-sandbox quoratectl)

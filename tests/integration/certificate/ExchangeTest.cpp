@@ -5,6 +5,8 @@
 
 #include <QFile>
 #include <QJsonArray>
+#include <QSqlDatabase>
+#include <QSqlQuery>
 
 /// From the signing request to the last endpoint that serves the answer, and back.
 namespace quorate::ctltest {
@@ -23,7 +25,34 @@ protected:
                               QFileDevice::ReadOwner | QFileDevice::WriteOwner);
         canary.watch(text("the passphrase"), "seven grey cats");
     }
-    void TearDown() override { canary.expectNotIn(ctl.heard(), text("what was said")); }
+    void TearDown() override
+    {
+        canary.expectNotIn(ctl.heard(), text("what was said"));
+        canary.expectNotBelow(ctl.home()); // the store and the log
+    }
+    void watchKey(const char* name)
+    {
+        const auto open = test::runProgram(text("openssl"),
+                                           {text("pkey"), text("-in"), path(name), text("-passin"),
+                                            text("file:") + path("passphrase")});
+        const QByteArrayList lines = open.output.split('\n');
+        ASSERT_GT(lines.size(), 12) << open.errors.toStdString();
+        canary.watch(text("the private key"), lines[12]); // past the public modulus
+    }
+    void changeStore(const char* statement)
+    {
+        const QString name = text("exchange-test");
+        {
+            QSqlDatabase store = QSqlDatabase::addDatabase(text("QSQLITE"), name);
+            store.setDatabaseName(ctl.home() + text("/quorate.db"));
+            EXPECT_TRUE(store.open() && QSqlQuery(store).exec(text(statement))) << statement;
+        }
+        QSqlDatabase::removeDatabase(name);
+    }
+    [[nodiscard]] bool isLeaseFree()
+    {
+        return cluster.node(1).get(text("/cluster/lease")).json().value(text("lease")).isNull();
+    }
 
     [[nodiscard]] QString path(const char* name) const
     {
@@ -111,6 +140,15 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     EXPECT_EQ(before.count(before.first()), 4);
 
     order("good", {}); // for those that the cluster needs
+    watchKey("good.key");
+    changeStore("CREATE TRIGGER is_full BEFORE INSERT ON activity WHEN NEW.text LIKE 'Exchange %' "
+                "BEGIN SELECT RAISE(ABORT, 'the disk is full'); END");
+    const auto unrecorded = with("apply", "good", {text("--yes")});
+    EXPECT_NE(unrecorded.exitCode, 0);
+    EXPECT_TRUE(unrecorded.output.contains("the disk is full")) << unrecorded.output.toStdString();
+    EXPECT_TRUE(isLeaseFree());
+    changeStore("DROP TRIGGER is_full");
+
     const auto alone = ctl.run({text("cert"), text("check"), path("good.pem")});
     EXPECT_EQ(alone.exitCode, 1) << "without its key";
     EXPECT_TRUE(alone.output.contains("good.key")) << "which it knows the place of";
@@ -119,6 +157,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     const auto applied = with("apply", "good", {text("--yes")});
     EXPECT_EQ(applied.exitCode, 0) << applied.output.toStdString();
     EXPECT_EQ(applied.last()[text("endpoints")].toArray().size(), 4);
+    EXPECT_TRUE(isLeaseFree());
     const auto again = with("check", "good");
     EXPECT_EQ(again.exitCode, 0) << again.output.toStdString();
     EXPECT_EQ(again.last()[text("differences")].toArray().size(), 2);
@@ -127,6 +166,7 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
 
     const auto back = ctl.run({text("cert"), text("restore"), text("--yes")});
     EXPECT_EQ(back.exitCode, 0) << back.output.toStdString();
+    EXPECT_TRUE(isLeaseFree());
     QStringList after;
     for (const QJsonValue row :
          ctl.run({text("cert"), text("board")}).last()[text("rows")].toArray()) {

@@ -14,7 +14,7 @@ using test::text;
 using State = OperationStatus::State;
 
 /// Only what a single act asks of a platform.
-class WatchingPlatform final : public fixtures::OfflinePlatform {
+class WatchingPlatform : public fixtures::OfflinePlatform {
 public:
     OperationStatus status{.id = OperationId{text("watch")}, .message = text("Reboot node-2 now")};
     std::optional<Error> performError;
