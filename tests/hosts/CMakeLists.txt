@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Upgrades of real software on the hosts of tests/lab/hosts.sh. Where no lab can run, the tests are skipped and say why.
+# Upgrades of real software on the hosts of tests/lab/hosts.sh. Where no lab can run, the tests are skipped and say why;
+# with CI=true they fail.
 if(NOT CMAKE_SYSTEM_NAME STREQUAL Linux)
   return()
 endif()

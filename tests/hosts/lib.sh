@@ -18,6 +18,11 @@ skip() {
   echo "skipped: $*"
   exit 77
 }
+# A lab or a program is missing. A build server must run everything, so there the test fails.
+missing() {
+  [[ ${CI:-} != true ]] || fail "$* (with CI=true, this test is not skipped)"
+  skip "$@"
+}
 
 # ---------------------------------------------------------------------------------------------------- the lab
 
@@ -241,7 +246,7 @@ run_case() { # quoratectl name
   local reason
   (($# == 2)) && declare -F "case_$2" >/dev/null ||
     fail "usage: $0 QUORATECTL CASE, where CASE is one of: $(compgen -A function case_ | cut -c 6- | xargs)"
-  reason=$("$lab_script" check 2>&1) || skip "${reason#lab: }"
+  reason=$("$lab_script" check 2>&1) || missing "${reason#lab: }"
   [[ -n ${QUORATE_TEST_NO_PRECEDENCE:-} ]] || take_precedence "$@"
   enter_folder "$1"
   "case_$2"

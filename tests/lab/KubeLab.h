@@ -2,14 +2,15 @@
 #pragma once
 
 #include "tests/lab/LabClient.h"
+#include "tests/support/Missing.h"
 #include "tests/support/TempDir.h"
 
 #include <QStringList>
 
-/// Ends a test, or in SetUp all that follows, as skipped where a lab cannot run; says why.
+/// Returns from a test or its SetUp where a lab cannot run; see test::reportMissing.
 #define QUORATE_REQUIRE_LAB()                                                                      \
     if (const QString why = ::quorate::labtest::KubeLab::unavailable(); !why.isEmpty())            \
-    GTEST_SKIP() << why.toStdString()
+    return ::quorate::test::reportMissing(why)
 
 namespace quorate::labtest {
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/base/Clock.h"
 #include "core/procedure/Loader.h"
 #include "core/procedure/Planner.h"
 #include "core/simulate/ModelAnswers.h"
@@ -263,24 +262,6 @@ TEST(Simulator, TheProceduresThatComeWithQuorateAreSafe)
                                                : summary.violations.front().trace.toStdString());
         }
     }
-}
-
-/// Only with QUORATE_SIM_TIME=1: prints how long one plan of seven nodes takes (target: 10 ms in a
-/// release build).
-TEST(Simulator, TimeOfASevenNodePlan)
-{
-    if (!qEnvironmentVariableIsSet("QUORATE_SIM_TIME")) {
-        GTEST_SKIP() << "set QUORATE_SIM_TIME=1";
-    }
-    const procedure::Plan plan = mssPlan(7);
-    constexpr int kTimes = 50;
-    const SystemClock clock;
-    const TimePoint start = clock.now();
-    for (int times = 0; times < kTimes; ++times) {
-        ASSERT_EQ(Driver(plan, kAll, {}).run().phase, run::RunPhase::Succeeded);
-    }
-    std::cout << "  one seven-node plan: "
-              << static_cast<double>((clock.now() - start).count()) / kTimes << " ms\n";
 }
 
 namespace {

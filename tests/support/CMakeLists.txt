@@ -5,7 +5,7 @@
 set_source_files_properties(Environment.cpp PROPERTIES
   COMPILE_DEFINITIONS "QUORATE_SOURCE_DIR=\"${CMAKE_SOURCE_DIR}\";QUORATE_BINARY_DIR=\"${CMAKE_BINARY_DIR}\"")
 quorate_library(NAME support
-  SOURCES Canary.cpp ChildProcess.cpp DataDriven.cpp Environment.cpp MessageGuard.cpp ModelDump.cpp OwnTime.cpp Print.cpp TempDir.cpp Wait.cpp
+  SOURCES Canary.cpp ChildProcess.cpp DataDriven.cpp Environment.cpp MessageGuard.cpp ModelDump.cpp Print.cpp TempDir.cpp Wait.cpp
   LINKS quorate::base Qt6::Network GTest::gtest GTest::gmock
   PRIVATE_LINKS Qt6::Test)
 quorate_library(NAME support_core SOURCES CoreMain.cpp LINKS quorate::support OWN_HEADERS)

@@ -110,6 +110,7 @@ TEST_F(KubeBalancerTest, AProxyThatIsGoneIsNamedWithItsOwnCure)
 TEST_F(KubeBalancerTest, ANodeThatDidAnswerIsSilentForAnotherReason)
 {
     FakeServer own(authority().issue());
+    to.poll = {};
     bool isUp = true;
     own.onRequest([&isUp](const FakeRequest& request, QSslSocket* socket) {
         if (isUp) {

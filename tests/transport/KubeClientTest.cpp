@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/transport/KubeFixture.h"
 
-#include "tests/support/OwnTime.h"
-
 #include <QSemaphore>
 #include <QThreadPool>
 
@@ -220,7 +218,7 @@ TEST_F(KubeClientTest, WhoHasALimitOfItsOwnHearsOfABusyServerWithinIt)
     KubeRequest request;
     request.path = kNodes;
     request.limits = options.limits;
-    request.limits->total = Seconds(2);
+    request.limits->total = Seconds(29);
     const auto answer = waitFor(client().send(std::move(request), {}));
     ASSERT_TRUE(answer.has_value()) << "no silence: " << describe(answer.error()).toStdString();
     EXPECT_EQ(answer->status, 429);
@@ -229,22 +227,24 @@ TEST_F(KubeClientTest, WhoHasALimitOfItsOwnHearsOfABusyServerWithinIt)
 
 TEST_F(KubeClientTest, WhoIsBusyAndThenSilentIsBusyWithinTheCallersLimit)
 {
+    constexpr Seconds kLimit{3600};
+    const auto clock = std::make_shared<ManualClock>(SystemClock().now());
+    options.clock = clock;
     int answers = 0;
-    server.onRequest([&answers](const FakeRequest&, QSslSocket* socket) {
+    server.onRequest([&](const FakeRequest&, QSslSocket* socket) {
         if (++answers == 1) {
+            clock->advance(kLimit - Seconds(1)); // a retry with the full limit would hang the test
             FakeServer::answer(socket, 429, "{}", "Retry-After: 1\r\n");
         }
     });
     KubeRequest request;
     request.path = kNodes;
     request.limits = options.limits;
-    request.limits->total = Seconds(2);
-    const test::OwnTime took;
+    request.limits->total = kLimit;
     const auto answer = waitFor(client().send(std::move(request), {}));
-    EXPECT_LT(took.elapsed(), Millis(2800)) << "a second 2 s after the pause";
     ASSERT_TRUE(answer.has_value()) << describe(answer.error()).toStdString();
     EXPECT_EQ(answer->status, 429);
-    EXPECT_EQ(answers, 2);
+    EXPECT_TRUE(test::waitUntil([&answers] { return answers == 2; }));
 }
 
 TEST_F(KubeClientTest, WaitsAsLongAsRetryAfterAsks)

@@ -44,6 +44,7 @@ KubernetesOptions KubeFixture::platformOptions() const
     to.server = options.server;
     to.trust = options.trust;
     to.clock = options.clock;
+    to.poll = pollTimes;
     to.credentials = std::make_shared<KubeCredentials>(credentials);
     return to;
 }

@@ -14,6 +14,9 @@ namespace quorate::platform::kubernetes {
 
 /// A look answers after 2.2 s at the latest; the rest is for slow machines.
 constexpr Millis kLookMax{6000};
+/// No test lasts this long, so what a poll does is independent of the machine's speed.
+constexpr Millis kNever = Seconds(3600);
+constexpr KubernetesPollTimes kUnhurried{kNever, kNever, kNever, kNever, kNever};
 
 /// A scripted API server and a client of it.
 class KubeFixture : public testing::Test {
@@ -40,6 +43,7 @@ protected:
     test::FakeServer server;
     KubeUser user;
     KubeClient::Options options;
+    KubernetesPollTimes pollTimes = kUnhurried; ///< tests of silence set the real ones
 
 private:
     std::set<QByteArray> m_approved;

@@ -46,6 +46,18 @@ protected:
         }
         return *m_platform;
     }
+    /// Expects a poll that never times out to ask for `wanted`, though something else hangs. Later
+    /// polls have the real timeout.
+    void expectAskedMeanwhile(const QStringList& wanted)
+    {
+        pollTimes = {.answer = kNever};
+        const auto hanging = platform().observe(NodeId{QStringLiteral("node-1")}, {});
+        for (const QString& word : wanted) {
+            EXPECT_TRUE(waitUntil([&] { return asked.contains(word); })) << word.toStdString();
+        }
+        m_platform.reset();
+        pollTimes = {};
+    }
     Result<Observation> look()
     {
         return test::waitFor(platform().observe(NodeId{QStringLiteral("node-1")}, {}), kLookMax);
@@ -235,6 +247,7 @@ TEST_F(KubeObserveTest, TheListWaitsForTheProofOfTheMajority)
 
 TEST_F(KubeObserveTest, WithoutAMajorityTheRememberedListIsAskedAndNothingIsCalledReady)
 {
+    pollTimes = {};
     silent = {QStringLiteral("/api/v1/nodes/node-1"), QStringLiteral("list")};
     answers[QStringLiteral("list version=0")] = {200, page({node("node-1"), node("worker-1")}, 7)};
     const auto seen = look();
@@ -249,6 +262,7 @@ TEST_F(KubeObserveTest, WithoutAMajorityTheRememberedListIsAskedAndNothingIsCall
 /// has no list to go by.
 TEST_F(KubeObserveTest, WithoutAMajorityAndAnyListItStillSaysWhatIsWrong)
 {
+    pollTimes = {};
     silent = {QStringLiteral("/api/v1/nodes/node-1"), QStringLiteral("list"),
               QStringLiteral("list version=0")};
     answers[QStringLiteral("/readyz")] = {500, "[-]etcd failed: reason withheld\n"};
@@ -265,6 +279,7 @@ TEST_F(KubeObserveTest, WithoutAMajorityAndAnyListItStillSaysWhatIsWrong)
 
 TEST_F(KubeObserveTest, AStoppedEtcdIsToldWithoutAListToo)
 {
+    pollTimes = {}; // the list is awaited until the timeout
     const auto down = [](const char* what) {
         return std::pair<int, QByteArray>(
             500, QByteArray(R"({"kind":"Status","code":500,"message":"rpc error: code = )"
@@ -283,14 +298,10 @@ TEST_F(KubeObserveTest, AStoppedEtcdIsToldWithoutAListToo)
 TEST_F(KubeObserveTest, AReadyzThatHangsHoldsUpNothingElse)
 {
     silent = {QStringLiteral("/readyz")};
-    const auto look = platform().observe(NodeId{QStringLiteral("node-1")}, {});
     const QString lease =
         QStringLiteral("/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1");
-    // Long before readyz is given up, which is after 2.2 s.
-    EXPECT_TRUE(waitUntil(
-        [&] { return asked.contains(lease) && asked.contains(QStringLiteral("/version")); },
-        Millis(1800)));
-    const auto seen = test::waitFor(look, kLookMax);
+    expectAskedMeanwhile({lease, QStringLiteral("/version")});
+    const auto seen = look();
     ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(true));
 }
@@ -298,20 +309,14 @@ TEST_F(KubeObserveTest, AReadyzThatHangsHoldsUpNothingElse)
 TEST_F(KubeObserveTest, AProofThatHangsHoldsUpNothingElse)
 {
     silent = {QStringLiteral("/api/v1/nodes/node-1")};
-    const auto look = platform().observe(NodeId{QStringLiteral("node-1")}, {});
-    // Long before it is given up, which is after 2.2 s.
-    EXPECT_TRUE(waitUntil(
-        [&] {
-            return asked.contains(QStringLiteral("/readyz"))
-                   && asked.contains(QStringLiteral("/version"));
-        },
-        Millis(1800)));
-    const auto seen = test::waitFor(look, kLookMax);
+    expectAskedMeanwhile({QStringLiteral("/readyz"), QStringLiteral("/version")});
+    const auto seen = look();
     ASSERT_FALSE(seen && seen->cluster.majority == std::optional(true));
 }
 
 TEST_F(KubeObserveTest, AConnectionThatLeadsNowhereIsNotTakenForALostMajority)
 {
+    pollTimes = {};
     ASSERT_TRUE(look());
     dead = speakers; // as after a tunnel was set up anew: what is sent there is never heard of
     const auto seen = look();
@@ -322,6 +327,7 @@ TEST_F(KubeObserveTest, AConnectionThatLeadsNowhereIsNotTakenForALostMajority)
 
 TEST_F(KubeObserveTest, AListThatTakesTooLongIsSaidAndGoesOn)
 {
+    pollTimes = {};
     silent = {QStringLiteral("list")};
     const auto early = look();
     ASSERT_FALSE(early);

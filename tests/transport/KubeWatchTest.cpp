@@ -148,7 +148,7 @@ TEST_F(KubeWatchTest, ServersThatEndTheWatchAreWatchedOnWithoutAWord)
     startAndSync();
     sendChunk(stream, line("BOOKMARK", object("", 20)));
     endStream(stream);
-    ASSERT_TRUE(waitUntil([this] { return watches == 2; }));
+    ASSERT_TRUE(waitUntil([this] { return watches >= 2; }));
     EXPECT_TRUE(lastPath().contains("resourceVersion=20"));
     EXPECT_EQ(lists, 1);
     EXPECT_TRUE(pauses.isEmpty());
@@ -162,7 +162,7 @@ TEST_F(KubeWatchTest, ServersThatEndItAtOnceAreNotAskedWithoutAPause)
         count < 4 ? endStream(socket) : void(stream = socket);
     };
     start();
-    ASSERT_TRUE(waitUntil([this] { return watches == 4; }));
+    ASSERT_TRUE(waitUntil([this] { return watches >= 4; }));
     EXPECT_EQ(pauses, QList<int>({500, 1000, 2000}));
 }
 
@@ -195,7 +195,7 @@ TEST_F(KubeWatchTest, AnExpiredVersionIsListedAnewAndOnlyDifferencesAreSaid)
     waitForLog({QStringLiteral("+c"), QStringLiteral("stale expired"), QStringLiteral("~c"),
                 QStringLiteral("+d"), QStringLiteral("-b"), QStringLiteral("fresh"),
                 QStringLiteral("synced")});
-    ASSERT_TRUE(waitUntil([this] { return watches == 2; }));
+    ASSERT_TRUE(waitUntil([this] { return watches >= 2; }));
     EXPECT_TRUE(lastPath().contains("resourceVersion=90"));
 }
 
@@ -249,7 +249,7 @@ TEST_F(KubeWatchTest, WhatIsForbiddenIsAskedSeldom)
         }
     };
     start();
-    ASSERT_TRUE(waitUntil([this] { return lists == 2; }));
+    ASSERT_TRUE(waitUntil([this] { return lists >= 2; }));
     EXPECT_EQ(pauses.first(), 30'000);
     EXPECT_EQ(log.first(), QStringLiteral("stale forbidden"));
     EXPECT_FALSE(watch->isSynced());
@@ -258,9 +258,9 @@ TEST_F(KubeWatchTest, WhatIsForbiddenIsAskedSeldom)
 TEST_F(KubeWatchTest, SilenceIsNotTakenForHealth)
 {
     watching.silenceMax = Millis(150);
-    startAndSync();
-    ASSERT_TRUE(waitUntil([this] { return watches == 2; }));
-    EXPECT_EQ(log.first(), QStringLiteral("stale idle-timeout"));
+    start();
+    ASSERT_TRUE(waitUntil([this] { return watches >= 2; }));
+    EXPECT_TRUE(log.contains(QStringLiteral("stale idle-timeout")));
     EXPECT_GT(staleSince, TimePoint());
     EXPECT_EQ(lists, 1);
 }
@@ -314,7 +314,7 @@ TEST_F(KubeWatchTest, GarbageIsLeftBehind)
 {
     startAndSync();
     sendChunk(stream, line("ADDED", object("c", 11)) + "no json\n");
-    ASSERT_TRUE(waitUntil([this] { return watches == 2; }));
+    ASSERT_TRUE(waitUntil([this] { return watches >= 2; }));
     EXPECT_EQ(log.first(), QStringLiteral("stale unreadable-answer"));
 }
 

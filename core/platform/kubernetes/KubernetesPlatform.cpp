@@ -50,7 +50,7 @@ public:
             return Platform::findNodes(std::move(stop));
         }
         KubernetesOptions options = m_servers.options();
-        options.limits.connect = std::min(options.limits.connect, kAnswerMax);
+        options.limits.connect = std::min(options.limits.connect, options.poll.answer);
         return andThen(discoverKubernetes(std::move(options), std::move(stop), true),
                        [](KubernetesCluster found) -> Result<std::vector<ClusterFileNode>> {
                            return std::move(found.nodes);

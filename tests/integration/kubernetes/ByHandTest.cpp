@@ -39,10 +39,8 @@ protected:
     }
     bool isWholeAgain()
     {
-        return lookUntil([](const Assessment& a) {
-                   return a.ready == 3 && a.state == ClusterState::Quorate;
-               })
-            .has_value();
+        return lookUntil(
+            [](const Assessment& a) { return a.ready == 3 && a.state == ClusterState::Quorate; });
     }
 
     LabCtl ctl;

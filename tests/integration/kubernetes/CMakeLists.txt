@@ -13,6 +13,9 @@ quorate_test(NAME kubernetes_integration LABEL integration TIMEOUT 1500 LAB
     SettingsTest.cpp
   LINKS quorate::lab_platform quorate::forge
   PROGRAMS quoratectl)
+quorate_rare_cases(kubernetes_integration
+  LabActs.ABudget* LabActs.ARedeploy* LabByHand.ANodeThatIsSwitchedOff* LabByHand.WhoStops* LabPlatform.ALearner*
+  LabPlatform.AStandingEtcd* LabSettings.EtcdAlone* LabSettings.TheLease* LabSettings.WhoMayNot*)
 quorate_test(NAME kubernetes_maintenance_integration LABEL integration TIMEOUT 1500 LAB
   SOURCES MaintenanceTest.cpp RemoveMemberTest.cpp
   LINKS quorate::lab_platform

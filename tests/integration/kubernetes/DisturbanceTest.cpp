@@ -35,11 +35,10 @@ protected:
     [[nodiscard]] bool lookUntilAllFailWith(ErrorKind kind)
     {
         return lookUntil([this, kind](const Assessment&) {
-                   return std::ranges::all_of(seen().nodes, [kind](const NodeRecord& record) {
-                       return record.error && record.error->kind == kind;
-                   });
-               })
-            .has_value();
+            return std::ranges::all_of(seen().nodes, [kind](const NodeRecord& record) {
+                return record.error && record.error->kind == kind;
+            });
+        });
     }
     void expectNothingIsKnown(const char* because) const
     {

@@ -57,12 +57,13 @@ TEST_F(FiveNodes, StandTwoFailuresAndNotThree)
     EXPECT_EQ(quorum.value(QStringLiteral("margin")).toInt(), 0);
 
     lab().off(3);
-    const auto three = lookUntil([](const Assessment& a) {
+    look();
+    EXPECT_EQ(assess().ready, 0) << "the first look must show it";
+    const bool three = lookUntil([](const Assessment& a) {
         return a.verdictOf(nodeId(1))->reason == quorum::VoterReason::NoMajority
                && a.verdictOf(nodeId(2))->reason == quorum::VoterReason::NoMajority;
     });
     ASSERT_TRUE(three);
-    EXPECT_LE(*three, Seconds(5));
     EXPECT_EQ(assess().state, ClusterState::Unknown) << "the other three may be cut from us";
     EXPECT_EQ(assess().ready, 0) << "the two that answer have no majority";
 

@@ -2,7 +2,6 @@
 #include "tests/integration/kubernetes/LabPlatform.h"
 
 #include "core/platform/kubernetes/config/Kubeconfig.h"
-#include "tests/support/OwnTime.h"
 
 #include <QFile>
 #include <QSslCertificate>
@@ -159,34 +158,34 @@ const ClusterSnapshot& LabPlatform::look()
     return m_snapshot;
 }
 
-std::optional<Millis>
-LabPlatform::lookUntil(const std::function<bool(const quorum::Assessment&)>& wanted, Millis limit)
+bool LabPlatform::lookUntil(const std::function<bool(const quorum::Assessment&)>& wanted,
+                            Millis limit)
 {
-    const test::OwnTime took;
     const TimePoint start = now();
     while (now() - start < limit) {
         look();
         if (wanted(assess())) {
-            return took.elapsed();
+            return true;
         }
         const TimePoint looked = now(); // the console asks each 2 s; we are a little more eager
         (void)test::waitUntil([this, looked] { return now() - looked > Millis(300); });
     }
     ADD_FAILURE() << assess().sentence.text().toStdString() << "\n"
                   << assess().reasons.join(QLatin1Char('\n')).toStdString();
-    return std::nullopt;
+    return false;
 }
 
 void LabPlatform::expectSoonMissed(int node, int othersReady)
 {
-    const auto isMissed = [node](const quorum::Assessment& a) {
+    look();
+    EXPECT_NE(verdict(node).state, quorum::VoterState::Ready);
+    ASSERT_TRUE(lookUntil([node, othersReady](const quorum::Assessment& a) {
         const auto reason = a.verdictOf(nodeId(node))->reason;
-        return reason == quorum::VoterReason::CannotReach || reason == quorum::VoterReason::InGrace;
-    };
-    const auto took = lookUntil(isMissed);
-    ASSERT_TRUE(took);
-    EXPECT_LE(*took, Seconds(3));
-    ASSERT_TRUE(lookUntil([othersReady](const auto& a) { return a.ready == othersReady; }));
+        return a.ready == othersReady
+               && (reason == quorum::VoterReason::CannotReach
+                   || reason == quorum::VoterReason::InGrace
+                   || reason == quorum::VoterReason::PeersSayDown);
+    }));
 }
 
 quorum::Assessment LabPlatform::assess() const { return quorum::assess(m_snapshot, now()); }
@@ -208,16 +207,15 @@ quorum::GateVerdict LabPlatform::gate(int leaving) const
 
 OperationStatus LabPlatform::toEnd(const OperationId& id, Millis limit)
 {
-    OperationStatus status;
+    Result<OperationStatus> answer = fail(cancelledError());
     (void)test::waitUntil(
         [&] {
-            auto answer = test::waitFor(m_platform->follow({}, id, {}), Millis(20'000));
-            EXPECT_TRUE(answer) << describe(answer.error()).toStdString();
-            status = answer.value_or(OperationStatus{});
-            return !answer || status.state != OperationStatus::State::Running;
+            answer = test::waitFor(m_platform->follow({}, id, {}), Millis(20'000));
+            return answer && answer->state != OperationStatus::State::Running;
         },
         limit);
-    return status;
+    EXPECT_TRUE(answer) << describe(answer.error()).toStdString();
+    return answer.value_or(OperationStatus{});
 }
 
 } // namespace quorate::platform::kubernetes

@@ -31,18 +31,16 @@ protected:
 
     /// Asks every node at the same time, as the console's polls do, and keeps what it knew.
     const ClusterSnapshot& look();
-    /// Looks again and again until it holds; the time that it took (see OwnTime), or nothing after
-    /// `limit`.
-    std::optional<Millis> lookUntil(const std::function<bool(const quorum::Assessment&)>& wanted,
-                                    Millis limit = kSettled);
-    /// Looks until this node, just switched off, is said to be out of our reach or in its grace,
-    /// which shall take 3 s at most; then until so many others are ready, which is theirs to say:
-    /// had it been etcd's leader, they choose another.
+    /// Looks again and again until it holds; fails the test after `limit`.
+    bool lookUntil(const std::function<bool(const quorum::Assessment&)>& wanted,
+                   Millis limit = kSettled);
+    /// The first look must not count this node, just switched off. Then looks until so many others
+    /// are ready: had it been etcd's leader, they have to elect another first.
     void expectSoonMissed(int node, int othersReady);
     [[nodiscard]] quorum::Assessment assess() const;
     [[nodiscard]] quorum::VoterVerdict verdict(int node) const;
     [[nodiscard]] quorum::GateVerdict gate(int leaving) const;
-    /// Follows an operation to its end.
+    /// Follows an operation to its end. Like the product, it asks again after an error.
     OperationStatus toEnd(const OperationId& id, Millis limit = kSettled);
     [[nodiscard]] TimePoint now() const { return m_clock->now(); }
     [[nodiscard]] const ClusterSnapshot& seen() const { return m_snapshot; }

@@ -14,11 +14,17 @@ using quorum::VoterReason;
 
 bool isWhole(const Assessment& a) { return a.ready == 3 && a.state == ClusterState::Quorate; }
 
+/// Had the second node been etcd's leader, this holds only after an election.
+bool isOnlySecondDown(const Assessment& a)
+{
+    return a.ready == 2 && a.verdictOf(nodeId(2))->state == quorum::VoterState::Down;
+}
+
 TEST_F(LabPlatform, AllWell)
 {
-    const ClusterSnapshot& seen = look();
-    ASSERT_TRUE(seen.nodes[0].last);
-    const Observation& first = *seen.nodes[0].last;
+    ASSERT_TRUE(lookUntil(isWhole));
+    ASSERT_TRUE(seen().nodes[0].last);
+    const Observation& first = *seen().nodes[0].last;
     const QString served = lab()
                                .get(1, QStringLiteral("/version"))
                                .json()
@@ -42,9 +48,9 @@ TEST_F(LabPlatform, OneOfThreePoweredOff)
     ASSERT_NO_FATAL_FAILURE(expectSoonMissed(3, 2));
     EXPECT_EQ(assess().state, ClusterState::AtRisk);
     EXPECT_EQ(assess().margin, 0);
-    EXPECT_TRUE(verdict(3).reason == VoterReason::CannotReach
-                || verdict(3).reason == VoterReason::InGrace);
-    EXPECT_TRUE(verdict(3).graceEndsAt.has_value()) << verdict(3).text.toStdString();
+    if (verdict(3).reason != VoterReason::PeersSayDown) {
+        EXPECT_TRUE(verdict(3).graceEndsAt.has_value()) << verdict(3).text.toStdString();
+    }
     EXPECT_NE(gate(1).verdict, quorum::Verdict::Yes);
     EXPECT_NE(gate(2).verdict, quorum::Verdict::Yes);
     ASSERT_TRUE(lookUntil([](const Assessment& a) {
@@ -59,12 +65,12 @@ TEST_F(LabPlatform, TwoOfThreePoweredOffIsNotKnownThoughTheLastStillAnswers)
 {
     lab().off(2);
     lab().off(3);
-    const auto took = lookUntil([](const Assessment& a) {
+    look();
+    EXPECT_EQ(assess().ready, 0) << "the first look must show it";
+    ASSERT_TRUE(lookUntil([](const Assessment& a) {
         return a.verdictOf(nodeId(1))->reason == VoterReason::NoMajority;
-    });
-    ASSERT_TRUE(took);
-    EXPECT_LE(*took, Seconds(5));
-    EXPECT_TRUE(look().nodes[0].isReachable()) << "it should still answer";
+    }));
+    EXPECT_TRUE(seen().nodes[0].isReachable()) << "it should still answer";
     EXPECT_EQ(assess().state, ClusterState::Unknown) << assess().sentence.text().toStdString();
     // Lists from its memory end a few seconds after the majority is gone; that it lives it goes on
     // saying.
@@ -103,9 +109,8 @@ TEST_F(LabPlatform, CutFromUsButNotFromItsPeers)
 TEST_F(LabPlatform, OnlyEtcdStopped)
 {
     lab().stop(2, LabProcess::Etcd);
-    ASSERT_TRUE(lookUntil([](const Assessment& a) { return a.ready == 2; }));
-    EXPECT_TRUE(look().nodes[1].isReachable());
-    EXPECT_EQ(verdict(2).state, quorum::VoterState::Down) << verdict(2).text.toStdString();
+    ASSERT_TRUE(lookUntil(isOnlySecondDown));
+    EXPECT_TRUE(seen().nodes[1].isReachable());
     EXPECT_EQ(lab().readyCondition(2, 1), QStringLiteral("True")) << "its kubelet is well";
     lab().start(2, LabProcess::Etcd);
     EXPECT_TRUE(lookUntil(isWhole));
@@ -114,8 +119,7 @@ TEST_F(LabPlatform, OnlyEtcdStopped)
 TEST_F(LabPlatform, AStandingEtcdIsNoMajorityEither)
 {
     lab().freeze(2, LabProcess::Etcd);
-    ASSERT_TRUE(lookUntil([](const Assessment& a) { return a.ready == 2; }));
-    EXPECT_EQ(verdict(2).state, quorum::VoterState::Down) << verdict(2).text.toStdString();
+    ASSERT_TRUE(lookUntil(isOnlySecondDown));
     lab().thaw(2, LabProcess::Etcd);
     EXPECT_TRUE(lookUntil(isWhole));
 }

@@ -77,19 +77,34 @@ protected:
     {
         return test::waitFor(askOffered<Members>(platform(), call), kSettled);
     }
-    Result<OperationStatus> remove(int node)
+    /// With two members left, one that answers late makes the platform refuse. So this asks until
+    /// the request succeeds, or fails with the code `expected`.
+    template <typename Call>
+    Result<OperationStatus> askUntil(const char* expected, Call call)
     {
-        return ask([node](Members& of) { return of.removeMember(nodeId(node), {}, {}); });
+        Result<OperationStatus> answer = fail(cancelledError());
+        test::waitUntil(
+            [&] {
+                answer = ask(call);
+                return answer || answer.error().code == QLatin1String(expected);
+            },
+            kSettled);
+        return answer;
     }
-    Result<OperationStatus> join(int node)
+    Result<OperationStatus> remove(int node, const char* expected = "")
     {
-        return ask([node](Members& of) { return of.join(nodeId(node), {}, {}); });
+        return askUntil(expected,
+                        [node](Members& of) { return of.removeMember(nodeId(node), {}, {}); });
+    }
+    Result<OperationStatus> join(int node, const char* expected = "")
+    {
+        return askUntil(expected, [node](Members& of) { return of.join(nodeId(node), {}, {}); });
     }
     void removeTheLostOne()
     {
         lab().off(3);
         ASSERT_TRUE(lookUntil([](const quorum::Assessment& a) { return a.ready == 2; }));
-        const auto refused = remove(2);
+        const auto refused = remove(2, "majority-lost");
         ASSERT_FALSE(refused) << "one of two that are left";
         EXPECT_EQ(refused.error().code, QStringLiteral("majority-lost"));
         EXPECT_EQ(etcdMembers().size(), 3U);
@@ -101,10 +116,15 @@ protected:
     }
     void joinANewOne()
     {
-        EXPECT_EQ(join(4).error().code, QStringLiteral("member-unknown"));
+        EXPECT_EQ(join(4, "member-unknown").error().code, QStringLiteral("member-unknown"));
         const int newcomer = lab().act({QStringLiteral("learner")}).toInt();
-        const auto found = ask([](Members& of) { return of.candidates({}); });
-        ASSERT_TRUE(found);
+        Result<std::vector<quorum::Candidate>> found;
+        ASSERT_TRUE(test::waitUntil( // a learner gets its name when it has started
+            [&] {
+                found = ask([](Members& of) { return of.candidates({}); });
+                return found && !found->empty() && found->front().ready;
+            },
+            kSettled));
         ASSERT_EQ(found->size(), 1U);
         EXPECT_EQ(found->front().id, nodeId(newcomer));
         const auto joined = join(newcomer);

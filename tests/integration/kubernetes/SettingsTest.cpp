@@ -205,7 +205,9 @@ TEST_F(LabSettings, EtcdAloneStoppedOnOneNode)
     EXPECT_TRUE(test::waitUntil(
         [&] {
             status = statusOf(asEtcd());
-            return nodeOf(status, nodeId(2).value).value(text("counts")).toString() == text("down");
+            return nodeOf(status, nodeId(2).value).value(text("counts")).toString() == text("down")
+                   && status.value(text("quorum"))[text("ready")].toInt()
+                          == 2; // after any election
         },
         kSettled));
     const QJsonObject stopped = nodeOf(status, nodeId(2).value);
@@ -241,9 +243,18 @@ TEST_F(LabSettings, ASilentEtcdIsSeenAtTheFirstLookThoughItsApiServerReadsThroug
             return status.value(text("quorum"))[text("ready")].toInt() == 3;
         },
         kSettled));
-    status = statusOf(asEtcd());
-    EXPECT_EQ(nodeOf(status, nodeId(2).value).value(text("counts")).toString(), text("unknown"));
-    EXPECT_EQ(status.value(text("quorum"))[text("ready")].toInt(), 2);
+    // Each call is a first look. It may count fewer nodes while etcd elects a leader or the API
+    // server tries the stopped member, but never all three.
+    EXPECT_TRUE(test::waitUntil(
+        [&] {
+            status = statusOf(asEtcd());
+            const int ready = status.value(text("quorum"))[text("ready")].toInt();
+            EXPECT_LT(ready, 3);
+            return ready == 2
+                   && nodeOf(status, nodeId(2).value).value(text("counts")).toString()
+                          == text("unknown");
+        },
+        kSettled));
     EXPECT_EQ(status.value(text("quorum"))[text("state")].toString(), text("at-risk"));
     ctl.expectDone({text("cluster"), text("read-only"), text("off")});
     const auto act = ctl.call(

@@ -3,6 +3,7 @@
 
 #include "tests/support/ChildProcess.h"
 #include "tests/support/Environment.h"
+#include "tests/support/Missing.h"
 
 #include <QCryptographicHash>
 #include <QFile>
@@ -115,7 +116,8 @@ void SandboxTest::TearDownTestSuite() { s_sandbox.reset(); }
 void SandboxTest::SetUp()
 {
     if (!s_sandbox) {
-        GTEST_SKIP() << "the sandbox program is not built: " << program().toStdString();
+        test::reportMissing(QStringLiteral("the sandbox program is not built: ") + program());
+        return;
     }
     ASSERT_TRUE(s_sandbox->isUp());
     m_platform = makeNodeAdminPlatform(s_sandbox->options());

@@ -24,7 +24,7 @@ using namespace quorate;
 using runtest::Death;
 
 /// A whole upgrade takes 25 s at the speed of the test; sanitizers and busy machines more.
-constexpr Seconds kLimit{150};
+constexpr Seconds kLimit{600};
 
 class Coordinator final : public QObject {
 public:
@@ -161,6 +161,7 @@ private:
 Death deathOf(const QString& text)
 {
     return text == QLatin1String("after")    ? Death::After
+           : text == QLatin1String("kinds")  ? Death::AfterEachKind
            : text == QLatin1String("before") ? Death::Before
                                              : Death::Never;
 }

@@ -4,6 +4,7 @@
 #include <QFile>
 #include <QStringList>
 
+#include <algorithm>
 #include <unistd.h>
 
 namespace quorate::runtest {
@@ -38,6 +39,12 @@ DyingJournal::DyingJournal(run::Journal& inner, Death death, const QString& plac
 
 QString DyingJournal::placeOf(const RunId& run, const std::vector<run::JournalRecord>& records)
 {
+    if (m_death == Death::AfterEachKind) {
+        const auto unused = std::ranges::find_if(records, [this](const run::JournalRecord& record) {
+            return !m_used.contains(essenceOf(record));
+        });
+        return unused == records.end() ? QString() : essenceOf(*unused);
+    }
     QStringList parts{m_where ? m_where(run) : QString()};
     for (const run::JournalRecord& record : records) {
         parts.append(essenceOf(record));

@@ -10,7 +10,8 @@
 
 namespace quorate::runtest {
 
-enum class Death { Never, Before, After };
+/// AfterEachKind: like After, but a place is only the kind of a record, at whatever step.
+enum class Death { Never, Before, After, AfterEachKind };
 
 /// A journal that ends the process, as a power cut would, at the first place of a run where no
 /// earlier process died: right before a write, or right after it is durable and before any of its

@@ -21,6 +21,7 @@ constexpr int kSpeed = 3000;
 /// An uninterrupted upgrade has some 210 records in some 180 writes, resuming some 20 places more.
 constexpr int kLivesMax = 600;
 constexpr int kPlacesMin = 100;
+constexpr int kKindsMin = 12; ///< of some 18; a few depend on timing
 /// All lives together; each has a limit of its own. Some 4 min on two processors.
 constexpr Millis kWalkLimit = Seconds(2300);
 
@@ -66,7 +67,7 @@ private:
     QString m_plan;
 };
 
-void expectSucceeded(KilledRun& run, const Lives& lives)
+void expectSucceeded(KilledRun& run, const Lives& lives, int killsMin = kPlacesMin)
 {
     const QJsonObject last = lives.last.last();
     EXPECT_EQ(lives.last.exitCode, 0)
@@ -77,7 +78,7 @@ void expectSucceeded(KilledRun& run, const Lives& lives)
     EXPECT_TRUE(last.value(QStringLiteral("chain")).toBool()) << "the journal is broken";
     EXPECT_GT(last.value(QStringLiteral("records")).toInt(), lives.killed)
         << "a life without a record";
-    EXPECT_GE(lives.killed, kPlacesMin) << "it was hardly killed at all";
+    EXPECT_GE(lives.killed, killsMin) << "it was hardly killed at all";
     ::testing::Test::RecordProperty("lives", lives.killed);
     ::testing::Test::RecordProperty("records", last.value(QStringLiteral("records")).toInt());
 }
@@ -119,6 +120,16 @@ void expectNoRunActive(Ctl& ctl)
 }
 
 } // namespace
+
+TEST(KilledRunTest, rightAfterOneRecordOfEachKind)
+{
+    KilledRun run;
+    ASSERT_TRUE(run.cluster().isUp());
+    expectSucceeded(run, run.live("kinds"), kKindsMin);
+    expectEachNodeUpgradedOnce(run.cluster());
+    EXPECT_TRUE(leaseOf(run.cluster()).isNull());
+    expectNoRunActive(run.ctl());
+}
 
 TEST(KilledRunTest, rightBeforeEachRecordIsWritten)
 {

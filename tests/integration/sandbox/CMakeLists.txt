@@ -6,6 +6,7 @@ quorate_library(NAME practice
   LINKS quorate::sandbox quorate::support CURL::libcurl
   OWN_HEADERS)
 quorate_test(NAME sandbox_integration LABEL integration TIMEOUT 900
-  SOURCES ClusterTest.cpp ContractTest.cpp FaultTest.cpp PackageTest.cpp ProductContractTest.cpp Schema.cpp UpgradeTest.cpp UploadTest.cpp
+  SOURCES ClusterTest.cpp ContractTest.cpp FaultTest.cpp PackageTest.cpp PeerStateTest.cpp ProductContractTest.cpp Schema.cpp UpgradeTest.cpp UploadTest.cpp
+    ${CMAKE_SOURCE_DIR}/app/sandbox/node/Consensus.cpp
   LINKS quorate::practice quorate::sandbox CURL::libcurl yaml-cpp
   PROGRAMS quorate-sandbox)

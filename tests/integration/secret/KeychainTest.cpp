@@ -2,6 +2,7 @@
 #include "tests/support/Test.h"
 
 #include "core/secret/KeychainStore.h"
+#include "tests/support/Missing.h"
 
 #include <QProcess>
 #include <QStandardPaths>
@@ -22,7 +23,9 @@ protected:
             QStandardPaths::findExecutable(QStringLiteral("gnome-keyring-daemon"));
         const QByteArray bus = qgetenv("DBUS_SESSION_BUS_ADDRESS");
         if (program.isEmpty() || bus.isEmpty() || bus.startsWith("disabled")) {
-            GTEST_SKIP() << "needs gnome-keyring-daemon and a session bus (dbus-run-session)";
+            test::reportMissing(
+                QStringLiteral("needs gnome-keyring-daemon and a session bus (dbus-run-session)"));
+            return;
         }
         m_daemon.start(program, {QStringLiteral("--unlock"), QStringLiteral("--foreground"),
                                  QStringLiteral("--components=secrets")});

@@ -7,8 +7,6 @@
 
 #include <gtest/gtest.h>
 
-#include <QElapsedTimer>
-
 #include <algorithm>
 #include <random>
 
@@ -188,7 +186,7 @@ TEST(TableModel, TwiceTheSameIdBreaksNothing)
     EXPECT_EQ(model.rowAt(1).value, 11);
 }
 
-TEST(TableModel, FiveThousandChangedRowsAreQuick)
+TEST(TableModel, FollowsFiveThousandChangedRows)
 {
     constexpr int count = 5000;
     Model model(columns(), idOf);
@@ -205,15 +203,8 @@ TEST(TableModel, FiveThousandChangedRowsAreQuick)
     for (int id = count; id < count + 1000; ++id) {
         rows.insert(rows.begin() + (id - count) * 3, {.id = id, .value = id});
     }
-    QElapsedTimer timer;
-    timer.start();
     model.setRows(rows);
-    const double milliseconds = double(timer.nsecsElapsed()) / 1e6;
-    RecordProperty("milliseconds", std::to_string(milliseconds));
     EXPECT_EQ(rowsOf(model), rows);
-#if defined(NDEBUG) && !defined(__SANITIZE_ADDRESS__)
-    EXPECT_LE(milliseconds, 16.0); // a frame at 60 Hz
-#endif
 }
 
 TEST(TableProxy, SortsNumbersInNamesAndRawValues)

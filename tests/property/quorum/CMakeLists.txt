@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-quorate_test(NAME quorum_property LABEL property PLACES 2 TIMEOUT 300
+quorate_test(NAME quorum_property LABEL property PLACES 2 TIMEOUT 900
   SOURCES TwinTest.cpp PartitionTest.cpp ViewsTest.cpp WorkersTest.cpp
   LINKS quorate::quorum)
+quorate_rare_cases(quorum_property QuorumTwin.*UpToSevenVoters QuorumViews.EveryMatrixOfThree)

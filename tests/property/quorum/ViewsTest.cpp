@@ -40,9 +40,9 @@ ClusterSnapshot build(const Case& c)
     return snapshotOf(world);
 }
 
-void forEachCase(const std::function<void(const Case&)>& visit)
+void forEachCase(const std::function<void(const Case&)>& visit, int stride = 1)
 {
-    for (int code = 0; code < 4096; ++code) { // 4 words in 6 places
+    for (int code = 0; code < 4096; code += stride) { // 4 words in 6 places
         for (unsigned reached = 0; reached < 8; ++reached) {
             for (const int leader : {-1, 0}) {
                 Case c{.reached = reached, .leader = leader};
@@ -97,19 +97,21 @@ VoterState expected(const Case& c, int node)
     return accused || alone ? VoterState::Unknown : VoterState::Ready;
 }
 
+void expectTheRule(const Case& c)
+{
+    const Assessment a = assess(build(c), kWorldNow);
+    for (int node = 0; node < 3; ++node) {
+        ASSERT_EQ(a.verdicts[static_cast<std::size_t>(node)].state, expected(c, node))
+            << "node " << node << ", reached " << c.reached << ": "
+            << a.verdicts[static_cast<std::size_t>(node)].text.toStdString();
+    }
+}
+
 } // namespace
 
-TEST(QuorumViews, EveryMatrixOfThree)
-{
-    forEachCase([](const Case& c) {
-        const Assessment a = assess(build(c), kWorldNow);
-        for (int node = 0; node < 3; ++node) {
-            ASSERT_EQ(a.verdicts[static_cast<std::size_t>(node)].state, expected(c, node))
-                << "node " << node << ", reached " << c.reached << ": "
-                << a.verdicts[static_cast<std::size_t>(node)].text.toStdString();
-        }
-    });
-}
+TEST(QuorumViews, EveryMatrixOfThree) { forEachCase(expectTheRule); }
+
+TEST(QuorumViews, EveryEleventhMatrixOfThree) { forEachCase(expectTheRule, 11); }
 
 TEST(QuorumViews, AQuarrelIsNeverAYes)
 {

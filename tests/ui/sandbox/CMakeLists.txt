@@ -4,3 +4,4 @@ quorate_test(NAME ui_sandbox LABEL integration GUI TIMEOUT 900
   SOURCES ConnectTest.cpp GateTest.cpp KillTest.cpp LiveWindow.cpp TruthTest.cpp UpgradeTest.cpp
   LINKS quorate::ui_shell quorate::service quorate::ctl_driver
   PROGRAMS quorate quorate-sandbox)
+quorate_rare_cases(ui_sandbox KilledProgram.*)

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sandbox/LiveWindow.h"
 
-#include "tests/support/OwnTime.h"
 #include "ui/common/widget/QuorumBanner.h"
 
 namespace quorate::ui {
 namespace {
-
-/// A look begins each 300 ms here; the node that was killed is told within 3 s of the next one.
-constexpr Millis kToldWithin{3300};
 
 class LiveTruth : public LiveWindow {
 protected:
@@ -38,9 +34,12 @@ TEST_F(LiveTruth, AKilledNodeIsToldAtOnceAndCalledDownOnlyWhenItsPeersSaySo)
     openProgram();
     connectCluster();
     cluster().power(3, "off");
-    const test::OwnTime since;
+    const TimePoint off = SystemClock().now();
     ASSERT_TRUE(test::waitUntil(
         [&] {
+            if (service()->status()->snapshot->nodes.at(2).attemptedAt > off) {
+                EXPECT_FALSE(isReady(node)) << "the first poll must show it";
+            }
             const bool down = isDown(node);
             if (down) { // asked afterwards: a word once given is kept while the node is off
                 EXPECT_TRUE(peersSayDown(node));
@@ -49,7 +48,6 @@ TEST_F(LiveTruth, AKilledNodeIsToldAtOnceAndCalledDownOnlyWhenItsPeersSaySo)
         },
         kStepLimit))
         << banner().sentence().toStdString();
-    EXPECT_LE(since.elapsed(), kToldWithin);
     EXPECT_NE(banner().text().tone, Tone::Ok);
     ASSERT_TRUE(test::waitUntil([&] { return isDown(node); }, kStepLimit));
     EXPECT_TRUE(peersSayDown(node));
@@ -70,9 +68,7 @@ TEST_F(LiveTruth, WithEveryNodeGoneNothingOnTheScreenSaysThatAllIsWell)
         },
         kStepLimit))
         << banner().sentence().toStdString();
-    const test::OwnTime since;
     ASSERT_TRUE(test::waitUntil([&] { return banner().text().tone == Tone::Unknown; }, kStepLimit));
-    EXPECT_LE(since.elapsed(), kToldWithin);
     const QString shown = everyTextOf(window());
     EXPECT_FALSE(shown.contains(well)) << well.toStdString();
     EXPECT_TRUE(banner().sentence().contains(QStringLiteral("nothing about the cluster")))

@@ -2,6 +2,7 @@
 #include "core/store/UsageStore.h"
 
 #include "core/report/UsageSummary.h"
+#include "tests/support/Missing.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/metering/Postgres.h"
@@ -257,7 +258,8 @@ TEST(UsageStores, KnowWhatPoolsAreAndWhichHostsWereUsed)
 TEST(UsageStores, KeepUsageInPostgres)
 {
     if (!test::Postgres::isInstalled()) {
-        GTEST_SKIP() << "PostgreSQL is not installed";
+        test::reportMissing(QStringLiteral("PostgreSQL is not installed"));
+        return;
     }
     const test::Postgres server;
     useStore(server.address());
@@ -281,8 +283,8 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
                    "no end; they count as in use up to the end of the data\nWith 1 licences: 0 "
                    "denials on 0 days"));
     const auto sheet = report::peaksSheet({usage}, metering::Period::Hour).value();
-    const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone());
-    EXPECT_TRUE(pdf.startsWith("%PDF-1.4") && pdf.endsWith("%%EOF\n"));
+    const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone()).value();
+    EXPECT_TRUE(pdf.startsWith("%PDF-") && pdf.endsWith("%%EOF\n"));
 
     const report::Pseudonyms names("key", {});
     EXPECT_EQ(names.shown(metering::field::User, text("anna")),

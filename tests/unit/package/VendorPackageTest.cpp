@@ -3,10 +3,12 @@
 
 #include "core/package/VendorFiles.h"
 #include "core/service/cluster/Systems.h"
+#include "tests/support/Missing.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 
 #include <QCryptographicHash>
+#include <QFileInfo>
 #include <QProcess>
 #include <QStandardPaths>
 
@@ -207,7 +209,8 @@ protected:
     {
         for (const char* program : {"gpg", "gpgv", "openssl"}) {
             if (QStandardPaths::findExecutable(text(program)).isEmpty()) {
-                GTEST_SKIP() << program << " is not installed";
+                test::reportMissing(text("%1 is not installed").arg(text(program)));
+                return;
             }
         }
         VendorPackage::SetUp();
@@ -215,7 +218,7 @@ protected:
     }
     void TearDown() override
     {
-        if (!IsSkipped()) {
+        if (QFileInfo::exists(dir.path(text("gnupg")))) {
             shell("gpgconf --kill gpg-agent");
         }
     }

@@ -80,7 +80,7 @@ TEST_F(Polls, ComeTogetherAgainAfterANodeWasLate)
 {
     platform.silences[text("node-2")] = 1;
     polls.start();
-    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-2")].size() == 2; }));
+    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-2")].size() >= 2; }));
     const auto before = platform.asked[text("node-1")].size();
     EXPECT_TRUE(test::waitUntil([&] {
         return platform.asked[text("node-1")].size() > before && apart() < kInterval / 10;
@@ -92,10 +92,23 @@ TEST_F(Polls, OfANodeThatDoesNotAnswerWaitForNobody)
 {
     platform.silences[text("node-2")] = 1000;
     polls.start();
-    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-2")].size() == 4; }));
+    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-2")].size() >= 4; }));
     EXPECT_FALSE(polls.records()[1].isReachable());
     EXPECT_TRUE(polls.records()[0].isReachable());
     EXPECT_GE(platform.asked[text("node-1")].size(), 4U);
+}
+
+/// The clock stands still, so a busy machine is not taken for a stall that extends the timeout.
+TEST_F(Polls, ReportASilentNodeAfterOneTimeout)
+{
+    const ManualClock manual;
+    NodePolls once(platform, manual, nodes(), {.foreground = Seconds(60), .answer = kAnswer});
+    platform.silences[text("node-2")] = 1;
+    ASSERT_TRUE(test::waitFor(once.pollAll()));
+    EXPECT_EQ(platform.asked[text("node-2")].size(), 1U);
+    EXPECT_FALSE(once.records()[1].isReachable());
+    EXPECT_EQ(once.records()[1].failingSince, manual.now());
+    EXPECT_LE(NodePolls::Limits().answer, Seconds(3)) << "docs/limits.md";
 }
 
 /// Whoever asks how the cluster stands after a sleep hears nothing of before it.
@@ -161,12 +174,13 @@ TEST_F(Polls, KnowWhetherAnAnswerIsNear)
     EXPECT_FALSE(answered.isAnswerNear()) << "the next question is far";
 
     platform.silences[text("node-2")] = 1;
-    NodePolls waiting(platform, clock, nodes(), rare);
+    ManualClock manual;
+    NodePolls waiting(platform, manual, nodes(), rare);
     waiting.start();
     EXPECT_TRUE(waiting.isAnyUnderWay());
     EXPECT_TRUE(waiting.isAnswerNear());
-    EXPECT_TRUE(test::waitUntil([&] { return !waiting.isAnswerNear(); }))
-        << "a node that hangs answers never";
+    manual.advance(Millis(500));
+    EXPECT_FALSE(waiting.isAnswerNear()) << "a node that hangs answers never";
     EXPECT_TRUE(waiting.isAnyUnderWay());
 }
 
@@ -174,14 +188,14 @@ TEST_F(Polls, KnowWhetherAnAnswerIsNear)
 TEST_F(Polls, AreAsOftenAsTheyAreToBe)
 {
     polls.start();
-    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-1")].size() == 5; }));
+    ASSERT_TRUE(test::waitUntil([&] { return platform.asked[text("node-1")].size() >= 5; }));
     const auto& times = platform.asked[text("node-1")];
-    auto shortest = times[1] - times[0];
     for (std::size_t at = 1; at < times.size(); ++at) {
         EXPECT_GE(times[at] - times[at - 1], kInterval / 2);
-        shortest = std::min(shortest, times[at] - times[at - 1]);
     }
-    EXPECT_LE(shortest, kInterval * 3 / 2) << "a busy machine makes some later, not all";
+    EXPECT_TRUE(test::waitUntil([&] {
+        return times.back() - times[times.size() - 2] <= kInterval * 3 / 2;
+    })) << "a busy machine makes some later, not all";
 }
 
 } // namespace

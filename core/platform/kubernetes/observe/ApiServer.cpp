@@ -19,23 +19,9 @@ namespace {
 
 /// Minimum timeout for requests sent late in a round.
 constexpr Millis kAnswerMin{200};
-/// Reading one object takes milliseconds. If the quorum read takes longer than this, we stop
-/// waiting for a node list that also needs quorum.
-constexpr Millis kPatience{800};
-/// If the quorum read takes this long, it is repeated on a new connection. A pooled connection may
-/// be dead (after a tunnel restart), and that must not look like an etcd failure. Our own choice:
-/// it leaves the second attempt as much time.
-constexpr Millis kDoubt{900};
 /// If a member is silent before any has answered, wait this long for the others. They are queried
 /// at the same time (20 ms) and show whether etcd is reachable from here at all. Our own choice.
 constexpr Millis kMembersWait{500};
-/// A round uses one connection while the server is fast: other requests follow the quorum read and
-/// the list. After this delay they stop waiting and are sent one by one on a second connection. Our
-/// own choice: a handshake costs more than several requests to a nearby server.
-constexpr Millis kBeside{100};
-/// After this delay the remaining requests are sent in parallel on more connections. Our own
-/// choice: a response from across an ocean takes this long.
-constexpr Millis kAside{250};
 /// Up to this many nodes, one request lists all kubelet leases. Above it, each voter's lease is
 /// read separately, because a list takes 600 bytes per node. Our own choice.
 constexpr std::size_t kLeaseListMax = 32;
@@ -52,7 +38,7 @@ struct ApiServer::Round {
     };
     ServerAnswers answers;
     std::deque<Question> waiting;
-    QDeadlineTimer deadline{kAnswerMax};
+    QDeadlineTimer deadline;
     Resolver<ServerAnswers> out;
     std::stop_token stop;
     int open = 0;
@@ -78,6 +64,7 @@ ApiServer::ApiServer(const KubernetesOptions& options, ClusterFileNode node, QSt
     , m_membership(std::move(membership))
     , m_clock(options.clock)
     , m_grace(options.grace)
+    , m_times(options.poll)
 {
     if (isGateway(options.server)) {
         m_secondHand = options.nodes.size() > 1;
@@ -138,6 +125,7 @@ Async<ServerAnswers> ApiServer::askSignedIn(std::stop_token stop)
 Async<ServerAnswers> ApiServer::ask(std::stop_token stop)
 {
     auto round = std::make_shared<Round>();
+    round->deadline = QDeadlineTimer(m_times.answer);
     round->stop = std::move(stop);
     round->onStop.emplace(round->stop,
                           [own = round->ownNodeStop]() mutable { own.request_stop(); });
@@ -157,19 +145,19 @@ Async<ServerAnswers> ApiServer::ask(std::stop_token stop)
         round->asksLeases = true;
         queueLeases(*round);
     }
-    QTimer::singleShot(kBeside, this, [this, round] { askMore(round); });
-    QTimer::singleShot(kDoubt, this, [this, round] {
+    QTimer::singleShot(m_times.beside, this, [this, round] { askMore(round); });
+    QTimer::singleShot(m_times.doubt, this, [this, round] {
         if (!round->ownNodeEnded) {
             askOwnNode(round, true);
         }
     });
-    QTimer::singleShot(kAside, this, [this, round] {
+    QTimer::singleShot(m_times.aside, this, [this, round] {
         round->isLate = true;
         sendWaiting(round);
     });
     askEtcd(round);
     if (!m_store->isSynced()) {
-        QTimer::singleShot(kPatience, this, [this, round] {
+        QTimer::singleShot(m_times.patience, this, [this, round] {
             if (!round->ownNodeEnded) {
                 awaitList(round, true);
             }
@@ -267,7 +255,7 @@ KubeRequest ApiServer::requestOf(const Round& round, const QString& path,
     request.path = path;
     request.query = query;
     request.limits = m_client->options().limits;
-    request.limits->connect = std::min(request.limits->connect, kAnswerMax);
+    request.limits->connect = std::min(request.limits->connect, m_times.answer);
     request.limits->total = std::max(Millis(round.deadline.remainingTime()), kAnswerMin);
     return request;
 }
@@ -393,25 +381,26 @@ void ApiServer::askEtcd(const RoundPtr& round)
         return;
     }
     ++round->open;
-    deliver(m_etcd->ask(kAnswerMax, round->stop), this, [this, round](Result<EtcdAnswers> said) {
-        if (said) {
-            round->answers.etcd = std::move(said->status);
-            round->answers.etcdHealth = std::move(said->health);
-            round->answers.etcdTrouble = std::move(said->trouble);
-            if (said->members) {
-                round->answers.hints.members = said->members;
-                m_membership->list = *std::move(said->members);
-                m_membership->toldAt = m_clock->now();
-            }
-        }
-        const auto& trouble = round->answers.etcdTrouble;
-        if (trouble && isSilence(trouble->kind) && !m_membership->list
-            && !std::exchange(m_awaitedMembers, true)) {
-            QTimer::singleShot(kMembersWait, this, [this, round] { part(round); });
-            return;
-        }
-        part(round);
-    });
+    deliver(m_etcd->ask(m_times.answer, round->stop), this,
+            [this, round](Result<EtcdAnswers> said) {
+                if (said) {
+                    round->answers.etcd = std::move(said->status);
+                    round->answers.etcdHealth = std::move(said->health);
+                    round->answers.etcdTrouble = std::move(said->trouble);
+                    if (said->members) {
+                        round->answers.hints.members = said->members;
+                        m_membership->list = *std::move(said->members);
+                        m_membership->toldAt = m_clock->now();
+                    }
+                }
+                const auto& trouble = round->answers.etcdTrouble;
+                if (trouble && isSilence(trouble->kind) && !m_membership->list
+                    && !std::exchange(m_awaitedMembers, true)) {
+                    QTimer::singleShot(kMembersWait, this, [this, round] { part(round); });
+                    return;
+                }
+                part(round);
+            });
 }
 
 void ApiServer::part(const RoundPtr& round)

@@ -17,10 +17,8 @@ struct Membership {
 /// every response (docs/limits.md).
 constexpr Seconds kMembershipMax{15};
 
-/// Timeout of one request to one API server. Together with the poll interval it meets the targets
-/// "lost within 5 s" and "cannot be reached within 3 s", and it stays below the console's own
-/// timeout for a node. Our own choice.
-constexpr Millis kAnswerMax{2200};
+/// Timeout of one request to one API server outside a poll.
+constexpr Millis kAnswerMax = KubernetesPollTimes().answer;
 
 /// The API server of one control-plane node: its own status and its view of all nodes.
 class ApiServer final : public QObject {
@@ -78,6 +76,7 @@ private:
     std::shared_ptr<Membership> m_membership;
     std::shared_ptr<const Clock> m_clock;
     std::optional<Millis> m_grace;
+    KubernetesPollTimes m_times;
     std::shared_ptr<KubeClient> m_client;
     std::unique_ptr<EtcdClient> m_etcd;
     NodeStore* m_store = nullptr;
