@@ -4,11 +4,6 @@
 namespace quorate::ctl {
 namespace {
 
-QJsonValue timeOrNull(const std::optional<TimePoint>& time)
-{
-    return time ? QJsonValue(toIso(*time)) : QJsonValue(QJsonValue::Null);
-}
-
 QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdict,
                      const std::optional<NodeId>& leader, TimePoint now)
 {
@@ -84,6 +79,11 @@ QJsonValue attentionJson(const std::optional<run::Attention>& attention)
 }
 
 } // namespace
+
+QJsonValue timeOrNull(const std::optional<TimePoint>& time)
+{
+    return time ? QJsonValue(toIso(*time)) : QJsonValue(QJsonValue::Null);
+}
 
 QJsonObject toJson(const Error& error)
 {

@@ -11,6 +11,7 @@
 /// added, never renamed.
 namespace quorate::ctl {
 
+QJsonValue timeOrNull(const std::optional<TimePoint>& time);
 QJsonObject toJson(const Error& error);
 QJsonObject toJson(const service::ClusterStatus& status, TimePoint now);
 QJsonArray nodesJson(const service::ClusterStatus& status, TimePoint now);

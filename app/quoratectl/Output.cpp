@@ -2,6 +2,7 @@
 #include "app/quoratectl/Output.h"
 
 #include "app/quoratectl/Json.h"
+#include "core/base/Log.h"
 #include "core/base/VisibleText.h"
 #include "core/language/ShownText.h"
 #include "core/os/Os.h"
@@ -59,8 +60,10 @@ int endedWith(int code, const QString& command)
     if (outputErrno == 0) {
         return code;
     }
+    const QString reason = qt_error_string(outputErrno);
+    log::failure(makeError(ErrorKind::Storage, QStringLiteral("cannot-write-output"), reason));
     printError(QStringLiteral("quoratectl: Not everything could be written to standard output: %1")
-                   .arg(qt_error_string(outputErrno)));
+                   .arg(reason));
     return command == QLatin1String("status") ? kCouldNotTell : code == kDone ? kRefused : code;
 }
 
@@ -84,12 +87,20 @@ void printHead(const QString& head, const QString& rest)
     write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first) + shownText(rest).toUtf8());
 }
 
+void reportError(const Error& error, const QString& lead)
+{
+    // A usage error quotes the command line, which can hold secrets.
+    log::failure(error.code == QLatin1String("usage") ? makeError(error.kind, error.code, {})
+                                                      : error);
+    printError(lead + describe(error));
+}
+
 void sayError(const Error& error, bool json)
 {
     if (json) {
         printJson({{QStringLiteral("error"), toJson(error)}});
     }
-    printError(QStringLiteral("quoratectl: ") + describe(error));
+    reportError(error, QStringLiteral("quoratectl: "));
 }
 
 bool hasOutputFailed() { return outputErrno != 0; }

@@ -35,7 +35,9 @@ void printErrorLines(const QString& text); ///< the same on standard error
 void printData(const QString& text);
 void printBytes(const QByteArray& bytes);  ///< binary data (PDF), never for a terminal
 void printJson(const QJsonObject& object); ///< one line
-/// Prints to standard error. With `json`, also prints an object with "error" to standard output.
+/// Prints the error after `lead` on standard error, and logs it.
+void reportError(const Error& error, const QString& lead = {});
+/// Like reportError(). With `json`, also prints an object with "error" to standard output.
 void sayError(const Error& error, bool json);
 /// Columns are as wide as their widest cell.
 /// `translated` is false for cells that hold the user's own data.

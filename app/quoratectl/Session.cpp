@@ -277,7 +277,7 @@ void Session::onOutcome(const service::ConnectOutcome& outcome,
     switch (outcome.need) {
     case service::ConnectOutcome::Need::Nothing:
         if (outcome.reason) {
-            printError(QStringLiteral("quoratectl: connected, but ") + describe(*outcome.reason));
+            reportError(*outcome.reason, QStringLiteral("quoratectl: connected, but "));
         }
         use(*outcome.cluster);
         return;

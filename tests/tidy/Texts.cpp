@@ -19,7 +19,7 @@ constexpr NoText kNoTexts[] = {
     {"^core/(metering/(TableHead|Packed)|procedure/Words)", ""}, // lists of words and fields
     {"^core/procedure/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
     {"^core/procedure/Checks", "^bytes-min "},
-    {"^core/report/Sheet", ""}, // PDF
+    {"^core/report/Sheet", ""},                  // PDF
     {"^core/report/PdfWriter", "begin|endcmap"}, // a character map
     {"^core/store/",
      "\\b(SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER|PRAGMA|BEGIN|FROM|WHERE|ORDER BY|AND|JOIN|"
@@ -29,8 +29,9 @@ constexpr NoText kNoTexts[] = {
      R"(\bq_[a-z]|\b(eval|exec|printf|exit)\b[ ;]|\$[?(Q]|^[;&| ]+[a-z]+ )"}, // shell
     {"^core/(package/Gpgv|ssh/Client|system/Folders)", R"(^--homedir |^; fi|^: system: $)"},
     {"^app/quoratectl/", "^(VIOLATION|(run|cert|meter) [a-z]+$|--set \"%1\"$)"},
-    {"^app/quoratectl/Command", "^[a-z]+ [a-z-]+$"}, // their names
-    {"", "^\\s*<|</|=\"%"},                          // HTML and SVG
+    {"^app/quoratectl/commands/", // their names
+     "^(clusters?|system|node|package|product|service|backup|replication|member) [a-z-]+$"},
+    {"", "^\\s*<|</|=\"%"}, // HTML and SVG
     {"", "^(Authorization|Content-Type|Tus-Resumable): |^(POST|DELETE) /|^etcd: |^\\(\\["},
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/Text.h"
 #include "core/service/change/BackupChanges.h"
 
@@ -39,8 +40,6 @@ QJsonObject backupJson(const product::Backup& backup)
              backup.path.isEmpty() ? QJsonValue(QJsonValue::Null) : QJsonValue(backup.path)},
             {QStringLiteral("complete"), backup.complete}};
 }
-
-} // namespace
 
 void listBackups(Session& session)
 {
@@ -112,6 +111,34 @@ void pruneBackups(Session& session)
                                           const Backups& backups) {
         carryOut(session, cluster, service::removeBackups(product::backupsBeyond(backups, keep)));
     });
+}
+
+} // namespace
+
+Commands backupCommands()
+{
+    constexpr OptionSpec backupFolderOption{"--backup-folder", "DIR",
+                                            "where backups are downloaded to"};
+    return {
+        {"backup list",
+         "",
+         "List backups: on which node, how old, and which are local",
+         {backupFolderOption},
+         inSession(listBackups)},
+        {"backup take",
+         "[NODE]",
+         "Take a backup and bring it and its key here",
+         {backupFolderOption, kYesOption},
+         inSession(takeBackup)},
+        {"backup prune",
+         "",
+         "Remove old backups from the nodes; copies here stay",
+         {{"--keep", "N", "how many backups stay on each node (default 3)"},
+          backupFolderOption,
+          kYesOption,
+          kConfirmOption},
+         inSession(pruneBackups)},
+    };
 }
 
 } // namespace quorate::ctl

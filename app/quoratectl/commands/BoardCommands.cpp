@@ -169,8 +169,6 @@ void show(Session& session, std::optional<int> days, const Board& board)
     return endpoints;
 }
 
-} // namespace
-
 void showCertificateBoard(Session& session)
 {
     const Arguments& arguments = session.arguments();
@@ -200,6 +198,25 @@ void showCertificateBoard(Session& session)
     } else {
         session.whenReady<BoardPtr>(certificates.look(), use);
     }
+}
+
+} // namespace
+
+Commands boardCommands()
+{
+    return {
+        {"cert board",
+         "",
+         "Show what every endpoint serves, earliest expiry first",
+         {{"--endpoint", "HOST:PORT", "look at this one (may be repeated); also postgresql://HOST"},
+          {"--list", "FILE", "check the endpoints in it, one per line"},
+          kDaysOption,
+          {"--calendar", "FILE", "write expiry dates there as iCalendar; \"-\" is standard output",
+           Value::OutputFile},
+          {"--table", "FILE", "write the table there as CSV; \"-\" is standard output",
+           Value::OutputFile}},
+         inSession(showCertificateBoard)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/quoratectl/commands/CertificateCommands.h"
-
+#include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
 #include "app/quoratectl/Session.h"
 #include "app/quoratectl/commands/CertificateText.h"
@@ -277,22 +276,24 @@ void startJudge(const Arguments& arguments, TimePoint now)
 
 } // namespace
 
-bool isCertificateCommand(const Arguments& arguments)
+Commands certificateCommands()
 {
-    const QString command = arguments.command();
-    return command == QLatin1String("cert show") || command == QLatin1String("cert judge")
-           || command == QLatin1String("cert trust");
-}
-
-void startCertificateCommand(const Arguments& arguments, TimePoint now)
-{
-    if (arguments.command() == QLatin1String("cert show")) {
-        startShow(arguments, now);
-    } else if (arguments.command() == QLatin1String("cert trust")) {
-        startTrustCommand(arguments, now);
-    } else {
-        startJudge(arguments, now);
-    }
+    return {
+        {"cert show",
+         "FILE...|HOST:PORT",
+         "Show certificates and when they expire; \"-\" is standard input",
+         {kDaysOption},
+         inEventLoop(startShow),
+         Home::Unused},
+        {"cert judge",
+         "FILE...",
+         "Say whether clients trust a server with this certificate, and why not",
+         {{"--host", "NAME", "the name or address that clients connect to"},
+          {"--ca", "FILE", "trust its authorities too (may be repeated)"},
+          {"--at", "TIME", "check as of this time (default: now)"}},
+         inEventLoop(startJudge),
+         Home::Unused},
+    };
 }
 
 } // namespace quorate::ctl

@@ -11,6 +11,14 @@
 /// Certificate formatting for the `cert …` commands.
 namespace quorate::ctl {
 
+inline constexpr OptionSpec kDaysOption{"--days", "N",
+                                        "exit with 1 if a certificate expires within N days"};
+inline constexpr OptionSpec kForOption{"--for", "CLUSTER", "the same as --cluster"};
+inline constexpr OptionSpec kPairOption{
+    "--pair", "NAME", "which of its certificates, where there are several: NAMESPACE/SECRET"};
+inline constexpr OptionSpec kKeyPasswordOption{
+    "--key-password", "FILE", "the first line opens the key; only its owner may read it"};
+
 [[nodiscard]] QString dayText(TimePoint time);                     ///< "2026-12-31"
 [[nodiscard]] QString placeText(const certificate::BoardRow& row); ///< "name:443 (10.0.0.1)"
 [[nodiscard]] QJsonObject certificateJson(const certificate::Certificate& certificate,

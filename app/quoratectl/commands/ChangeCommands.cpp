@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Multi-step changes: preview, progress and result.
-#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
+
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
 
@@ -19,7 +20,7 @@ void refuseChange(Session& session, const service::Change& change, const QString
                    {QStringLiteral("error"), toJson(error)}});
     }
     printError(QStringLiteral("%1: refused. Nothing was sent.").arg(change.title));
-    printError(describe(error));
+    reportError(error);
     session.end(kRefused);
 }
 

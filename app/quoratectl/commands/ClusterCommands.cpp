@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/SystemCommands.h"
 
 #include <QJsonArray>
 
 namespace quorate::ctl {
+
+namespace {
 
 void listClusters(Session& session)
 {
@@ -86,8 +89,6 @@ void setReadOnly(Session& session)
         });
 }
 
-namespace {
-
 /// Returns nullopt for an empty word, and the Validation error "usage" for an unknown one.
 Result<std::optional<Environment>> environmentIn(const QString& word)
 {
@@ -122,8 +123,6 @@ void showEnvironment(Session& session, const ClusterIdentity& identity)
     session.end(kDone);
 }
 
-} // namespace
-
 void environment(Session& session)
 {
     const auto wanted = environmentIn(session.arguments().positional(0));
@@ -141,8 +140,6 @@ void environment(Session& session)
         showEnvironment(session, identity);
     });
 }
-
-namespace {
 
 void showLease(Session& session, const service::ClusterStatus& status,
                const std::optional<platform::Lease>& lease)
@@ -170,8 +167,6 @@ void showLease(Session& session, const service::ClusterStatus& status,
     session.end(kDone);
 }
 
-} // namespace
-
 void leaseNamespace(Session& session)
 {
     const QString wanted = session.arguments().positional(0);
@@ -191,8 +186,6 @@ void leaseNamespace(Session& session)
     });
 }
 
-namespace {
-
 void sayConnected(Session& session, const ClusterIdentity& identity)
 {
     if (session.arguments().json()) {
@@ -208,8 +201,6 @@ void sayConnected(Session& session, const ClusterIdentity& identity)
     }
     session.end(kDone);
 }
-
-} // namespace
 
 void connectCluster(Session& session)
 {
@@ -229,6 +220,45 @@ void connectCluster(Session& session)
             identity.environment = wanted.value_or(identity.environment);
             sayConnected(session, identity);
         });
+}
+
+} // namespace
+
+Commands clusterCommands()
+{
+    return {
+        {"clusters", "", "List the clusters that were connected", {}, inSession(listClusters)},
+        {"clusters remove",
+         "CLUSTER",
+         "Forget a cluster, its pins and its password",
+         {},
+         inSession(removeCluster)},
+        {"connect",
+         "[FILE|ADDRESS|HOST...]",
+         "Connect a cluster and remember it: a cluster file, a node's address, or with --system "
+         "its SSH hosts",
+         {{"--environment", "NAME", "what it is for: production, staging, test or practice"},
+          {"--system", "ID", "the system that the hosts run (see: system list)"},
+          kSshConfigOption,
+          kSettingOption,
+          {"--name", "NAME", "what to call the cluster (default: the system and the first host)"}},
+         inSession(connectCluster)},
+        {"cluster read-only",
+         "on|off",
+         "Refuse every change of this cluster, or allow them",
+         {},
+         inSession(setReadOnly)},
+        {"cluster environment",
+         "[NAME]",
+         "Show or set what the cluster is for: production, staging, test or practice",
+         {},
+         inSession(environment)},
+        {"cluster lease-namespace",
+         "[NAME]",
+         "Show where the maintenance lease is kept and who holds it, or keep it elsewhere",
+         {},
+         inSession(leaseNamespace)},
+    };
 }
 
 } // namespace quorate::ctl

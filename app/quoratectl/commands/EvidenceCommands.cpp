@@ -54,8 +54,6 @@ int exitCodeOf(Standing standing)
     return kRefused;
 }
 
-} // namespace
-
 void verifyEvidence(Session& session)
 {
     const auto verdict = report::verifyEvidence(session.arguments().positional(0),
@@ -70,6 +68,19 @@ void verifyEvidence(Session& session)
         show(*verdict);
     }
     session.end(exitCodeOf(verdict->standing()));
+}
+
+} // namespace
+
+Commands evidenceCommands()
+{
+    return {
+        {"verify",
+         "EVIDENCE",
+         "Check the evidence of a run, without a network",
+         {},
+         inSession(verifyEvidence)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -2,6 +2,7 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/CertificateText.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/certificate/Files.h"
 #include "core/service/certificate/ExchangeService.h"
 
@@ -245,8 +246,6 @@ void rehearse(Session& session,
     });
 }
 
-} // namespace
-
 void checkCertificate(Session& session)
 {
     rehearse(session, [&session](const ExchangeWish&, const ExchangePreview& preview) {
@@ -272,6 +271,31 @@ void restoreCertificate(Session& session)
                                 session.arguments().value("--keep-pair")));
         }
     });
+}
+
+} // namespace
+
+Commands exchangeCommands()
+{
+    constexpr OptionSpec keepPairOption{
+        "--keep-pair", "DIR", "keep the current pair there for rollback, not in the keychain"};
+    return {
+        {"cert check",
+         "FILE...",
+         "Rehearse a certificate for a cluster: names, endpoints, who would stop trusting it",
+         {kForOption, kPairOption, kKeyPasswordOption},
+         inSession(checkCertificate)},
+        {"cert apply",
+         "FILE...",
+         "Give a cluster this certificate, and watch until every endpoint serves it",
+         {kForOption, kPairOption, kKeyPasswordOption, keepPairOption, kYesOption},
+         inSession(applyCertificate)},
+        {"cert restore",
+         "",
+         "Go back to the certificate before the last one",
+         {kForOption, kPairOption, keepPairOption, kYesOption},
+         inSession(restoreCertificate)},
+    };
 }
 
 } // namespace quorate::ctl

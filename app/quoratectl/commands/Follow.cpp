@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/Follow.h"
+
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/JobLog.h"
@@ -46,7 +47,7 @@ bool takeBack(Session& session, const RunId& id)
 {
     const auto waited = session.services().runs().withdraw(id);
     if (!waited) {
-        printError(QStringLiteral("quoratectl: ") + describe(waited.error()));
+        reportError(waited.error(), QStringLiteral("quoratectl: "));
     }
     return waited.value_or(false);
 }
@@ -170,7 +171,7 @@ private:
         deliver(m_session.services().runs().exportReport(m_id, folder), this,
                 [this, view, result, code](const Result<QStringList>& files) {
                     if (!files) {
-                        printError(QStringLiteral("quoratectl: ") + describe(files.error()));
+                        reportError(files.error(), QStringLiteral("quoratectl: "));
                     }
                     sayResult(view, result, code, files.value_or(QStringList()));
                 });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/platform/feature/Members.h"
 #include "core/service/change/MemberChanges.h"
 
@@ -111,8 +112,6 @@ void change(Session& session, const QString& leaving, const QString& joining)
     });
 }
 
-} // namespace
-
 void listMembers(Session& session)
 {
     withCandidates(session, [&session](service::ClusterService& cluster,
@@ -157,10 +156,40 @@ void listMembers(Session& session)
 }
 
 void joinMember(Session& session) { change(session, {}, session.arguments().positional(0)); }
+
 void removeMember(Session& session) { change(session, session.arguments().positional(0), {}); }
+
 void replaceMember(Session& session)
 {
     change(session, session.arguments().positional(0), session.arguments().positional(1));
+}
+
+} // namespace
+
+Commands memberCommands()
+{
+    return {
+        {"member list",
+         "",
+         "List the members, and nodes that could join",
+         {},
+         inSession(listMembers)},
+        {"member join",
+         "NODE",
+         "Let a node join; it loses its own data",
+         {kYesOption, kDryRunOption, kConfirmOption},
+         inSession(joinMember)},
+        {"member remove",
+         "NODE",
+         "Remove a member, even one that is lost",
+         {kYesOption, kDryRunOption, kConfirmOption},
+         inSession(removeMember)},
+        {"member replace",
+         "NODE NEW",
+         "Remove a member, then let another node join",
+         {kYesOption, kDryRunOption, kConfirmOption},
+         inSession(replaceMember)},
+    };
 }
 
 } // namespace quorate::ctl

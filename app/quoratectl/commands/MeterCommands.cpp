@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/quoratectl/commands/MeterCommands.h"
-
+#include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/MeterReport.h"
 #include "core/base/Clock.h"
 #include "core/base/PlainFile.h"
@@ -21,14 +21,12 @@ using store::UsageStore;
 
 constexpr auto kUsageFile = "usage.db";
 
-[[nodiscard]] Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments,
-                                                            const QString& home)
+[[nodiscard]] Result<std::unique_ptr<UsageStore>> openUsage(const Arguments& arguments)
 {
     if (arguments.has("--database")) {
         return UsageStore::open(arguments.value("--database"));
     }
-    const QString folder =
-        QDir::cleanPath(QDir().absoluteFilePath(arguments.value("--home", home)));
+    const QString folder = QDir::cleanPath(QDir().absoluteFilePath(arguments.home()));
     if (auto made = service::makeHome(folder); !made) {
         return fail(std::move(made).error());
     }
@@ -113,8 +111,7 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
 
 [[nodiscard]] qint64 nowUtc() { return SystemClock().now().time_since_epoch().count(); }
 
-[[nodiscard]] Result<int> import(const Arguments& arguments, const QString& home,
-                                 const metering::Zone& zone)
+[[nodiscard]] Result<int> import(const Arguments& arguments, const metering::Zone& zone)
 {
     auto options = readOptions(arguments, zone);
     if (!options) {
@@ -124,7 +121,7 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
     if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
     }
-    const auto store = openUsage(arguments, home);
+    const auto store = openUsage(arguments);
     auto known = store ? (*store)->columnsOf() : fail(store.error());
     if (!known) {
         return fail(known.error());
@@ -242,43 +239,96 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
     return kDone;
 }
 
-[[nodiscard]] Result<int> meter(const Arguments& arguments, const QString& home)
+Handler inZone(std::function<Result<int>(const Arguments&, const metering::Zone&)> handle)
 {
-    const auto zone = arguments.has("--zone") ? metering::Zone::called(arguments.value("--zone"))
-                                              : Result<metering::Zone>(metering::Zone::system());
-    if (!zone) {
-        return fail(zone.error());
-    }
-    if (arguments.command() == QLatin1String("meter import")) {
-        return import(arguments, home, *zone);
-    }
-    const auto store = openUsage(arguments, home);
-    if (!store) {
-        return fail(store.error());
-    }
-    if (arguments.command() == QLatin1String("meter keep")) {
-        return keep(arguments, **store, *zone);
-    }
-    return arguments.command() == QLatin1String("meter pools")
-               ? pools(arguments, **store, *zone)
-               : reportUsage(arguments, **store, *zone);
+    return [handle = std::move(handle)](const Arguments& arguments) {
+        const auto zone = arguments.has("--zone")
+                              ? metering::Zone::called(arguments.value("--zone"))
+                              : Result<metering::Zone>(metering::Zone::system());
+        const auto done = zone ? handle(arguments, *zone) : fail(zone.error());
+        if (!done) {
+            sayError(done.error(), arguments.json());
+            return ctl::exitCodeOf(done.error(), arguments.command());
+        }
+        return *done;
+    };
+}
+
+Handler onUsage(Result<int> (*handle)(const Arguments&, UsageStore&, const metering::Zone&))
+{
+    return inZone([handle](const Arguments& arguments, const metering::Zone& zone) {
+        const auto store = openUsage(arguments);
+        return store ? handle(arguments, **store, zone) : fail(store.error());
+    });
 }
 
 } // namespace
 
-bool isMeterCommand(const Arguments& arguments)
+Commands meterCommands()
 {
-    return arguments.command().startsWith(QLatin1String("meter "));
-}
-
-int runMeterCommand(const Arguments& arguments, const QString& home)
-{
-    const auto done = meter(arguments, home);
-    if (!done) {
-        sayError(done.error(), arguments.json());
-        return exitCodeOf(done.error(), arguments.command());
-    }
-    return *done;
+    constexpr OptionSpec zoneOption{
+        "--zone", "NAME",
+        "for days, weeks and times without a zone: Europe/Berlin (default: the system's)"};
+    constexpr OptionSpec databaseOption{
+        "--database", "URL", "usage data that a team shares: postgresql://user@host/database"};
+    constexpr OptionSpec withinOption{
+        "--within", "MINUTES", "not a true denial if the user got in this soon (default 10)"};
+    constexpr OptionSpec licencesOption{"--licences", "N",
+                                        "how many there are; of report: what if there were N"};
+    constexpr OptionSpec fromOption{"--from", "TIME",
+                                    "what was in use from then on: 2024-03-01, 2024-03-01T18:00"};
+    constexpr OptionSpec csvOption{"--csv", "", "print CSV"};
+    constexpr OptionSpec pdfOption{"--pdf", "", "write a PDF, to standard output or with -o"};
+    const auto reporting = [&](std::vector<OptionSpec> own) {
+        own.insert(
+            own.end(),
+            {{"--by", "WHAT", "hour, day, week or month; of sessions: what to sum them by"},
+             fromOption,
+             {"--to", "TIME", "and before then; a day counts as a whole"},
+             {"--where", "FIELD=VALUE", "only these: product=CAD, user=anna … (may be repeated)"},
+             zoneOption,
+             {"--pseudonyms", "", "show no names of users, machines and addresses"},
+             databaseOption,
+             csvOption,
+             pdfOption,
+             kOutputOption});
+        return own;
+    };
+    return {
+        {"meter import",
+         "FILE",
+         "Import usage data: CSV, TSV, a FlexNet log or lmstat output",
+         {zoneOption,
+          {"--dates", "ORDER", "of dates like 01/02/2024: dmy, mdy or ymd"},
+          {"--date", "DAY", "of the first line of a licence log that names no date"},
+          {"--column", "WHAT=COLUMN",
+           "which column has what: start=Begin, user=Who, or an attribute of your own (may be "
+           "repeated)"},
+          {"--encoding", "NAME", "of a file that does not show it: windows-1251"},
+          databaseOption},
+         inZone(import)},
+        {"meter sessions", "", "List sessions, or sum them up with --by",
+         reporting({{"--open", "", "only sessions that have not ended"}}), onUsage(reportUsage)},
+        {"meter peaks", "", "Show the most that was in use at once", reporting({}),
+         onUsage(reportUsage)},
+        {"meter hosts", "", "Show which hosts were used, by how many and for how long",
+         reporting({}), onUsage(reportUsage)},
+        {"meter denials", "", "Show who was refused, and who did not get in",
+         reporting({withinOption}), onUsage(reportUsage)},
+        {"meter report", "", "Write peaks, use, denials and a forecast",
+         reporting({withinOption, licencesOption}), onUsage(reportUsage)},
+        {"meter keep",
+         "[DAYS]",
+         "Set how many days individual sessions are kept; older ones become sums",
+         {kYesOption, zoneOption, databaseOption},
+         onUsage(keep)},
+        {"meter pools",
+         "[POOL]",
+         "Show or set how many licences pools have",
+         {licencesOption, fromOption, zoneOption, databaseOption, csvOption, pdfOption,
+          kOutputOption},
+         onUsage(pools)},
+    };
 }
 
 } // namespace quorate::ctl

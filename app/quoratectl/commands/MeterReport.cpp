@@ -245,7 +245,11 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
             return fail(usage(QStringLiteral("A terminal cannot display a PDF"),
                               QStringLiteral("Name a file with -o")));
         }
-        sink.bytes(report::toPdf(cover, sheets, zone));
+        const auto pdf = report::toPdf(cover, sheets, zone);
+        if (!pdf) {
+            return fail(pdf.error());
+        }
+        sink.bytes(*pdf);
     } else if (arguments.has("--csv")) {
         for (const Sheet& sheet : sheets) {
             sink.line(report::csvHead(sheet));

@@ -2,6 +2,7 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/StopWish.h"
 #include "core/service/cluster/StatusWords.h"
 
@@ -21,7 +22,7 @@ void sayRefused(Session& session, const QString& title, const QString& sentence,
                    {QStringLiteral("error"), toJson(error)}});
     }
     printError(QStringLiteral("%1: refused. Nothing was sent.").arg(title));
-    printError(describe(error));
+    reportError(error);
     session.end(kRefused);
 }
 
@@ -108,10 +109,6 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
             });
 }
 
-} // namespace
-
-namespace {
-
 /// `name` is the node's name, or empty for an act on the whole cluster.
 void actOn(Session& session, const QString& name, const Act& act)
 {
@@ -145,13 +142,11 @@ void actOn(Session& session, const QString& name, const Act& act)
         });
 }
 
-} // namespace
-
-void actOnNode(Session& session, Act act)
+Handler onNode(const Act& act)
 {
-    actOn(session, session.arguments().positional(0), act);
+    return inSession(
+        [act](Session& session) { actOn(session, session.arguments().positional(0), act); });
 }
-void actOnCluster(Session& session, Act act) { actOn(session, {}, act); }
 
 void drainNode(Session& session)
 {
@@ -177,7 +172,57 @@ void drainNode(Session& session)
             drain.limitSeconds = seconds;
         }
     }
-    actOnNode(session, drain);
+    actOn(session, arguments.positional(0), drain);
+}
+
+} // namespace
+
+void actOnCluster(Session& session, const Act& act) { actOn(session, {}, act); }
+
+Commands nodeCommands()
+{
+    return {
+        {"node cordon",
+         "NODE",
+         "Let a node take no new work",
+         {kYesOption, kConfirmOption},
+         onNode(act::Cordon{})},
+        {"node uncordon",
+         "NODE",
+         "Let a cordoned node take work again",
+         {kYesOption, kConfirmOption},
+         onNode(act::Resume{})},
+        {"node drain",
+         "NODE",
+         "Take a node out of service",
+         {kYesOption,
+          kConfirmOption,
+          {"--unmanaged-too", "", "drain: also pods that won't be recreated elsewhere"},
+          {"--local-data-too", "", "drain: also pods whose data on the node (emptyDir) is lost"},
+          {"--grace", "SECONDS", "drain: time each pod gets to stop (default: what it asks for)"},
+          {"--limit", "SECONDS", "drain: how long all of it may take (default 10 minutes)"}},
+         inSession(drainNode)},
+        {"node resume",
+         "NODE",
+         "Let a drained node work again",
+         {kYesOption, kConfirmOption},
+         onNode(act::Resume{})},
+        {"node reboot",
+         "NODE",
+         "Restart a node; if Quorate can't, you do it while it watches",
+         {kYesOption, kConfirmOption},
+         onNode(act::Reboot{})},
+        {"node shutdown",
+         "NODE",
+         "Shut a node down; if Quorate can't, you do it while it watches",
+         {kYesOption, kConfirmOption},
+         onNode(act::Shutdown{})},
+        {"node clear-logs",
+         "NODE",
+         "Clear the service logs of a node",
+         {kYesOption, kConfirmOption},
+         onNode(act::ClearLogs{})},
+    };
 }
 
 } // namespace quorate::ctl

@@ -97,6 +97,8 @@ Async<Package> inspectGiven(Session& session, const QStringList& paths,
                                                       cluster, {}, {});
 }
 
+namespace {
+
 void inspectPackage(Session& session)
 {
     const auto inspect = [&session](const std::optional<ClusterId>& cluster) {
@@ -154,6 +156,25 @@ void listPackages(Session& session)
         }
         session.end(status->nodesReachable > 0 ? kDone : kCouldNotTell);
     });
+}
+
+} // namespace
+
+Commands packageCommands()
+{
+    return {
+        {"package inspect",
+         "FILE...",
+         "Verify a package and show what it is",
+         {kSha256Option, kKeyringOption, kPackageVersionOption},
+         inSession(inspectPackage)},
+        {"package stage",
+         "FILE...",
+         "Put a package on every node",
+         {kSha256Option, kKeyringOption, kPackageVersionOption},
+         inSession(stagePackage)},
+        {"package list", "", "List the packages on the nodes", {}, inSession(listPackages)},
+    };
 }
 
 } // namespace quorate::ctl

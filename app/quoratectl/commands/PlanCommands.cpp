@@ -74,7 +74,9 @@ void writePlan(Session& session, const procedure::Plan& plan)
                   .arg(plan.steps.size())
                   .arg(toDurationText(plan.expectedDuration()), procedure::planHash(plan)));
         for (const procedure::PlanWarning& warning : plan.warnings) {
-            print(QStringLiteral("  warning %1: %2").arg(warning.id, warning.text));
+            print((warning.severity == Severity::Info ? QStringLiteral("  note %1: %2")
+                                                      : QStringLiteral("  warning %1: %2"))
+                      .arg(warning.id, warning.text));
         }
     }
     session.end(kDone);
@@ -161,6 +163,8 @@ Result<procedure::Plan> readPlan(const QString& path)
     return text ? procedure::planFromYaml(*text, path) : fail(text.error());
 }
 
+namespace {
+
 void listProcedures(Session& session)
 {
     const auto show = [&session](const std::vector<SystemKind>& systems) {
@@ -189,7 +193,7 @@ void listProcedures(Session& session)
                        rows);
         }
         for (const Error& error : session.services().upgrades().procedureErrors()) {
-            printError(QStringLiteral("quoratectl: ") + describe(error));
+            reportError(error, QStringLiteral("quoratectl: "));
         }
         session.end(session.services().upgrades().procedureErrors().empty() ? kDone : kRefused);
     };
@@ -246,6 +250,39 @@ void simulatePlan(Session& session)
     session.whenReady<simulate::Summary>(
         session.services().upgrades().simulate(*std::move(plan), options, {}),
         [&session](const simulate::Summary& summary) { showSummary(session, summary); });
+}
+
+} // namespace
+
+Commands planCommands()
+{
+    return {
+        {"procedures",
+         "",
+         "List the procedures of the cluster's system, or all",
+         {},
+         inSession(listProcedures)},
+        {"plan",
+         "",
+         "Make a plan",
+         {{"--procedure", "ID", "how to upgrade (see: procedures)"},
+          kPackageOption,
+          kOutputOption,
+          {"--reserve", "N", "voters that must stay ready beyond the majority (default 0)"},
+          {"--backup-folder", "DIR", "where backups are downloaded to"},
+          {"--param", "NAME=VALUE", "of the procedure (may be repeated)"},
+          {"--nodes", "A,B", "only these nodes; for procedures that install nothing"},
+          kSha256Option,
+          kKeyringOption,
+          kPackageVersionOption},
+         inSession(makePlan)},
+        {"simulate",
+         "PLAN",
+         "Try a plan on a model cluster with faults",
+         {{"--runs", "N", "simulated runs (default 200)"},
+          {"--seed", "S", "of the simulated faults (default 1)"}},
+         inSession(simulatePlan)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
 #include "core/service/change/ProductChanges.h"
 
@@ -24,11 +25,6 @@ void withProducts(Session& session, const UseProducts& use)
                 service::lookAtProducts(cluster),
                 [&cluster, status, use](const Nodes& nodes) { use(cluster, status, nodes); });
         });
-}
-
-QJsonValue timeOrNull(const std::optional<TimePoint>& time)
-{
-    return time ? QJsonValue(toIso(*time)) : QJsonValue(QJsonValue::Null);
 }
 
 QJsonObject activationJson(const product::Activation& activation)
@@ -180,8 +176,6 @@ void sayParity(const product::Parity& parity)
     }
 }
 
-} // namespace
-
 void listProducts(Session& session)
 {
     withProducts(session, [&session](service::ClusterService&, const service::StatusPtr& status,
@@ -274,6 +268,34 @@ void compareProducts(Session& session)
             session.end(parity.isAlike() ? kDone : kRefused);
         }
     });
+}
+
+} // namespace
+
+Commands productCommands()
+{
+    return {
+        {"product list",
+         "",
+         "Show which node has which product, differences first",
+         {},
+         inSession(listProducts)},
+        {"product add",
+         "FILE...",
+         "Install activation files on the nodes that lack them",
+         {kYesOption, kDryRunOption},
+         inSession(addProducts)},
+        {"product remove",
+         "FILE",
+         "Remove an activation file from its nodes; a copy is kept",
+         {{"--nodes", "A,B", "only these nodes"}, kYesOption, kConfirmOption},
+         inSession(removeProduct)},
+        {"product parity",
+         "",
+         "Show what nodes do not have in common",
+         {{"--mend", "", "carry out what makes them alike"}, kYesOption},
+         inSession(compareProducts)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/platform/feature/Properties.h"
 #include "core/service/change/ProductChanges.h"
 
@@ -126,8 +127,6 @@ void tryChange(Session& session, service::ClusterService& cluster, const product
         });
 }
 
-} // namespace
-
 void showProperties(Session& session)
 {
     withSets(session, [&session](service::ClusterService&, const Sets& sets) {
@@ -245,6 +244,38 @@ void showLogs(Session& session)
                     session.end(kDone);
                 });
         });
+}
+
+} // namespace
+
+Commands propertyCommands()
+{
+    return {
+        {"service properties",
+         "SERVICE",
+         "Show how a service is set",
+         {},
+         inSession(showProperties)},
+        {"service set",
+         "SERVICE KEY=VALUE...",
+         "Change properties; KEY= without a value empties it",
+         {{"--set", "NAME", "which properties, where a service has several sets of them"},
+          {"--unset", "KEY", "remove this property (may be repeated)"},
+          {"--redeploy", "", "redeploy the service afterwards so that they take effect"},
+          kDryRunOption,
+          kYesOption},
+         inSession(setProperties)},
+        {"service redeploy",
+         "SERVICE",
+         "Restart a service, node by node",
+         {kYesOption},
+         inSession(redeployService)},
+        {"service logs",
+         "SERVICE",
+         "Show a service's latest logs",
+         {{"--minutes", "N", "how many minutes back (default 15)"}},
+         inSession(showLogs)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
 #include "core/service/change/ReplicationChanges.h"
 
@@ -62,8 +63,6 @@ Result<std::shared_ptr<const Secret>> readPassphrase(const QString& path)
         return secret;
     });
 }
-
-} // namespace
 
 void showReplication(Session& session)
 {
@@ -138,6 +137,31 @@ void takeReplicationApart(Session& session)
                  service::changeReplication(QStringLiteral("Take the replication apart"), states,
                                             product::takeApartSteps(states), settings));
     });
+}
+
+} // namespace
+
+Commands replicationCommands()
+{
+    return {
+        {"replication show",
+         "",
+         "Show how servers replicate, and what is wrong with it",
+         {},
+         inSession(showReplication)},
+        {"replication set-up",
+         "NODE",
+         "Let NODE hand its settings to all others, tested in both directions",
+         {{"--passphrase-file", "FILE", "holds the passphrase; only its owner may read it"},
+          kYesOption,
+          kConfirmOption},
+         inSession(setUpReplication)},
+        {"replication take-apart",
+         "",
+         "Make every server stand-alone, replicas first",
+         {kYesOption},
+         inSession(takeReplicationApart)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -133,8 +133,6 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
                             });
 }
 
-} // namespace
-
 void requestCertificate(Session& session)
 {
     const Arguments& arguments = session.arguments();
@@ -190,6 +188,32 @@ void listRequests(Session& session)
                    std::move(rows));
     }
     session.end(kDone);
+}
+
+} // namespace
+
+Commands requestCommands()
+{
+    return {
+        {"cert request",
+         "[NAME...]",
+         "Make a key and a signing request (NAME.csr) for these names, or for those that a cluster "
+         "needs",
+         {kForOption,
+          kPairOption,
+          {"--key", "KIND", "ec (default), ec-p384, rsa, rsa-3072 or rsa-4096"},
+          {"--key-file", "FILE", "write the key there, encrypted, not into the keychain"},
+          kKeyPasswordOption,
+          {"--organisation", "NAME", "the requester, in the authority's format"},
+          kOutputOption},
+         inSession(requestCertificate)},
+        {"cert requests",
+         "",
+         "List the requests that were made here, or forget one with its key",
+         {{"--forget", "NAME|SHA256",
+           "the request with this name or key prefix, and its key in the keychain"}},
+         inSession(listRequests)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -1,33 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/commands/RunCommands.h"
+
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/Follow.h"
 #include "app/quoratectl/commands/JobLog.h"
-#include "app/quoratectl/commands/PlanFile.h"
 #include "core/run/Machine.h"
 
-#include <QDir>
-#include <QFileInfo>
 #include <QTimer>
 
 #include <algorithm>
 
 namespace quorate::ctl {
 namespace {
-
-/// Points a plan at files that were moved. A file that is not among `paths` is expected next to the
-/// first of them; a package's only file may also have been renamed.
-void relocate(procedure::PlanPackage& package, const QStringList& paths)
-{
-    const QFileInfo first(package.files.empty() ? paths.last() : paths.first());
-    for (VendorFile& file : package.files) {
-        const auto named = std::ranges::find(
-            paths, file.name, [](const QString& path) { return QFileInfo(path).fileName(); });
-        file.path = named != paths.end()        ? QFileInfo(*named).absoluteFilePath()
-                    : package.files.size() == 1 ? first.absoluteFilePath()
-                                                : first.absoluteDir().filePath(file.name);
-    }
-    package.path = package.files.empty() ? first.absoluteFilePath() : package.files.front().path;
-}
 
 constexpr std::chrono::seconds kLeasesLimit{5}; ///< our own choice; a request takes about 50 ms
 
@@ -164,19 +149,6 @@ void sayAsked(Session& session, const RunId& id, const QString& sentence)
     sayDone(session, id, QStringLiteral("asked"), sentence);
 }
 
-void startPlan(Session& session, const procedure::Plan& plan)
-{
-    service::StartRequest request;
-    request.plan = plan;
-    request.consented = session.arguments().has("--yes");
-    request.startedBy = session.services().userName();
-    for (const QString& warning : session.arguments().values("--accept")) {
-        request.acceptedWarnings.push_back(warning);
-    }
-    session.whenReady<RunId>(session.services().runs().start(std::move(request)),
-                             [&session](const RunId& id) { followRun(session, id, From::Start); });
-}
-
 /// Releases leases left by a killed program, then calls `next`. A lease can outlive its run. The
 /// wait is limited so that a listing stays quick.
 void afterLeases(Session& session, std::function<void()> next)
@@ -192,11 +164,6 @@ void afterLeases(Session& session, std::function<void()> next)
     QTimer::singleShot(kLeasesLimit, &session, go);
 }
 
-bool namesCluster(const Arguments& arguments)
-{
-    return arguments.has("--cluster") || arguments.access() != nullptr;
-}
-
 /// Connects first if access options were given: without a keychain, their credentials are not
 /// stored anywhere.
 void withAccess(Session& session, std::function<void()> next)
@@ -207,42 +174,6 @@ void withAccess(Session& session, std::function<void()> next)
         next();
     }
 }
-
-} // namespace
-
-void startUpgrade(Session& session)
-{
-    if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
-        session.endWith(
-            usage(QStringLiteral("upgrade needs --plan FILE, and --yes for your consent")));
-        return;
-    }
-    auto plan = readPlan(session.arguments().value("--plan"));
-    if (!plan) {
-        session.endWith(plan.error());
-        return;
-    }
-    if (session.arguments().has("--package") && plan->package) {
-        relocate(*plan->package, session.arguments().values("--package"));
-    }
-    if (!namesCluster(session.arguments())) {
-        startPlan(session, *plan);
-        return;
-    }
-    session.withCluster([&session, plan = *plan](service::ClusterService& cluster) {
-        const ClusterIdentity& here = cluster.status()->identity;
-        if (here.id != plan.cluster.id) {
-            session.endWith(makeError(
-                ErrorKind::Precondition, QStringLiteral("other-cluster"),
-                QStringLiteral("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
-                QStringLiteral("Make a plan for this cluster")));
-            return;
-        }
-        startPlan(session, plan);
-    });
-}
-
-namespace {
 
 void sayRuns(Session& session)
 {
@@ -322,8 +253,7 @@ void sayRun(Session& session)
         JobLog().print(*view);
     }
     for (const run::CommandOffer& offer : view->offers) {
-        print(QStringLiteral("possible: %1: %2")
-                  .arg(run::toString(offer.command), offer.consequence));
+        print(QStringLiteral("possible: %1: %2").arg(verbOf(offer.command), offer.consequence));
     }
     session.end(kDone);
 }
@@ -382,8 +312,6 @@ void giveCommand(Session& session, run::RunCommand command)
     followRun(session, id, From::Command);
 }
 
-} // namespace
-
 void listRuns(Session& session)
 {
     withAccess(session, [&session] { afterLeases(session, [&session] { sayRuns(session); }); });
@@ -394,10 +322,12 @@ void showRun(Session& session)
     withAccess(session, [&session] { afterLeases(session, [&session] { sayRun(session); }); });
 }
 
-void commandRun(Session& session, run::RunCommand command)
+Handler giving(run::RunCommand command)
 {
-    withAccess(session, [&session, command] {
-        afterLeases(session, [&session, command] { giveCommand(session, command); });
+    return inSession([command](Session& session) {
+        withAccess(session, [&session, command] {
+            afterLeases(session, [&session, command] { giveCommand(session, command); });
+        });
     });
 }
 
@@ -433,6 +363,71 @@ void reportRun(Session& session)
             }
             session.end(kDone);
         });
+}
+
+} // namespace
+
+QString verbOf(run::RunCommand command)
+{
+    switch (command) {
+    case run::RunCommand::RetryStep: return QStringLiteral("retry");
+    case run::RunCommand::SkipStep: return QStringLiteral("skip");
+    case run::RunCommand::ConfirmDone: return QStringLiteral("confirm");
+    case run::RunCommand::ConfirmNotDone: return QStringLiteral("deny");
+    default: return run::toString(command);
+    }
+}
+
+Commands runCommands()
+{
+    using run::RunCommand;
+    constexpr OptionSpec stepOption{"--step", "STEP",
+                                    "only if the run is at this step, as run show numbers it"};
+    return {
+        {"run list", "", "List the runs", {}, inSession(listRuns)},
+        {"run show", "[RUN]", "Show a run, step by step", {}, inSession(showRun)},
+        {"run resume",
+         "[RUN]",
+         "Resume an existing run",
+         {kReportOption},
+         giving(RunCommand::Resume)},
+        {"run pause", "[RUN]", "Pause a run where it is safe", {}, giving(RunCommand::Pause)},
+        {"run cancel",
+         "[RUN]",
+         "End a run; what is open is closed first",
+         {kReportOption},
+         giving(RunCommand::Cancel)},
+        {"run retry",
+         "[RUN]",
+         "Repeat the step that failed",
+         {stepOption, kReportOption},
+         giving(RunCommand::RetryStep)},
+        {"run skip",
+         "[RUN]",
+         "Skip the current step",
+         {stepOption, kReportOption},
+         giving(RunCommand::SkipStep)},
+        {"run confirm",
+         "[RUN]",
+         "Mark the manual step as done",
+         {stepOption, kReportOption},
+         giving(RunCommand::ConfirmDone)},
+        {"run deny",
+         "[RUN]",
+         "Mark the manual step as not done",
+         {stepOption, kReportOption},
+         giving(RunCommand::ConfirmNotDone)},
+        {"run restored",
+         "[RUN]",
+         "Mark what a run left open as restored by hand",
+         {},
+         inSession(restoredRun)},
+        {"run report",
+         "[RUN]",
+         "Write report.html, report.json and evidence.zip",
+         {kReportOption},
+         inSession(reportRun)},
+    };
 }
 
 } // namespace quorate::ctl

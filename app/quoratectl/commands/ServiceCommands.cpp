@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/platform/feature/Workloads.h"
 #include "core/service/cluster/StatusWords.h"
@@ -73,8 +74,6 @@ void sayInventory(Session& session, const Inventory& inventory)
     session.end(kDone);
 }
 
-} // namespace
-
 void listServices(Session& session)
 {
     session.withFreshStatus(
@@ -101,6 +100,29 @@ void redeploy(Session& session)
     }
     actOnCluster(session, act::Redeploy{name.left(slash), session.arguments().positional(0),
                                         name.mid(slash + 1)});
+}
+
+} // namespace
+
+Commands serviceCommands()
+{
+    return {
+        {"services",
+         "",
+         "List a cluster's workloads and warnings, if any",
+         {},
+         inSession(listServices)},
+        {"redeploy",
+         "KIND NAMESPACE/NAME",
+         "Restart every instance of a workload",
+         {kYesOption},
+         inSession(redeploy)},
+        {"service list",
+         "",
+         "List services, or the workloads of a cluster that has some",
+         {},
+         inSession(listServices)},
+    };
 }
 
 } // namespace quorate::ctl

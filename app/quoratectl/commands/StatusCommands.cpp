@@ -174,8 +174,6 @@ void watch(Session& session, service::ClusterService& cluster)
     });
 }
 
-} // namespace
-
 void showStatus(Session& session)
 {
     session.withFreshStatus(
@@ -199,6 +197,20 @@ void listNodes(Session& session)
         }
         session.end(status->nodesReachable > 0 ? kDone : kCouldNotTell);
     });
+}
+
+} // namespace
+
+Commands statusCommands()
+{
+    return {
+        {"status",
+         "",
+         "Show the quorum and every node; the exit code is the state",
+         {{"--watch", "", "keep showing changes until interrupted"}},
+         inSession(showStatus)},
+        {"nodes", "", "List the nodes", {}, inSession(listNodes)},
+    };
 }
 
 } // namespace quorate::ctl

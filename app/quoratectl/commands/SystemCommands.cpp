@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/SystemCommands.h"
 
+#include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
+#include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Systems.h"
 #include "core/system/Folders.h"
@@ -200,6 +202,7 @@ void reportCheck(Session& session, const systems::Definition& definition,
     QStringList procedures;
     for (const auto& read : systems::readProcedures(definition)) {
         if (!read) {
+            log::failure(read.error());
             problems.append(describe(read.error()));
         } else if (procedures.contains(read->id.value)) {
             problems.append(
@@ -226,8 +229,6 @@ void reportCheck(Session& session, const systems::Definition& definition,
     session.end(problems.isEmpty() ? kDone : kRefused);
 }
 
-} // namespace
-
 void listSystems(Session& session)
 {
     QJsonArray list;
@@ -248,7 +249,7 @@ void listSystems(Session& session)
         rows.push_back({id, title, state, isShipped ? QString() : folder});
         if (!definition) {
             allValid = false;
-            printError(describe(definition.error()));
+            reportError(definition.error());
         }
     }
     if (session.arguments().json()) {
@@ -331,6 +332,8 @@ void trySystem(Session& session)
     (new HostTrial(session, *std::move(platform), file->nodes.front().id, repeats))->poll();
 }
 
+} // namespace
+
 bool namesHosts(const Arguments& arguments)
 {
     return arguments.positionals().size() > 1
@@ -388,6 +391,30 @@ Result<void> acceptKnownSystem(Session& session)
                                   "changed actions, cancel it and plan again."));
     }
     return acceptSystem(session, (*profile)->file.system.id);
+}
+
+Commands systemCommands()
+{
+    return {
+        {"system list", "", "List the system definitions", {}, inSession(listSystems)},
+        {"system new",
+         "ID",
+         "Create a system definition of your own",
+         {{"--copy", "ID", "start from a copy of this system instead of the template"}},
+         inSession(newSystem)},
+        {"system check",
+         "DIR",
+         "Validate a system definition and its procedures",
+         {},
+         inSession(checkSystem)},
+        {"system try",
+         "DIR HOST",
+         "Poll one host, and show the raw answers, the result of jq and the verdict",
+         {kSshConfigOption,
+          kSettingOption,
+          {"--repeat", "N", "poll N more times, and print the median time"}},
+         inSession(trySystem)},
+    };
 }
 
 } // namespace quorate::ctl

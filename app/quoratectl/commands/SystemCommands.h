@@ -5,10 +5,10 @@
 
 namespace quorate::ctl {
 
-void listSystems(Session& session);
-void newSystem(Session& session);
-void checkSystem(Session& session);
-void trySystem(Session& session);
+inline constexpr OptionSpec kSshConfigOption{"--ssh-config", "FILE",
+                                             "use this SSH configuration instead of your own"};
+inline constexpr OptionSpec kSettingOption{"--setting", "ID=VALUE",
+                                           "a setting of the system definition (may be repeated)"};
 
 /// Whether the arguments of `connect` are meant as hosts over SSH.
 [[nodiscard]] bool namesHosts(const Arguments& arguments);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
-#include "app/quoratectl/commands/CertificateCommands.h"
 #include "app/quoratectl/commands/CertificateText.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/certificate/Files.h"
 #include "core/net/TrustStore.h"
 #include "core/service/certificate/ServerTrust.h"
@@ -142,8 +143,6 @@ void show(const Arguments& arguments, TrustMembers members, TimePoint now)
     QCoreApplication::exit(exitCodeOf(cells, *days, now));
 }
 
-} // namespace
-
 void startTrustCommand(const Arguments& arguments, TimePoint now)
 {
     deliver(service::lookAtServers(arguments.positionals()), QCoreApplication::instance(),
@@ -156,11 +155,31 @@ void startTrustCommand(const Arguments& arguments, TimePoint now)
                 }
                 for (const TrustMember& member : *members) {
                     if (member.error) {
-                        printError(describe(*member.error));
+                        reportError(*member.error);
                     }
                 }
                 show(arguments, *members, now);
             });
+}
+
+} // namespace
+
+Commands trustCommands()
+{
+    return {
+        {"cert trust",
+         "HOST...",
+         "Show which servers trust each other's certificates, and which pairs are missing",
+         {{"--trusted", "HOST=PATH",
+           "file or folder with what that server trusts (may be repeated)"},
+          {"--save", "DIR",
+           "write each server's certificate there as HOST.crt; other files stay unless you say "
+           "--yes"},
+          kDaysOption,
+          kYesOption},
+         inEventLoop(startTrustCommand),
+         Home::Unused},
+    };
 }
 
 } // namespace quorate::ctl

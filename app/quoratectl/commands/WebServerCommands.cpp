@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/service/certificate/WebServerFront.h"
 
 #include <QJsonArray>
@@ -48,8 +49,6 @@ void showPlan(const Session& session, const service::WebServerFront& front)
     }
 }
 
-} // namespace
-
 void setWebServer(Session& session)
 {
     session.withFreshStatus([&session](service::ClusterService& cluster,
@@ -74,6 +73,19 @@ void setWebServer(Session& session)
                 }
             });
     });
+}
+
+} // namespace
+
+Commands webServerCommands()
+{
+    return {
+        {"service front",
+         "[URL|none]",
+         "Put the cluster behind a web server, or show which one is in use",
+         {kDryRunOption, kYesOption},
+         inSession(setWebServer)},
+    };
 }
 
 } // namespace quorate::ctl

@@ -39,6 +39,8 @@ Result<ActivationManifest> readActivationText(const QString& name, const QByteAr
     return manifest;
 }
 
+namespace {
+
 Result<void> activation(const Options& options)
 {
     const Result<QString> product = options.required("--product");
@@ -74,6 +76,23 @@ Result<void> activation(const Options& options)
         std::printf("%s\n", qPrintable(path));
     }
     return written;
+}
+
+} // namespace
+
+Commands activationCommands()
+{
+    return {
+        {"activation",
+         "  quorate-sandbox activation --product NAME --version 14.2.0 -o DIR [--title TEXT] "
+         "[--add-on] [--until DAY]\n"
+         "                          [--system mss|cm] [--damaged]\n"
+         "      writes a practice activation file into DIR and prints its path\n",
+         {"--dir", "--product", "--version", "--title", "--until", "--system", "-o"},
+         {"--add-on", "--damaged"},
+         0,
+         exitingZero(activation)},
+    };
 }
 
 } // namespace quorate::sandbox

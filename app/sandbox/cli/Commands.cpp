@@ -195,8 +195,6 @@ Result<void> create(const Settings& settings)
     return file ? settings.save() : file; // saved last: marks the folder as complete
 }
 
-} // namespace
-
 Result<void> up(const Options& options)
 {
     const Result<QString> folder = options.required("--dir");
@@ -244,6 +242,25 @@ Result<void> up(const Options& options)
     }
     std::printf("%s\n", qPrintable(settings->path(QStringLiteral("cluster.json"))));
     return {};
+}
+
+} // namespace
+
+Commands upCommands()
+{
+    return {
+        {"up",
+         "  quorate-sandbox up --dir DIR [--system mss|msr|cm] [--nodes N] [--spare N] [--speed "
+         "60] [--port 19443]\n"
+         "      starts N nodes on 127.0.0.1:PORT and following, or the cluster that DIR has "
+         "already; returns when all\n"
+         "      answer and prints DIR/cluster.json. Spare nodes run too and belong to nobody: for "
+         "joining\n",
+         {"--dir", "--system", "--nodes", "--spare", "--speed", "--port"},
+         {},
+         0,
+         exitingZero(up)},
+    };
 }
 
 } // namespace quorate::sandbox

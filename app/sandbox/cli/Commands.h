@@ -4,18 +4,29 @@
 #include "app/sandbox/Settings.h"
 #include "app/sandbox/cli/Options.h"
 
+#include <functional>
+
 namespace quorate::sandbox {
 
 /// The whole program without main(). Exit code: 0 done, 1 refused or failed, 2 wrong usage.
 int run(const QStringList& arguments);
 
-[[nodiscard]] Result<void> up(const Options& options);
-[[nodiscard]] Result<void> down(const Options& options);
-[[nodiscard]] Result<void> power(const Options& options);
-[[nodiscard]] Result<void> switchFault(const Options& options);
-[[nodiscard]] Result<void> package(const Options& options);
-[[nodiscard]] Result<void> activation(const Options& options); ///< writes an activation file
-[[nodiscard]] Result<void> status(const Options& options);
+using Handler = std::function<Result<int>(const Options&)>; ///< returns the exit code
+[[nodiscard]] Handler exitingZero(Result<void> (*carryOut)(const Options&));
+
+struct Command {
+    const char* name = "";
+    const char* help = ""; ///< its lines in --help; empty: for the program's own use
+    std::vector<std::string> withValue{};
+    std::vector<std::string> flags{};
+    int words = 0; ///< how many positional arguments it takes
+    Handler run{};
+};
+using Commands = std::vector<Command>;
+
+[[nodiscard]] Commands upCommands();
+[[nodiscard]] Commands controlCommands();
+[[nodiscard]] Commands activationCommands();
 
 /// Starts the supervisor of one node.
 [[nodiscard]] Result<void> startNode(const Settings& settings, const QString& node, bool fast);

@@ -24,31 +24,6 @@ namespace {
 constexpr Millis kUpLimit = Seconds(45); ///< a busy machine needs a while for seven processes
 constexpr Millis kUpPoll = Millis(100);
 
-constexpr const char* kHelp =
-    R"(quorate-sandbox: a practice cluster on this machine. Nothing real is touched by it.
-
-  quorate-sandbox up --dir DIR [--system mss|msr|cm] [--nodes N] [--spare N] [--speed 60] [--port 19443]
-      starts N nodes on 127.0.0.1:PORT and following, or the cluster that DIR has already; returns when all
-      answer and prints DIR/cluster.json. Spare nodes run too and belong to nobody: for joining
-  quorate-sandbox down --dir DIR
-      ends all nodes; their state stays in DIR
-  quorate-sandbox status --dir DIR
-      who runs, and which faults are on
-  quorate-sandbox power --dir DIR --node node-2 off|on
-      a power cut (the process is killed), and the power back
-  quorate-sandbox fault --dir DIR --node node-2 NAME [--off]
-      hang, garbage, http-500, cut-upload, disk-full, returns-old, never-returns, verify-fails,
-      other-certificate, slow
-  quorate-sandbox package --dir DIR --version 14.2.0 -o FILE [--size 16M] [--system mss|cm] [--name NAME]
-                          [--from RANGE,RANGE…] [--unsigned | --stranger]
-      writes a practice package, and its signature beside it as FILE.p7s
-  quorate-sandbox activation --product NAME --version 14.2.0 -o DIR [--title TEXT] [--add-on] [--until DAY]
-                          [--system mss|cm] [--damaged]
-      writes a practice activation file into DIR and prints its path
-
-Exit codes: 0 done, 1 refused or failed, 2 wrong usage.
-)";
-
 Result<Settings> settingsOf(const Options& options)
 {
     const Result<QString> folder = options.required("--dir");
@@ -136,6 +111,8 @@ Result<void> waitForNodes(const Settings& settings, const QStringList& nodes)
         QStringLiteral("%1 did not become ready within %2").arg(missing, toDurationText(kUpLimit)),
         QStringLiteral("Look into %1/node.log").arg(settings.nodeFolder(missing)));
 }
+
+namespace {
 
 Result<void> down(const Options& options)
 {
@@ -259,65 +236,63 @@ Result<void> status(const Options& options)
     return {};
 }
 
-int run(const QStringList& arguments)
+Handler asProcess(int (*process)(const Settings&, const QString& node, bool fast))
 {
-    const QString command = arguments.value(0);
-    if (command.isEmpty() || command == QLatin1String("help")
-        || arguments.contains(QStringLiteral("--help"))) {
-        std::fputs(kHelp, command.isEmpty() ? stderr : stdout);
-        return command.isEmpty() ? 2 : 0;
-    }
-    struct Command {
-        const char* name;
-        Result<void> (*carryOut)(const Options&);
-        QStringList withValue;
-        QStringList flags;
-        int words;
+    return [process](const Options& options) {
+        const Result<Settings> settings = settingsOf(options);
+        const Result<QString> node = settings ? nodeOf(options, *settings) : fail(settings.error());
+        return node.map(
+            [&](const QString& id) { return process(*settings, id, options.has("--fast")); });
     };
-    const auto list = [](const char* text) {
-        return QString::fromLatin1(text).split(QLatin1Char(' '), Qt::SkipEmptyParts);
+}
+
+} // namespace
+
+Commands controlCommands()
+{
+    return {
+        {"down",
+         "  quorate-sandbox down --dir DIR\n"
+         "      ends all nodes; their state stays in DIR\n",
+         {"--dir"},
+         {},
+         0,
+         exitingZero(down)},
+        {"status",
+         "  quorate-sandbox status --dir DIR\n"
+         "      who runs, and which faults are on\n",
+         {"--dir"},
+         {},
+         0,
+         exitingZero(status)},
+        {"power",
+         "  quorate-sandbox power --dir DIR --node node-2 off|on\n"
+         "      a power cut (the process is killed), and the power back\n",
+         {"--dir", "--node"},
+         {},
+         1,
+         exitingZero(power)},
+        {"fault",
+         "  quorate-sandbox fault --dir DIR --node node-2 NAME [--off]\n"
+         "      hang, garbage, http-500, cut-upload, disk-full, returns-old, never-returns, "
+         "verify-fails,\n"
+         "      other-certificate, slow\n",
+         {"--dir", "--node"},
+         {"--off"},
+         1,
+         exitingZero(switchFault)},
+        {"package",
+         "  quorate-sandbox package --dir DIR --version 14.2.0 -o FILE [--size 16M] [--system "
+         "mss|cm] [--name NAME]\n"
+         "                          [--from RANGE,RANGE…] [--unsigned | --stranger]\n"
+         "      writes a practice package, and its signature beside it as FILE.p7s\n",
+         {"--dir", "--version", "--size", "--system", "--name", "--from", "-o"},
+         {"--unsigned", "--stranger"},
+         0,
+         exitingZero(package)},
+        {"supervise", "", {"--dir", "--node"}, {"--fast"}, 0, asProcess(superviseNode)},
+        {"node", "", {"--dir", "--node"}, {"--fast"}, 0, asProcess(runNode)},
     };
-    const Command commands[] = {
-        {"up", up, list("--dir --system --nodes --spare --speed --port"), {}, 0},
-        {"down", down, list("--dir"), {}, 0},
-        {"status", status, list("--dir"), {}, 0},
-        {"power", power, list("--dir --node"), {}, 1},
-        {"fault", switchFault, list("--dir --node"), list("--off"), 1},
-        {"package", package, list("--dir --version --size --system --name --from -o"),
-         list("--unsigned --stranger"), 0},
-        {"activation", activation, list("--dir --product --version --title --until --system -o"),
-         list("--add-on --damaged"), 0},
-        {"supervise", nullptr, list("--dir --node"), list("--fast"), 0},
-        {"node", nullptr, list("--dir --node"), list("--fast"), 0}};
-    const auto* known =
-        std::find_if(std::begin(commands), std::end(commands),
-                     [&](const Command& one) { return command == QLatin1String(one.name); });
-    Result<Options> options =
-        known == std::end(commands)
-            ? usage(QStringLiteral("there is no command %1").arg(command))
-            : Options::parse(arguments.mid(1), known->withValue, known->flags);
-    if (options && options->words().size() != known->words) {
-        options = usage(QStringLiteral("wrong number of words after %1").arg(command));
-    }
-    Result<void> outcome = options ? Result<void>() : fail(options.error());
-    if (options && known->carryOut != nullptr) {
-        outcome = known->carryOut(*options);
-    } else if (options) {
-        const Result<Settings> settings = settingsOf(*options);
-        const Result<QString> node =
-            settings ? nodeOf(*options, *settings) : fail(settings.error());
-        if (node) {
-            return command == QLatin1String("node")
-                       ? runNode(*settings, *node, options->has("--fast"))
-                       : superviseNode(*settings, *node, options->has("--fast"));
-        }
-        outcome = fail(node.error());
-    }
-    if (!outcome) {
-        std::fprintf(stderr, "quorate-sandbox: %s\n", qPrintable(describe(outcome.error())));
-        return outcome.error().code == QLatin1String("usage") ? 2 : 1;
-    }
-    return 0;
 }
 
 } // namespace quorate::sandbox

@@ -1,10 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/sandbox/cli/Options.h"
 
+#include <CLI/CLI.hpp>
+#include <algorithm>
+
 namespace quorate::sandbox {
 
 namespace {
 constexpr qint64 kSizeMax = 64LL * 1024 * 1024 * 1024;
+
+/// CLI11 2.1 would take the next word as the value of "--name=", and read "-out" as "-o ut". A NUL,
+/// which no argument can contain, prevents both, and marks the "=" of "-o=FILE".
+std::string guarded(const QString& argument)
+{
+    std::string word = argument.toStdString();
+    if (word.starts_with("--") && word.ends_with('=')) {
+        word.push_back('\0');
+    } else if (word.size() > 2 && word[0] == '-' && word[1] != '-') {
+        word.insert(word[2] == '=' ? 2 : 0, 1, '\0');
+    }
+    return word;
+}
+
+QString unguarded(const std::string& word)
+{
+    const bool isJoined = word.starts_with(std::string{'\0', '='});
+    return QString::fromStdString(word).mid(isJoined ? 2 : 0).remove(QChar(0));
+}
+
 } // namespace
 
 tl::unexpected<Error> usage(const QString& message)
@@ -13,27 +36,39 @@ tl::unexpected<Error> usage(const QString& message)
                 QStringLiteral("See: quorate-sandbox --help"));
 }
 
-Result<Options> Options::parse(const QStringList& arguments, const QStringList& withValue,
-                               const QStringList& flags)
+Result<Options> Options::parse(const QStringList& arguments,
+                               const std::vector<std::string>& withValue,
+                               const std::vector<std::string>& flags)
 {
+    CLI::App parser;
+    parser.allow_extras()->allow_windows_style_options(false)->set_help_flag();
+    for (const std::string& name : withValue) {
+        parser.add_option(name)->take_all();
+    }
+    for (const std::string& name : flags) {
+        parser.add_flag(name);
+    }
+    std::vector<std::string> reversed;
+    std::transform(arguments.crbegin(), arguments.crend(), std::back_inserter(reversed), guarded);
+    try {
+        parser.parse(std::move(reversed));
+    } catch (const CLI::ParseError&) { // the last word is an option without its value
+        return usage(QStringLiteral("%1 needs a value").arg(arguments.last()));
+    }
     Options options;
-    for (qsizetype at = 0; at < arguments.size(); ++at) {
-        const QString& argument = arguments[at];
-        if (!argument.startsWith(QLatin1Char('-')) || argument == QLatin1String("-")) {
-            options.m_words.append(argument);
-            continue;
-        }
-        const QString name = argument.section(QLatin1Char('='), 0, 0);
-        if (flags.contains(name)) {
-            options.m_values[name] = QString();
-        } else if (!withValue.contains(name)) {
-            return usage(QStringLiteral("unknown option %1").arg(name));
-        } else if (argument.contains(QLatin1Char('='))) {
-            options.m_values[name] = argument.section(QLatin1Char('='), 1);
-        } else if (at + 1 < arguments.size()) {
-            options.m_values[name] = arguments[++at];
+    for (const CLI::Option* option : parser.parse_order()) {
+        options.m_values[QString::fromStdString(option->get_name())] =
+            unguarded(option->results().back());
+    }
+    bool optionsEnded = false;
+    for (const std::string& each : parser.remaining()) {
+        const QString word = unguarded(each);
+        if (optionsEnded || !word.startsWith(u'-') || word == QLatin1String("-")) {
+            options.m_words.append(word);
+        } else if (word == QLatin1String("--")) {
+            optionsEnded = true;
         } else {
-            return usage(QStringLiteral("%1 needs a value").arg(name));
+            return usage(QStringLiteral("unknown option %1").arg(word.section(u'=', 0, 0)));
         }
     }
     return options;

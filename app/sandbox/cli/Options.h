@@ -6,6 +6,8 @@
 #include <QStringList>
 
 #include <map>
+#include <string>
+#include <vector>
 
 namespace quorate::sandbox {
 
@@ -16,8 +18,9 @@ tl::unexpected<Error> usage(const QString& message);
 /// options are errors.
 class Options {
 public:
-    [[nodiscard]] static Result<Options>
-    parse(const QStringList& arguments, const QStringList& withValue, const QStringList& flags);
+    [[nodiscard]] static Result<Options> parse(const QStringList& arguments,
+                                               const std::vector<std::string>& withValue,
+                                               const std::vector<std::string>& flags);
     [[nodiscard]] bool has(const char* name) const
     {
         return m_values.find(QLatin1String(name)) != m_values.end();

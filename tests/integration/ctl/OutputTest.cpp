@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/log/LogFile.h"
 #include "tests/integration/ctl/Ctl.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
+
+#include <QDir>
+#include <QJsonArray>
 
 namespace quorate::ctltest {
 namespace {
@@ -57,6 +61,83 @@ TEST(CtlOutput, usageDataIsNotTranslated)
                          Seconds(30));
     EXPECT_TRUE(outcome.output.contains("Benutzer")) << outcome.output.toStdString();
     EXPECT_TRUE(outcome.output.contains("Wait until noon"));
+}
+
+test::ProgramOutcome inHome(const QString& home, const QStringList& words)
+{
+    return test::runProgram(Ctl::program(), QStringList{text("--home"), home} + words, Seconds(60));
+}
+
+QByteArray logOf(const test::TempDir& home)
+{
+    QByteArray all;
+    for (const QFileInfo& file : QDir(log::folderOf(home.path())).entryInfoList(QDir::Files)) {
+        all += home.read(QDir(home.path()).relativeFilePath(file.filePath()));
+    }
+    return all;
+}
+
+TEST(CtlOutput, theLogHasTheCommandAndItsErrorButNoArguments)
+{
+    const test::TempDir home;
+    EXPECT_EQ(
+        inHome(home.path(), {text("cert"), text("show"), home.path(text("none.pem"))}).exitCode, 1);
+    EXPECT_TRUE(QDir(home.path()).isEmpty()) << "cert show needs no home";
+
+    const auto refused = inHome(home.path(), {text("redeploy"), text("deployment"), text("hunter2"),
+                                              text("--user=hunter3")});
+    EXPECT_TRUE(refused.errors.contains("hunter2"));
+    EXPECT_FALSE(refused.errors.contains("exit=2"));
+    const auto verbose =
+        inHome(home.path(), {text("simulate"), home.path(text("none.yaml")), text("--verbose")});
+    EXPECT_TRUE(verbose.errors.contains("exit=1")) << verbose.errors.toStdString();
+
+    const QByteArray logged = logOf(home);
+    EXPECT_TRUE(logged.contains("command=\"redeploy\" exit=2")) << logged.toStdString();
+    EXPECT_TRUE(logged.contains("none.yaml")) << logged.toStdString();
+    EXPECT_FALSE(logged.contains("hunter")) << logged.toStdString();
+}
+
+TEST(CtlOutput, aSupportBundleIsWrittenEvenIfTheStoreIsDamaged)
+{
+    const test::TempDir home;
+    home.write(text("quorate.db"), QByteArray(4096, 'x'));
+    const QString zip = home.path(text("bundle.zip"));
+    const Said said =
+        saidOf(inHome(home.path(), {text("support-bundle"), text("--json"), text("-o"), zip}));
+    EXPECT_EQ(said.exitCode, 0) << said.errors.toStdString();
+    EXPECT_EQ(said.last().value(text("file")).toString(), zip);
+    EXPECT_FALSE(said.last().value(text("contents")).toArray().isEmpty());
+    EXPECT_TRUE(home.read(text("bundle.zip")).startsWith("PK"));
+    EXPECT_EQ(inHome(home.path(), {text("support-bundle"), text("-o"), text("-")}).exitCode, 2);
+}
+
+TEST(CtlOutput, aFindingThatNeedsNoConsentIsANote)
+{
+    PracticeCluster cluster(text("mss"), 3, kSpeed);
+    ASSERT_TRUE(cluster.isUp());
+    Ctl ctl(cluster);
+    const QString package = cluster.package(text("14.2.0"));
+    const QString plan = ctl.plan(package);
+    const QByteArray planned =
+        inHome(ctl.home(), {text("plan"), text("--procedure=mss-appliance"), text("--package"),
+                            package, text("-o"), plan + text(".2")})
+            .output;
+    EXPECT_TRUE(planned.contains("  note no-spare-voter: ")) << planned.toStdString();
+}
+
+TEST(SandboxCommandLine, takesJoinedAndEmptyValuesAndNamesMistakes)
+{
+    const auto said = [](const QString& line) {
+        const auto outcome = test::runProgram(PracticeCluster::program(), line.split(u' '));
+        return (outcome.output + outcome.errors).toStdString();
+    };
+    const test::TempDir folder;
+    EXPECT_THAT(said(text("activation --title= --product=a --version 1.0.0 -o=") + folder.path()),
+                testing::StartsWith(folder.path().toStdString()));
+    EXPECT_THAT(said(text("activation -out")), testing::HasSubstr("unknown option -out"));
+    EXPECT_THAT(said(text("down --dir")), testing::HasSubstr("--dir needs a value"));
+    EXPECT_THAT(said(text("fault -- --off")), testing::HasSubstr("--dir is needed"));
 }
 
 } // namespace

@@ -2,7 +2,12 @@
 #include "tests/support/Test.h"
 
 #include "app/quoratectl/Arguments.h"
+#include "app/quoratectl/commands/RunCommands.h"
+#include "core/base/PlainFile.h"
+#include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
+
+#include <map>
 
 namespace quorate::ctl {
 namespace {
@@ -13,6 +18,110 @@ QString refusalOf(const QStringList& words)
 {
     const auto parsed = Arguments::parse(words);
     return parsed ? QString() : parsed.error().message;
+}
+
+QStringList wordsOf(const char* line) { return QString::fromUtf8(line).split(u' '); }
+
+Arguments accepted(const char* line)
+{
+    const auto parsed = Arguments::parse(wordsOf(line));
+    EXPECT_TRUE(parsed.has_value()) << line;
+    return parsed.value_or(Arguments());
+}
+
+TEST(CommandLine, OptionsMayStandAnywhere)
+{
+    const Arguments arguments = accepted("--grace 5 node --yes drain status --limit=7");
+    EXPECT_EQ(arguments.command(), text("node drain"));
+    EXPECT_EQ(arguments.positionals(), wordsOf("status"));
+    EXPECT_EQ(arguments.value("--grace"), text("5"));
+    EXPECT_EQ(arguments.value("--limit"), text("7"));
+    EXPECT_TRUE(arguments.has("--yes"));
+}
+
+TEST(CommandLine, ValuesAndArgumentsArriveUnchanged)
+{
+    EXPECT_EQ(accepted("plan --param= --param --json --param -5 --param -- --param --a= "
+                       "--param=a=b --param [a,b] --param -out --param Köln")
+                  .values("--param"),
+              wordsOf(" --json -5 -- --a= a=b [a,b] -out Köln"));
+    EXPECT_EQ(accepted("cert trust [::1] ++ - Сервер").positionals(), wordsOf("[::1] ++ - Сервер"));
+    EXPECT_EQ(accepted("cert restore --for a --cluster b --for=c").values("--cluster"),
+              wordsOf("a b c"));
+}
+
+TEST(CommandLine, TwoDashesEndTheOptions)
+{
+    const Arguments arguments = accepted("cert show a -- --json -x.pem --days= --");
+    EXPECT_EQ(arguments.positionals(), wordsOf("a --json -x.pem --days= --"));
+    EXPECT_FALSE(arguments.json());
+}
+
+TEST(CommandLine, AMistakeIsNamed)
+{
+    for (const auto& [line, refusal] : std::map<std::string, const char*>{
+             {"status --wach=1", "There is no option --wach"},
+             {"cert request -out a.csr", "There is no option -out"},
+             {"node drain a --yes=false", "--yes takes no value"},
+             {"node drain a --yes=", "--yes takes no value"},
+             {"node drain a --grace", "--grace needs SECONDS"},
+             {"cert restore --for", "--for needs CLUSTER"},
+             {"status --yes", "status has no option --yes"},
+             {"status now", "status takes no more arguments"},
+             {"node drain", "node drain needs NODE"},
+             {"node drian a", "There is no command \"node drian a\""},
+         }) {
+        EXPECT_EQ(refusalOf(wordsOf(line.c_str())), text(refusal));
+    }
+}
+
+/// An option may stand before its command, so it is read before the command is known.
+TEST(CommandLine, CommandsAgreeOnWhichOptionsTakeAValue)
+{
+    std::map<std::string, bool> isSwitch;
+    for (const CommandSpec& command : commands()) {
+        for (const auto& options : {commonOptions(), command.options}) {
+            for (const OptionSpec& option : options) {
+                const bool here = *option.value == '\0';
+                EXPECT_EQ(isSwitch.try_emplace(option.name, here).first->second, here)
+                    << command.words << ' ' << option.name;
+            }
+        }
+    }
+}
+
+TEST(CommandLine, EveryCommandAndFlagOfTheLastReleaseIsAccepted)
+{
+    const auto file =
+        readPlainFile(test::sourcePath(text("tests/unit/ctl/flags-63e04a1.txt")), 100000);
+    ASSERT_TRUE(file.has_value());
+    const QStringList lines = QString::fromUtf8(*file).trimmed().split(u'\n');
+    ASSERT_GT(lines.size(), 2);
+    const QString common = lines.at(1).section(u':', 1);
+    for (const QString& line : lines.mid(2)) {
+        const QString command = line.section(u':', 0, 0);
+        const QString flags = (common + line.section(u':', 1)).simplified();
+        // Every value is empty. The flags include --help, so the command's arguments may be
+        // missing.
+        const auto parsed =
+            Arguments::parse(QString(command + u' ' + flags).replace(u'=', u' ').split(u' '));
+        ASSERT_TRUE(parsed.has_value()) << describe(parsed.error()).toStdString();
+        EXPECT_EQ(parsed->command(), command);
+        EXPECT_EQ(parsed->positionals(), QStringList());
+        for (const QString& flag : flags.split(u' ')) {
+            EXPECT_TRUE(flag == text("--for=") || parsed->has(qPrintable(flag.section(u'=', 0, 0))))
+                << (command + u' ' + flag).toStdString();
+        }
+    }
+}
+
+TEST(CommandLine, WhatRunShowOffersIsACommand)
+{
+    using enum run::RunCommand;
+    for (const auto offer :
+         {Resume, Pause, Cancel, RetryStep, SkipStep, ConfirmDone, ConfirmNotDone}) {
+        EXPECT_EQ(refusalOf({text("run"), verbOf(offer)}), QString());
+    }
 }
 
 TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
@@ -28,6 +137,10 @@ TEST(CommandLine, NoFileIsWrittenTwiceOrOverWhatIsRead)
     folder.write(text("s"), "a.example.org:443\n");
     EXPECT_TRUE(refusalOf(board + QStringList{text("--list"), folder.path(text("./s"))})
                     .endsWith(text("would be overwritten by its own output")));
+    EXPECT_TRUE(
+        refusalOf(QStringList{text("--table"), text("first"), text("--list"), board.last()} + board)
+            .endsWith(text("would be overwritten by its own output")))
+        << "the last value counts";
 }
 
 TEST(CommandLine, ADashIsStandardOutput)

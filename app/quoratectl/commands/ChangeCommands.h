@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/quoratectl/Session.h"
+
+/// What the commands that change a cluster have in common.
+namespace quorate::ctl {
+
+inline constexpr OptionSpec kYesOption{"--yes", "", "do it without asking"};
+inline constexpr OptionSpec kConfirmOption{
+    "--confirm", "NAME", "the node's or cluster's name, for destructive acts on production"};
+inline constexpr OptionSpec kDryRunOption{"--dry-run", "",
+                                          "have the cluster check it; save nothing"};
+
+/// Previews the change, asks for confirmation unless --yes is given, runs it and ends the session.
+void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change);
+/// The same for a single act on the whole cluster.
+void actOnCluster(Session& session, const Act& act);
+
+} // namespace quorate::ctl

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/quoratectl/Session.h"
+
+namespace quorate::ctl {
+
+inline constexpr OptionSpec kReportOption{"--report", "DIR",
+                                          "write the report of the run there when it has ended"};
+
+enum class From { Start, Command }; ///< right after a command, the run may still be paused
+/// Shows a run's progress until it ends or waits for the user, then ends the session. Ctrl-C
+/// requests a pause; a second Ctrl-C exits (the run can be resumed).
+void followRun(Session& session, const RunId& id, From from);
+/// For a run driven by another program: waits until that program picks up the answer to the current
+/// manual step of `asked`, then ends the session.
+void awaitTaken(Session& session, const run::RunView& asked);
+
+} // namespace quorate::ctl

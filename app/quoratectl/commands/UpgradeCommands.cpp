@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/quoratectl/Commands.h"
+#include "app/quoratectl/commands/ChangeCommands.h"
+#include "app/quoratectl/commands/Follow.h"
+#include "app/quoratectl/commands/PackageOptions.h"
+#include "app/quoratectl/commands/PlanFile.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace quorate::ctl {
+namespace {
+
+/// Points a plan at files that were moved. A file that is not among `paths` is expected next to the
+/// first of them; a package's only file may also have been renamed.
+void relocate(procedure::PlanPackage& package, const QStringList& paths)
+{
+    const QFileInfo first(package.files.empty() ? paths.last() : paths.first());
+    for (VendorFile& file : package.files) {
+        const auto named = std::ranges::find(
+            paths, file.name, [](const QString& path) { return QFileInfo(path).fileName(); });
+        file.path = named != paths.end()        ? QFileInfo(*named).absoluteFilePath()
+                    : package.files.size() == 1 ? first.absoluteFilePath()
+                                                : first.absoluteDir().filePath(file.name);
+    }
+    package.path = package.files.empty() ? first.absoluteFilePath() : package.files.front().path;
+}
+
+void startPlan(Session& session, const procedure::Plan& plan)
+{
+    service::StartRequest request;
+    request.plan = plan;
+    request.consented = session.arguments().has("--yes");
+    request.startedBy = session.services().userName();
+    for (const QString& warning : session.arguments().values("--accept")) {
+        request.acceptedWarnings.push_back(warning);
+    }
+    session.whenReady<RunId>(session.services().runs().start(std::move(request)),
+                             [&session](const RunId& id) { followRun(session, id, From::Start); });
+}
+
+void startUpgrade(Session& session)
+{
+    if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
+        session.endWith(
+            usage(QStringLiteral("upgrade needs --plan FILE, and --yes for your consent")));
+        return;
+    }
+    auto plan = readPlan(session.arguments().value("--plan"));
+    if (!plan) {
+        session.endWith(plan.error());
+        return;
+    }
+    if (session.arguments().has("--package") && plan->package) {
+        relocate(*plan->package, session.arguments().values("--package"));
+    }
+    if (!session.arguments().has("--cluster") && session.arguments().access() == nullptr) {
+        startPlan(session, *plan);
+        return;
+    }
+    session.withCluster([&session, plan = *plan](service::ClusterService& cluster) {
+        const ClusterIdentity& here = cluster.status()->identity;
+        if (here.id != plan.cluster.id) {
+            session.endWith(makeError(
+                ErrorKind::Precondition, QStringLiteral("other-cluster"),
+                QStringLiteral("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
+                QStringLiteral("Make a plan for this cluster")));
+            return;
+        }
+        startPlan(session, plan);
+    });
+}
+
+} // namespace
+
+Commands upgradeCommands()
+{
+    return {
+        {"upgrade",
+         "",
+         "Carry out a plan",
+         {{"--plan", "FILE", "the plan"},
+          kPackageOption,
+          kYesOption,
+          {"--accept", "WARNING-ID", "continue despite this warning (may be repeated)"},
+          kReportOption},
+         inSession(startUpgrade)},
+    };
+}
+
+} // namespace quorate::ctl
