@@ -6,9 +6,9 @@
 #include "core/language/Languages.h"
 #include "core/language/ShownText.h"
 #include "core/log/LogFile.h"
+#include "core/os/Os.h"
 #include "ui/common/dialog/WidgetDialogs.h"
 #include "ui/connect/PromptDialog.h"
-#include "core/os/Os.h"
 #include "ui/shell/Support.h"
 
 #include <QApplication>
@@ -125,23 +125,12 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
             .systems = &all.systems()};
 }
 
-/// There is no window and so no Help menu, which is why the support bundle is offered here.
 int showFailure(const ui::Theme& theme, const Error& error, const QString& home)
 {
     QTextStream(stderr) << shownText(describe(error)) << Qt::endl;
     ui::WidgetDialogs dialogs(theme, nullptr);
-    const auto quit = [] { QApplication::exit(1); };
-    const auto onChoice = [&](int option) {
-        option == 0 ? ui::saveSupportBundle(dialogs, home, qApp, quit) : quit();
-    };
     QApplication::setQuitOnLastWindowClosed(false);
-    dialogs.showError(error, [&] {
-        dialogs.choose({.title = ui::MainWindow::tr("Quorate cannot start"),
-                        .text = ui::MainWindow::tr("A support bundle contains the logs and versions "
-                                                   "that help to find the cause."),
-                        .options = {ui::MainWindow::tr("Save support bundle…")}},
-                       onChoice);
-    });
+    ui::showStartFailure(dialogs, error, home, qApp, [] { QApplication::exit(1); });
     return QApplication::exec();
 }
 

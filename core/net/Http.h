@@ -54,7 +54,7 @@ struct HttpRequest {
     qint64 expectedBytes = 0;               ///< body size to reserve if there is no Content-Length
     bool newConnection = false;             ///< do not reuse a cached connection, which may be dead
     bool anyStatus = false;                 ///< accept any status, not only 2xx and 304
-    bool plainHttp = false; ///< also allow an http URL; never for a request with credentials
+    bool plainHttp = false;  ///< also allow an http URL; never for a request with credentials
     bool secretPath = false; ///< keep the URL's path out of errors and the log
     bool isPoll = false;     ///< log it as a routine read, whatever its method
 

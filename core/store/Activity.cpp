@@ -52,7 +52,8 @@ Result<void> Activity::addActivity(const QString& actor, const std::optional<Clu
 {
     qCInfo(log::change).noquote() << QStringLiteral("[%1 by %2%3] %4")
                                          .arg(kind, actor,
-                                              cluster ? QLatin1String(", ") + cluster->value : QString(),
+                                              cluster ? QLatin1String(", ") + cluster->value
+                                                      : QString(),
                                               text);
     QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {

@@ -36,6 +36,7 @@ case_oddities() {
   ctl --password-stdin package stage "$deb" --sha256 "$(sha256 "$deb")" <<<"$password"
   ctl --password-stdin backup take --backup-folder backups --yes <<<"$password"
   [[ -n $(find backups -type f -name '*etcd-snapshot.db' -size +1k) ]] || fail "no snapshot was downloaded"
+  grep -q 'ssh: .* host-1: upload ' "$home"/logs/quoratectl*.log || fail "the upload was not logged"
   ! grep -rlF s3cret "$home" backups lab/host-1/upper/var/{lib/quorate,log} || fail "the password was stored"
 
   note "a changed host key"

@@ -74,6 +74,19 @@ int Canary::expectNotBelow(const QString& folder) const
     return files;
 }
 
+QByteArray Canary::expectNotInLogs(const QString& home) const
+{
+    QByteArray lines;
+    QDirIterator all(home + QStringLiteral("/logs"), {QStringLiteral("*.log")}, QDir::Files);
+    while (all.hasNext()) {
+        QFile file(all.next());
+        lines += file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    EXPECT_FALSE(lines.isEmpty()) << "nothing was logged in " << home.toStdString();
+    expectNotIn(lines, QStringLiteral("the log"));
+    return lines;
+}
+
 QByteArray Canary::expectNotInProcess(qint64 pid) const
 {
     QByteArray arguments = contentOfProcFile(pid, "cmdline");

@@ -19,6 +19,8 @@ public:
     void expectNotIn(const QString& text, const QString& where) const;
     /// Every file below a folder, hidden ones too; returns how many were read.
     int expectNotBelow(const QString& folder) const;
+    /// The log files of a home, which must not be empty; returns their text.
+    QByteArray expectNotInLogs(const QString& home) const;
     /// Arguments and environment of a process, as others can see them; returns the arguments.
     QByteArray expectNotInProcess(qint64 pid) const;
 

@@ -17,14 +17,14 @@ struct Layer {
 /// rank do not know each other. What is not listed may not exist: a new folder finds its place here
 /// first.
 constexpr Layer kLayers[] = {
-    {"core/os", 0},       {"core/base", 1},        {"core/domain", 2},   {"core/language", 2},
-    {"core/quorum", 3},   {"core/certificate", 3}, {"core/metering", 3}, {"core/product", 3},
-    {"core/package", 3},  {"core/procedure", 4},   {"core/net", 4},      {"core/secret", 4},
-    {"core/ssh", 4},      {"core/system", 5},      {"core/run", 6},      {"core/platform", 6},
-    {"core/simulate", 7}, {"core/store", 7},       {"core/report", 7},   {"core/service", 8},
-    {"ui/common", 9},     {"ui/context", 10},      {"ui/connect", 11},   {"ui/cluster", 11},
-    {"ui/shell", 13},     {"app/sandbox", 14},     {"app/helper", 14},   {"app/quoratectl", 14},
-    {"app/quorate", 14},  {"app/screenshots", 14},
+    {"core/os", 0},         {"core/base", 1},     {"core/domain", 2},      {"core/language", 2},
+    {"core/log", 2},        {"core/quorum", 3},   {"core/certificate", 3}, {"core/metering", 3},
+    {"core/product", 3},    {"core/package", 3},  {"core/procedure", 4},   {"core/net", 4},
+    {"core/secret", 4},     {"core/ssh", 4},      {"core/system", 5},      {"core/run", 6},
+    {"core/platform", 6},   {"core/simulate", 7}, {"core/store", 7},       {"core/report", 7},
+    {"core/service", 8},    {"ui/common", 9},     {"ui/context", 10},      {"ui/connect", 11},
+    {"ui/cluster", 11},     {"ui/shell", 13},     {"app/sandbox", 14},     {"app/helper", 14},
+    {"app/quoratectl", 14}, {"app/quorate", 14},  {"app/screenshots", 14},
 };
 
 /// The subfolders of one folder may include those of the same or a lower rank. The files directly

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/ChangeQuestion.h"
 
+#include "core/base/Log.h"
+
 #include <QCoreApplication>
 
 namespace quorate::ui {
@@ -38,6 +40,8 @@ void askChange(const UiContext& context, QObject* receiver, const ChangeQuestion
     }
     const service::ChangePreview preview = cluster->previewChange(question.change);
     if (!preview.refusal.isEmpty()) {
+        qCWarning(log::gate).noquote()
+            << QStringLiteral("%1: no. %2").arg(question.change.title, preview.refusal);
         context.dialogs.showMessage(
             {.tone = Tone::Warn,
              .title = ChangeWords::tr("%1 is refused").arg(question.change.title),

@@ -2,6 +2,7 @@
 #include "ui/cluster/NodeActions.h"
 
 #include "core/base/Async.h"
+#include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/language/ShownText.h"
 #include "core/platform/LeaseRefusal.h"
@@ -245,6 +246,9 @@ void NodeActions::ask(const Act& act)
             rules.append(
                 QStringLiteral("%1: %2").arg(quorum::toString(reason.verdict), reason.text));
         }
+        qCWarning(log::gate).noquote()
+            << QStringLiteral("%1: %2. %3")
+                   .arg(preview.title, toString(preview.gate.verdict), preview.gate.refusal);
         const QString title = preview.gate.verdict == quorum::Verdict::No
                                   ? tr("%1: not possible now").arg(preview.title)
                                   : tr("%1: can't tell whether it is safe").arg(preview.title);

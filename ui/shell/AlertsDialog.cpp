@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/AlertsDialog.h"
 
+#include "core/base/Log.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
@@ -106,6 +107,7 @@ void AlertsDialog::tryOut()
             return; // the command or address has changed since
         }
         if (!sent) { // use the error's own message; the standard texts are about nodes
+            log::failure(sent.error());
             m_notice->setNotice(Glyph::Cross, Tone::Bad, errorText(sent.error()).happened);
             return;
         }

@@ -12,6 +12,7 @@
 #include "ui/shell/MainWindow.h"
 #include "ui/shell/PaneStack.h"
 #include "ui/shell/PracticeMenu.h"
+#include "ui/shell/Support.h"
 #include "ui/upgrade/UpgradePane.h"
 
 #include <QActionGroup>
@@ -150,6 +151,13 @@ void MenuBar::refresh()
 {
     const auto* cluster = m_actions.cluster();
     m_readOnlyAction->setChecked(cluster != nullptr && cluster->status()->readOnly);
+    int tab = 0;
+    for (int number = 0; number < m_panes.count(); ++number) {
+        auto* action = findChild<QAction*>(m_panes.entry(number).name + QStringLiteral("Action"));
+        action->setVisible(m_panes.isOffered(number));
+        action->setShortcut(action->isVisible() ? QKeySequence(QStringLiteral("Ctrl+%1").arg(++tab))
+                                                : QKeySequence());
+    }
     m_leaseAction->setVisible(cluster != nullptr && !cluster->status()->leaseNamespace.isEmpty());
 }
 
@@ -242,6 +250,14 @@ void MenuBar::makeHelpMenu()
     QMenu* menu = addMenu(tr("&Help"));
     connect(add(menu, tr("&Guide"), QStringLiteral("guideAction"), QKeySequence::HelpContents),
             &QAction::triggered, this, &MenuBar::showGuide);
+    menu->addSeparator();
+    connect(add(menu, tr("&Save support bundle…"), QStringLiteral("supportBundleAction")),
+            &QAction::triggered, this,
+            [this] { saveSupportBundle(m_context.dialogs, m_context.home, this, [] {}); });
+    connect(add(menu, tr("Open &log folder"), QStringLiteral("logFolderAction")),
+            &QAction::triggered, this,
+            [this] { openLogFolder(m_context.dialogs, m_context.home); });
+    menu->addSeparator();
     connect(add(menu, tr("&About Quorate"), QStringLiteral("aboutAction")), &QAction::triggered,
             this, &MenuBar::showAbout);
 }

@@ -30,9 +30,9 @@ OperationStatus unanswered(const Error& error, const QString& output)
 void DirectActions::start(const NodeId& node, const act::Command& command, const QString& key)
 {
     if (m_statuses.try_emplace(key).second) {
-        deliver(command.run.isEmpty()
-                    ? ready<Answer>(Answer{.ok = true})
-                    : m_hosts.execute(node, command.run, command.variables, kDirectTimeout),
+        deliver(command.run.isEmpty() ? ready<Answer>(Answer{.ok = true})
+                                      : m_hosts.execute(node, command.run, command.variables,
+                                                        kDirectTimeout, {}, /*readsOnly=*/false),
                 &m_hosts, [this, work = Work{node, command, key}](const Result<Answer>& answer) {
                     onResponse(work, answer);
                 });

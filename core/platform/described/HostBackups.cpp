@@ -103,17 +103,17 @@ Async<bool> HostBackups::removeBackup(NodeId node, QString id, IdempotencyKey, s
     if (!path) {
         return ready<bool>(fail(path.error()));
     }
-    return andThen(
-        m_hosts.run(node, "rm -f \"$QUORATE_DIR\"/" + *path, kRequestTimeout, std::move(stop)),
-        [node, id](const ssh::Output& output) -> Result<bool> {
-            if (output.status != 0) {
-                return fail(
-                    ErrorKind::Server, QStringLiteral("backup-not-removed"),
-                    QStringLiteral("%1 cannot be removed from %2: %3")
-                        .arg(id, node.value, ssh::lastLines(QString::fromUtf8(output.text))));
-            }
-            return true;
-        });
+    return andThen(m_hosts.run(node, "rm -f \"$QUORATE_DIR\"/" + *path, kRequestTimeout,
+                               std::move(stop), {.readsOnly = false}),
+                   [node, id](const ssh::Output& output) -> Result<bool> {
+                       if (output.status != 0) {
+                           return fail(ErrorKind::Server, QStringLiteral("backup-not-removed"),
+                                       QStringLiteral("%1 cannot be removed from %2: %3")
+                                           .arg(id, node.value,
+                                                ssh::lastLines(QString::fromUtf8(output.text))));
+                       }
+                       return true;
+                   });
 }
 
 } // namespace quorate::platform::described

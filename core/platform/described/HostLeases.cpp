@@ -56,7 +56,8 @@ Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
 {
     std::vector<Async<ssh::Output>> outputs;
     for (const ClusterFileNode& node : m_hosts.file().nodes) {
-        outputs.push_back(m_hosts.run(node.id, script));
+        outputs.push_back(m_hosts.run(node.id, script, kRequestTimeout, {},
+                                      {.readsOnly = script.startsWith("q_lease read")}));
     }
     return m_hosts.thenAll<std::optional<Lease>>(
         std::move(outputs),

@@ -113,13 +113,14 @@ Result<ssh::Transfer> Hosts::transfer(const NodeId& node, std::stop_token stop)
 }
 
 Async<ssh::Output> Hosts::run(const NodeId& node, const QByteArray& script, Millis timeout,
-                              std::stop_token stop)
+                              std::stop_token stop, const Logged& logged)
 {
     if (const auto known = login(node); !known) {
         return ready<ssh::Output>(fail(known.error()));
     }
-    return then<ssh::Output>(m_shells.at(node)->run(script, timeout, std::move(stop)),
-                             std::identity());
+    return withLog(node,
+                   {logged.as.isEmpty() ? QString::fromUtf8(script) : logged.as, logged.readsOnly},
+                   m_shells.at(node)->run(script, timeout, std::move(stop)));
 }
 
 Async<QString> Hosts::address(const NodeId& node)
@@ -139,30 +140,32 @@ Async<QString> Hosts::address(const NodeId& node)
 
 Async<Answer> Hosts::execute(const NodeId& node, const Instruction& instruction,
                              const Variables& variables, Millis timeout,
-                             const std::stop_token& stop)
+                             const std::stop_token& stop, bool readsOnly)
 {
     if (instruction.isRequest) {
-        return andThen(address(node), [this, instruction, all = variables, timeout,
-                                       stop](const QString& name) mutable {
+        return andThen(address(node), [this, instruction, all = variables, timeout, stop,
+                                       readsOnly](const QString& name) mutable {
             all[QStringLiteral("address")] = name;
-            return send(instruction.text, all, timeout, stop);
+            return send(instruction.text, all, timeout, stop, readsOnly);
         });
     }
     if (hasShell()) {
-        return then<Answer>(
-            run(node, assignments(variables) + instruction.text.toUtf8(), timeout, stop),
-            answerOfCommand);
+        return then<Answer>(run(node, assignments(variables) + instruction.text.toUtf8(), timeout,
+                                stop, {instruction.text, readsOnly}),
+                            answerOfCommand);
     }
     const auto route = transfer(node, stop);
     const auto command = bareCommand(instruction.text, variables);
     if (!route || !command) {
         return ready<Answer>(fail(route ? command.error() : route.error()));
     }
-    return then<Answer>(ssh::runBare(*route, *command, timeout), answerOfCommand);
+    return then<Answer>(
+        withLog(node, {*command, readsOnly}, ssh::runBare(*route, *command, timeout)),
+        answerOfCommand);
 }
 
 Async<Answer> Hosts::send(const QString& request, const Variables& variables, Millis timeout,
-                          const std::stop_token& stop)
+                          const std::stop_token& stop, bool readsOnly)
 {
     auto built = httpRequest(request, variables);
     if (!built) {
@@ -171,6 +174,7 @@ Async<Answer> Hosts::send(const QString& request, const Variables& variables, Mi
     built->limits = {.connect = std::min(timeout, net::HttpLimits{}.connect),
                      .total = timeout,
                      .bodyBytesMax = kBodyBytesMax};
+    built->isPoll = readsOnly;
     if (!m_http) {
         m_http = std::make_unique<net::HttpClient>(m_trust, m_connections.clock());
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Async.h"
+#include "core/base/Log.h"
 #include "core/net/HttpClient.h"
 #include "core/platform/Registration.h"
 #include "core/platform/described/Answers.h"
@@ -26,6 +27,12 @@ private:
     Surroundings m_around;
     ssh::Prompts m_prompts;
     std::map<QString, std::weak_ptr<ssh::Shell>> m_shells;
+};
+
+/// How a command appears in the log.
+struct Logged {
+    QString as{}; ///< empty: the script itself
+    bool readsOnly = true;
 };
 
 /// The functions of resources/node/session.sh, or another script of that folder.
@@ -55,15 +62,34 @@ public:
     /// Runs a script in the node's held shell, which has the functions of nodeScript().
     [[nodiscard]] Async<ssh::Output> run(const NodeId& node, const QByteArray& script,
                                          Millis timeout = kRequestTimeout,
-                                         std::stop_token stop = {});
+                                         std::stop_token stop = {}, const Logged& logged = {});
     /// Runs a command in whatever way the definition asks for, or sends a request.
     [[nodiscard]] Async<Answer> execute(const NodeId& node, const Instruction& instruction,
                                         const Variables& variables, Millis timeout,
-                                        const std::stop_token& stop = {});
+                                        const std::stop_token& stop = {}, bool readsOnly = true);
     /// The host name that SSH connects to: `$address`.
     [[nodiscard]] Async<QString> address(const NodeId& node);
     /// For work on a connection of its own.
     [[nodiscard]] Result<ssh::Transfer> transfer(const NodeId& node, std::stop_token stop = {});
+
+    /// Logs the start and the end of work that runs on the node.
+    template <typename T>
+    [[nodiscard]] Async<T> withLog(const NodeId& node, const Logged& logged, Async<T> work)
+    {
+        const log::Call call{log::ssh, node.value + QLatin1String(": ") + logged.as,
+                             logged.readsOnly};
+        call.sent();
+        return then<T>(std::move(work), [this, call, start = now()](Result<T> result) {
+            if (!result) {
+                call.failed(result.error(), now() - start);
+            } else if constexpr (std::is_same_v<T, ssh::Output>) {
+                call.answered(result->status, result->status == 0, now() - start);
+            } else {
+                call.answered(0, true, now() - start);
+            }
+            return result;
+        });
+    }
 
     /// Calls `next` with the result, good or bad, and returns what that returns. Cancelled, without
     /// the call, once this object is destroyed.
@@ -89,7 +115,7 @@ public:
 private:
     [[nodiscard]] Result<ssh::Login> login(const NodeId& node) const;
     [[nodiscard]] Async<Answer> send(const QString& request, const Variables& variables,
-                                     Millis timeout, const std::stop_token& stop);
+                                     Millis timeout, const std::stop_token& stop, bool readsOnly);
 
     Connections& m_connections;
     ClusterFile m_file;

@@ -62,7 +62,16 @@ QString plainName(QString text)
 
 OperationStatus failedAction(const char* code, const QString& message, const QString& output)
 {
-    const QString last = ssh::lastLines(output, 2);
+    // Package managers end with a summary, long after the line that names the cause.
+    static const QRegularExpression causeLine(
+        QStringLiteral("^.*(No.space.left|quota.exceeded|Read-only.file|Cannot.allocate|Input/"
+                       "output.error|is.not.installed).*$"),
+        QRegularExpression::MultilineOption);
+    const QString cause = ssh::lastLines(causeLine.match(output).captured());
+    QString last = ssh::lastLines(output, 2);
+    if (!last.contains(cause)) {
+        last.prepend(cause + QStringLiteral(" … "));
+    }
     const QString text =
         last.isEmpty() ? message : QStringLiteral("%1. Its last output: %2").arg(message, last);
     return {.state = State::Failed,
@@ -152,8 +161,11 @@ Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, 
                               + shellQuote(variablesScript(node, command, key)) + ' '
                               + shellQuote(command.run.text) + ' '
                               + shellQuote(reboots ? QString() : command.check.text);
-    const auto send = [this, node, script, stop = std::move(stop)] {
-        return m_hosts.run(node, script, kRequestTimeout, stop);
+    const Logged logged{.as = QStringLiteral("start job %1: %2 (check: %3)")
+                                  .arg(key, command.run.text, command.check.text),
+                        .readsOnly = false};
+    const auto send = [this, node, script, logged, stop = std::move(stop)] {
+        return m_hosts.run(node, script, kRequestTimeout, stop, logged);
     };
     auto sent = andThen(send(), [this, send](const ssh::Output& first) {
         return andThen(m_leases.catchUp(first.text), [send, first](bool isRenewed) {
@@ -194,7 +206,10 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
         const QByteArray script =
             nodeScript() + "q_send " + shellQuote(QLatin1String("backups/") + name);
         QDir().mkpath(command.folder);
-        deliver(route ? ssh::download(*route, script, path) : ready<QString>(fail(route.error())),
+        deliver(route ? m_hosts.withLog(
+                    node, {.as = QLatin1String("download ") + name, .readsOnly = false},
+                    ssh::download(*route, script, path))
+                      : ready<QString>(fail(route.error())),
                 &m_hosts, [this, key](const Result<QString>& sha256) {
                     if (sha256 || !sha256.error().retryable) {
                         m_downloads[key] = sha256;

@@ -39,17 +39,20 @@ void Poller::startPoll(const NodeId& node)
 Async<PollOutput> Poller::askShell(const NodeId& node)
 {
     const QByteArray marker = ssh::newMarker();
+    QStringList commands{QStringLiteral("q_facts")}; // without the marker, which differs each time
     QByteArray script = assignments(m_hosts.variables(node)) + "q_facts " + marker;
     for (const auto& [name, answer] : m_hosts.definition()->answers) {
         if (!answer.isRequest) {
+            commands.append(answer.text.trimmed());
             script +=
                 " | q_answer " + marker + ' ' + name.toLatin1() + ' ' + shellQuote(answer.text);
         }
     }
-    return andThen(m_hosts.run(node, script, kPollTimeout),
-                   [marker](const ssh::Output& output) -> Result<PollOutput> {
-                       return parsePoll(output.text, marker);
-                   });
+    return andThen(
+        m_hosts.run(node, script, kPollTimeout, {}, {commands.join(QLatin1String("; "))}),
+        [marker](const ssh::Output& output) -> Result<PollOutput> {
+            return parsePoll(output.text, marker);
+        });
 }
 
 Async<PollOutput> Poller::collect(const NodeId& node)

@@ -71,10 +71,14 @@ private:
         const auto attempt = [self = QPointer(this)] {
             const auto route = self ? self->m_hosts.transfer(self->m_progress.node, self->m_stop)
                                     : fail(cancelledError());
-            return route ? ssh::upload(*route, self->script(),
-                                       self->m_package.files[self->m_index].path,
-                                       [self](qint64 position) { self->advance(position); })
-                         : ready<ssh::Output>(fail(route.error()));
+            if (!route) {
+                return ready<ssh::Output>(fail(route.error()));
+            }
+            const QString& path = self->m_package.files[self->m_index].path;
+            return self->m_hosts.withLog(
+                self->m_progress.node, {.as = QLatin1String("upload ") + path, .readsOnly = false},
+                ssh::upload(*route, self->script(), path,
+                            [self](qint64 position) { self->advance(position); }));
         };
         deliver(retry(kUploadRetry, attempt, m_stop), this,
                 [this](const Result<ssh::Output>& output) { onSent(output); });
@@ -93,7 +97,8 @@ private:
                                                     "it failed the check of the system definition")
                                                                : said),
                 QStringLiteral(
-                    "Check the file and the free space on the node, then stage it again")));
+                    "If a dependency is missing, add its file to the package. Otherwise check the "
+                    "file and the free space on the node. Then stage the package again")));
         } else if (m_index + 1 < m_package.files.size()) {
             m_bytesBefore += m_package.files[m_index++].sizeBytes;
             sendFile();

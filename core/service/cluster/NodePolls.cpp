@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/NodePolls.h"
 
+#include "core/base/Log.h"
+
 #include <algorithm>
 
 namespace quorate::service {
@@ -228,6 +230,9 @@ void NodePolls::apply(std::size_t index, Result<Observation> answer)
         record.error.reset();
         record.failingSince.reset();
     } else {
+        if (!record.error || record.error->code != answer.error().code) {
+            log::failure(answer.error().withContext(record.name));
+        }
         record.error = std::move(answer).error();
         if (!record.failingSince) {
             record.failingSince = m_clock.now();

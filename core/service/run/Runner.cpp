@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/Runner.h"
 
+#include "core/base/Log.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/Planner.h"
+#include "core/service/run/RunLog.h"
 
 #include <QPointer>
 
@@ -208,11 +210,13 @@ bool Runner::feed(run::EventBody body)
     const run::RunEvent happened{m_clock.now(), std::move(body), {}};
     run::Transition transition = run::step(m_plan, m_state, happened);
     if (transition.record && !record(transition)) {
+        log::failure(*m_journalError);
         const run::RunEvent failed{happened.at, run::event::JournalFailed{*m_journalError}, {}};
         m_state = run::step(m_plan, std::move(m_state), failed).state;
         report();
         return false;
     }
+    logTransition(m_plan, m_state, transition);
     m_state = std::move(transition.state);
     const bool accepted = transition.accepted;
     if (noticeGap()) { // a gap during the journal write: drop these effects

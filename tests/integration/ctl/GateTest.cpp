@@ -48,6 +48,9 @@ TEST(CtlGate, refusesToTakeAwayTheMajority)
             expectRefused(act(ctl, name, node));
         }
     }
+    const QString lines = QString::fromUtf8(cluster.canary().expectNotInLogs(ctl.home()));
+    EXPECT_TRUE(lines.contains(QStringLiteral("gate: [precondition, gate-refused]")));
+    EXPECT_TRUE(lines.contains(QRegularExpression(QStringLiteral("error: .*\\] node-3: "))));
     for (const int node : {1, 2}) {
         EXPECT_EQ(counters(cluster, node), untouched()) << "node " << node;
         const QJsonObject self = cluster.node(node).node();
@@ -69,6 +72,7 @@ TEST(CtlGate, letsOneNodeGoAndCome)
     EXPECT_EQ(counters(cluster, 1), once);
     EXPECT_EQ(counters(cluster, 2), untouched());
     EXPECT_EQ(counters(cluster, 3), untouched());
+    EXPECT_TRUE(cluster.canary().expectNotInLogs(ctl.home()).contains("node-1: yes. 3 of 3"));
 }
 
 } // namespace quorate::ctltest

@@ -24,7 +24,8 @@ bool waitsForArguments(const test::ChildProcess& program, const test::Canary& ca
 Said upgradeWatched(Ctl& ctl, const QString& plan, const test::Canary& canary)
 {
     test::ChildProcess program;
-    if (!program.start(Ctl::program(), ctl.options() + Ctl::upgradeArguments(plan))) {
+    if (!program.start(Ctl::program(), ctl.options() + Ctl::upgradeArguments(plan)
+                                           << QStringLiteral("--verbose"))) {
         return {};
     }
     EXPECT_TRUE(waitsForArguments(program, canary, "upgrade"));
@@ -84,9 +85,24 @@ int expectNotInArchive(const test::Canary& canary, const QString& archive)
         return 0;
     }
     for (const report::detail::ZipEntry& entry : *entries) {
-        canary.expectNotIn(entry.content, entry.name + QStringLiteral(" of the evidence"));
+        canary.expectNotIn(entry.content, entry.name + QStringLiteral(" of ") + archive);
     }
     return static_cast<int>(entries->size());
+}
+
+void expectLogAndBundleKeepSecrets(Ctl& ctl, const test::Canary& canary, const QString& bundle)
+{
+    const QString lines = QString::fromUtf8(canary.expectNotInLogs(ctl.home()));
+    for (const char* pattern :
+         {"info poll: .status 200.* GET https:", "debug poll: .sending. GET https:",
+          "info http: .status 204.* PATCH https:", "info http: .status 202.* POST https:.*reboot",
+          "info gate: .* on node-2: yes", "info gate: .* yes. Checked again",
+          "info run: .*: running -> succeeded", "info change: .run by "}) {
+        EXPECT_TRUE(lines.contains(QRegularExpression(test::text(pattern)))) << pattern;
+    }
+    EXPECT_EQ(ctl.run({QStringLiteral("support-bundle"), QStringLiteral("-o"), bundle}).exitCode,
+              0);
+    EXPECT_GE(expectNotInArchive(canary, bundle), 5) << "three of its own, the log and the polls";
 }
 
 /// `verify`: 0 signed and whole, 3 whole but not signed (no keychain here).
@@ -145,6 +161,7 @@ TEST(CtlUpgrade, bringsEveryNodeToTheNewVersionAndKeepsSecrets)
     EXPECT_EQ(canary.expectNotBelow(reports), 3);
     EXPECT_GE(expectNotInArchive(canary, reports + QStringLiteral("/evidence.zip")), 3);
     EXPECT_GE(canary.expectNotBelow(ctl.home()), 1);
+    expectLogAndBundleKeepSecrets(ctl, canary, cluster.temporary().path(QStringLiteral("b.zip")));
     canary.expectNotIn(cluster.temporary().read(QStringLiteral("plan.yaml")), plan);
     canary.expectNotIn(ctl.heard(), QStringLiteral("what was said"));
 }
@@ -156,15 +173,17 @@ TEST(CtlUpgrade, aPasswordOnStandardInputIsNotKeptInFiles)
     const test::Canary canary = cluster.canary();
     Ctl ctl(cluster);
     test::ChildProcess program;
-    ASSERT_TRUE(program.start(
-        Ctl::program(),
-        ctl.options()
-            + QStringList{QStringLiteral("--user"), QStringLiteral("operator"),
-                          QStringLiteral("--password-stdin"), QStringLiteral("status")},
-        cluster.password().toUtf8() + '\n'));
+    ASSERT_TRUE(
+        program.start(Ctl::program(),
+                      ctl.options()
+                          + QStringList{QStringLiteral("--user"), QStringLiteral("operator"),
+                                        QStringLiteral("--password-stdin"),
+                                        QStringLiteral("--verbose"), QStringLiteral("status")},
+                      cluster.password().toUtf8() + '\n'));
     EXPECT_TRUE(waitsForArguments(program, canary, "--password-stdin"));
     EXPECT_EQ(program.waitForEnd(Seconds(60)), 0) << program.errors().toStdString();
     EXPECT_GE(canary.expectNotBelow(ctl.home()), 1);
+    EXPECT_TRUE(canary.expectNotInLogs(ctl.home()).contains("POST https://")) << "the login";
     canary.expectNotIn(program.output() + program.errors(), QStringLiteral("what was said"));
 }
 

@@ -83,6 +83,7 @@ TEST_F(LabCertificates, ExchangeASecretAndBringTheFormerBack)
     EXPECT_EQ(back.exitCode, 0) << back.output.toStdString();
     EXPECT_EQ(secretData("tls.crt"), first.pem());
     canary.expectNotBelow(ctl.home().path());
+    canary.expectNotInLogs(ctl.home().path());
     EXPECT_EQ(send("DELETE", kSecrets + text("/web-tls")), 200);
 }
 

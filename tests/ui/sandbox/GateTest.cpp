@@ -54,6 +54,8 @@ TEST_F(LiveGate, WithOneOfThreeDownTheWindowSendsNothing)
     }
     expectUntouched(1);
     expectUntouched(2);
+    EXPECT_TRUE(
+        cluster().canary().expectNotInLogs(home()).contains("warning gate: Reboot node-1: no."));
 
     cluster().power(3, "on"); // the same act is sent when the cluster can bear it
     ASSERT_TRUE(test::waitUntil([this] { return hasReady(3); }, kStepLimit));

@@ -40,6 +40,7 @@ void LiveWindow::TearDown()
     }
     closeProgram();
     EXPECT_GE(canary.expectNotBelow(home()), 1);
+    canary.expectNotInLogs(home());
     (void)canary.expectNotInProcess(QCoreApplication::applicationPid());
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/log/LogFile.h"
 #include "tests/support/Test.h"
 
 #include "core/service/Services.h"
@@ -67,6 +68,7 @@ protected:
 
 private:
     PracticeCluster m_cluster;
+    log::LogFile m_log{home(), QStringLiteral("quorate"), false};
     Theme m_theme;
     std::unique_ptr<service::Services> m_services;
     std::unique_ptr<WidgetDialogs> m_dialogs;

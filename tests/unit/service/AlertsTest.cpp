@@ -3,6 +3,7 @@
 #include "core/service/alert/Alerts.h"
 
 #include "core/base/VisibleText.h"
+#include "core/log/LogFile.h"
 #include "core/service/alert/AlertCommand.h"
 #include "tests/fixtures/FixtureServices.h"
 #include "tests/support/TempDir.h"
@@ -121,6 +122,7 @@ TEST_F(AlertsTest, WhatDoesNotArriveNeedsAPersonUntilItDoes)
 
 TEST_F(AlertsTest, ATrialTellsWhatTheCommandAndTheServerSay)
 {
+    const log::LogFile logFile(folder.path(), text("quorate"), false);
     const auto trial = [this](const AlertSettings& settings) {
         return test::waitFor(alerts->tryOut(settings));
     };
@@ -136,6 +138,8 @@ TEST_F(AlertsTest, ATrialTellsWhatTheCommandAndTheServerSay)
     EXPECT_TRUE(refused.error().message.contains(text("404")));
     EXPECT_EQ(refused.error().endpoint, QString()) << "who knows the address can post";
     EXPECT_FALSE(describe(refused.error()).contains(text("secret")));
+    EXPECT_TRUE(folder.read(text("logs/quorate.log")).contains("[status 404"));
+    EXPECT_FALSE(folder.read(text("logs/quorate.log")).contains("secret"));
     EXPECT_TRUE(trial({.command = text("true")}));
     EXPECT_EQ(trial({.webhook = text("http://example.com/")}).error().code, text("bad-webhook"));
     EXPECT_EQ(wanted->count(), 3);

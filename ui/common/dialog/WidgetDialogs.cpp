@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/dialog/WidgetDialogs.h"
 
+#include "core/base/Log.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/Labels.h"
@@ -80,6 +81,7 @@ void WidgetDialogs::showMessage(const Message& message, std::function<void()> cl
 
 void WidgetDialogs::showError(const Error& error, std::function<void()> closed)
 {
+    log::failure(error);
     showMessage(messageOf(error), std::move(closed));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widget/Notices.h"
 
+#include "core/base/Log.h"
 #include "core/language/ShownText.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
@@ -109,7 +110,11 @@ void NoticeBar::setNotice(Glyph glyph, Tone tone, const QString& text, const QSt
 void NoticeBar::setError(const Error& error)
 {
     const ErrorText text = errorText(error);
+    const QString before = m_label->text();
     setNotice(Glyph::Cross, Tone::Bad, text.title + QStringLiteral(". ") + text.sentences());
+    if (m_label->text() != before) { // a pane may set the same error at every refresh
+        log::failure(error);
+    }
     setToolTip(shownLines(text.details));
 }
 

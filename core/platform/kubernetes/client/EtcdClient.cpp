@@ -142,6 +142,7 @@ void EtcdClient::send(const RoundPtr& round, const QString& path, Take take)
     if (path.startsWith(QLatin1String("/v3"))) {
         request.method = "POST";
         request.body = "{}";
+        request.isPoll = true;
     }
     request.limits.connect = round->limit;
     request.limits.total = round->limit;

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/Support.h"
+#include "core/log/LogFile.h"
+#include "tests/support/TempDir.h"
+#include "tests/ui/window/WindowFixture.h"
+#include "ui/common/dialog/WidgetDialogs.h"
+#include "ui/common/widget/Notices.h"
+
+#include <QAction>
+#include <QDesktopServices>
+
+namespace quorate::ui {
+
+/// Stands in for the desktop's file manager.
+class FileManagerFake : public QObject {
+    Q_OBJECT
+
+public:
+    FileManagerFake() { QDesktopServices::setUrlHandler(u"file"_qs, this, "open"); }
+    ~FileManagerFake() override { QDesktopServices::unsetUrlHandler(u"file"_qs); }
+    Q_INVOKABLE void open(const QUrl& url) { opened = url.toLocalFile(); }
+
+    QString opened;
+};
+
+namespace {
+
+class HelpMenu : public WindowFixture {
+protected:
+    void SetUp() override
+    {
+        openUnpainted(fixtures::gatewayProd());
+        context->home = home.path();
+    }
+
+    test::TempDir home;
+};
+
+TEST_F(HelpMenu, SavesASupportBundleOrSaysWhyNot)
+{
+    home.write(u"logs/quorate.log"_qs, "a line\n");
+    dialogs.fileAnswers = {QString(), home.path(u"missing/b.zip"_qs), home.path(u"b.zip"_qs)};
+    for (int answer = 0; answer < 3; ++answer) {
+        find<QAction>("supportBundleAction")->trigger();
+    }
+    ASSERT_TRUE(
+        test::waitUntil([this] { return !dialogs.messages.empty() && !dialogs.errors.empty(); }));
+    EXPECT_TRUE(dialogs.fileQuestions.front().fileName.endsWith(u".zip"));
+    EXPECT_EQ(dialogs.errors.front().code, u"cannot-write"_qs);
+    EXPECT_TRUE(dialogs.messages.front().text.contains(home.path(u"b.zip"_qs)));
+    EXPECT_TRUE(dialogs.messages.front().details.contains(u"quorate.log"));
+    EXPECT_TRUE(home.read(u"b.zip"_qs).startsWith("PK"));
+}
+
+TEST_F(HelpMenu, IsNotNeededForABundleWhenQuorateCannotStart)
+{
+    dialogs.chooseAnswers = {-1, 0};
+    dialogs.fileAnswers = {home.path(u"b.zip"_qs)};
+    int ended = 0;
+    showStartFailure(dialogs, Error{}, home.path(), window.get(), [&ended] { ++ended; });
+    EXPECT_EQ(ended, 1);
+    showStartFailure(dialogs, Error{}, home.path(), window.get(), [&ended] { ++ended; });
+    ASSERT_TRUE(test::waitUntil([&ended] { return ended == 2; }));
+    EXPECT_TRUE(home.read(u"b.zip"_qs).startsWith("PK"));
+}
+
+TEST_F(HelpMenu, OpensTheFolderInWhichShownErrorsAreLogged)
+{
+    const log::LogFile file(home.path(), u"quorate"_qs, false);
+    WidgetDialogs real(theme, window.get());
+    real.showError(makeError(ErrorKind::Server, u"in-dialog"_qs, u"It failed"_qs), {});
+    NoticeBar notice(theme, window.get());
+    for (int refresh = 0; refresh < 3; ++refresh) {
+        notice.setError(makeError(ErrorKind::Server, u"in-pane"_qs, u"It failed"_qs));
+    }
+    FileManagerFake manager;
+    find<QAction>("logFolderAction")->trigger();
+    EXPECT_EQ(manager.opened, home.path(u"logs"_qs));
+    const QByteArray lines = home.read(u"logs/quorate.log"_qs);
+    EXPECT_EQ(lines.count("[server, in-dialog]"), 1);
+    EXPECT_EQ(lines.count("[server, in-pane]"), 1);
+}
+
+} // namespace
+} // namespace quorate::ui
+
+#include "SupportTest.moc"
