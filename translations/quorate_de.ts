@@ -2030,16 +2030,20 @@ SHA-256 %4</translation>
             <translation>Upgrade…</translation>
         </message>
         <message>
-            <source>%1: %2 (%3 needed)</source>
-            <translation>%1: %2 (%3 nötig)</translation>
-        </message>
-        <message>
             <source>ready nodes</source>
             <translation>bereite Knoten</translation>
         </message>
         <message>
+            <source>%1: %2 (%3 needed)</source>
+            <translation>%1: %2 (%3 nötig)</translation>
+        </message>
+        <message>
             <source>%1: %2 (exactly one needed)</source>
             <translation>%1: %2 (genau einer nötig)</translation>
+        </message>
+        <message>
+            <source>%1: not known</source>
+            <translation>%1: nicht bekannt</translation>
         </message>
         <message>
             <source>needs %1 of %2</source>
@@ -2254,8 +2258,8 @@ SHA-256 %4</translation>
             <translation>Nicht erreichbar, die anderen warten noch</translation>
         </message>
         <message>
-            <source>Never seen</source>
-            <translation>Nie gesehen</translation>
+            <source>No answer yet</source>
+            <translation>Noch keine Antwort</translation>
         </message>
         <message>
             <source>Has no contact with a majority</source>
@@ -2332,18 +2336,6 @@ SHA-256 %4</translation>
     </context>
     <context>
         <name>ui/common</name>
-        <message>
-            <source>Details</source>
-            <translation>Einzelheiten</translation>
-        </message>
-        <message>
-            <source>Copy</source>
-            <translation>Kopieren</translation>
-        </message>
-        <message>
-            <source>Type %1 to confirm:</source>
-            <translation>Zur Bestätigung %1 eingeben:</translation>
-        </message>
         <message>
             <source>This step changed nothing.</source>
             <translation>Dieser Schritt hat nichts geändert.</translation>
@@ -2537,10 +2529,6 @@ SHA-256 %4</translation>
             <translation>Dieses Paket ist nicht verwendbar</translation>
         </message>
         <message>
-            <source>Filter</source>
-            <translation>Filter</translation>
-        </message>
-        <message>
             <source>%1/s</source>
             <translation>%1/s</translation>
         </message>
@@ -2565,6 +2553,138 @@ SHA-256 %4</translation>
             <translation>noch %1</translation>
         </message>
         <message>
+            <source>Course of the run</source>
+            <translation>Verlauf des Laufs</translation>
+        </message>
+        <message>
+            <source>%1 %2, %3 to %4</source>
+            <translation>%1 %2, %3 bis %4</translation>
+        </message>
+        <message>
+            <source>nothing planned</source>
+            <translation>nichts geplant</translation>
+        </message>
+        <message>
+            <source>Voters ready, seen: %1.</source>
+            <translation>Stimmberechtigte bereit, gesehen: %1.</translation>
+        </message>
+        <message>
+            <source>Nodes ready, observed: %1.</source>
+            <translation>Bereite Knoten, beobachtet: %1.</translation>
+        </message>
+        <message>
+            <source>Forecast: %1.</source>
+            <translation>Vorhersage: %1.</translation>
+        </message>
+        <message>
+            <source>%1 to %2</source>
+            <translation>%1 bis %2</translation>
+        </message>
+        <message>
+            <source>planned</source>
+            <translation>geplant</translation>
+        </message>
+        <message>
+            <source>waits for you</source>
+            <translation>wartet auf Sie</translation>
+        </message>
+        <message>
+            <source>done</source>
+            <translation>erledigt</translation>
+        </message>
+        <message>
+            <source>failed</source>
+            <translation>fehlgeschlagen</translation>
+        </message>
+        <message>
+            <source>skipped</source>
+            <translation>übersprungen</translation>
+        </message>
+        <message>
+            <source>voters ready</source>
+            <translation>Stimmberechtigte bereit</translation>
+        </message>
+        <message>
+            <source>nodes ready</source>
+            <translation>Knoten bereit</translation>
+        </message>
+        <message>
+            <source>solid: seen</source>
+            <translation>durchgezogen: gesehen</translation>
+        </message>
+        <message>
+            <source>dashed: forecast</source>
+            <translation>gestrichelt: Vorhersage</translation>
+        </message>
+        <message>
+            <source>gap: not known</source>
+            <translation>Lücke: nicht bekannt</translation>
+        </message>
+        <message>
+            <source>now %1</source>
+            <translation>jetzt %1</translation>
+        </message>
+        <message>
+            <source>, leader</source>
+            <translation>, Leader</translation>
+        </message>
+        <message>
+            <source>, not a voter</source>
+            <translation>, nicht stimmberechtigt</translation>
+        </message>
+        <message>
+            <source>%1 and %2 do not hear each other.</source>
+            <translation>%1 und %2 hören einander nicht.</translation>
+        </message>
+        <message>
+            <source>Quorum: %1, %2</source>
+            <translation>Quorum: %1, %2</translation>
+        </message>
+        <message>
+            <source>Voters ready over time</source>
+            <translation>Bereite Stimmberechtigte im Zeitverlauf</translation>
+        </message>
+        <message>
+            <source>Nodes ready over time</source>
+            <translation>Bereite Knoten im Verlauf</translation>
+        </message>
+        <message>
+            <source>Voters ready of %1, majority %2.</source>
+            <translation>Bereite von %1 Stimmberechtigten, Mehrheit %2.</translation>
+        </message>
+        <message>
+            <source>Ready nodes out of %1, with %2 needed.</source>
+            <translation>Bereite Knoten von %1; nötig sind %2.</translation>
+        </message>
+        <message>
+            <source>Seen: %1.</source>
+            <translation>Gesehen: %1.</translation>
+        </message>
+        <message>
+            <source>Details</source>
+            <translation>Einzelheiten</translation>
+        </message>
+        <message>
+            <source>Copy</source>
+            <translation>Kopieren</translation>
+        </message>
+        <message>
+            <source>Type %1 to confirm:</source>
+            <translation>Zur Bestätigung %1 eingeben:</translation>
+        </message>
+        <message>
+            <source>Filter</source>
+            <translation>Filter</translation>
+        </message>
+        <message>
+            <source>Copy as CSV</source>
+            <translation>Als CSV kopieren</translation>
+        </message>
+        <message>
+            <source>Fit column widths</source>
+            <translation>Spaltenbreiten anpassen</translation>
+        </message>
+        <message>
             <source>good</source>
             <translation>gut</translation>
         </message>
@@ -2575,10 +2695,6 @@ SHA-256 %4</translation>
         <message>
             <source>warning</source>
             <translation>Warnung</translation>
-        </message>
-        <message>
-            <source>failed</source>
-            <translation>fehlgeschlagen</translation>
         </message>
         <message>
             <source>obligation</source>
@@ -2653,124 +2769,12 @@ SHA-256 %4</translation>
             <translation>schließen</translation>
         </message>
         <message>
-            <source>Course of the run</source>
-            <translation>Verlauf des Laufs</translation>
-        </message>
-        <message>
-            <source>%1 %2, %3 to %4</source>
-            <translation>%1 %2, %3 bis %4</translation>
-        </message>
-        <message>
-            <source>nothing planned</source>
-            <translation>nichts geplant</translation>
-        </message>
-        <message>
-            <source>Voters ready, seen: %1.</source>
-            <translation>Stimmberechtigte bereit, gesehen: %1.</translation>
-        </message>
-        <message>
-            <source>Nodes ready, observed: %1.</source>
-            <translation>Bereite Knoten, beobachtet: %1.</translation>
-        </message>
-        <message>
-            <source>Forecast: %1.</source>
-            <translation>Vorhersage: %1.</translation>
-        </message>
-        <message>
-            <source>%1 to %2</source>
-            <translation>%1 bis %2</translation>
-        </message>
-        <message>
-            <source>planned</source>
-            <translation>geplant</translation>
-        </message>
-        <message>
-            <source>waits for you</source>
-            <translation>wartet auf Sie</translation>
-        </message>
-        <message>
-            <source>done</source>
-            <translation>erledigt</translation>
-        </message>
-        <message>
-            <source>skipped</source>
-            <translation>übersprungen</translation>
-        </message>
-        <message>
-            <source>voters ready</source>
-            <translation>Stimmberechtigte bereit</translation>
-        </message>
-        <message>
-            <source>nodes ready</source>
-            <translation>Knoten bereit</translation>
-        </message>
-        <message>
-            <source>solid: seen</source>
-            <translation>durchgezogen: gesehen</translation>
-        </message>
-        <message>
-            <source>dashed: forecast</source>
-            <translation>gestrichelt: Vorhersage</translation>
-        </message>
-        <message>
-            <source>gap: not known</source>
-            <translation>Lücke: nicht bekannt</translation>
-        </message>
-        <message>
-            <source>now %1</source>
-            <translation>jetzt %1</translation>
-        </message>
-        <message>
             <source>No events yet.</source>
             <translation>Noch keine Ereignisse.</translation>
         </message>
         <message>
             <source>Cancel %1</source>
             <translation>%1 abbrechen</translation>
-        </message>
-        <message>
-            <source>, leader</source>
-            <translation>, Leader</translation>
-        </message>
-        <message>
-            <source>, not a voter</source>
-            <translation>, nicht stimmberechtigt</translation>
-        </message>
-        <message>
-            <source>%1 and %2 do not hear each other.</source>
-            <translation>%1 und %2 hören einander nicht.</translation>
-        </message>
-        <message>
-            <source>Quorum: %1, %2</source>
-            <translation>Quorum: %1, %2</translation>
-        </message>
-        <message>
-            <source>Voters ready over time</source>
-            <translation>Bereite Stimmberechtigte im Zeitverlauf</translation>
-        </message>
-        <message>
-            <source>Nodes ready over time</source>
-            <translation>Bereite Knoten im Verlauf</translation>
-        </message>
-        <message>
-            <source>Voters ready of %1, majority %2.</source>
-            <translation>Bereite von %1 Stimmberechtigten, Mehrheit %2.</translation>
-        </message>
-        <message>
-            <source>Ready nodes out of %1, with %2 needed.</source>
-            <translation>Bereite Knoten von %1; nötig sind %2.</translation>
-        </message>
-        <message>
-            <source>Seen: %1.</source>
-            <translation>Gesehen: %1.</translation>
-        </message>
-        <message>
-            <source>Copy as CSV</source>
-            <translation>Als CSV kopieren</translation>
-        </message>
-        <message>
-            <source>Fit column widths</source>
-            <translation>Spaltenbreiten anpassen</translation>
         </message>
     </context>
     <context>
@@ -2888,8 +2892,8 @@ SHA-256 %4</translation>
             <translation>Programm</translation>
         </message>
         <message>
-            <source>In production you must type a node's name before it is restarted or shut down. Until you choose, the cluster counts as production. You can change this in the Cluster menu.</source>
-            <translation>In der Produktion muss der Name eines Knotens eingegeben werden, bevor er neu gestartet oder ausgeschaltet wird. Solange nichts angegeben ist, gilt der Cluster als Produktion. Im Menü „Cluster“ lässt sich das ändern.</translation>
+            <source>In production, a restart or shutdown outside an upgrade needs the node's name typed in. Until you choose, the cluster counts as production. You can change this in the Cluster menu.</source>
+            <translation>In der Produktion muss für einen Neustart oder das Herunterfahren außerhalb eines Upgrades der Name des Knotens eingegeben werden. Solange Sie nichts wählen, gilt der Cluster als Produktion. Sie können das im Menü „Cluster“ ändern.</translation>
         </message>
         <message>
             <source>Say it later</source>
@@ -5048,6 +5052,14 @@ SHA-256 %4</translation>
             <translation>&amp;Handbuch</translation>
         </message>
         <message>
+            <source>&amp;Save support bundle…</source>
+            <translation>&amp;Supportpaket speichern…</translation>
+        </message>
+        <message>
+            <source>Open &amp;log folder</source>
+            <translation>&amp;Protokollordner öffnen</translation>
+        </message>
+        <message>
             <source>&amp;About Quorate</source>
             <translation>&amp;Über Quorate</translation>
         </message>
@@ -5158,6 +5170,42 @@ SHA-256 %4</translation>
         <message>
             <source>read and write</source>
             <translation>lesen und schreiben</translation>
+        </message>
+        <message>
+            <source>Support bundle saved</source>
+            <translation>Supportpaket gespeichert</translation>
+        </message>
+        <message>
+            <source>The logs, versions and settings are in %1. Passwords and keys are left out, but host names and user names are not. Review the files before you share them.</source>
+            <translation>Protokolle, Versionen und Einstellungen liegen in %1. Passwörter und Schlüssel fehlen darin, Host- und Benutzernamen nicht. Prüfen Sie die Dateien, bevor Sie sie weitergeben.</translation>
+        </message>
+        <message>
+            <source>Save support bundle</source>
+            <translation>Supportpaket speichern</translation>
+        </message>
+        <message>
+            <source>ZIP archives (*.zip)</source>
+            <translation>ZIP-Archive (*.zip)</translation>
+        </message>
+        <message>
+            <source>Quorate cannot start</source>
+            <translation>Quorate kann nicht starten</translation>
+        </message>
+        <message>
+            <source>A support bundle contains the logs and versions that help to find the cause.</source>
+            <translation>Ein Supportpaket enthält die Protokolle und Versionen, die bei der Suche nach der Ursache helfen.</translation>
+        </message>
+        <message>
+            <source>Save support bundle…</source>
+            <translation>Supportpaket speichern…</translation>
+        </message>
+        <message>
+            <source>The log folder could not be opened</source>
+            <translation>Der Protokollordner konnte nicht geöffnet werden</translation>
+        </message>
+        <message>
+            <source>Open %1 in a file manager or terminal.</source>
+            <translation>Öffnen Sie %1 in einem Dateimanager oder Terminal.</translation>
         </message>
         <message>
             <source>Work sent to a node continues there.</source>
@@ -5285,6 +5333,10 @@ SHA-256 %4</translation>
         <message>
             <source>node out</source>
             <translation>Knoten außer Betrieb</translation>
+        </message>
+        <message>
+            <source>only on the leader</source>
+            <translation>nur auf dem führenden Knoten</translation>
         </message>
         <message>
             <source>Effect</source>
@@ -5795,14 +5847,6 @@ SHA-256 %4</translation>
             <translation>Datei</translation>
         </message>
         <message>
-            <source>%1 to below %2</source>
-            <translation>%1 bis unter %2</translation>
-        </message>
-        <message>
-            <source>from %1, to %2</source>
-            <translation>von %1, auf %2</translation>
-        </message>
-        <message>
             <source>Package file</source>
             <translation>Paketdatei</translation>
         </message>
@@ -6004,10 +6048,6 @@ SHA-256 %4</translation>
     </context>
     <context>
         <name>core/base</name>
-        <message>
-            <source>%s. Install the package that has %s.</source>
-            <translation>%s. Installieren Sie das Paket, das %s enthält.</translation>
-        </message>
         <message>
             <source>The answer is larger than %1 bytes</source>
             <translation>Die Antwort ist größer als %1 Bytes</translation>
@@ -8004,8 +8044,8 @@ Ausgeliefert von %2</translation>
             <translation>es hat die Prüfung der Systemdefinition nicht bestanden</translation>
         </message>
         <message>
-            <source>Check the file and the free space on the node, then stage it again</source>
-            <translation>Prüfen Sie die Datei und den freien Platz auf dem Knoten, und stellen Sie es dann erneut bereit</translation>
+            <source>If a dependency is missing, add its file to the package. Otherwise check the file and the free space on the node. Then stage the package again</source>
+            <translation>Falls eine Abhängigkeit fehlt, fügen Sie ihre Datei dem Paket hinzu. Prüfen Sie andernfalls die Datei und den freien Speicher des Knotens. Stellen Sie das Paket dann erneut bereit</translation>
         </message>
         <message>
             <source>Packages cannot be uploaded to the nodes of this system</source>
@@ -8032,20 +8072,172 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie die Einstellungen des Clusters und die Systemdefinition</translation>
         </message>
         <message>
-            <source>The API server does not say what this user may do</source>
-            <translation>Der API-Server sagt nicht, was dieser Benutzer darf</translation>
+            <source>The cluster does not tell which of its nodes serve the API (a hosted control plane?)</source>
+            <translation>Der Cluster sagt nicht, welche seiner Knoten die API bedienen (eine gehostete Control Plane?)</translation>
         </message>
         <message>
-            <source>it is not known yet whether this user may %1</source>
-            <translation>es ist noch nicht bekannt, ob dieser Benutzer dies darf: %1</translation>
+            <source>Quorate needs a control plane of its own nodes</source>
+            <translation>Quorate braucht eine Control Plane auf eigenen Knoten</translation>
         </message>
         <message>
-            <source>this user may not %1%2</source>
-            <translation>dieser Benutzer darf dies nicht: %1%2</translation>
+            <source>%1 answers, but its etcd has no contact with a majority, so that it cannot list the nodes of its cluster</source>
+            <translation>%1 antwortet, aber sein etcd hat keinen Kontakt zu einer Mehrheit, sodass er die Knoten seines Clusters nicht aufführen kann</translation>
         </message>
         <message>
-            <source>The cluster's rules forbid it: </source>
-            <translation>Die Regeln des Clusters verbieten es: </translation>
+            <source>Bring its control-plane nodes back first (power, network, etcd). A previously connected cluster is shown even without them</source>
+            <translation>Bringen Sie zuerst die Knoten der Control Plane zurück (Strom, Netzwerk, etcd). Ein Cluster, der schon einmal verbunden war, wird auch ohne sie angezeigt</translation>
+        </message>
+        <message>
+            <source>not listed</source>
+            <translation>nicht aufgeführt</translation>
+        </message>
+        <message>
+            <source>The kubeconfig names %1, which is no node's own address (a load balancer?): each node's API server is asked at its internal address</source>
+            <translation>Die kubeconfig nennt %1, was nicht die eigene Adresse eines Knotens ist (ein Load Balancer?): Der API-Server jedes Knotens wird unter seiner internen Adresse gefragt</translation>
+        </message>
+        <message>
+            <source>Nothing says which nodes hold etcd: those that serve the API are counted as its voters</source>
+            <translation>Nichts sagt, welche Knoten etcd haben: Die, die die API bedienen, zählen als seine Stimmberechtigten</translation>
+        </message>
+        <message>
+            <source>API server</source>
+            <translation>API-Server</translation>
+        </message>
+        <message>
+            <source>The private key %1 does not belong to the certificate %2</source>
+            <translation>Der private Schlüssel %1 gehört nicht zum Zertifikat %2</translation>
+        </message>
+        <message>
+            <source>%1 wants to read a file in another folder: %2</source>
+            <translation>%1 will eine Datei aus einem anderen Ordner lesen: %2</translation>
+        </message>
+        <message>
+            <source>If the kubeconfig is your own, name it in KUBECONFIG</source>
+            <translation>Wenn die kubeconfig Ihre eigene ist, nennen Sie sie in KUBECONFIG</translation>
+        </message>
+        <message>
+            <source>Querying etcd needs all three: a certificate, its key and etcd's authority</source>
+            <translation>Etcd wird mit einem Zertifikat, dessen Schlüssel und der Zertifizierungsstelle von etcd gefragt: Alle drei sind nötig</translation>
+        </message>
+        <message>
+            <source>Name all three files, or none</source>
+            <translation>Nennen Sie alle drei Dateien oder keine</translation>
+        </message>
+        <message>
+            <source>This kubeconfig reads files on this computer. Are they meant for it?</source>
+            <translation>Diese kubeconfig liest Dateien dieses Rechners. Sind sie dafür bestimmt?</translation>
+        </message>
+        <message>
+            <source>What they hold may be sent to the server that the kubeconfig names.</source>
+            <translation>Was sie enthalten, wird vielleicht an den Server gesendet, den die kubeconfig nennt.</translation>
+        </message>
+        <message>
+            <source>Let them be read</source>
+            <translation>Lesen erlauben</translation>
+        </message>
+        <message>
+            <source>This kubeconfig reads files on this computer and may send their contents to its server: %1</source>
+            <translation>Diese kubeconfig liest Dateien dieses Rechners und sendet ihren Inhalt vielleicht an ihren Server: %1</translation>
+        </message>
+        <message>
+            <source>If they are meant for it, repeat with --accept-file FILE for each</source>
+            <translation>Wenn sie dafür bestimmt sind, wiederholen Sie es mit --accept-file DATEI für jede</translation>
+        </message>
+        <message>
+            <source>To sign in, this kubeconfig runs a program. Is it the right one?</source>
+            <translation>Zur Anmeldung führt diese kubeconfig ein Programm aus. Ist es das richtige?</translation>
+        </message>
+        <message>
+            <source>It runs with your permissions on this computer, now and whenever its credentials expire. You will be asked again if the program or its arguments change.</source>
+            <translation>Es läuft mit Ihren Rechten auf diesem Rechner, jetzt und jedes Mal, wenn seine Zugangsdaten abgelaufen sind. Bei einem anderen Programm oder anderen Argumenten werden Sie wieder gefragt.</translation>
+        </message>
+        <message>
+            <source>Let it run</source>
+            <translation>Ausführen erlauben</translation>
+        </message>
+        <message>
+            <source>To sign in, this kubeconfig runs a program: %1</source>
+            <translation>Zur Anmeldung führt diese kubeconfig ein Programm aus: %1</translation>
+        </message>
+        <message>
+            <source>If that is what it should do, repeat with --allow-plugin</source>
+            <translation>Wenn sie das tun soll, wiederholen Sie es mit --allow-plugin</translation>
+        </message>
+        <message>
+            <source>Give --etcd-cert, --etcd-key and --etcd-ca together</source>
+            <translation>Geben Sie --etcd-cert, --etcd-key und --etcd-ca zusammen an</translation>
+        </message>
+        <message>
+            <source>A kubeconfig opens a Kubernetes cluster, read-only at first.</source>
+            <translation>Eine kubeconfig öffnet einen Kubernetes-Cluster, zunächst zum Lesen.</translation>
+        </message>
+        <message>
+            <source>Which context of the kubeconfig?</source>
+            <translation>Welcher Kontext der kubeconfig?</translation>
+        </message>
+        <message>
+            <source>Etcd (optional)</source>
+            <translation>Etcd (optional)</translation>
+        </message>
+        <message>
+            <source>With these, each node's etcd is asked directly for its members, learners and leader. They are stored in this system's keychain.</source>
+            <translation>Damit wird das etcd jedes Knotens selbst gefragt: wer Mitglied ist, wer nur lernt, wer führt. Sie kommen in den Schlüsselbund dieses Systems.</translation>
+        </message>
+        <message>
+            <source>a Kubernetes cluster by its kubeconfig (several files as in KUBECONFIG)</source>
+            <translation>ein Kubernetes-Cluster über seine kubeconfig (mehrere Dateien wie in KUBECONFIG)</translation>
+        </message>
+        <message>
+            <source>the context of the kubeconfig (default: its current one)</source>
+            <translation>der Kontext der kubeconfig (Vorgabe: der aktuelle)</translation>
+        </message>
+        <message>
+            <source>let the kubeconfig run the program that it signs in with</source>
+            <translation>die kubeconfig das Programm ausführen lassen, mit dem sie sich anmeldet</translation>
+        </message>
+        <message>
+            <source>let the kubeconfig read this file next to it (may be repeated)</source>
+            <translation>die kubeconfig diese Datei lesen lassen, die neben ihr liegt (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>client certificate to query etcd directly; needs the next two</source>
+            <translation>Client-Zertifikat, um etcd selbst zu fragen; braucht auch die nächsten beiden</translation>
+        </message>
+        <message>
+            <source>Client certificate</source>
+            <translation>Client-Zertifikat</translation>
+        </message>
+        <message>
+            <source>its private key; goes into the keychain</source>
+            <translation>sein privater Schlüssel; kommt in den Schlüsselbund</translation>
+        </message>
+        <message>
+            <source>Its key</source>
+            <translation>Sein Schlüssel</translation>
+        </message>
+        <message>
+            <source>authority of etcd's servers</source>
+            <translation>Zertifizierungsstelle der Server von etcd</translation>
+        </message>
+        <message>
+            <source>Authority of etcd</source>
+            <translation>Zertifizierungsstelle von etcd</translation>
+        </message>
+        <message>
+            <source>Kubernetes takes no packages</source>
+            <translation>Kubernetes nimmt keine Pakete an</translation>
+        </message>
+        <message>
+            <source>Put it on the nodes by hand</source>
+            <translation>Bringen Sie es von Hand auf die Knoten</translation>
+        </message>
+        <message>
+            <source>This cluster's credentials are not stored here</source>
+            <translation>Die Zugangsdaten dieses Clusters liegen hier nicht vor</translation>
+        </message>
+        <message>
+            <source>Connect it once more with its kubeconfig file</source>
+            <translation>Verbinden Sie ihn noch einmal mit seiner kubeconfig-Datei</translation>
         </message>
         <message>
             <source>This act needs a node</source>
@@ -8098,10 +8290,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Look at the events of its pods</source>
             <translation>Sehen Sie sich die Ereignisse seiner Pods an</translation>
-        </message>
-        <message>
-            <source>It had not answered for a while</source>
-            <translation>Er hatte eine Weile nicht geantwortet</translation>
         </message>
         <message>
             <source>Reboot %1 yourself now (its console, IPMI, ssh). Quorate is watching: waiting for it to go down</source>
@@ -8174,34 +8362,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Nothing was sent, so there is nothing to undo: start again when you are at the machine</source>
             <translation>Es wurde nichts gesendet, also muss nichts zurückgenommen werden: Beginnen Sie neu, wenn Sie an der Maschine sind</translation>
-        </message>
-        <message>
-            <source>The cluster does not tell which of its nodes serve the API (a hosted control plane?)</source>
-            <translation>Der Cluster sagt nicht, welche seiner Knoten die API bedienen (eine gehostete Control Plane?)</translation>
-        </message>
-        <message>
-            <source>Quorate needs a control plane of its own nodes</source>
-            <translation>Quorate braucht eine Control Plane auf eigenen Knoten</translation>
-        </message>
-        <message>
-            <source>%1 answers, but its etcd has no contact with a majority, so that it cannot list the nodes of its cluster</source>
-            <translation>%1 antwortet, aber sein etcd hat keinen Kontakt zu einer Mehrheit, sodass er die Knoten seines Clusters nicht aufführen kann</translation>
-        </message>
-        <message>
-            <source>Bring its control-plane nodes back first (power, network, etcd). A previously connected cluster is shown even without them</source>
-            <translation>Bringen Sie zuerst die Knoten der Control Plane zurück (Strom, Netzwerk, etcd). Ein Cluster, der schon einmal verbunden war, wird auch ohne sie angezeigt</translation>
-        </message>
-        <message>
-            <source>not listed</source>
-            <translation>nicht aufgeführt</translation>
-        </message>
-        <message>
-            <source>The kubeconfig names %1, which is no node's own address (a load balancer?): each node's API server is asked at its internal address</source>
-            <translation>Die kubeconfig nennt %1, was nicht die eigene Adresse eines Knotens ist (ein Load Balancer?): Der API-Server jedes Knotens wird unter seiner internen Adresse gefragt</translation>
-        </message>
-        <message>
-            <source>Nothing says which nodes hold etcd: those that serve the API are counted as its voters</source>
-            <translation>Nichts sagt, welche Knoten etcd haben: Die, die die API bedienen, zählen als seine Stimmberechtigten</translation>
         </message>
         <message>
             <source>%1 and %2 more</source>
@@ -8300,6 +8460,134 @@ Ausgeliefert von %2</translation>
             <translation>%1 ist leer: %2 Pods sind weg</translation>
         </message>
         <message>
+            <source>client certificate</source>
+            <translation>Client-Zertifikat</translation>
+        </message>
+        <message>
+            <source>Somebody else has changed this secret since it was read</source>
+            <translation>Jemand anderes hat dieses Secret geändert, seit es gelesen wurde</translation>
+        </message>
+        <message>
+            <source>Look at what is there now, and begin again</source>
+            <translation>Sehen Sie sich an, was jetzt dort steht, und beginnen Sie neu</translation>
+        </message>
+        <message>
+            <source>users of %1</source>
+            <translation>Benutzer von %1</translation>
+        </message>
+        <message>
+            <source>ingress %1/%2</source>
+            <translation>Ingress %1/%2</translation>
+        </message>
+        <message>
+            <source>The cluster itself would change the certificate that is sent to it (an admission webhook)</source>
+            <translation>Der Cluster selbst würde das an ihn gesendete Zertifikat ändern (ein Admission-Webhook)</translation>
+        </message>
+        <message>
+            <source>No member of etcd that knows a leader answers</source>
+            <translation>Kein Mitglied von etcd, das einen Leader kennt, antwortet</translation>
+        </message>
+        <message>
+            <source>Bring a majority of its members back first</source>
+            <translation>Bringen Sie zuerst eine Mehrheit seiner Mitglieder zurück</translation>
+        </message>
+        <message>
+            <source>%1 votes</source>
+            <translation>%1 stimmt mit ab</translation>
+        </message>
+        <message>
+            <source>%1 is getting the cluster's data</source>
+            <translation>%1 bekommt die Daten des Clusters</translation>
+        </message>
+        <message>
+            <source>Without etcd's client certificate, the impact of a membership change is unknown</source>
+            <translation>Ohne das Client-Zertifikat für etcd kann niemand sagen, was eine Änderung der Mitglieder kostet</translation>
+        </message>
+        <message>
+            <source>Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca</source>
+            <translation>Verbinden Sie den Cluster noch einmal mit --etcd-cert, --etcd-key und --etcd-ca</translation>
+        </message>
+        <message>
+            <source>Without %1 only %2 of %3 etcd members are healthy, and %4 are needed</source>
+            <translation>Ohne %1 sind nur %2 von %3 etcd-Mitgliedern gesund, und %4 sind nötig</translation>
+        </message>
+        <message>
+            <source>Bring another member back first</source>
+            <translation>Bringen Sie zuerst ein anderes Mitglied zurück</translation>
+        </message>
+        <message>
+            <source>Etcd knows no member called %1</source>
+            <translation>Etcd kennt kein Mitglied namens %1</translation>
+        </message>
+        <message>
+            <source>Run the join command of the tool that made the cluster on it first</source>
+            <translation>Führen Sie auf ihm zuerst den Beitrittsbefehl des Werkzeugs aus, mit dem der Cluster erstellt wurde</translation>
+        </message>
+        <message>
+            <source>Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 are needed if it fails right away</source>
+            <translation>Nur %1 von %2 Mitgliedern von etcd geht es gut. Mit %3 sind es %4, und %5 sind nötig, falls er gleich ausfällt</translation>
+        </message>
+        <message>
+            <source>Bring the others back, or remove those that are lost, first</source>
+            <translation>Bringen Sie zuerst die anderen zurück, oder entfernen Sie die verlorenen</translation>
+        </message>
+        <message>
+            <source>Run the join command of the tool that made the cluster on the new machine. With kubeadm, run first on a member &quot;kubeadm init phase upload-certs --upload-certs&quot;, which prints a key, and &quot;kubeadm token create --print-join-command&quot;; then on the new machine what that prints, with &quot;--control-plane --certificate-key KEY&quot;. It follows etcd without a vote until it has all data. If it stays so, it is listed here, and joining it lets it vote.</source>
+            <translation>Führen Sie auf der neuen Maschine den Beitrittsbefehl des Werkzeugs aus, mit dem der Cluster erstellt wurde. Mit kubeadm führen Sie zuerst auf einem Mitglied „kubeadm init phase upload-certs --upload-certs“ aus, das einen Schlüssel ausgibt, und „kubeadm token create --print-join-command“; dann auf der neuen Maschine, was dieser Befehl ausgibt, mit „--control-plane --certificate-key SCHLÜSSEL“. Sie folgt etcd ohne Stimme, bis sie alle Daten hat. Bleibt es dabei, steht sie hier in der Liste, und durch das Aufnehmen stimmt sie mit ab.</translation>
+        </message>
+        <message>
+            <source>Somebody else has changed %1 meanwhile</source>
+            <translation>Jemand anderes hat %1 inzwischen geändert</translation>
+        </message>
+        <message>
+            <source>Read it again and look at the change</source>
+            <translation>Lesen Sie es neu und sehen Sie sich die Änderung an</translation>
+        </message>
+        <message>
+            <source>%1 has coordinated this cluster for %2%3</source>
+            <translation>%1 koordiniert diesen Cluster seit %2%3</translation>
+        </message>
+        <message>
+            <source>Ask the owner, or wait: unless it is renewed the lease ends in %1</source>
+            <translation>Fragen Sie dort nach oder warten Sie: Wird die Sperre nicht erneuert, endet sie in %1</translation>
+        </message>
+        <message>
+            <source>%1 does not hold the lease of this cluster any more</source>
+            <translation>%1 hält die Sperre dieses Clusters nicht mehr</translation>
+        </message>
+        <message>
+            <source>Take it again before anything else is changed</source>
+            <translation>Nehmen Sie sie wieder, bevor etwas anderes geändert wird</translation>
+        </message>
+        <message>
+            <source>There is no namespace &quot;%1&quot; to keep the maintenance lease in</source>
+            <translation>Den Namespace „%1“ für die Wartungssperre gibt es nicht</translation>
+        </message>
+        <message>
+            <source>Create it, or choose another one: quoratectl cluster lease-namespace NAME</source>
+            <translation>Legen Sie ihn an oder wählen Sie einen anderen: quoratectl cluster lease-namespace NAME</translation>
+        </message>
+        <message>
+            <source>Somebody else changed the lease just now</source>
+            <translation>Jemand anderes hat die Sperre gerade geändert</translation>
+        </message>
+        <message>
+            <source>Environment of container %1</source>
+            <translation>Umgebung des Containers %1</translation>
+        </message>
+        <message>
+            <source>ConfigMap %1/%2</source>
+            <translation>ConfigMap %1/%2</translation>
+        </message>
+        <message>
+            <source>The secret %1/%2 holds no certificate with its key</source>
+            <translation>Das Secret %1/%2 enthält kein Zertifikat mit Schlüssel</translation>
+        </message>
+        <message>
+            <source>Choose one of the type kubernetes.io/tls</source>
+            <translation>Wählen Sie eines vom Typ kubernetes.io/tls</translation>
+        </message>
+        <message>
             <source>it does not accept the client certificate</source>
             <translation>es nimmt das Client-Zertifikat nicht an</translation>
         </message>
@@ -8326,6 +8614,98 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Etcd serves it on its client address unless --enable-grpc-gateway is off</source>
             <translation>Etcd bietet es unter seiner Client-Adresse an, außer wenn --enable-grpc-gateway aus ist</translation>
+        </message>
+        <message>
+            <source>The answer of etcd cannot be read: %1</source>
+            <translation>Die Antwort von etcd ist nicht lesbar: %1</translation>
+        </message>
+        <message>
+            <source>Check that the address is one of etcd's client addresses</source>
+            <translation>Prüfen Sie, ob die Adresse eine der Client-Adressen von etcd ist</translation>
+        </message>
+        <message>
+            <source>a member has no id</source>
+            <translation>ein Mitglied hat keine ID</translation>
+        </message>
+        <message>
+            <source>it lists no members</source>
+            <translation>es führt keine Mitglieder auf</translation>
+        </message>
+        <message>
+            <source>it does not say which member it is</source>
+            <translation>es sagt nicht, welches Mitglied es ist</translation>
+        </message>
+        <message>
+            <source>it says nothing of its health</source>
+            <translation>es sagt nichts über seine Gesundheit</translation>
+        </message>
+        <message>
+            <source>The client certificate expired on %1; renew it in the kubeconfig</source>
+            <translation>Das Client-Zertifikat ist am %1 abgelaufen; erneuern Sie es in der kubeconfig</translation>
+        </message>
+        <message>
+            <source>Name the proxy as http://host:port or socks5://host:port</source>
+            <translation>Nennen Sie den Proxy als http://host:port oder socks5://host:port</translation>
+        </message>
+        <message>
+            <source>The proxy-url is not an address</source>
+            <translation>Die proxy-url ist keine Adresse</translation>
+        </message>
+        <message>
+            <source>A proxy reached by %1 is not supported</source>
+            <translation>Ein Proxy, der über %1 erreicht wird, wird nicht unterstützt</translation>
+        </message>
+        <message>
+            <source>The list has more than %1 objects, or no end</source>
+            <translation>Die Liste hat mehr als %1 Objekte oder kein Ende</translation>
+        </message>
+        <message>
+            <source>Fix what it reports, then try again</source>
+            <translation>Klären Sie, was darin steht, und versuchen Sie es dann erneut</translation>
+        </message>
+        <message>
+            <source>Sign in again, or renew the credentials in the kubeconfig</source>
+            <translation>Melden Sie sich noch einmal an oder erneuern Sie die Zugangsdaten in der kubeconfig</translation>
+        </message>
+        <message>
+            <source>Ask the cluster's administrator for this right (RBAC)</source>
+            <translation>Bitten Sie die Verwaltung des Clusters um dieses Recht (RBAC)</translation>
+        </message>
+        <message>
+            <source>Look at the object again and repeat the change</source>
+            <translation>Sehen Sie sich das Objekt noch einmal an und wiederholen Sie die Änderung</translation>
+        </message>
+        <message>
+            <source>List again</source>
+            <translation>Listen Sie noch einmal auf</translation>
+        </message>
+        <message>
+            <source>Wait and try again</source>
+            <translation>Warten Sie und versuchen Sie es erneut</translation>
+        </message>
+        <message>
+            <source>Wait until the API server is ready</source>
+            <translation>Warten Sie, bis der API-Server bereit ist</translation>
+        </message>
+        <message>
+            <source>The API server answered with status %1</source>
+            <translation>Der API-Server antwortete mit Status %1</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; cannot be the name of a namespace</source>
+            <translation>„%1“ kann nicht der Name eines Namespace sein</translation>
+        </message>
+        <message>
+            <source>A name has 1 to %1 lower-case letters, digits and hyphens, and begins and ends with a letter or digit (RFC 1123 label)</source>
+            <translation>Ein Name hat 1 bis %1 Kleinbuchstaben, Ziffern und Bindestriche und beginnt und endet mit einem Buchstaben oder einer Ziffer (RFC-1123-Label)</translation>
+        </message>
+        <message>
+            <source>A line of the watch is not a change</source>
+            <translation>Eine Zeile des Watch ist keine Änderung</translation>
+        </message>
+        <message>
+            <source>The changes are too long, or arrive too fast, to process</source>
+            <translation>Die Änderungen kommen in Zeilen oder schneller, als sie aufgenommen werden können</translation>
         </message>
         <message>
             <source>What the keychain holds for etcd cannot be read</source>
@@ -8448,74 +8828,6 @@ Ausgeliefert von %2</translation>
             <translation>Führen Sie es in einem Terminal aus; melden Sie sich damit an, wenn es das verlangt</translation>
         </message>
         <message>
-            <source>API server</source>
-            <translation>API-Server</translation>
-        </message>
-        <message>
-            <source>The answer of etcd cannot be read: %1</source>
-            <translation>Die Antwort von etcd ist nicht lesbar: %1</translation>
-        </message>
-        <message>
-            <source>Check that the address is one of etcd's client addresses</source>
-            <translation>Prüfen Sie, ob die Adresse eine der Client-Adressen von etcd ist</translation>
-        </message>
-        <message>
-            <source>a member has no id</source>
-            <translation>ein Mitglied hat keine ID</translation>
-        </message>
-        <message>
-            <source>it lists no members</source>
-            <translation>es führt keine Mitglieder auf</translation>
-        </message>
-        <message>
-            <source>it does not say which member it is</source>
-            <translation>es sagt nicht, welches Mitglied es ist</translation>
-        </message>
-        <message>
-            <source>it says nothing of its health</source>
-            <translation>es sagt nichts über seine Gesundheit</translation>
-        </message>
-        <message>
-            <source>client certificate</source>
-            <translation>Client-Zertifikat</translation>
-        </message>
-        <message>
-            <source>Somebody else has changed this secret since it was read</source>
-            <translation>Jemand anderes hat dieses Secret geändert, seit es gelesen wurde</translation>
-        </message>
-        <message>
-            <source>Look at what is there now, and begin again</source>
-            <translation>Sehen Sie sich an, was jetzt dort steht, und beginnen Sie neu</translation>
-        </message>
-        <message>
-            <source>users of %1</source>
-            <translation>Benutzer von %1</translation>
-        </message>
-        <message>
-            <source>ingress %1/%2</source>
-            <translation>Ingress %1/%2</translation>
-        </message>
-        <message>
-            <source>The cluster itself would change the certificate that is sent to it (an admission webhook)</source>
-            <translation>Der Cluster selbst würde das an ihn gesendete Zertifikat ändern (ein Admission-Webhook)</translation>
-        </message>
-        <message>
-            <source>The client certificate expired on %1; renew it in the kubeconfig</source>
-            <translation>Das Client-Zertifikat ist am %1 abgelaufen; erneuern Sie es in der kubeconfig</translation>
-        </message>
-        <message>
-            <source>Name the proxy as http://host:port or socks5://host:port</source>
-            <translation>Nennen Sie den Proxy als http://host:port oder socks5://host:port</translation>
-        </message>
-        <message>
-            <source>The proxy-url is not an address</source>
-            <translation>Die proxy-url ist keine Adresse</translation>
-        </message>
-        <message>
-            <source>A proxy reached by %1 is not supported</source>
-            <translation>Ein Proxy, der über %1 erreicht wird, wird nicht unterstützt</translation>
-        </message>
-        <message>
             <source>The credential plug-in may not be run: %1</source>
             <translation>Das Plug-in für Zugangsdaten darf nicht ausgeführt werden: %1</translation>
         </message>
@@ -8592,102 +8904,6 @@ Ausgeliefert von %2</translation>
             <translation>Lassen Sie ein Client-Zertifikat mit einem solchen Schlüssel erstellen</translation>
         </message>
         <message>
-            <source>The list has more than %1 objects, or no end</source>
-            <translation>Die Liste hat mehr als %1 Objekte oder kein Ende</translation>
-        </message>
-        <message>
-            <source>No member of etcd that knows a leader answers</source>
-            <translation>Kein Mitglied von etcd, das einen Leader kennt, antwortet</translation>
-        </message>
-        <message>
-            <source>Bring a majority of its members back first</source>
-            <translation>Bringen Sie zuerst eine Mehrheit seiner Mitglieder zurück</translation>
-        </message>
-        <message>
-            <source>%1 votes</source>
-            <translation>%1 stimmt mit ab</translation>
-        </message>
-        <message>
-            <source>%1 is getting the cluster's data</source>
-            <translation>%1 bekommt die Daten des Clusters</translation>
-        </message>
-        <message>
-            <source>Without etcd's client certificate, the impact of a membership change is unknown</source>
-            <translation>Ohne das Client-Zertifikat für etcd kann niemand sagen, was eine Änderung der Mitglieder kostet</translation>
-        </message>
-        <message>
-            <source>Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca</source>
-            <translation>Verbinden Sie den Cluster noch einmal mit --etcd-cert, --etcd-key und --etcd-ca</translation>
-        </message>
-        <message>
-            <source>Without %1 only %2 of %3 etcd members are healthy, and %4 are needed</source>
-            <translation>Ohne %1 sind nur %2 von %3 etcd-Mitgliedern gesund, und %4 sind nötig</translation>
-        </message>
-        <message>
-            <source>Bring another member back first</source>
-            <translation>Bringen Sie zuerst ein anderes Mitglied zurück</translation>
-        </message>
-        <message>
-            <source>Etcd knows no member called %1</source>
-            <translation>Etcd kennt kein Mitglied namens %1</translation>
-        </message>
-        <message>
-            <source>Run the join command of the tool that made the cluster on it first</source>
-            <translation>Führen Sie auf ihm zuerst den Beitrittsbefehl des Werkzeugs aus, mit dem der Cluster erstellt wurde</translation>
-        </message>
-        <message>
-            <source>Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 are needed if it fails right away</source>
-            <translation>Nur %1 von %2 Mitgliedern von etcd geht es gut. Mit %3 sind es %4, und %5 sind nötig, falls er gleich ausfällt</translation>
-        </message>
-        <message>
-            <source>Bring the others back, or remove those that are lost, first</source>
-            <translation>Bringen Sie zuerst die anderen zurück, oder entfernen Sie die verlorenen</translation>
-        </message>
-        <message>
-            <source>Run the join command of the tool that made the cluster on the new machine. With kubeadm, run first on a member &quot;kubeadm init phase upload-certs --upload-certs&quot;, which prints a key, and &quot;kubeadm token create --print-join-command&quot;; then on the new machine what that prints, with &quot;--control-plane --certificate-key KEY&quot;. It follows etcd without a vote until it has all data. If it stays so, it is listed here, and joining it lets it vote.</source>
-            <translation>Führen Sie auf der neuen Maschine den Beitrittsbefehl des Werkzeugs aus, mit dem der Cluster erstellt wurde. Mit kubeadm führen Sie zuerst auf einem Mitglied „kubeadm init phase upload-certs --upload-certs“ aus, das einen Schlüssel ausgibt, und „kubeadm token create --print-join-command“; dann auf der neuen Maschine, was dieser Befehl ausgibt, mit „--control-plane --certificate-key SCHLÜSSEL“. Sie folgt etcd ohne Stimme, bis sie alle Daten hat. Bleibt es dabei, steht sie hier in der Liste, und durch das Aufnehmen stimmt sie mit ab.</translation>
-        </message>
-        <message>
-            <source>Somebody else has changed %1 meanwhile</source>
-            <translation>Jemand anderes hat %1 inzwischen geändert</translation>
-        </message>
-        <message>
-            <source>Read it again and look at the change</source>
-            <translation>Lesen Sie es neu und sehen Sie sich die Änderung an</translation>
-        </message>
-        <message>
-            <source>Fix what it reports, then try again</source>
-            <translation>Klären Sie, was darin steht, und versuchen Sie es dann erneut</translation>
-        </message>
-        <message>
-            <source>Sign in again, or renew the credentials in the kubeconfig</source>
-            <translation>Melden Sie sich noch einmal an oder erneuern Sie die Zugangsdaten in der kubeconfig</translation>
-        </message>
-        <message>
-            <source>Ask the cluster's administrator for this right (RBAC)</source>
-            <translation>Bitten Sie die Verwaltung des Clusters um dieses Recht (RBAC)</translation>
-        </message>
-        <message>
-            <source>Look at the object again and repeat the change</source>
-            <translation>Sehen Sie sich das Objekt noch einmal an und wiederholen Sie die Änderung</translation>
-        </message>
-        <message>
-            <source>List again</source>
-            <translation>Listen Sie noch einmal auf</translation>
-        </message>
-        <message>
-            <source>Wait and try again</source>
-            <translation>Warten Sie und versuchen Sie es erneut</translation>
-        </message>
-        <message>
-            <source>Wait until the API server is ready</source>
-            <translation>Warten Sie, bis der API-Server bereit ist</translation>
-        </message>
-        <message>
-            <source>The API server answered with status %1</source>
-            <translation>Der API-Server antwortete mit Status %1</translation>
-        </message>
-        <message>
             <source>The list has %1 kubeconfig files; at most %2 are read</source>
             <translation>Die Liste hat %1 kubeconfig-Dateien; gelesen werden höchstens %2</translation>
         </message>
@@ -8722,126 +8938,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>context %1: there is no user &quot;%2&quot;</source>
             <translation>Kontext %1: Den Benutzer „%2“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>The private key %1 does not belong to the certificate %2</source>
-            <translation>Der private Schlüssel %1 gehört nicht zum Zertifikat %2</translation>
-        </message>
-        <message>
-            <source>%1 wants to read a file in another folder: %2</source>
-            <translation>%1 will eine Datei aus einem anderen Ordner lesen: %2</translation>
-        </message>
-        <message>
-            <source>If the kubeconfig is your own, name it in KUBECONFIG</source>
-            <translation>Wenn die kubeconfig Ihre eigene ist, nennen Sie sie in KUBECONFIG</translation>
-        </message>
-        <message>
-            <source>Querying etcd needs all three: a certificate, its key and etcd's authority</source>
-            <translation>Etcd wird mit einem Zertifikat, dessen Schlüssel und der Zertifizierungsstelle von etcd gefragt: Alle drei sind nötig</translation>
-        </message>
-        <message>
-            <source>Name all three files, or none</source>
-            <translation>Nennen Sie alle drei Dateien oder keine</translation>
-        </message>
-        <message>
-            <source>This kubeconfig reads files on this computer. Are they meant for it?</source>
-            <translation>Diese kubeconfig liest Dateien dieses Rechners. Sind sie dafür bestimmt?</translation>
-        </message>
-        <message>
-            <source>What they hold may be sent to the server that the kubeconfig names.</source>
-            <translation>Was sie enthalten, wird vielleicht an den Server gesendet, den die kubeconfig nennt.</translation>
-        </message>
-        <message>
-            <source>Let them be read</source>
-            <translation>Lesen erlauben</translation>
-        </message>
-        <message>
-            <source>This kubeconfig reads files on this computer and may send their contents to its server: %1</source>
-            <translation>Diese kubeconfig liest Dateien dieses Rechners und sendet ihren Inhalt vielleicht an ihren Server: %1</translation>
-        </message>
-        <message>
-            <source>If they are meant for it, repeat with --accept-file FILE for each</source>
-            <translation>Wenn sie dafür bestimmt sind, wiederholen Sie es mit --accept-file DATEI für jede</translation>
-        </message>
-        <message>
-            <source>To sign in, this kubeconfig runs a program. Is it the right one?</source>
-            <translation>Zur Anmeldung führt diese kubeconfig ein Programm aus. Ist es das richtige?</translation>
-        </message>
-        <message>
-            <source>It runs with your permissions on this computer, now and whenever its credentials expire. You will be asked again if the program or its arguments change.</source>
-            <translation>Es läuft mit Ihren Rechten auf diesem Rechner, jetzt und jedes Mal, wenn seine Zugangsdaten abgelaufen sind. Bei einem anderen Programm oder anderen Argumenten werden Sie wieder gefragt.</translation>
-        </message>
-        <message>
-            <source>Let it run</source>
-            <translation>Ausführen erlauben</translation>
-        </message>
-        <message>
-            <source>To sign in, this kubeconfig runs a program: %1</source>
-            <translation>Zur Anmeldung führt diese kubeconfig ein Programm aus: %1</translation>
-        </message>
-        <message>
-            <source>If that is what it should do, repeat with --allow-plugin</source>
-            <translation>Wenn sie das tun soll, wiederholen Sie es mit --allow-plugin</translation>
-        </message>
-        <message>
-            <source>Give --etcd-cert, --etcd-key and --etcd-ca together</source>
-            <translation>Geben Sie --etcd-cert, --etcd-key und --etcd-ca zusammen an</translation>
-        </message>
-        <message>
-            <source>A kubeconfig opens a Kubernetes cluster, read-only at first.</source>
-            <translation>Eine kubeconfig öffnet einen Kubernetes-Cluster, zunächst zum Lesen.</translation>
-        </message>
-        <message>
-            <source>Which context of the kubeconfig?</source>
-            <translation>Welcher Kontext der kubeconfig?</translation>
-        </message>
-        <message>
-            <source>Etcd (optional)</source>
-            <translation>Etcd (optional)</translation>
-        </message>
-        <message>
-            <source>With these, each node's etcd is asked directly for its members, learners and leader. They are stored in this system's keychain.</source>
-            <translation>Damit wird das etcd jedes Knotens selbst gefragt: wer Mitglied ist, wer nur lernt, wer führt. Sie kommen in den Schlüsselbund dieses Systems.</translation>
-        </message>
-        <message>
-            <source>a Kubernetes cluster by its kubeconfig (several files as in KUBECONFIG)</source>
-            <translation>ein Kubernetes-Cluster über seine kubeconfig (mehrere Dateien wie in KUBECONFIG)</translation>
-        </message>
-        <message>
-            <source>the context of the kubeconfig (default: its current one)</source>
-            <translation>der Kontext der kubeconfig (Vorgabe: der aktuelle)</translation>
-        </message>
-        <message>
-            <source>let the kubeconfig run the program that it signs in with</source>
-            <translation>die kubeconfig das Programm ausführen lassen, mit dem sie sich anmeldet</translation>
-        </message>
-        <message>
-            <source>let the kubeconfig read this file next to it (may be repeated)</source>
-            <translation>die kubeconfig diese Datei lesen lassen, die neben ihr liegt (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>client certificate to query etcd directly; needs the next two</source>
-            <translation>Client-Zertifikat, um etcd selbst zu fragen; braucht auch die nächsten beiden</translation>
-        </message>
-        <message>
-            <source>Client certificate</source>
-            <translation>Client-Zertifikat</translation>
-        </message>
-        <message>
-            <source>its private key; goes into the keychain</source>
-            <translation>sein privater Schlüssel; kommt in den Schlüsselbund</translation>
-        </message>
-        <message>
-            <source>Its key</source>
-            <translation>Sein Schlüssel</translation>
-        </message>
-        <message>
-            <source>authority of etcd's servers</source>
-            <translation>Zertifizierungsstelle der Server von etcd</translation>
-        </message>
-        <message>
-            <source>Authority of etcd</source>
-            <translation>Zertifizierungsstelle von etcd</translation>
         </message>
         <message>
             <source>a list (- …)</source>
@@ -9072,40 +9168,24 @@ Ausgeliefert von %2</translation>
             <translation>Fügen Sie das Feld as hinzu</translation>
         </message>
         <message>
-            <source>Kubernetes takes no packages</source>
-            <translation>Kubernetes nimmt keine Pakete an</translation>
+            <source>The API server does not say what this user may do</source>
+            <translation>Der API-Server sagt nicht, was dieser Benutzer darf</translation>
         </message>
         <message>
-            <source>Put it on the nodes by hand</source>
-            <translation>Bringen Sie es von Hand auf die Knoten</translation>
+            <source>it is not known yet whether this user may %1</source>
+            <translation>es ist noch nicht bekannt, ob dieser Benutzer dies darf: %1</translation>
         </message>
         <message>
-            <source>%1 has coordinated this cluster for %2%3</source>
-            <translation>%1 koordiniert diesen Cluster seit %2%3</translation>
+            <source>this user may not %1%2</source>
+            <translation>dieser Benutzer darf dies nicht: %1%2</translation>
         </message>
         <message>
-            <source>Ask the owner, or wait: unless it is renewed the lease ends in %1</source>
-            <translation>Fragen Sie dort nach oder warten Sie: Wird die Sperre nicht erneuert, endet sie in %1</translation>
+            <source>The cluster's rules forbid it: </source>
+            <translation>Die Regeln des Clusters verbieten es: </translation>
         </message>
         <message>
-            <source>%1 does not hold the lease of this cluster any more</source>
-            <translation>%1 hält die Sperre dieses Clusters nicht mehr</translation>
-        </message>
-        <message>
-            <source>Take it again before anything else is changed</source>
-            <translation>Nehmen Sie sie wieder, bevor etwas anderes geändert wird</translation>
-        </message>
-        <message>
-            <source>There is no namespace &quot;%1&quot; to keep the maintenance lease in</source>
-            <translation>Den Namespace „%1“ für die Wartungssperre gibt es nicht</translation>
-        </message>
-        <message>
-            <source>Create it, or choose another one: quoratectl cluster lease-namespace NAME</source>
-            <translation>Legen Sie ihn an oder wählen Sie einen anderen: quoratectl cluster lease-namespace NAME</translation>
-        </message>
-        <message>
-            <source>Somebody else changed the lease just now</source>
-            <translation>Jemand anderes hat die Sperre gerade geändert</translation>
+            <source>It had not answered for a while</source>
+            <translation>Er hatte eine Weile nicht geantwortet</translation>
         </message>
         <message>
             <source>it is short of memory</source>
@@ -9248,36 +9328,12 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie den Namen; Knoten können jederzeit entfernt werden</translation>
         </message>
         <message>
-            <source>&quot;%1&quot; cannot be the name of a namespace</source>
-            <translation>„%1“ kann nicht der Name eines Namespace sein</translation>
-        </message>
-        <message>
-            <source>A name has 1 to %1 lower-case letters, digits and hyphens, and begins and ends with a letter or digit (RFC 1123 label)</source>
-            <translation>Ein Name hat 1 bis %1 Kleinbuchstaben, Ziffern und Bindestriche und beginnt und endet mit einem Buchstaben oder einer Ziffer (RFC-1123-Label)</translation>
-        </message>
-        <message>
             <source>The API server lists a node without a name</source>
             <translation>Der API-Server führt einen Knoten ohne Namen auf</translation>
         </message>
         <message>
             <source>The API server gives a lease without a name</source>
             <translation>Der API-Server liefert eine Lease ohne Namen</translation>
-        </message>
-        <message>
-            <source>Environment of container %1</source>
-            <translation>Umgebung des Containers %1</translation>
-        </message>
-        <message>
-            <source>ConfigMap %1/%2</source>
-            <translation>ConfigMap %1/%2</translation>
-        </message>
-        <message>
-            <source>This cluster's credentials are not stored here</source>
-            <translation>Die Zugangsdaten dieses Clusters liegen hier nicht vor</translation>
-        </message>
-        <message>
-            <source>Connect it once more with its kubeconfig file</source>
-            <translation>Verbinden Sie ihn noch einmal mit seiner kubeconfig-Datei</translation>
         </message>
         <message>
             <source>&quot;%1&quot; is not a node of this cluster</source>
@@ -9290,22 +9346,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The kubeconfig names %1, which is no node's own address (a load balancer?). Only the node's own API server can tell of its etcd: let this computer reach %2 port %3 directly</source>
             <translation>Die kubeconfig nennt %1, was nicht die eigene Adresse eines Knotens ist (ein Load Balancer?). Nur der eigene API-Server des Knotens kann über sein etcd Auskunft geben: Lassen Sie diesen Rechner %2 Port %3 direkt erreichen</translation>
-        </message>
-        <message>
-            <source>The secret %1/%2 holds no certificate with its key</source>
-            <translation>Das Secret %1/%2 enthält kein Zertifikat mit Schlüssel</translation>
-        </message>
-        <message>
-            <source>Choose one of the type kubernetes.io/tls</source>
-            <translation>Wählen Sie eines vom Typ kubernetes.io/tls</translation>
-        </message>
-        <message>
-            <source>A line of the watch is not a change</source>
-            <translation>Eine Zeile des Watch ist keine Änderung</translation>
-        </message>
-        <message>
-            <source>The changes are too long, or arrive too fast, to process</source>
-            <translation>Die Änderungen kommen in Zeilen oder schneller, als sie aufgenommen werden können</translation>
         </message>
         <message>
             <source>The API server lists %1 without a name</source>
@@ -10781,46 +10821,6 @@ Ausgeliefert von %2</translation>
             <translation> (die anderen warten %1)</translation>
         </message>
         <message>
-            <source>is not connected because a login prompt was not answered</source>
-            <translation>ist nicht verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
-        </message>
-        <message>
-            <source>are not connected because a login prompt was not answered</source>
-            <translation>sind nicht verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
-        </message>
-        <message>
-            <source>does not accept our credentials</source>
-            <translation>nimmt unsere Zugangsdaten nicht an</translation>
-        </message>
-        <message>
-            <source>do not accept our credentials</source>
-            <translation>nehmen unsere Zugangsdaten nicht an</translation>
-        </message>
-        <message>
-            <source>presents an untrusted host key</source>
-            <translation>zeigt einen nicht vertrauenswürdigen Hostschlüssel</translation>
-        </message>
-        <message>
-            <source>present untrusted host keys</source>
-            <translation>zeigen nicht vertrauenswürdige Hostschlüssel</translation>
-        </message>
-        <message>
-            <source>gives an answer that its system definition cannot read</source>
-            <translation>gibt eine Antwort, die die Systemdefinition nicht lesen kann</translation>
-        </message>
-        <message>
-            <source>give answers that their system definition cannot read</source>
-            <translation>geben Antworten, die die Systemdefinition nicht lesen kann</translation>
-        </message>
-        <message>
-            <source>shows a certificate that is not trusted</source>
-            <translation>zeigt ein Zertifikat, dem nicht vertraut wird</translation>
-        </message>
-        <message>
-            <source>show certificates that are not trusted</source>
-            <translation>zeigen Zertifikate, denen nicht vertraut wird</translation>
-        </message>
-        <message>
             <source>; its peers wait until </source>
             <translation>; die anderen warten bis </translation>
         </message>
@@ -11473,26 +11473,6 @@ Ausgeliefert von %2</translation>
             <translation>Während %1 außer Betrieb ist, verletzt ein weiterer Ausfall eine Verfügbarkeitsregel.</translation>
         </message>
         <message>
-            <source>No node is connected because a login prompt was not answered</source>
-            <translation>Kein Knoten ist verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
-        </message>
-        <message>
-            <source>No node accepts our credentials</source>
-            <translation>Kein Knoten nimmt unsere Zugangsdaten an</translation>
-        </message>
-        <message>
-            <source>No node presents a trusted host key</source>
-            <translation>Kein Knoten zeigt einen vertrauenswürdigen Hostschlüssel</translation>
-        </message>
-        <message>
-            <source>No node shows a certificate that is trusted</source>
-            <translation>Kein Knoten zeigt ein Zertifikat, dem vertraut wird</translation>
-        </message>
-        <message>
-            <source>Quorate cannot reach any node</source>
-            <translation>Quorate kann keinen Knoten erreichen</translation>
-        </message>
-        <message>
             <source>, so nothing can be said about the cluster.</source>
             <translation>, deshalb lässt sich über den Cluster nichts sagen.</translation>
         </message>
@@ -11668,6 +11648,70 @@ Ausgeliefert von %2</translation>
             <source>report the unknown state &quot;%1&quot;</source>
             <translation>melden den unbekannten Zustand „%1“</translation>
         </message>
+        <message>
+            <source>is not connected because a login prompt was not answered</source>
+            <translation>ist nicht verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
+        </message>
+        <message>
+            <source>are not connected because a login prompt was not answered</source>
+            <translation>sind nicht verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
+        </message>
+        <message>
+            <source>No node is connected because a login prompt was not answered</source>
+            <translation>Kein Knoten ist verbunden, weil eine Anmeldeabfrage unbeantwortet blieb</translation>
+        </message>
+        <message>
+            <source>does not accept our credentials</source>
+            <translation>nimmt unsere Zugangsdaten nicht an</translation>
+        </message>
+        <message>
+            <source>do not accept our credentials</source>
+            <translation>nehmen unsere Zugangsdaten nicht an</translation>
+        </message>
+        <message>
+            <source>No node accepts our credentials</source>
+            <translation>Kein Knoten nimmt unsere Zugangsdaten an</translation>
+        </message>
+        <message>
+            <source>presents an untrusted host key</source>
+            <translation>zeigt einen nicht vertrauenswürdigen Hostschlüssel</translation>
+        </message>
+        <message>
+            <source>present untrusted host keys</source>
+            <translation>zeigen nicht vertrauenswürdige Hostschlüssel</translation>
+        </message>
+        <message>
+            <source>No node presents a trusted host key</source>
+            <translation>Kein Knoten zeigt einen vertrauenswürdigen Hostschlüssel</translation>
+        </message>
+        <message>
+            <source>gives an answer that its system definition cannot read</source>
+            <translation>gibt eine Antwort, die die Systemdefinition nicht lesen kann</translation>
+        </message>
+        <message>
+            <source>give answers that their system definition cannot read</source>
+            <translation>geben Antworten, die die Systemdefinition nicht lesen kann</translation>
+        </message>
+        <message>
+            <source>No node gives an answer that the system definition can read</source>
+            <translation>Kein Knoten gibt eine Antwort, die die Systemdefinition lesen kann</translation>
+        </message>
+        <message>
+            <source>shows a certificate that is not trusted</source>
+            <translation>zeigt ein Zertifikat, dem nicht vertraut wird</translation>
+        </message>
+        <message>
+            <source>show certificates that are not trusted</source>
+            <translation>zeigen Zertifikate, denen nicht vertraut wird</translation>
+        </message>
+        <message>
+            <source>No node shows a certificate that is trusted</source>
+            <translation>Kein Knoten zeigt ein Zertifikat, dem vertraut wird</translation>
+        </message>
+        <message>
+            <source>Quorate cannot reach any node</source>
+            <translation>Quorate kann keinen Knoten erreichen</translation>
+        </message>
     </context>
     <context>
         <name>core/report</name>
@@ -11774,6 +11818,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>still open</source>
             <translation>noch offen</translation>
+        </message>
+        <message>
+            <source>The PDF could not be created (libharu error %1)</source>
+            <translation>Die PDF-Datei konnte nicht erstellt werden (libharu-Fehler %1)</translation>
+        </message>
+        <message>
+            <source>Choose a shorter period, or export the report as CSV</source>
+            <translation>Wählen Sie einen kürzeren Zeitraum, oder exportieren Sie den Bericht als CSV</translation>
         </message>
         <message>
             <source>Remove the entry &quot;%1&quot; from the keychain; a new key is made with the next archive</source>
@@ -12267,8 +12319,8 @@ Ausgeliefert von %2</translation>
             <translation>Beim Fortsetzen wird wieder danach gefragt.</translation>
         </message>
         <message>
-            <source>Only %1 is out because of this run</source>
-            <translation>Durch diesen Lauf fehlt nur %1</translation>
+            <source>This run is working only on %1</source>
+            <translation>Dieser Lauf arbeitet nur an %1</translation>
         </message>
         <message>
             <source>Nothing else is sent to it</source>
@@ -12857,32 +12909,24 @@ Ausgeliefert von %2</translation>
     <context>
         <name>core/service</name>
         <message>
-            <source>Non-owners can read %1</source>
-            <translation>Andere als der Besitzer können %1 lesen</translation>
+            <source>Logging in to %1 needs an answer, and nobody can be asked</source>
+            <translation>Die Anmeldung bei %1 braucht eine Antwort, aber niemand kann gefragt werden</translation>
         </message>
         <message>
-            <source>Take their rights away: chmod 600 on that file</source>
-            <translation>Nehmen Sie ihnen die Rechte: chmod 600 auf diese Datei</translation>
+            <source>This version does not know clusters of the kind &quot;%1&quot;</source>
+            <translation>Diese Version kennt keine Cluster der Art „%1“</translation>
         </message>
         <message>
-            <source>%1 does not say that it is for the authority of this cluster</source>
-            <translation>%1 sagt nicht, dass es für die Zertifizierungsstelle dieses Clusters ist</translation>
+            <source>Use the version that connected it</source>
+            <translation>Verwenden Sie die Version, die ihn verbunden hat</translation>
         </message>
         <message>
-            <source>Type the password, or recreate the practice cluster</source>
-            <translation>Geben Sie das Passwort ein oder erstellen Sie den Übungscluster neu</translation>
+            <source>Cannot make the folder &quot;%1&quot;</source>
+            <translation>Der Ordner „%1“ lässt sich nicht anlegen</translation>
         </message>
         <message>
-            <source>%1 takes no new work; if it is not drained yet, do that first.</source>
-            <translation>%1 nimmt keine neue Arbeit an; ist er noch nicht geräumt, tun Sie das zuerst.</translation>
-        </message>
-        <message>
-            <source>%1 still takes work: drain it first, or what runs there is cut off.</source>
-            <translation>%1 nimmt noch Arbeit an: Räumen Sie ihn zuerst, sonst wird abgeschnitten, was dort läuft.</translation>
-        </message>
-        <message>
-            <source>%1 %2 If Quorate exits meanwhile, or you stop waiting, there is nothing to undo.</source>
-            <translation>%1 %2 Wenn Quorate inzwischen endet oder Sie nicht mehr warten, muss nichts zurückgenommen werden.</translation>
+            <source>Choose another one with --home</source>
+            <translation>Wählen Sie mit --home einen anderen</translation>
         </message>
         <message>
             <source>it names no program</source>
@@ -13029,36 +13073,112 @@ Ausgeliefert von %2</translation>
             <translation>Ein Upgrade ist nicht abgeschlossen</translation>
         </message>
         <message>
-            <source>Copies on this computer are kept in %1</source>
-            <translation>Kopien auf diesem Computer liegen in %1</translation>
+            <source>A certificate is not trusted</source>
+            <translation>Einem Zertifikat wird nicht vertraut</translation>
         </message>
         <message>
-            <source>Take a backup of %1 nodes</source>
-            <translation>Sicherung von %1 Knoten erstellen</translation>
+            <source>%1, served by %2.</source>
+            <translation>%1, ausgeliefert von %2.</translation>
         </message>
         <message>
-            <source>The service is not interrupted. The backup is downloaded to %1; Quorate does not encrypt it.</source>
-            <translation>Der Dienst wird nicht unterbrochen. Die Sicherung wird nach %1 heruntergeladen; Quorate verschlüsselt sie nicht.</translation>
+            <source>A certificate has expired</source>
+            <translation>Ein Zertifikat ist abgelaufen</translation>
         </message>
         <message>
-            <source>Nobody is cut off. Backups and their keys are brought to %1; whoever has both can read them.</source>
-            <translation>Niemand wird abgeschnitten. Sicherungen und ihre Schlüssel kommen nach %1; wer beides hat, kann sie lesen.</translation>
+            <source>A certificate expires today</source>
+            <translation>Ein Zertifikat läuft heute ab</translation>
         </message>
         <message>
-            <source>Back up %1</source>
-            <translation>%1 sichern</translation>
+            <source>A certificate expires tomorrow</source>
+            <translation>Ein Zertifikat läuft morgen ab</translation>
         </message>
         <message>
-            <source>Run the action take-backup on %1</source>
-            <translation>Die Aktion take-backup auf %1 ausführen</translation>
+            <source>A certificate expires in %1 days</source>
+            <translation>Ein Zertifikat läuft in %1 Tagen ab</translation>
         </message>
         <message>
-            <source>Remove %1 backups from their nodes</source>
-            <translation>%1 Sicherungen von ihren Knoten entfernen</translation>
+            <source>%1, the authority of %2.</source>
+            <translation>%1, die Zertifizierungsstelle von %2.</translation>
         </message>
         <message>
-            <source>They cannot be restored from the nodes any more. Copies on this computer stay.</source>
-            <translation>Von den Knoten lassen sie sich dann nicht mehr wiederherstellen. Kopien auf diesem Rechner bleiben.</translation>
+            <source>cut off</source>
+            <translation>abgeschnitten</translation>
+        </message>
+        <message>
+            <source>not ready</source>
+            <translation>nicht bereit</translation>
+        </message>
+        <message>
+            <source>%1 is down</source>
+            <translation>%1 ist ausgefallen</translation>
+        </message>
+        <message>
+            <source>One more failure stops the cluster.</source>
+            <translation>Ein weiterer Ausfall bringt den Cluster zum Stillstand.</translation>
+        </message>
+        <message>
+            <source>All licences are in use</source>
+            <translation>Alle Lizenzen sind in Gebrauch</translation>
+        </message>
+        <message>
+            <source>A pool is nearly full</source>
+            <translation>Ein Pool ist fast voll</translation>
+        </message>
+        <message>
+            <source>%1: %2 licences.</source>
+            <translation>%1: %2 Lizenzen.</translation>
+        </message>
+        <message>
+            <source>out of reach</source>
+            <translation>außer Reichweite</translation>
+        </message>
+        <message>
+            <source>its peers</source>
+            <translation>den anderen</translation>
+        </message>
+        <message>
+            <source>this console</source>
+            <translation>dieser Konsole</translation>
+        </message>
+        <message>
+            <source>The cluster has been without its majority for %1</source>
+            <translation>Der Cluster ist seit %1 ohne Mehrheit</translation>
+        </message>
+        <message>
+            <source>The cluster was without its majority for %1</source>
+            <translation>Der Cluster war %1 lang ohne Mehrheit</translation>
+        </message>
+        <message>
+            <source>An availability rule has been broken for %1</source>
+            <translation>Eine Verfügbarkeitsregel ist seit %1 verletzt</translation>
+        </message>
+        <message>
+            <source>An availability rule was broken for %1</source>
+            <translation>Eine Verfügbarkeitsregel war %1 lang verletzt</translation>
+        </message>
+        <message>
+            <source>No node has been within reach for %1</source>
+            <translation>Seit %1 ist kein Knoten in Reichweite</translation>
+        </message>
+        <message>
+            <source>No node was within reach for %1</source>
+            <translation>%1 lang war kein Knoten in Reichweite</translation>
+        </message>
+        <message>
+            <source>%1 has been %2 for %3</source>
+            <translation>%1 ist seit %3 %2</translation>
+        </message>
+        <message>
+            <source>%1 was %2 for %3</source>
+            <translation>%1 war %3 lang %2</translation>
+        </message>
+        <message>
+            <source>%1 (planned: %2)</source>
+            <translation>%1 (geplant: %2)</translation>
+        </message>
+        <message>
+            <source>%1, as seen by %2</source>
+            <translation>%1, gesehen von %2</translation>
         </message>
         <message>
             <source>Choose a folder of your own</source>
@@ -13117,34 +13237,6 @@ Ausgeliefert von %2</translation>
             <translation>Der Ordner %1 lässt sich nicht vor anderen schützen</translation>
         </message>
         <message>
-            <source>A certificate is not trusted</source>
-            <translation>Einem Zertifikat wird nicht vertraut</translation>
-        </message>
-        <message>
-            <source>%1, served by %2.</source>
-            <translation>%1, ausgeliefert von %2.</translation>
-        </message>
-        <message>
-            <source>A certificate has expired</source>
-            <translation>Ein Zertifikat ist abgelaufen</translation>
-        </message>
-        <message>
-            <source>A certificate expires today</source>
-            <translation>Ein Zertifikat läuft heute ab</translation>
-        </message>
-        <message>
-            <source>A certificate expires tomorrow</source>
-            <translation>Ein Zertifikat läuft morgen ab</translation>
-        </message>
-        <message>
-            <source>A certificate expires in %1 days</source>
-            <translation>Ein Zertifikat läuft in %1 Tagen ab</translation>
-        </message>
-        <message>
-            <source>%1, the authority of %2.</source>
-            <translation>%1, die Zertifizierungsstelle von %2.</translation>
-        </message>
-        <message>
             <source>has ended</source>
             <translation>ist abgelaufen</translation>
         </message>
@@ -13163,6 +13255,206 @@ Ausgeliefert von %2</translation>
         <message>
             <source>%1 certificates expire soon, the first of them %2: %3</source>
             <translation>%1 Zertifikate laufen bald ab, das erste davon %2: %3</translation>
+        </message>
+        <message>
+            <source>Exchange the certificate %1</source>
+            <translation>Zertifikat %1 austauschen</translation>
+        </message>
+        <message>
+            <source>This cluster is not known here any more</source>
+            <translation>Dieser Cluster ist hier nicht mehr bekannt</translation>
+        </message>
+        <message>
+            <source>Connect it again</source>
+            <translation>Verbinden Sie ihn noch einmal</translation>
+        </message>
+        <message>
+            <source>This cluster has several certificates</source>
+            <translation>Dieser Cluster hat mehrere Zertifikate</translation>
+        </message>
+        <message>
+            <source>There is no certificate &quot;%1&quot;</source>
+            <translation>Das Zertifikat „%1“ gibt es nicht</translation>
+        </message>
+        <message>
+            <source>Make one on the cluster first</source>
+            <translation>Erstellen Sie zuerst eines auf dem Cluster</translation>
+        </message>
+        <message>
+            <source>Choose one: </source>
+            <translation>Wählen Sie eines: </translation>
+        </message>
+        <message>
+            <source>This cluster is read-only here</source>
+            <translation>Dieser Cluster wird hier nur gelesen</translation>
+        </message>
+        <message>
+            <source>Switch read-only mode off first</source>
+            <translation>Schalten Sie zuerst „Nur lesen“ aus</translation>
+        </message>
+        <message>
+            <source>A run of this cluster has not ended</source>
+            <translation>Ein Lauf dieses Clusters ist noch nicht beendet</translation>
+        </message>
+        <message>
+            <source>Let it end, or cancel it first</source>
+            <translation>Lassen Sie ihn enden oder brechen Sie ihn zuerst ab</translation>
+        </message>
+        <message>
+            <source>Nothing was sent. Use a certificate without this</source>
+            <translation>Nichts wurde gesendet. Verwenden Sie ein Zertifikat ohne dies</translation>
+        </message>
+        <message>
+            <source>The current pair cannot be saved for rollback: %1</source>
+            <translation>Das bisherige Paar lässt sich nicht für den Rückweg aufbewahren: %1</translation>
+        </message>
+        <message>
+            <source>Nothing was sent. Name a folder to keep it in</source>
+            <translation>Nichts wurde gesendet. Nennen Sie einen Ordner, in dem es aufbewahrt wird</translation>
+        </message>
+        <message>
+            <source>%1 of %2 places serve the certificate of %3</source>
+            <translation>%1 von %2 Stellen liefern das Zertifikat von %3 aus</translation>
+        </message>
+        <message>
+            <source>the former certificate</source>
+            <translation>das frühere Zertifikat</translation>
+        </message>
+        <message>
+            <source>%1 shows a certificate for %2: give it one for %1, or write the name by which the others reach it</source>
+            <translation>%1 zeigt ein Zertifikat für %2: Geben Sie ihm eines für %1, oder schreiben Sie den Namen, unter dem die anderen es erreichen</translation>
+        </message>
+        <message>
+            <source>On %1: copy %2 into the folder MSSData/certificates. In Administrative WebStation open Security Setup, Certificates, and the list of certificates that the server trusts; choose Import, write the file's name and a friendly name, and submit</source>
+            <translation>Auf %1: Kopieren Sie %2 in den Ordner MSSData/certificates. Öffnen Sie in Administrative WebStation Security Setup, Certificates und die Liste der Zertifikate, denen der Server vertraut; wählen Sie Import, geben Sie den Dateinamen und einen Anzeigenamen ein und senden Sie ab</translation>
+        </message>
+        <message>
+            <source>%1 is taken: the key would replace what is in it</source>
+            <translation>%1 ist vergeben: Der Schlüssel würde ersetzen, was darin steht</translation>
+        </message>
+        <message>
+            <source>Choose a name that is not used yet</source>
+            <translation>Wählen Sie einen Namen, der noch frei ist</translation>
+        </message>
+        <message>
+            <source>%1 is there already</source>
+            <translation>%1 gibt es schon</translation>
+        </message>
+        <message>
+            <source>Name the file for the request (-o); an older request in it is replaced then</source>
+            <translation>Nennen Sie die Datei für die Anforderung (-o); eine ältere Anforderung darin wird dann ersetzt</translation>
+        </message>
+        <message>
+            <source>%1 holds something other than a signing request</source>
+            <translation>%1 enthält etwas anderes als eine Zertifikatsanforderung</translation>
+        </message>
+        <message>
+            <source>Choose another name for the request</source>
+            <translation>Wählen Sie einen anderen Namen für die Anforderung</translation>
+        </message>
+        <message>
+            <source>A key is written to a file only when it is encrypted</source>
+            <translation>Ein Schlüssel wird nur verschlüsselt in eine Datei geschrieben</translation>
+        </message>
+        <message>
+            <source>Give a passphrase, or let the keychain keep the key</source>
+            <translation>Geben Sie eine Passphrase an oder lassen Sie den Schlüsselbund den Schlüssel aufbewahren</translation>
+        </message>
+        <message>
+            <source>The request and its key cannot be in one file</source>
+            <translation>Die Anforderung und ihr Schlüssel können nicht in einer Datei liegen</translation>
+        </message>
+        <message>
+            <source>Choose another name for one of them</source>
+            <translation>Wählen Sie für eines von beiden einen anderen Namen</translation>
+        </message>
+        <message>
+            <source>Its request was made here on %1, and its key is in %2</source>
+            <translation>Seine Anforderung wurde hier am %1 erstellt, und sein Schlüssel liegt in %2</translation>
+        </message>
+        <message>
+            <source>Add that file, with its passphrase</source>
+            <translation>Fügen Sie diese Datei mit ihrer Passphrase hinzu</translation>
+        </message>
+        <message>
+            <source>No service of this cluster has settings for a web server in front</source>
+            <translation>Kein Dienst dieses Clusters hat Einstellungen für einen vorgelagerten Webserver</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not the address of a web server</source>
+            <translation>„%1“ ist nicht die Adresse eines Webservers</translation>
+        </message>
+        <message>
+            <source>Write it like https://web.example.com, without a path</source>
+            <translation>Schreiben Sie sie wie https://web.example.com, ohne Pfad</translation>
+        </message>
+        <message>
+            <source>%1 is not answering: %2. Set it up first, or users will hit a dead end.</source>
+            <translation>%1 antwortet nicht: %2. Richten Sie ihn zuerst ein, sonst werden Benutzer dorthin geschickt, wo niemand ist.</translation>
+        </message>
+        <message>
+            <source>%1 and the cluster serve the same certificate.</source>
+            <translation>%1 und der Cluster liefern dasselbe Zertifikat aus.</translation>
+        </message>
+        <message>
+            <source>%1 serves the certificate %2, the cluster %3. Both need the same one: import the web server's on the page Certificates.</source>
+            <translation>%1 liefert das Zertifikat %2 aus, der Cluster %3. Beide brauchen dasselbe: Importieren Sie das des Webservers auf der Seite „Zertifikate“.</translation>
+        </message>
+        <message>
+            <source>The cluster's DNS name is %1. Behind a web server it has to be %2: change it on the appliance.</source>
+            <translation>Der DNS-Name des Clusters ist %1. Hinter einem Webserver muss er %2 sein: Ändern Sie ihn auf der Appliance.</translation>
+        </message>
+        <message>
+            <source>Let users connect without a web server in front</source>
+            <translation>Benutzer ohne vorgelagerten Webserver kommen lassen</translation>
+        </message>
+        <message>
+            <source>Put the cluster behind %1</source>
+            <translation>Den Cluster hinter %1 stellen</translation>
+        </message>
+        <message>
+            <source>%1 takes no new work; if it is not drained yet, do that first.</source>
+            <translation>%1 nimmt keine neue Arbeit an; ist er noch nicht geräumt, tun Sie das zuerst.</translation>
+        </message>
+        <message>
+            <source>%1 still takes work: drain it first, or what runs there is cut off.</source>
+            <translation>%1 nimmt noch Arbeit an: Räumen Sie ihn zuerst, sonst wird abgeschnitten, was dort läuft.</translation>
+        </message>
+        <message>
+            <source>%1 %2 If Quorate exits meanwhile, or you stop waiting, there is nothing to undo.</source>
+            <translation>%1 %2 Wenn Quorate inzwischen endet oder Sie nicht mehr warten, muss nichts zurückgenommen werden.</translation>
+        </message>
+        <message>
+            <source>Copies on this computer are kept in %1</source>
+            <translation>Kopien auf diesem Computer liegen in %1</translation>
+        </message>
+        <message>
+            <source>Take a backup of %1 nodes</source>
+            <translation>Sicherung von %1 Knoten erstellen</translation>
+        </message>
+        <message>
+            <source>The service is not interrupted. The backup is downloaded to %1; Quorate does not encrypt it.</source>
+            <translation>Der Dienst wird nicht unterbrochen. Die Sicherung wird nach %1 heruntergeladen; Quorate verschlüsselt sie nicht.</translation>
+        </message>
+        <message>
+            <source>Nobody is cut off. Backups and their keys are brought to %1; whoever has both can read them.</source>
+            <translation>Niemand wird abgeschnitten. Sicherungen und ihre Schlüssel kommen nach %1; wer beides hat, kann sie lesen.</translation>
+        </message>
+        <message>
+            <source>Back up %1</source>
+            <translation>%1 sichern</translation>
+        </message>
+        <message>
+            <source>Run the action take-backup on %1</source>
+            <translation>Die Aktion take-backup auf %1 ausführen</translation>
+        </message>
+        <message>
+            <source>Remove %1 backups from their nodes</source>
+            <translation>%1 Sicherungen von ihren Knoten entfernen</translation>
+        </message>
+        <message>
+            <source>They cannot be restored from the nodes any more. Copies on this computer stay.</source>
+            <translation>Von den Knoten lassen sie sich dann nicht mehr wiederherstellen. Kopien auf diesem Rechner bleiben.</translation>
         </message>
         <message>
             <source>Find out why before you do it again</source>
@@ -13317,10 +13609,6 @@ Ausgeliefert von %2</translation>
             <translation>Dasselbe wurde schon um %1 gesendet.</translation>
         </message>
         <message>
-            <source>Let it end, or cancel it first</source>
-            <translation>Lassen Sie ihn enden oder brechen Sie ihn zuerst ab</translation>
-        </message>
-        <message>
             <source>Cancel the run: that brings %1 back, and with it the majority</source>
             <translation>Brechen Sie den Lauf ab: Das bringt %1 zurück und damit die Mehrheit</translation>
         </message>
@@ -13335,10 +13623,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Make a plan and run it</source>
             <translation>Erstellen Sie einen Plan und führen Sie ihn aus</translation>
-        </message>
-        <message>
-            <source>A run of this cluster has not ended</source>
-            <translation>Ein Lauf dieses Clusters ist noch nicht beendet</translation>
         </message>
         <message>
             <source>Another node is being taken out right now</source>
@@ -13359,6 +13643,142 @@ Ausgeliefert von %2</translation>
         <message>
             <source>%1: done, as was found when Quorate looked again</source>
             <translation>%1: getan, wie sich zeigte, als Quorate noch einmal nachsah</translation>
+        </message>
+        <message>
+            <source>Fix that first, then start again: anything already done is skipped</source>
+            <translation>Beheben Sie das zuerst und beginnen Sie dann neu: Was schon erledigt ist, wird ausgelassen</translation>
+        </message>
+        <message>
+            <source>Remove %1 from the cluster</source>
+            <translation>%1 aus dem Cluster entfernen</translation>
+        </message>
+        <message>
+            <source>Join %1 to the cluster</source>
+            <translation>%1 in den Cluster aufnehmen</translation>
+        </message>
+        <message>
+            <source>Remove %1</source>
+            <translation>%1 entfernen</translation>
+        </message>
+        <message>
+            <source>Replace %1 with %2</source>
+            <translation>%1 durch %2 ersetzen</translation>
+        </message>
+        <message>
+            <source>Join %1</source>
+            <translation>%1 aufnehmen</translation>
+        </message>
+        <message>
+            <source>Install %1 on %2</source>
+            <translation>%1 auf %2 installieren</translation>
+        </message>
+        <message>
+            <source>has no %1</source>
+            <translation>hat kein %1</translation>
+        </message>
+        <message>
+            <source>Redeploy %1 on %2</source>
+            <translation>%1 auf %2 neu ausrollen</translation>
+        </message>
+        <message>
+            <source>Redeploy %1</source>
+            <translation>%1 neu ausrollen</translation>
+        </message>
+        <message>
+            <source>redeploy → %1</source>
+            <translation>redeploy → %1</translation>
+        </message>
+        <message>
+            <source>starts %1 anew</source>
+            <translation>startet %1 neu</translation>
+        </message>
+        <message>
+            <source>New instances of %1</source>
+            <translation>Neue Instanzen von %1</translation>
+        </message>
+        <message>
+            <source>then its new instances are watched until all are available</source>
+            <translation>dann werden seine neuen Instanzen beobachtet, bis alle verfügbar sind</translation>
+        </message>
+        <message>
+            <source>%1 is restarted one node at a time. Anyone using it on that node is cut off and has to reconnect.</source>
+            <translation>%1 wird auf einem Knoten nach dem anderen neu gestartet. Wer auf dem Knoten damit arbeitet, wird abgeschnitten und muss sich neu verbinden.</translation>
+        </message>
+        <message>
+            <source>Every instance of %1 is restarted, a few at a time, as the workload specifies. Its users may have to reconnect.</source>
+            <translation>Jede Instanz von %1 wird neu gestartet, einige auf einmal, wie es der Workload selbst vorgibt. Seine Benutzer müssen sich vielleicht neu verbinden.</translation>
+        </message>
+        <message>
+            <source>Install an activation file</source>
+            <translation>Eine Aktivierungsdatei installieren</translation>
+        </message>
+        <message>
+            <source>Install %1 activation files</source>
+            <translation>%1 Aktivierungsdateien installieren</translation>
+        </message>
+        <message>
+            <source>Nobody is cut off. The products take a few minutes to respond after installation; browsers must reload the console.</source>
+            <translation>Niemand wird abgeschnitten. Die Produkte brauchen nach dem Installieren einige Minuten, bis sie antworten; Browser müssen die Konsole neu laden.</translation>
+        </message>
+        <message>
+            <source>The newer version stays, so nobody is cut off.</source>
+            <translation>Die neuere Version bleibt, niemand wird also abgeschnitten.</translation>
+        </message>
+        <message>
+            <source>%1 stops on %2. Its users there are cut off, and its settings there are deleted.</source>
+            <translation>%1 wird auf %2 beendet. Seine Benutzer dort werden getrennt und seine Einstellungen dort gelöscht.</translation>
+        </message>
+        <message>
+            <source> A copy of the file is kept in %1.</source>
+            <translation> Eine Kopie der Datei wird in %1 aufbewahrt.</translation>
+        </message>
+        <message>
+            <source>Make the nodes alike</source>
+            <translation>Knoten angleichen</translation>
+        </message>
+        <message>
+            <source>Missing activation files are copied from other nodes, and obsolete ones are removed. Nobody is cut off; new products take a few minutes to respond. All nodes will trust what any one trusts: compare the fingerprints first.</source>
+            <translation>Fehlende Aktivierungsdateien werden von anderen Knoten kopiert, veraltete entfernt. Niemand wird abgeschnitten; neue Produkte brauchen einige Minuten, bis sie antworten. Wem ein Knoten vertraut, dem vertrauen dann alle: Vergleichen Sie zuerst die Fingerabdrücke.</translation>
+        </message>
+        <message>
+            <source>Change %1 of %2</source>
+            <translation>%1 von %2 ändern</translation>
+        </message>
+        <message>
+            <source>The service keeps the old values until it is redeployed.</source>
+            <translation>Der Dienst läuft mit den alten Werten weiter, bis er neu ausgerollt wird.</translation>
+        </message>
+        <message>
+            <source>These servers do not replicate; they are one cluster</source>
+            <translation>Diese Server replizieren nicht; sie sind ein Cluster</translation>
+        </message>
+        <message>
+            <source>The primary's settings of the Security tab overwrite those of the replicas. Certificates, Security Proxy, Secure Shell and Credential Store are not replicated.</source>
+            <translation>Die Einstellungen des Primärservers auf dem Reiter „Security“ überschreiben die der Replikate. Zertifikate, Security Proxy, Secure Shell und Credential Store werden nicht repliziert.</translation>
+        </message>
+        <message>
+            <source>Nobody is cut off; changes on one server no longer reach the others.</source>
+            <translation>Niemand wird abgeschnitten; Änderungen auf einem Server erreichen die anderen nicht mehr.</translation>
+        </message>
+        <message>
+            <source>Bring the server back first</source>
+            <translation>Bringen Sie zuerst den Server zurück</translation>
+        </message>
+        <message>
+            <source>Non-owners can read %1</source>
+            <translation>Andere als der Besitzer können %1 lesen</translation>
+        </message>
+        <message>
+            <source>Take their rights away: chmod 600 on that file</source>
+            <translation>Nehmen Sie ihnen die Rechte: chmod 600 auf diese Datei</translation>
+        </message>
+        <message>
+            <source>%1 does not say that it is for the authority of this cluster</source>
+            <translation>%1 sagt nicht, dass es für die Zertifizierungsstelle dieses Clusters ist</translation>
+        </message>
+        <message>
+            <source>Type the password, or recreate the practice cluster</source>
+            <translation>Geben Sie das Passwort ein oder erstellen Sie den Übungscluster neu</translation>
         </message>
         <message>
             <source>A run of this cluster has not ended, and its lease is kept in the namespace &quot;%1&quot;</source>
@@ -13457,80 +13877,8 @@ Ausgeliefert von %2</translation>
             <translation>Verbinden Sie sich neu mit seiner kubeconfig</translation>
         </message>
         <message>
-            <source>Logging in to %1 needs an answer, and nobody can be asked</source>
-            <translation>Die Anmeldung bei %1 braucht eine Antwort, aber niemand kann gefragt werden</translation>
-        </message>
-        <message>
-            <source>This version does not know clusters of the kind &quot;%1&quot;</source>
-            <translation>Diese Version kennt keine Cluster der Art „%1“</translation>
-        </message>
-        <message>
-            <source>Use the version that connected it</source>
-            <translation>Verwenden Sie die Version, die ihn verbunden hat</translation>
-        </message>
-        <message>
             <source>Not said yet</source>
             <translation>Noch nicht angegeben</translation>
-        </message>
-        <message>
-            <source>This cluster is not known here any more</source>
-            <translation>Dieser Cluster ist hier nicht mehr bekannt</translation>
-        </message>
-        <message>
-            <source>Connect it again</source>
-            <translation>Verbinden Sie ihn noch einmal</translation>
-        </message>
-        <message>
-            <source>This cluster has several certificates</source>
-            <translation>Dieser Cluster hat mehrere Zertifikate</translation>
-        </message>
-        <message>
-            <source>There is no certificate &quot;%1&quot;</source>
-            <translation>Das Zertifikat „%1“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>Make one on the cluster first</source>
-            <translation>Erstellen Sie zuerst eines auf dem Cluster</translation>
-        </message>
-        <message>
-            <source>Choose one: </source>
-            <translation>Wählen Sie eines: </translation>
-        </message>
-        <message>
-            <source>This cluster is read-only here</source>
-            <translation>Dieser Cluster wird hier nur gelesen</translation>
-        </message>
-        <message>
-            <source>Switch read-only mode off first</source>
-            <translation>Schalten Sie zuerst „Nur lesen“ aus</translation>
-        </message>
-        <message>
-            <source>Nothing was sent. Use a certificate without this</source>
-            <translation>Nichts wurde gesendet. Verwenden Sie ein Zertifikat ohne dies</translation>
-        </message>
-        <message>
-            <source>The current pair cannot be saved for rollback: %1</source>
-            <translation>Das bisherige Paar lässt sich nicht für den Rückweg aufbewahren: %1</translation>
-        </message>
-        <message>
-            <source>Nothing was sent. Name a folder to keep it in</source>
-            <translation>Nichts wurde gesendet. Nennen Sie einen Ordner, in dem es aufbewahrt wird</translation>
-        </message>
-        <message>
-            <source>%1, certificate %2</source>
-            <translation>%1, Zertifikat %2</translation>
-        </message>
-        <message>
-            <source>Exchange the certificate %1</source>
-            <translation>Zertifikat %1 austauschen</translation>
-        </message>
-        <message>
-            <source>%1 of %2 places serve the certificate of %3</source>
-            <translation>%1 von %2 Stellen liefern das Zertifikat von %3 aus</translation>
-        </message>
-        <message>
-            <source>the former certificate</source>
-            <translation>das frühere Zertifikat</translation>
         </message>
         <message>
             <source>The keychain has not answered yet</source>
@@ -13549,60 +13897,12 @@ Ausgeliefert von %2</translation>
             <translation>Nennen Sie den gemeinten mit seiner ID, dem ersten Wort jeder Zeile</translation>
         </message>
         <message>
-            <source>Fix that first, then start again: anything already done is skipped</source>
-            <translation>Beheben Sie das zuerst und beginnen Sie dann neu: Was schon erledigt ist, wird ausgelassen</translation>
-        </message>
-        <message>
-            <source>Remove %1 from the cluster</source>
-            <translation>%1 aus dem Cluster entfernen</translation>
-        </message>
-        <message>
-            <source>Join %1 to the cluster</source>
-            <translation>%1 in den Cluster aufnehmen</translation>
-        </message>
-        <message>
-            <source>Remove %1</source>
-            <translation>%1 entfernen</translation>
-        </message>
-        <message>
-            <source>Replace %1 with %2</source>
-            <translation>%1 durch %2 ersetzen</translation>
-        </message>
-        <message>
-            <source>Join %1</source>
-            <translation>%1 aufnehmen</translation>
-        </message>
-        <message>
-            <source>cut off</source>
-            <translation>abgeschnitten</translation>
-        </message>
-        <message>
-            <source>not ready</source>
-            <translation>nicht bereit</translation>
-        </message>
-        <message>
-            <source>%1 is down</source>
-            <translation>%1 ist ausgefallen</translation>
-        </message>
-        <message>
-            <source>One more failure stops the cluster.</source>
-            <translation>Ein weiterer Ausfall bringt den Cluster zum Stillstand.</translation>
-        </message>
-        <message>
             <source>%1 gave no answer within %2 s</source>
             <translation>%1 gab innerhalb von %2 s keine Antwort</translation>
         </message>
         <message>
             <source>Check the node and the route to it</source>
             <translation>Prüfen Sie den Knoten und den Weg zu ihm</translation>
-        </message>
-        <message>
-            <source>There is no procedure &quot;%1&quot;</source>
-            <translation>Das Verfahren „%1“ gibt es nicht</translation>
-        </message>
-        <message>
-            <source>List the procedures to see their names</source>
-            <translation>Listen Sie die Verfahren auf, um ihre Namen zu sehen</translation>
         </message>
         <message>
             <source>Nobody is signed in to this cluster</source>
@@ -13621,112 +13921,124 @@ Ausgeliefert von %2</translation>
             <translation>Verbinden Sie ihn neu: Er wird neben diesem geführt, mit eigenen Einstellungen</translation>
         </message>
         <message>
-            <source>All licences are in use</source>
-            <translation>Alle Lizenzen sind in Gebrauch</translation>
+            <source>The CA of the cluster file cannot be read</source>
+            <translation>Die Zertifizierungsstelle der Clusterdatei ist nicht lesbar</translation>
         </message>
         <message>
-            <source>A pool is nearly full</source>
-            <translation>Ein Pool ist fast voll</translation>
+            <source>Give it as PEM text in the field &quot;ca&quot;</source>
+            <translation>Geben Sie sie als PEM-Text im Feld „ca“ an</translation>
         </message>
         <message>
-            <source>%1: %2 licences.</source>
-            <translation>%1: %2 Lizenzen.</translation>
+            <source>%1 nodes are called &quot;%2&quot;: %3</source>
+            <translation>%1 Knoten heißen „%2“: %3</translation>
         </message>
         <message>
-            <source>Install %1 on %2</source>
-            <translation>%1 auf %2 installieren</translation>
+            <source>Name the one that you mean by its id</source>
+            <translation>Nennen Sie den gemeinten mit seiner ID</translation>
         </message>
         <message>
-            <source>has no %1</source>
-            <translation>hat kein %1</translation>
+            <source>nothing was sent</source>
+            <translation>nichts wurde gesendet</translation>
         </message>
         <message>
-            <source>Redeploy %1 on %2</source>
-            <translation>%1 auf %2 neu ausrollen</translation>
+            <source>No answer from %1, so this list is incomplete</source>
+            <translation>Keine Antwort von %1, daher ist diese Liste unvollständig</translation>
         </message>
         <message>
-            <source>Redeploy %1</source>
-            <translation>%1 neu ausrollen</translation>
+            <source>%1/system.yaml: id: must be &quot;%2&quot;, the name of its folder</source>
+            <translation>%1/system.yaml: id: muss „%2“ sein, der Name des Ordners</translation>
         </message>
         <message>
-            <source>redeploy → %1</source>
-            <translation>redeploy → %1</translation>
+            <source>&quot;%1&quot; is not an SSH host</source>
+            <translation>„%1“ ist kein SSH-Host</translation>
         </message>
         <message>
-            <source>starts %1 anew</source>
-            <translation>startet %1 neu</translation>
+            <source>Write it as host, user@host or host:port</source>
+            <translation>Schreiben Sie ihn als Host, Benutzer@Host oder Host:Port</translation>
         </message>
         <message>
-            <source>New instances of %1</source>
-            <translation>Neue Instanzen von %1</translation>
+            <source>%1 is listed twice</source>
+            <translation>%1 ist doppelt angegeben</translation>
         </message>
         <message>
-            <source>then its new instances are watched until all are available</source>
-            <translation>dann werden seine neuen Instanzen beobachtet, bis alle verfügbar sind</translation>
+            <source>List each host once. Hosts that differ only by their port need aliases in your SSH configuration</source>
+            <translation>Geben Sie jeden Host einmal an. Hosts, die sich nur im Port unterscheiden, brauchen Aliasse in Ihrer SSH-Konfiguration</translation>
         </message>
         <message>
-            <source>%1 is restarted one node at a time. Anyone using it on that node is cut off and has to reconnect.</source>
-            <translation>%1 wird auf einem Knoten nach dem anderen neu gestartet. Wer auf dem Knoten damit arbeitet, wird abgeschnitten und muss sich neu verbinden.</translation>
+            <source>No host is listed</source>
+            <translation>Es ist kein Host angegeben</translation>
         </message>
         <message>
-            <source>Every instance of %1 is restarted, a few at a time, as the workload specifies. Its users may have to reconnect.</source>
-            <translation>Jede Instanz von %1 wird neu gestartet, einige auf einmal, wie es der Workload selbst vorgibt. Seine Benutzer müssen sich vielleicht neu verbinden.</translation>
+            <source>List every host of the cluster</source>
+            <translation>Geben Sie alle Hosts des Clusters an</translation>
         </message>
         <message>
-            <source>Install an activation file</source>
-            <translation>Eine Aktivierungsdatei installieren</translation>
+            <source>The SSH configuration %1 does not exist</source>
+            <translation>Die SSH-Konfiguration %1 existiert nicht</translation>
         </message>
         <message>
-            <source>Install %1 activation files</source>
-            <translation>%1 Aktivierungsdateien installieren</translation>
+            <source>Check the path</source>
+            <translation>Prüfen Sie den Pfad</translation>
         </message>
         <message>
-            <source>Nobody is cut off. The products take a few minutes to respond after installation; browsers must reload the console.</source>
-            <translation>Niemand wird abgeschnitten. Die Produkte brauchen nach dem Installieren einige Minuten, bis sie antworten; Browser müssen die Konsole neu laden.</translation>
+            <source>There is no system &quot;%1&quot;; the systems are %2</source>
+            <translation>Es gibt kein System „%1“; die Systeme sind %2</translation>
         </message>
         <message>
-            <source>The newer version stays, so nobody is cut off.</source>
-            <translation>Die neuere Version bleibt, niemand wird also abgeschnitten.</translation>
+            <source>Your own definition belongs in %1</source>
+            <translation>Ihre eigene Definition gehört nach %1</translation>
         </message>
         <message>
-            <source>%1 stops on %2. Its users there are cut off, and its settings there are deleted.</source>
-            <translation>%1 wird auf %2 beendet. Seine Benutzer dort werden getrennt und seine Einstellungen dort gelöscht.</translation>
+            <source>The definition of %1 has not been accepted, so none of its commands were run</source>
+            <translation>Die Definition von %1 wurde nicht akzeptiert, daher lief keiner ihrer Befehle</translation>
         </message>
         <message>
-            <source> A copy of the file is kept in %1.</source>
-            <translation> Eine Kopie der Datei wird in %1 aufbewahrt.</translation>
+            <source>The definition of %1 has changed since it was accepted, so none of its commands were run</source>
+            <translation>Die Definition von %1 wurde seit dem Akzeptieren geändert, daher lief keiner ihrer Befehle</translation>
         </message>
         <message>
-            <source>Make the nodes alike</source>
-            <translation>Knoten angleichen</translation>
+            <source>Review its commands and accept them</source>
+            <translation>Prüfen und akzeptieren Sie ihre Befehle</translation>
         </message>
         <message>
-            <source>Missing activation files are copied from other nodes, and obsolete ones are removed. Nobody is cut off; new products take a few minutes to respond. All nodes will trust what any one trusts: compare the fingerprints first.</source>
-            <translation>Fehlende Aktivierungsdateien werden von anderen Knoten kopiert, veraltete entfernt. Niemand wird abgeschnitten; neue Produkte brauchen einige Minuten, bis sie antworten. Wem ein Knoten vertraut, dem vertrauen dann alle: Vergleichen Sie zuerst die Fingerabdrücke.</translation>
+            <source>Accepted the system definition %1: SHA-256 %2</source>
+            <translation>Systemdefinition %1 akzeptiert: SHA-256 %2</translation>
         </message>
         <message>
-            <source>Change %1 of %2</source>
-            <translation>%1 von %2 ändern</translation>
+            <source>Accepted the %1: %2, SHA-256 %3</source>
+            <translation>Angenommen, %1: %2, SHA-256 %3</translation>
         </message>
         <message>
-            <source>The service keeps the old values until it is redeployed.</source>
-            <translation>Der Dienst läuft mit den alten Werten weiter, bis er neu ausgerollt wird.</translation>
+            <source>No longer the %1: %2, SHA-256 %3</source>
+            <translation>Nicht mehr, %1: %2, SHA-256 %3</translation>
         </message>
         <message>
-            <source>These servers do not replicate; they are one cluster</source>
-            <translation>Diese Server replizieren nicht; sie sind ein Cluster</translation>
+            <source>authority of %1</source>
+            <translation>Zertifizierungsstelle von %1</translation>
         </message>
         <message>
-            <source>The primary's settings of the Security tab overwrite those of the replicas. Certificates, Security Proxy, Secure Shell and Credential Store are not replicated.</source>
-            <translation>Die Einstellungen des Primärservers auf dem Reiter „Security“ überschreiben die der Replikate. Zertifikate, Security Proxy, Secure Shell und Credential Store werden nicht repliziert.</translation>
+            <source>publisher of packages for %1</source>
+            <translation>Herausgeber von Paketen für %1</translation>
         </message>
         <message>
-            <source>Nobody is cut off; changes on one server no longer reach the others.</source>
-            <translation>Niemand wird abgeschnitten; Änderungen auf einem Server erreichen die anderen nicht mehr.</translation>
+            <source>%1 as %2</source>
+            <translation>%1 als %2</translation>
         </message>
         <message>
-            <source>Bring the server back first</source>
-            <translation>Bringen Sie zuerst den Server zurück</translation>
+            <source>%1 is known here, and this file changes who is trusted: %2</source>
+            <translation>%1 ist hier bekannt, und diese Datei vertraut anderen als bisher: %2</translation>
+        </message>
+        <message>
+            <source>Accept them only when whoever runs the cluster confirms the fingerprints</source>
+            <translation>Nehmen Sie sie nur an, wenn die Verwaltung des Clusters die Fingerabdrücke bestätigt</translation>
+        </message>
+        <message>
+            <source>There is no procedure &quot;%1&quot;</source>
+            <translation>Das Verfahren „%1“ gibt es nicht</translation>
+        </message>
+        <message>
+            <source>List the procedures to see their names</source>
+            <translation>Listen Sie die Verfahren auf, um ihre Namen zu sehen</translation>
         </message>
         <message>
             <source>No keychain is in use, so there is no key that would last</source>
@@ -13973,234 +14285,6 @@ Ausgeliefert von %2</translation>
             <translation>das Journal von Lauf %1</translation>
         </message>
         <message>
-            <source>%1 shows a certificate for %2: give it one for %1, or write the name by which the others reach it</source>
-            <translation>%1 zeigt ein Zertifikat für %2: Geben Sie ihm eines für %1, oder schreiben Sie den Namen, unter dem die anderen es erreichen</translation>
-        </message>
-        <message>
-            <source>On %1: copy %2 into the folder MSSData/certificates. In Administrative WebStation open Security Setup, Certificates, and the list of certificates that the server trusts; choose Import, write the file's name and a friendly name, and submit</source>
-            <translation>Auf %1: Kopieren Sie %2 in den Ordner MSSData/certificates. Öffnen Sie in Administrative WebStation Security Setup, Certificates und die Liste der Zertifikate, denen der Server vertraut; wählen Sie Import, geben Sie den Dateinamen und einen Anzeigenamen ein und senden Sie ab</translation>
-        </message>
-        <message>
-            <source>Cannot make the folder &quot;%1&quot;</source>
-            <translation>Der Ordner „%1“ lässt sich nicht anlegen</translation>
-        </message>
-        <message>
-            <source>Choose another one with --home</source>
-            <translation>Wählen Sie mit --home einen anderen</translation>
-        </message>
-        <message>
-            <source>%1 is taken: the key would replace what is in it</source>
-            <translation>%1 ist vergeben: Der Schlüssel würde ersetzen, was darin steht</translation>
-        </message>
-        <message>
-            <source>Choose a name that is not used yet</source>
-            <translation>Wählen Sie einen Namen, der noch frei ist</translation>
-        </message>
-        <message>
-            <source>%1 is there already</source>
-            <translation>%1 gibt es schon</translation>
-        </message>
-        <message>
-            <source>Name the file for the request (-o); an older request in it is replaced then</source>
-            <translation>Nennen Sie die Datei für die Anforderung (-o); eine ältere Anforderung darin wird dann ersetzt</translation>
-        </message>
-        <message>
-            <source>%1 holds something other than a signing request</source>
-            <translation>%1 enthält etwas anderes als eine Zertifikatsanforderung</translation>
-        </message>
-        <message>
-            <source>Choose another name for the request</source>
-            <translation>Wählen Sie einen anderen Namen für die Anforderung</translation>
-        </message>
-        <message>
-            <source>A key is written to a file only when it is encrypted</source>
-            <translation>Ein Schlüssel wird nur verschlüsselt in eine Datei geschrieben</translation>
-        </message>
-        <message>
-            <source>Give a passphrase, or let the keychain keep the key</source>
-            <translation>Geben Sie eine Passphrase an oder lassen Sie den Schlüsselbund den Schlüssel aufbewahren</translation>
-        </message>
-        <message>
-            <source>The request and its key cannot be in one file</source>
-            <translation>Die Anforderung und ihr Schlüssel können nicht in einer Datei liegen</translation>
-        </message>
-        <message>
-            <source>Choose another name for one of them</source>
-            <translation>Wählen Sie für eines von beiden einen anderen Namen</translation>
-        </message>
-        <message>
-            <source>Its request was made here on %1, and its key is in %2</source>
-            <translation>Seine Anforderung wurde hier am %1 erstellt, und sein Schlüssel liegt in %2</translation>
-        </message>
-        <message>
-            <source>Add that file, with its passphrase</source>
-            <translation>Fügen Sie diese Datei mit ihrer Passphrase hinzu</translation>
-        </message>
-        <message>
-            <source>The CA of the cluster file cannot be read</source>
-            <translation>Die Zertifizierungsstelle der Clusterdatei ist nicht lesbar</translation>
-        </message>
-        <message>
-            <source>Give it as PEM text in the field &quot;ca&quot;</source>
-            <translation>Geben Sie sie als PEM-Text im Feld „ca“ an</translation>
-        </message>
-        <message>
-            <source>%1 nodes are called &quot;%2&quot;: %3</source>
-            <translation>%1 Knoten heißen „%2“: %3</translation>
-        </message>
-        <message>
-            <source>Name the one that you mean by its id</source>
-            <translation>Nennen Sie den gemeinten mit seiner ID</translation>
-        </message>
-        <message>
-            <source>nothing was sent</source>
-            <translation>nichts wurde gesendet</translation>
-        </message>
-        <message>
-            <source>No answer from %1, so this list is incomplete</source>
-            <translation>Keine Antwort von %1, daher ist diese Liste unvollständig</translation>
-        </message>
-        <message>
-            <source>%1/system.yaml: id: must be &quot;%2&quot;, the name of its folder</source>
-            <translation>%1/system.yaml: id: muss „%2“ sein, der Name des Ordners</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; is not an SSH host</source>
-            <translation>„%1“ ist kein SSH-Host</translation>
-        </message>
-        <message>
-            <source>Write it as host, user@host or host:port</source>
-            <translation>Schreiben Sie ihn als Host, Benutzer@Host oder Host:Port</translation>
-        </message>
-        <message>
-            <source>%1 is listed twice</source>
-            <translation>%1 ist doppelt angegeben</translation>
-        </message>
-        <message>
-            <source>List each host once. Hosts that differ only by their port need aliases in your SSH configuration</source>
-            <translation>Geben Sie jeden Host einmal an. Hosts, die sich nur im Port unterscheiden, brauchen Aliasse in Ihrer SSH-Konfiguration</translation>
-        </message>
-        <message>
-            <source>No host is listed</source>
-            <translation>Es ist kein Host angegeben</translation>
-        </message>
-        <message>
-            <source>List every host of the cluster</source>
-            <translation>Geben Sie alle Hosts des Clusters an</translation>
-        </message>
-        <message>
-            <source>The SSH configuration %1 does not exist</source>
-            <translation>Die SSH-Konfiguration %1 existiert nicht</translation>
-        </message>
-        <message>
-            <source>Check the path</source>
-            <translation>Prüfen Sie den Pfad</translation>
-        </message>
-        <message>
-            <source>There is no system &quot;%1&quot;; the systems are %2</source>
-            <translation>Es gibt kein System „%1“; die Systeme sind %2</translation>
-        </message>
-        <message>
-            <source>Your own definition belongs in %1</source>
-            <translation>Ihre eigene Definition gehört nach %1</translation>
-        </message>
-        <message>
-            <source>The definition of %1 has not been accepted, so none of its commands were run</source>
-            <translation>Die Definition von %1 wurde nicht akzeptiert, daher lief keiner ihrer Befehle</translation>
-        </message>
-        <message>
-            <source>The definition of %1 has changed since it was accepted, so none of its commands were run</source>
-            <translation>Die Definition von %1 wurde seit dem Akzeptieren geändert, daher lief keiner ihrer Befehle</translation>
-        </message>
-        <message>
-            <source>Review its commands and accept them</source>
-            <translation>Prüfen und akzeptieren Sie ihre Befehle</translation>
-        </message>
-        <message>
-            <source>Accepted the system definition %1: SHA-256 %2</source>
-            <translation>Systemdefinition %1 akzeptiert: SHA-256 %2</translation>
-        </message>
-        <message>
-            <source>out of reach</source>
-            <translation>außer Reichweite</translation>
-        </message>
-        <message>
-            <source>its peers</source>
-            <translation>den anderen</translation>
-        </message>
-        <message>
-            <source>this console</source>
-            <translation>dieser Konsole</translation>
-        </message>
-        <message>
-            <source>The cluster has been without its majority for %1</source>
-            <translation>Der Cluster ist seit %1 ohne Mehrheit</translation>
-        </message>
-        <message>
-            <source>The cluster was without its majority for %1</source>
-            <translation>Der Cluster war %1 lang ohne Mehrheit</translation>
-        </message>
-        <message>
-            <source>An availability rule has been broken for %1</source>
-            <translation>Eine Verfügbarkeitsregel ist seit %1 verletzt</translation>
-        </message>
-        <message>
-            <source>An availability rule was broken for %1</source>
-            <translation>Eine Verfügbarkeitsregel war %1 lang verletzt</translation>
-        </message>
-        <message>
-            <source>No node has been within reach for %1</source>
-            <translation>Seit %1 ist kein Knoten in Reichweite</translation>
-        </message>
-        <message>
-            <source>No node was within reach for %1</source>
-            <translation>%1 lang war kein Knoten in Reichweite</translation>
-        </message>
-        <message>
-            <source>%1 has been %2 for %3</source>
-            <translation>%1 ist seit %3 %2</translation>
-        </message>
-        <message>
-            <source>%1 was %2 for %3</source>
-            <translation>%1 war %3 lang %2</translation>
-        </message>
-        <message>
-            <source>%1 (planned: %2)</source>
-            <translation>%1 (geplant: %2)</translation>
-        </message>
-        <message>
-            <source>%1, as seen by %2</source>
-            <translation>%1, gesehen von %2</translation>
-        </message>
-        <message>
-            <source>Accepted the %1: %2, SHA-256 %3</source>
-            <translation>Angenommen, %1: %2, SHA-256 %3</translation>
-        </message>
-        <message>
-            <source>No longer the %1: %2, SHA-256 %3</source>
-            <translation>Nicht mehr, %1: %2, SHA-256 %3</translation>
-        </message>
-        <message>
-            <source>authority of %1</source>
-            <translation>Zertifizierungsstelle von %1</translation>
-        </message>
-        <message>
-            <source>publisher of packages for %1</source>
-            <translation>Herausgeber von Paketen für %1</translation>
-        </message>
-        <message>
-            <source>%1 as %2</source>
-            <translation>%1 als %2</translation>
-        </message>
-        <message>
-            <source>%1 is known here, and this file changes who is trusted: %2</source>
-            <translation>%1 ist hier bekannt, und diese Datei vertraut anderen als bisher: %2</translation>
-        </message>
-        <message>
-            <source>Accept them only when whoever runs the cluster confirms the fingerprints</source>
-            <translation>Nehmen Sie sie nur an, wenn die Verwaltung des Clusters die Fingerabdrücke bestätigt</translation>
-        </message>
-        <message>
             <source>There is no cluster &quot;%1&quot; here</source>
             <translation>Den Cluster „%1“ gibt es hier nicht</translation>
         </message>
@@ -14259,42 +14343,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Specify the SHA-256 that the vendor publishes, or put the signature (.asc, .sig or .p7s) next to the file and specify the vendor's keyring</source>
             <translation>Geben Sie die SHA-256-Prüfsumme des Herstellers an, oder legen Sie die Signatur (.asc, .sig oder .p7s) neben die Datei und geben Sie die Schlüsseldatei des Herstellers an</translation>
-        </message>
-        <message>
-            <source>No service of this cluster has settings for a web server in front</source>
-            <translation>Kein Dienst dieses Clusters hat Einstellungen für einen vorgelagerten Webserver</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; is not the address of a web server</source>
-            <translation>„%1“ ist nicht die Adresse eines Webservers</translation>
-        </message>
-        <message>
-            <source>Write it like https://web.example.com, without a path</source>
-            <translation>Schreiben Sie sie wie https://web.example.com, ohne Pfad</translation>
-        </message>
-        <message>
-            <source>%1 is not answering: %2. Set it up first, or users will hit a dead end.</source>
-            <translation>%1 antwortet nicht: %2. Richten Sie ihn zuerst ein, sonst werden Benutzer dorthin geschickt, wo niemand ist.</translation>
-        </message>
-        <message>
-            <source>%1 and the cluster serve the same certificate.</source>
-            <translation>%1 und der Cluster liefern dasselbe Zertifikat aus.</translation>
-        </message>
-        <message>
-            <source>%1 serves the certificate %2, the cluster %3. Both need the same one: import the web server's on the page Certificates.</source>
-            <translation>%1 liefert das Zertifikat %2 aus, der Cluster %3. Beide brauchen dasselbe: Importieren Sie das des Webservers auf der Seite „Zertifikate“.</translation>
-        </message>
-        <message>
-            <source>The cluster's DNS name is %1. Behind a web server it has to be %2: change it on the appliance.</source>
-            <translation>Der DNS-Name des Clusters ist %1. Hinter einem Webserver muss er %2 sein: Ändern Sie ihn auf der Appliance.</translation>
-        </message>
-        <message>
-            <source>Let users connect without a web server in front</source>
-            <translation>Benutzer ohne vorgelagerten Webserver kommen lassen</translation>
-        </message>
-        <message>
-            <source>Put the cluster behind %1</source>
-            <translation>Den Cluster hinter %1 stellen</translation>
         </message>
     </context>
     <context>
@@ -14756,6 +14804,22 @@ Ausgeliefert von %2</translation>
     <context>
         <name>app/quoratectl</name>
         <message>
+            <source>There is no option %1</source>
+            <translation>Die Option %1 gibt es nicht</translation>
+        </message>
+        <message>
+            <source>%1 needs %2</source>
+            <translation>%1 braucht %2</translation>
+        </message>
+        <message>
+            <source>%1 takes no value</source>
+            <translation>%1 nimmt keinen Wert</translation>
+        </message>
+        <message>
+            <source>See quoratectl --help</source>
+            <translation>Siehe quoratectl --help</translation>
+        </message>
+        <message>
             <source>the cluster: a cluster file, or one that was connected before</source>
             <translation>der Cluster: eine Clusterdatei oder einer, der schon verbunden war</translation>
         </message>
@@ -14770,6 +14834,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>no colours, also on a terminal</source>
             <translation>keine Farben, auch nicht im Terminal</translation>
+        </message>
+        <message>
+            <source>log more detail, and copy the log to standard error</source>
+            <translation>ausführlicher protokollieren und das Protokoll auch auf die Standardfehlerausgabe schreiben</translation>
+        </message>
+        <message>
+            <source>show help</source>
+            <translation>Hilfe anzeigen</translation>
         </message>
         <message>
             <source>who signs in to the nodes</source>
@@ -14788,308 +14860,8 @@ Ausgeliefert von %2</translation>
             <translation>wo die Wartungssperre liegt (Vorgabe: der Namespace des Kontexts, oder wie bisher)</translation>
         </message>
         <message>
-            <source>drain: also pods that won't be recreated elsewhere</source>
-            <translation>drain: auch Pods, die niemand an anderer Stelle neu startet</translation>
-        </message>
-        <message>
-            <source>drain: also pods whose data on the node (emptyDir) is lost</source>
-            <translation>drain: auch Pods, deren Daten auf dem Knoten (emptyDir) verloren gehen</translation>
-        </message>
-        <message>
-            <source>drain: time each pod gets to stop (default: what it asks for)</source>
-            <translation>drain: wie lange jeder Pod zum Beenden bekommt (Vorgabe: was er verlangt)</translation>
-        </message>
-        <message>
-            <source>drain: how long all of it may take (default 10 minutes)</source>
-            <translation>drain: wie lange alles zusammen dauern darf (Vorgabe 10 Minuten)</translation>
-        </message>
-        <message>
-            <source>what it is for: production, staging, test or practice</source>
-            <translation>wofür er da ist: production, staging, test oder practice</translation>
-        </message>
-        <message>
-            <source>show help</source>
-            <translation>Hilfe anzeigen</translation>
-        </message>
-        <message>
-            <source>show the version</source>
-            <translation>Version anzeigen</translation>
-        </message>
-        <message>
-            <source>keep showing changes until interrupted</source>
-            <translation>Änderungen anzeigen, bis Sie unterbrechen</translation>
-        </message>
-        <message>
-            <source>do it without asking</source>
-            <translation>ohne Rückfrage ausführen</translation>
-        </message>
-        <message>
-            <source>the node's or cluster's name, for destructive acts on production</source>
-            <translation>der Name des Knotens oder Clusters, für zerstörende Aktionen in der Produktion</translation>
-        </message>
-        <message>
-            <source>how to upgrade (see: procedures)</source>
-            <translation>wie aktualisiert wird (siehe: procedures)</translation>
-        </message>
-        <message>
-            <source>the package file (may be repeated)</source>
-            <translation>die Paketdatei (mehrfach möglich)</translation>
-        </message>
-        <message>
-            <source>the plan</source>
-            <translation>der Plan</translation>
-        </message>
-        <message>
-            <source>voters that must stay ready beyond the majority (default 0)</source>
-            <translation>Stimmberechtigte, die über die Mehrheit hinaus bereit bleiben müssen (Vorgabe 0)</translation>
-        </message>
-        <message>
-            <source>where backups are downloaded to</source>
-            <translation>wohin Sicherungen heruntergeladen werden</translation>
-        </message>
-        <message>
-            <source>of the procedure (may be repeated)</source>
-            <translation>des Verfahrens (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>only these nodes; for procedures that install nothing</source>
-            <translation>nur diese Knoten; für Verfahren, die nichts installieren</translation>
-        </message>
-        <message>
-            <source>write it to this file; &quot;-&quot; is standard output</source>
-            <translation>in diese Datei schreiben; „-“ ist die Standardausgabe</translation>
-        </message>
-        <message>
-            <source>simulated runs (default 200)</source>
-            <translation>simulierte Läufe (Vorgabe 200)</translation>
-        </message>
-        <message>
-            <source>of the simulated faults (default 1)</source>
-            <translation>der simulierten Störungen (Vorgabe 1)</translation>
-        </message>
-        <message>
-            <source>continue despite this warning (may be repeated)</source>
-            <translation>trotz dieser Warnung fortfahren (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>only if the run is at this step, as run show numbers it</source>
-            <translation>nur wenn der Lauf bei diesem Schritt ist, wie run show ihn nummeriert</translation>
-        </message>
-        <message>
-            <source>the system that the hosts run (see: system list)</source>
-            <translation>das System, das auf den Hosts läuft (siehe: system list)</translation>
-        </message>
-        <message>
-            <source>use this SSH configuration instead of your own</source>
-            <translation>diese SSH-Konfiguration statt der eigenen verwenden</translation>
-        </message>
-        <message>
-            <source>a setting of the system definition (may be repeated)</source>
-            <translation>eine Einstellung der Systemdefinition (mehrfach möglich)</translation>
-        </message>
-        <message>
-            <source>what to call the cluster (default: the system and the first host)</source>
-            <translation>der Name des Clusters (Vorgabe: das System und der erste Host)</translation>
-        </message>
-        <message>
             <source>show the commands of a new or changed system definition, and accept them</source>
             <translation>die Befehle einer neuen oder geänderten Systemdefinition zeigen und akzeptieren</translation>
-        </message>
-        <message>
-            <source>start from a copy of this system instead of the template</source>
-            <translation>mit einer Kopie dieses Systems statt mit der Vorlage beginnen</translation>
-        </message>
-        <message>
-            <source>poll N more times, and print the median time</source>
-            <translation>N weitere Male abfragen und den Median der Dauer ausgeben</translation>
-        </message>
-        <message>
-            <source>the checksum that the vendor publishes (one for each file)</source>
-            <translation>die Prüfsumme, die der Hersteller veröffentlicht (eine je Datei)</translation>
-        </message>
-        <message>
-            <source>the vendor's PGP key or certificate, for a detached signature</source>
-            <translation>PGP-Schlüssel oder Zertifikat des Herstellers, für eine abgetrennte Signatur</translation>
-        </message>
-        <message>
-            <source>the package's version, if its file name does not tell it</source>
-            <translation>die Version des Pakets, wenn sein Dateiname sie nicht nennt</translation>
-        </message>
-        <message>
-            <source>the name or address that clients connect to</source>
-            <translation>der Name oder die Adresse, mit der Clients sich verbinden</translation>
-        </message>
-        <message>
-            <source>trust its authorities too (may be repeated)</source>
-            <translation>auch ihren Zertifizierungsstellen vertrauen (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>check as of this time (default: now)</source>
-            <translation>zu diesem Zeitpunkt beurteilen (Vorgabe: jetzt)</translation>
-        </message>
-        <message>
-            <source>exit with 1 if a certificate expires within N days</source>
-            <translation>mit 1 enden, wenn ein Zertifikat innerhalb von N Tagen abläuft</translation>
-        </message>
-        <message>
-            <source>the same as --cluster</source>
-            <translation>dasselbe wie --cluster</translation>
-        </message>
-        <message>
-            <source>which of its certificates, where there are several: NAMESPACE/SECRET</source>
-            <translation>welches seiner Zertifikate, wenn es mehrere gibt: NAMESPACE/SECRET</translation>
-        </message>
-        <message>
-            <source>keep the current pair there for rollback, not in the keychain</source>
-            <translation>das bisherige Paar dort für den Rückweg aufbewahren, nicht im Schlüsselbund</translation>
-        </message>
-        <message>
-            <source>ec (default), ec-p384, rsa, rsa-3072 or rsa-4096</source>
-            <translation>ec (Vorgabe), ec-p384, rsa, rsa-3072 oder rsa-4096</translation>
-        </message>
-        <message>
-            <source>write the key there, encrypted, not into the keychain</source>
-            <translation>den Schlüssel verschlüsselt dorthin schreiben, nicht in den Schlüsselbund</translation>
-        </message>
-        <message>
-            <source>the first line opens the key; only its owner may read it</source>
-            <translation>die erste Zeile öffnet den Schlüssel; nur der Besitzer darf sie lesen</translation>
-        </message>
-        <message>
-            <source>file or folder with what that server trusts (may be repeated)</source>
-            <translation>Datei oder Ordner mit dem, was dieser Server vertraut (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>write each server's certificate there as HOST.crt; other files stay unless you say --yes</source>
-            <translation>das Zertifikat jedes Servers dort als HOST.crt schreiben; andere Dateien bleiben, außer mit --yes</translation>
-        </message>
-        <message>
-            <source>the request with this name or key prefix, and its key in the keychain</source>
-            <translation>die Anforderung für diesen Namen, oder mit dem Schlüssel, der so beginnt, und ihren Schlüssel im Schlüsselbund</translation>
-        </message>
-        <message>
-            <source>the requester, in the authority's format</source>
-            <translation>wer anfordert, wie die Zertifizierungsstelle es geschrieben haben will</translation>
-        </message>
-        <message>
-            <source>look at this one (may be repeated); also postgresql://HOST</source>
-            <translation>diesen ansehen (auch mehrmals); auch postgresql://HOST</translation>
-        </message>
-        <message>
-            <source>check the endpoints in it, one per line</source>
-            <translation>die Endpunkte darin ansehen, einer je Zeile</translation>
-        </message>
-        <message>
-            <source>write expiry dates there as iCalendar; &quot;-&quot; is standard output</source>
-            <translation>die Ablaufdaten dort als iCalendar schreiben; „-“ ist die Standardausgabe</translation>
-        </message>
-        <message>
-            <source>write the table there as CSV; &quot;-&quot; is standard output</source>
-            <translation>die Tabelle dort als CSV schreiben; „-“ ist die Standardausgabe</translation>
-        </message>
-        <message>
-            <source>write the report of the run there when it has ended</source>
-            <translation>den Bericht des Laufs dorthin schreiben, wenn er beendet ist</translation>
-        </message>
-        <message>
-            <source>print CSV</source>
-            <translation>CSV ausgeben</translation>
-        </message>
-        <message>
-            <source>write a PDF, to standard output or with -o</source>
-            <translation>ein PDF schreiben, auf die Standardausgabe oder mit -o</translation>
-        </message>
-        <message>
-            <source>hour, day, week or month; of sessions: what to sum them by</source>
-            <translation>hour, day, week oder month; bei sessions: wonach summiert wird</translation>
-        </message>
-        <message>
-            <source>what was in use from then on: 2024-03-01, 2024-03-01T18:00</source>
-            <translation>was ab dann in Gebrauch war: 2024-03-01, 2024-03-01T18:00</translation>
-        </message>
-        <message>
-            <source>and before then; a day counts as a whole</source>
-            <translation>und vor dann; ein Tag zählt ganz</translation>
-        </message>
-        <message>
-            <source>only these: product=CAD, user=anna … (may be repeated)</source>
-            <translation>nur diese: product=CAD, user=anna … (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>for days, weeks and times without a zone: Europe/Berlin (default: the system's)</source>
-            <translation>von Tagen und Wochen und von Zeiten ohne Zeitzone: Europe/Berlin (Vorgabe: die des Systems)</translation>
-        </message>
-        <message>
-            <source>only sessions that have not ended</source>
-            <translation>nur Sitzungen, die noch nicht beendet sind</translation>
-        </message>
-        <message>
-            <source>not a true denial if the user got in this soon (default 10)</source>
-            <translation>wer so bald danach hineinkam, wurde nicht abgewiesen (Vorgabe 10)</translation>
-        </message>
-        <message>
-            <source>how many there are; of report: what if there were N</source>
-            <translation>wie viele es gibt; bei report: was wäre, wenn es N gäbe</translation>
-        </message>
-        <message>
-            <source>show no names of users, machines and addresses</source>
-            <translation>keine Namen von Benutzern, Rechnern und Adressen zeigen</translation>
-        </message>
-        <message>
-            <source>usage data that a team shares: postgresql://user@host/database</source>
-            <translation>Nutzungsdaten, die ein Team teilt: postgresql://user@host/database</translation>
-        </message>
-        <message>
-            <source>which column has what: start=Begin, user=Who, or an attribute of your own (may be repeated)</source>
-            <translation>welche Spalte was enthält: start=Begin, user=Who, oder ein eigenes Merkmal (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>of dates like 01/02/2024: dmy, mdy or ymd</source>
-            <translation>bei Datumsangaben wie 01/02/2024: dmy, mdy oder ymd</translation>
-        </message>
-        <message>
-            <source>of the first line of a licence log that names no date</source>
-            <translation>der ersten Zeile eines Lizenzprotokolls, das kein Datum nennt</translation>
-        </message>
-        <message>
-            <source>of a file that does not show it: windows-1251</source>
-            <translation>einer Datei, die sie nicht erkennen lässt: windows-1251</translation>
-        </message>
-        <message>
-            <source>have the cluster check it; save nothing</source>
-            <translation>den Cluster urteilen lassen und nichts behalten</translation>
-        </message>
-        <message>
-            <source>carry out what makes them alike</source>
-            <translation>ausführen, was sie angleicht</translation>
-        </message>
-        <message>
-            <source>which properties, where a service has several sets of them</source>
-            <translation>welche Eigenschaften, wenn ein Dienst mehrere Gruppen davon hat</translation>
-        </message>
-        <message>
-            <source>remove this property (may be repeated)</source>
-            <translation>diese Eigenschaft entfernen (auch mehrmals)</translation>
-        </message>
-        <message>
-            <source>redeploy the service afterwards so that they take effect</source>
-            <translation>den Dienst danach neu starten, damit er sie kennt</translation>
-        </message>
-        <message>
-            <source>holds the passphrase; only its owner may read it</source>
-            <translation>enthält die Passphrase; nur der Besitzer darf sie lesen</translation>
-        </message>
-        <message>
-            <source>how many backups stay on each node (default 3)</source>
-            <translation>wie viele Sicherungen auf jedem Knoten bleiben (Vorgabe 3)</translation>
-        </message>
-        <message>
-            <source>how many minutes back (default 15)</source>
-            <translation>von wie vielen Minuten (Vorgabe 15)</translation>
-        </message>
-        <message>
-            <source>See quoratectl --help</source>
-            <translation>Siehe quoratectl --help</translation>
         </message>
         <message>
             <source>%1 would be overwritten by its own output</source>
@@ -15104,18 +14876,6 @@ Ausgeliefert von %2</translation>
             <translation>%1 würde zweimal geschrieben</translation>
         </message>
         <message>
-            <source>There is no option %1</source>
-            <translation>Die Option %1 gibt es nicht</translation>
-        </message>
-        <message>
-            <source>%1 takes no value</source>
-            <translation>%1 nimmt keinen Wert</translation>
-        </message>
-        <message>
-            <source>%1 needs %2</source>
-            <translation>%1 braucht %2</translation>
-        </message>
-        <message>
             <source>There is no command &quot;%1&quot;</source>
             <translation>Den Befehl „%1“ gibt es nicht</translation>
         </message>
@@ -15126,6 +14886,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>%1 takes no more arguments</source>
             <translation>%1 nimmt keine weiteren Wörter</translation>
+        </message>
+        <message>
+            <source>write it to this file; &quot;-&quot; is standard output</source>
+            <translation>in diese Datei schreiben; „-“ ist die Standardausgabe</translation>
         </message>
         <message>
             <source>quoratectl: see clustered appliances as their nodes do, and upgrade them without losing quorum.
@@ -15176,1072 +14940,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
 </translation>
         </message>
         <message>
-            <source>on the node only</source>
-            <translation>nur auf dem Knoten</translation>
-        </message>
-        <message>
-            <source>here, not complete</source>
-            <translation>hier, nicht vollständig</translation>
-        </message>
-        <message>
-            <source>No such node answers</source>
-            <translation>Kein solcher Knoten antwortet</translation>
-        </message>
-        <message>
-            <source>See: nodes</source>
-            <translation>Siehe: nodes</translation>
-        </message>
-        <message>
-            <source>--keep needs a number of at least 1</source>
-            <translation>--keep braucht eine Zahl von mindestens 1</translation>
-        </message>
-        <message>
-            <source>Standard output is for --json already</source>
-            <translation>Die Standardausgabe ist schon für --json</translation>
-        </message>
-        <message>
-            <source>Name a file instead of &quot;-&quot;</source>
-            <translation>Nennen Sie statt „-“ eine Datei</translation>
-        </message>
-        <message>
-            <source>Standard input cannot be read</source>
-            <translation>Die Standardeingabe ist nicht lesbar</translation>
-        </message>
-        <message>
-            <source>Standard input is in use for the password</source>
-            <translation>Die Standardeingabe ist schon das Passwort</translation>
-        </message>
-        <message>
-            <source>Write the certificates to a file first</source>
-            <translation>Schreiben Sie die Zertifikate zuerst in eine Datei</translation>
-        </message>
-        <message>
-            <source>Private key, %1, of %2</source>
-            <translation>Privater Schlüssel, %1, von %2</translation>
-        </message>
-        <message>
-            <source>another certificate</source>
-            <translation>einem anderen Zertifikat</translation>
-        </message>
-        <message>
-            <source>%1 serves by %2%3:</source>
-            <translation>%1 bedient mit %2%3:</translation>
-        </message>
-        <message>
-            <source>, and asks for a client certificate</source>
-            <translation>, und verlangt ein Client-Zertifikat</translation>
-        </message>
-        <message>
-            <source>%1 does not: %2</source>
-            <translation>%1 tut es nicht: %2</translation>
-        </message>
-        <message>
-            <source>--host is empty</source>
-            <translation>--host ist leer</translation>
-        </message>
-        <message>
-            <source>Name the host, or leave --host out</source>
-            <translation>Nennen Sie den Host, oder lassen Sie --host weg</translation>
-        </message>
-        <message>
-            <source>Trusted as a TLS server</source>
-            <translation>Als TLS-Server vertraut</translation>
-        </message>
-        <message>
-            <source>Not trusted as a TLS server</source>
-            <translation>Als TLS-Server nicht vertraut</translation>
-        </message>
-        <message>
-            <source>  %1, until %2, issued by %3</source>
-            <translation>  %1, bis %2, ausgestellt von %3</translation>
-        </message>
-        <message>
-            <source>%1 days left</source>
-            <translation>noch %1 Tage</translation>
-        </message>
-        <message>
-            <source>  subject    %1</source>
-            <translation>  für        %1</translation>
-        </message>
-        <message>
-            <source>  issuer     %1</source>
-            <translation>  Aussteller %1</translation>
-        </message>
-        <message>
-            <source>  for        %1</source>
-            <translation>  Namen      %1</translation>
-        </message>
-        <message>
-            <source>  valid      %1 to %2 (%3)</source>
-            <translation>  gültig     %1 bis %2 (%3)</translation>
-        </message>
-        <message>
-            <source>  key        %1, signed with %2</source>
-            <translation>  Schlüssel  %1, signiert mit %2</translation>
-        </message>
-        <message>
-            <source>--days needs a number of days</source>
-            <translation>--days braucht eine Zahl von Tagen</translation>
-        </message>
-        <message>
-            <source>Others can read %1</source>
-            <translation>Andere können %1 lesen</translation>
-        </message>
-        <message>
-            <source>Let only its owner read it: chmod 600</source>
-            <translation>Lassen Sie sie nur den Besitzer lesen: chmod 600</translation>
-        </message>
-        <message>
-            <source>%1: refused. Nothing was sent.</source>
-            <translation>%1: abgelehnt. Nichts wurde gesendet.</translation>
-        </message>
-        <message>
-            <source>This cluster counts as production</source>
-            <translation>Dieser Cluster gilt als Produktion</translation>
-        </message>
-        <message>
-            <source>Confirm with --confirm %1</source>
-            <translation>Bestätigen Sie mit --confirm %1</translation>
-        </message>
-        <message>
-            <source>Cannot prompt for input here</source>
-            <translation>Hier lässt sich niemand fragen</translation>
-        </message>
-        <message>
-            <source>Say --yes</source>
-            <translation>Geben Sie --yes an</translation>
-        </message>
-        <message>
-            <source>%1? Type yes to continue:</source>
-            <translation>%1? Geben Sie yes ein, um fortzufahren:</translation>
-        </message>
-        <message>
-            <source>  %1 of %2  %3: %4</source>
-            <translation>  %1 von %2  %3: %4</translation>
-        </message>
-        <message>
-            <source>No cluster was connected yet. Use: quoratectl connect FILE</source>
-            <translation>Noch wurde kein Cluster verbunden. Verwenden Sie: quoratectl connect DATEI</translation>
-        </message>
-        <message>
-            <source>Say on or off, not &quot;%1&quot;</source>
-            <translation>Geben Sie on oder off an, nicht „%1“</translation>
-        </message>
-        <message>
-            <source>%1 is read-only</source>
-            <translation>%1 wird nur gelesen</translation>
-        </message>
-        <message>
-            <source>%1 may be changed</source>
-            <translation>%1 darf geändert werden</translation>
-        </message>
-        <message>
-            <source>Its run finishes the node that it is working on, then pauses.</source>
-            <translation>Sein Lauf schließt den Knoten ab, an dem er arbeitet, und hält dann an.</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; is not an environment</source>
-            <translation>„%1“ ist keine Umgebung</translation>
-        </message>
-        <message>
-            <source>Say production, staging, test or practice</source>
-            <translation>Geben Sie production, staging, test oder practice an</translation>
-        </message>
-        <message>
-            <source>No environment is set for %1, so it counts as production. To set one: quoratectl --cluster %2 cluster environment NAME</source>
-            <translation>Niemand hat gesagt, wofür %1 da ist, deshalb gilt er als Produktion. So geben Sie es an: quoratectl --cluster %2 cluster environment NAME</translation>
-        </message>
-        <message>
-            <source>The maintenance lease of %1 is kept in the namespace %2; %3</source>
-            <translation>Die Wartungssperre von %1 liegt im Namespace %2; %3</translation>
-        </message>
-        <message>
-            <source>%1 has held it for %2</source>
-            <translation>%1 hält sie seit %2</translation>
-        </message>
-        <message>
-            <source>Connected %1 (%2)</source>
-            <translation>%1 verbunden (%2)</translation>
-        </message>
-        <message>
-            <source>Show certificates and when they expire; &quot;-&quot; is standard input</source>
-            <translation>Zertifikate anzeigen und bis wann sie gelten; „-“ ist die Standardeingabe</translation>
-        </message>
-        <message>
-            <source>Show what every endpoint serves, earliest expiry first</source>
-            <translation>Zeigen, was jeder Endpunkt ausliefert; was zuerst abläuft, steht oben</translation>
-        </message>
-        <message>
-            <source>Rehearse a certificate for a cluster: names, endpoints, who would stop trusting it</source>
-            <translation>Ein Zertifikat für einen Cluster proben: Namen, Endpunkte, wer nicht mehr vertrauen würde</translation>
-        </message>
-        <message>
-            <source>Give a cluster this certificate, and watch until every endpoint serves it</source>
-            <translation>Einem Cluster dieses Zertifikat geben und beobachten, bis jeder Endpunkt es ausliefert</translation>
-        </message>
-        <message>
-            <source>Go back to the certificate before the last one</source>
-            <translation>Zum Zertifikat vor dem letzten zurückkehren</translation>
-        </message>
-        <message>
-            <source>Make a key and a signing request (NAME.csr) for these names, or for those that a cluster needs</source>
-            <translation>Einen Schlüssel und eine Zertifikatsanforderung (NAME.csr) für diese Namen machen, oder für die, die ein Cluster braucht</translation>
-        </message>
-        <message>
-            <source>List the requests that were made here, or forget one with its key</source>
-            <translation>Die hier erstellten Anforderungen auflisten oder eine mit ihrem Schlüssel vergessen</translation>
-        </message>
-        <message>
-            <source>Show which servers trust each other's certificates, and which pairs are missing</source>
-            <translation>Zeigen, welche Server den Zertifikaten der anderen vertrauen und welche Paare fehlen</translation>
-        </message>
-        <message>
-            <source>Say whether clients trust a server with this certificate, and why not</source>
-            <translation>Sagen, ob Clients einem Server mit diesem Zertifikat vertrauen, und warum nicht</translation>
-        </message>
-        <message>
-            <source>List the clusters that were connected</source>
-            <translation>Die verbundenen Cluster auflisten</translation>
-        </message>
-        <message>
-            <source>Forget a cluster, its pins and its password</source>
-            <translation>Einen Cluster, seine angehefteten Zertifikate und sein Passwort vergessen</translation>
-        </message>
-        <message>
-            <source>Connect a cluster and remember it: a cluster file, a node's address, or with --system its SSH hosts</source>
-            <translation>Einen Cluster verbinden und merken: Clusterdatei, Adresse eines Knotens oder mit --system seine SSH-Hosts</translation>
-        </message>
-        <message>
-            <source>List the system definitions</source>
-            <translation>Die Systemdefinitionen auflisten</translation>
-        </message>
-        <message>
-            <source>Create a system definition of your own</source>
-            <translation>Eine eigene Systemdefinition anlegen</translation>
-        </message>
-        <message>
-            <source>Validate a system definition and its procedures</source>
-            <translation>Eine Systemdefinition und ihre Verfahren prüfen</translation>
-        </message>
-        <message>
-            <source>Poll one host, and show the raw answers, the result of jq and the verdict</source>
-            <translation>Einen Host abfragen und Rohantworten, Ergebnis von jq und Befund zeigen</translation>
-        </message>
-        <message>
-            <source>Show the quorum and every node; the exit code is the state</source>
-            <translation>Das Quorum und jeden Knoten zeigen; der Exit-Code ist der Zustand</translation>
-        </message>
-        <message>
-            <source>List the nodes</source>
-            <translation>Die Knoten auflisten</translation>
-        </message>
-        <message>
-            <source>Refuse every change of this cluster, or allow them</source>
-            <translation>Jede Änderung dieses Clusters ablehnen oder erlauben</translation>
-        </message>
-        <message>
-            <source>Show or set what the cluster is for: production, staging, test or practice</source>
-            <translation>Zeigen, wofür der Cluster da ist, oder es angeben: production, staging, test oder practice</translation>
-        </message>
-        <message>
-            <source>Show where the maintenance lease is kept and who holds it, or keep it elsewhere</source>
-            <translation>Zeigen, wo die Wartungssperre liegt und wer sie hält, oder sie verlegen</translation>
-        </message>
-        <message>
-            <source>Let a node take no new work</source>
-            <translation>Einen Knoten keine neue Arbeit annehmen lassen</translation>
-        </message>
-        <message>
-            <source>Let a cordoned node take work again</source>
-            <translation>Einen gesperrten Knoten wieder Arbeit annehmen lassen</translation>
-        </message>
-        <message>
-            <source>Take a node out of service</source>
-            <translation>Einen Knoten aus dem Dienst nehmen</translation>
-        </message>
-        <message>
-            <source>Let a drained node work again</source>
-            <translation>Einen geräumten Knoten wieder arbeiten lassen</translation>
-        </message>
-        <message>
-            <source>Restart a node; if Quorate can't, you do it while it watches</source>
-            <translation>Einen Knoten neu starten; wo nichts das kann, tun Sie es, und dies beobachtet</translation>
-        </message>
-        <message>
-            <source>Shut a node down; if Quorate can't, you do it while it watches</source>
-            <translation>Einen Knoten ausschalten; wo nichts das kann, tun Sie es, und dies beobachtet</translation>
-        </message>
-        <message>
-            <source>Clear the service logs of a node</source>
-            <translation>Vergessen, was die Dienste eines Knotens geschrieben haben</translation>
-        </message>
-        <message>
-            <source>List a cluster's workloads and warnings, if any</source>
-            <translation>Die Workloads und Warnungen eines Clusters auflisten, der welche hat</translation>
-        </message>
-        <message>
-            <source>Restart every instance of a workload</source>
-            <translation>Jede Instanz eines Workloads neu starten</translation>
-        </message>
-        <message>
-            <source>Verify a package and show what it is</source>
-            <translation>Ein Paket prüfen und zeigen, was es ist</translation>
-        </message>
-        <message>
-            <source>Put a package on every node</source>
-            <translation>Ein Paket auf jeden Knoten bringen</translation>
-        </message>
-        <message>
-            <source>List the packages on the nodes</source>
-            <translation>Die Pakete auflisten, die auf den Knoten liegen</translation>
-        </message>
-        <message>
-            <source>List the procedures of the cluster's system, or all</source>
-            <translation>Die Verfahren für das System des Clusters auflisten, oder alle</translation>
-        </message>
-        <message>
-            <source>Make a plan</source>
-            <translation>Einen Plan erstellen</translation>
-        </message>
-        <message>
-            <source>Try a plan on a model cluster with faults</source>
-            <translation>Einen Plan an einem Modellcluster mit Störungen ausprobieren</translation>
-        </message>
-        <message>
-            <source>Carry out a plan</source>
-            <translation>Einen Plan ausführen</translation>
-        </message>
-        <message>
-            <source>List the runs</source>
-            <translation>Die Läufe auflisten</translation>
-        </message>
-        <message>
-            <source>Show a run, step by step</source>
-            <translation>Einen Lauf zeigen, Schritt für Schritt</translation>
-        </message>
-        <message>
-            <source>Resume an existing run</source>
-            <translation>Einen Lauf fortsetzen</translation>
-        </message>
-        <message>
-            <source>Pause a run where it is safe</source>
-            <translation>Einen Lauf anhalten, wo es sicher ist</translation>
-        </message>
-        <message>
-            <source>End a run; what is open is closed first</source>
-            <translation>Einen Lauf beenden; was offen ist, wird zuerst geschlossen</translation>
-        </message>
-        <message>
-            <source>Repeat the step that failed</source>
-            <translation>Den fehlgeschlagenen Schritt wiederholen</translation>
-        </message>
-        <message>
-            <source>Skip the current step</source>
-            <translation>Den jetzigen Schritt auslassen</translation>
-        </message>
-        <message>
-            <source>Mark the manual step as done</source>
-            <translation>Angeben, dass der Schritt von Hand erledigt ist</translation>
-        </message>
-        <message>
-            <source>Mark the manual step as not done</source>
-            <translation>Angeben, dass der Schritt von Hand nicht erledigt ist</translation>
-        </message>
-        <message>
-            <source>Mark what a run left open as restored by hand</source>
-            <translation>Angeben, dass von Hand wiederhergestellt wurde, was ein Lauf offen ließ</translation>
-        </message>
-        <message>
-            <source>Write report.html, report.json and evidence.zip</source>
-            <translation>report.html, report.json und evidence.zip schreiben</translation>
-        </message>
-        <message>
-            <source>Show which node has which product, differences first</source>
-            <translation>Zeigen, welcher Knoten welches Produkt hat, Unterschiede zuerst</translation>
-        </message>
-        <message>
-            <source>Install activation files on the nodes that lack them</source>
-            <translation>Aktivierungsdateien auf den Knoten installieren, denen sie fehlen</translation>
-        </message>
-        <message>
-            <source>Remove an activation file from its nodes; a copy is kept</source>
-            <translation>Eine Aktivierungsdatei von ihren Knoten entfernen; eine Kopie bleibt</translation>
-        </message>
-        <message>
-            <source>Show what nodes do not have in common</source>
-            <translation>Zeigen, was die Knoten nicht gemeinsam haben</translation>
-        </message>
-        <message>
-            <source>List services, or the workloads of a cluster that has some</source>
-            <translation>Dienste auflisten, oder die Workloads eines Clusters, der welche hat</translation>
-        </message>
-        <message>
-            <source>Show how a service is set</source>
-            <translation>Zeigen, wie ein Dienst eingestellt ist</translation>
-        </message>
-        <message>
-            <source>Change properties; KEY= without a value empties it</source>
-            <translation>Eigenschaften ändern; KEY= ohne Wert leert sie</translation>
-        </message>
-        <message>
-            <source>Restart a service, node by node</source>
-            <translation>Einen Dienst neu starten, Knoten für Knoten</translation>
-        </message>
-        <message>
-            <source>Put the cluster behind a web server, or show which one is in use</source>
-            <translation>Den Cluster hinter einen Webserver stellen, oder zeigen, über welchen Benutzer kommen</translation>
-        </message>
-        <message>
-            <source>Show a service's latest logs</source>
-            <translation>Zeigen, was ein Dienst zuletzt schrieb</translation>
-        </message>
-        <message>
-            <source>List backups: on which node, how old, and which are local</source>
-            <translation>Sicherungen auflisten: auf welchem Knoten, wie alt, und welche hier liegen</translation>
-        </message>
-        <message>
-            <source>Take a backup and bring it and its key here</source>
-            <translation>Eine Sicherung erstellen und mit ihrem Schlüssel hierher bringen</translation>
-        </message>
-        <message>
-            <source>Remove old backups from the nodes; copies here stay</source>
-            <translation>Alte Sicherungen von den Knoten entfernen; Kopien hier bleiben</translation>
-        </message>
-        <message>
-            <source>Show how servers replicate, and what is wrong with it</source>
-            <translation>Zeigen, wie Server replizieren und was daran nicht stimmt</translation>
-        </message>
-        <message>
-            <source>Let NODE hand its settings to all others, tested in both directions</source>
-            <translation>NODE seine Einstellungen an alle anderen weitergeben lassen, in beiden Richtungen getestet</translation>
-        </message>
-        <message>
-            <source>Make every server stand-alone, replicas first</source>
-            <translation>Jeden Server eigenständig machen, Replikate zuerst</translation>
-        </message>
-        <message>
-            <source>List the members, and nodes that could join</source>
-            <translation>Die Mitglieder auflisten und Knoten, die beitreten könnten</translation>
-        </message>
-        <message>
-            <source>Let a node join; it loses its own data</source>
-            <translation>Einen Knoten aufnehmen; er verliert seine eigenen Daten</translation>
-        </message>
-        <message>
-            <source>Remove a member, even one that is lost</source>
-            <translation>Ein Mitglied entfernen, auch ein verlorenes</translation>
-        </message>
-        <message>
-            <source>Remove a member, then let another node join</source>
-            <translation>Ein Mitglied entfernen, dann einen anderen Knoten aufnehmen</translation>
-        </message>
-        <message>
-            <source>Import usage data: CSV, TSV, a FlexNet log or lmstat output</source>
-            <translation>Übernehmen, wer was genutzt hat: CSV, TSV, ein FlexNet-Protokoll oder die Ausgabe von lmstat</translation>
-        </message>
-        <message>
-            <source>List sessions, or sum them up with --by</source>
-            <translation>Sitzungen auflisten oder mit --by summieren</translation>
-        </message>
-        <message>
-            <source>Show the most that was in use at once</source>
-            <translation>Die höchste gleichzeitige Nutzung zeigen</translation>
-        </message>
-        <message>
-            <source>Show which hosts were used, by how many and for how long</source>
-            <translation>Zeigen, welche Hosts genutzt wurden, von wie vielen und wie lange</translation>
-        </message>
-        <message>
-            <source>Show who was refused, and who did not get in</source>
-            <translation>Zeigen, wer abgewiesen wurde und wer nicht hineinkam</translation>
-        </message>
-        <message>
-            <source>Write peaks, use, denials and a forecast</source>
-            <translation>Spitzen, Nutzung, Abweisungen und eine Vorhersage schreiben</translation>
-        </message>
-        <message>
-            <source>Set how many days individual sessions are kept; older ones become sums</source>
-            <translation>Angeben, wie viele Tage einzelne Sitzungen aufgehoben werden; aus älteren werden Summen</translation>
-        </message>
-        <message>
-            <source>Show or set how many licences pools have</source>
-            <translation>Zeigen, wie viele Lizenzen Pools haben, oder es angeben</translation>
-        </message>
-        <message>
-            <source>Check the evidence of a run, without a network</source>
-            <translation>Den Nachweis eines Laufs prüfen, ohne Netzwerk</translation>
-        </message>
-        <message>
-            <source>This command does nothing</source>
-            <translation>Dieser Befehl tut nichts</translation>
-        </message>
-        <message>
-            <source>  cluster      %1</source>
-            <translation>  Cluster        %1</translation>
-        </message>
-        <message>
-            <source>  run          %1, %2</source>
-            <translation>  Lauf           %1, %2</translation>
-        </message>
-        <message>
-            <source>  plan         %1</source>
-            <translation>  Plan           %1</translation>
-        </message>
-        <message>
-            <source>  made         %1 by %2, %3</source>
-            <translation>  erstellt       %1 von %2, %3</translation>
-        </message>
-        <message>
-            <source>  signed by    %1</source>
-            <translation>  signiert von   %1</translation>
-        </message>
-        <message>
-            <source>  fingerprint  %1</source>
-            <translation>  Fingerabdruck  %1</translation>
-        </message>
-        <message>
-            <source>Issued now by</source>
-            <translation>Jetzt ausgestellt von</translation>
-        </message>
-        <message>
-            <source>With this certificate</source>
-            <translation>Mit diesem Zertifikat</translation>
-        </message>
-        <message>
-            <source>used by %1</source>
-            <translation>verwendet von %1</translation>
-        </message>
-        <message>
-            <source>warning  %1</source>
-            <translation>Warnung  %1</translation>
-        </message>
-        <message>
-            <source>note     %1</source>
-            <translation>Hinweis  %1</translation>
-        </message>
-        <message>
-            <source>error    %1</source>
-            <translation>Fehler   %1</translation>
-        </message>
-        <message>
-            <source>refused  %1</source>
-            <translation>abgelehnt  %1</translation>
-        </message>
-        <message>
-            <source>It can be applied. Nothing was changed</source>
-            <translation>Es lässt sich anwenden. Nichts wurde geändert</translation>
-        </message>
-        <message>
-            <source>It cannot be applied. Nothing was changed</source>
-            <translation>Es lässt sich nicht anwenden. Nichts wurde geändert</translation>
-        </message>
-        <message>
-            <source>The cluster has the certificate of %1</source>
-            <translation>Der Cluster hat das Zertifikat von %1</translation>
-        </message>
-        <message>
-            <source>. No endpoint is known that serves it</source>
-            <translation>. Kein Endpunkt ist bekannt, der es ausliefert</translation>
-        </message>
-        <message>
-            <source>%1 of %2 endpoints serve %3</source>
-            <translation>%1 von %2 Endpunkten liefern %3 aus</translation>
-        </message>
-        <message>
-            <source>This product takes a certificate only by hand</source>
-            <translation>Dieses Produkt nimmt ein Zertifikat nur von Hand an</translation>
-        </message>
-        <message>
-            <source>Watching until every endpoint serves it</source>
-            <translation>Es wird beobachtet, bis jeder Endpunkt es ausliefert</translation>
-        </message>
-        <message>
-            <source>  %1 of %2 endpoints serve the new one</source>
-            <translation>  %1 von %2 Endpunkten liefern das neue aus</translation>
-        </message>
-        <message>
-            <source> Type yes to continue:</source>
-            <translation> Geben Sie yes ein, um fortzufahren:</translation>
-        </message>
-        <message>
-            <source>Apply it to %1 endpoints?</source>
-            <translation>Auf %1 Endpunkte anwenden?</translation>
-        </message>
-        <message>
-            <source>Go back to the former certificate?</source>
-            <translation>Zum früheren Zertifikat zurückkehren?</translation>
-        </message>
-        <message>
-            <source>The program executing run %1 did not pick up the command; it was withdrawn</source>
-            <translation>Das Programm, das Lauf %1 ausführt, hat den Befehl nicht angenommen; er wurde zurückgenommen</translation>
-        </message>
-        <message>
-            <source>Use that program, or end it and repeat the command</source>
-            <translation>Verwenden Sie jenes Programm oder beenden Sie es und wiederholen Sie den Befehl</translation>
-        </message>
-        <message>
-            <source>Run %1 stands as it did before the command</source>
-            <translation>Lauf %1 steht, wie er vor dem Befehl stand</translation>
-        </message>
-        <message>
-            <source>quoratectl run show shows what is possible</source>
-            <translation>quoratectl run show zeigt, was möglich ist</translation>
-        </message>
-        <message>
-            <source>To run the step again: quoratectl run retry %1</source>
-            <translation>Den Schritt erneut ausführen: quoratectl run retry %1</translation>
-        </message>
-        <message>
-            <source>To continue: quoratectl run resume %1</source>
-            <translation>Weiter geht es mit: quoratectl run resume %1</translation>
-        </message>
-        <message>
-            <source>If it was done: quoratectl run confirm %1</source>
-            <translation>Wenn er erledigt ist: quoratectl run confirm %1</translation>
-        </message>
-        <message>
-            <source>Left run %1 where it is. To continue: quoratectl run resume %1</source>
-            <translation>Lauf %1 bleibt, wo er ist. Weiter geht es mit: quoratectl run resume %1</translation>
-        </message>
-        <message>
-            <source>Pausing once the current step has finished and its node is back. Press Ctrl-C again to exit now; the run can be resumed.</source>
-            <translation>Hält an: Der laufende Schritt wird beendet und sein Knoten zuerst zurückgebracht. Noch einmal Strg-C bricht sofort ab; der Lauf lässt sich fortsetzen.</translation>
-        </message>
-        <message>
-            <source>It cannot pause now (%1). Press Ctrl-C again to exit now; the run can be resumed.</source>
-            <translation>Er kann jetzt nicht anhalten (%1). Noch einmal Strg-C bricht sofort ab; der Lauf lässt sich fortsetzen.</translation>
-        </message>
-        <message>
-            <source>The program executing run %1 has accepted it: %2</source>
-            <translation>Das Programm, das Lauf %1 ausführt, hat es angenommen: %2</translation>
-        </message>
-        <message>
-            <source>There is no such node: %1</source>
-            <translation>Diesen Knoten gibt es nicht: %1</translation>
-        </message>
-        <message>
-            <source>See: member list</source>
-            <translation>Siehe: member list</translation>
-        </message>
-        <message>
-            <source>could join</source>
-            <translation>könnte beitreten</translation>
-        </message>
-        <message>
-            <source>learner, does not vote yet</source>
-            <translation>Learner, stimmt noch nicht ab</translation>
-        </message>
-        <message>
-            <source>other products</source>
-            <translation>andere Produkte</translation>
-        </message>
-        <message>
-            <source>A new node: </source>
-            <translation>Ein neuer Knoten: </translation>
-        </message>
-        <message>
-            <source>--dates is ymd, dmy or mdy</source>
-            <translation>--dates ist ymd, dmy oder mdy</translation>
-        </message>
-        <message>
-            <source>--column is written like start=Begin</source>
-            <translation>--column wird wie start=Begin geschrieben</translation>
-        </message>
-        <message>
-            <source>--date is written like 2024-03-15</source>
-            <translation>--date wird wie 2024-03-15 geschrieben</translation>
-        </message>
-        <message>
-            <source>, %1 known already, %2 ended since, %3 not readable; %4 rows of a %5</source>
-            <translation>, %1 schon bekannt, %2 seitdem beendet, %3 nicht lesbar; %4 Zeilen, gelesen als %5</translation>
-        </message>
-        <message>
-            <source>  %1 are older than what is kept and were left out (meter keep)</source>
-            <translation>  %1 sind älter als das, was aufgehoben wird, und wurden ausgelassen (meter keep)</translation>
-        </message>
-        <message>
-            <source>  line %1: %2</source>
-            <translation>  Zeile %1: %2</translation>
-        </message>
-        <message>
-            <source>  and %1 more</source>
-            <translation>  und %1 weitere</translation>
-        </message>
-        <message>
-            <source>There are %1 pools called %2</source>
-            <translation>Es gibt %1 Pools namens %2</translation>
-        </message>
-        <message>
-            <source>Name one: %1</source>
-            <translation>Nennen Sie einen: %1</translation>
-        </message>
-        <message>
-            <source>Name a pool, and its number with --licences</source>
-            <translation>Nennen Sie einen Pool und mit --licences seine Zahl</translation>
-        </message>
-        <message>
-            <source>Give a number of days; 0 keeps all for ever</source>
-            <translation>Geben Sie eine Zahl von Tagen an; 0 hebt alles für immer auf</translation>
-        </message>
-        <message>
-            <source>Sessions and denials older than %1 days would be deleted; only sums for each hour are left of them</source>
-            <translation>Sitzungen und Abweisungen, die älter als %1 Tage sind, würden gelöscht; von ihnen bleiben nur Summen für jede Stunde</translation>
-        </message>
-        <message>
-            <source>Single sessions are kept for ever</source>
-            <translation>Einzelne Sitzungen werden für immer aufgehoben</translation>
-        </message>
-        <message>
-            <source>Single sessions are kept for %1 days</source>
-            <translation>Einzelne Sitzungen werden %1 Tage lang aufgehoben</translation>
-        </message>
-        <message>
-            <source>Check the folder and its free space</source>
-            <translation>Prüfen Sie den Ordner und seinen freien Platz</translation>
-        </message>
-        <message>
-            <source>… and %1 more; --csv and --json show all</source>
-            <translation>… und %1 weitere; --csv und --json zeigen alle</translation>
-        </message>
-        <message>
-            <source>--where %1 names nothing that sessions have</source>
-            <translation>--where %1 nennt nichts, was Sitzungen haben</translation>
-        </message>
-        <message>
-            <source>Write it like product=NAME</source>
-            <translation>Schreiben Sie es wie product=NAME</translation>
-        </message>
-        <message>
-            <source>--within needs a number of minutes</source>
-            <translation>--within braucht eine Zahl von Minuten</translation>
-        </message>
-        <message>
-            <source>Sessions have no &quot;%1&quot;</source>
-            <translation>Sitzungen haben kein „%1“</translation>
-        </message>
-        <message>
-            <source>%1 %2 is not a time</source>
-            <translation>%1 %2 ist keine Zeit</translation>
-        </message>
-        <message>
-            <source>Write it like 2024-03-31 or 2024-03-31T18:00</source>
-            <translation>Schreiben Sie sie wie 2024-03-31 oder 2024-03-31T18:00</translation>
-        </message>
-        <message>
-            <source>Choose one of --json, --csv and --pdf</source>
-            <translation>Wählen Sie eines von --json, --csv und --pdf</translation>
-        </message>
-        <message>
-            <source>A terminal cannot display a PDF</source>
-            <translation>Ein PDF ist nichts für ein Terminal</translation>
-        </message>
-        <message>
-            <source>Name a file with -o</source>
-            <translation>Nennen Sie mit -o eine Datei</translation>
-        </message>
-        <message>
-            <source>-o needs --json, --csv or --pdf</source>
-            <translation>-o braucht --json, --csv oder --pdf</translation>
-        </message>
-        <message>
-            <source>This cluster is in production</source>
-            <translation>Dieser Cluster ist in Produktion</translation>
-        </message>
-        <message>
-            <source>Nobody has said what this cluster is for, so it counts as production</source>
-            <translation>Niemand hat gesagt, wofür dieser Cluster da ist, deshalb gilt er als Produktion</translation>
-        </message>
-        <message>
-            <source>, or say what it is for: quoratectl cluster environment NAME</source>
-            <translation>, oder geben Sie an, wofür er da ist: quoratectl cluster environment NAME</translation>
-        </message>
-        <message>
-            <source>%1 needs a number of seconds, 0 to %2</source>
-            <translation>%1 braucht eine Zahl von Sekunden, 0 bis %2</translation>
-        </message>
-        <message>
             <source>quoratectl: Not everything could be written to standard output: %1</source>
             <translation>quoratectl: Nicht alles ließ sich auf die Standardausgabe schreiben: %1</translation>
-        </message>
-        <message>
-            <source>  version    %1</source>
-            <translation>  Version       %1</translation>
-        </message>
-        <message>
-            <source>  file       %1</source>
-            <translation>  Datei      %1</translation>
-        </message>
-        <message>
-            <source>  size       %1</source>
-            <translation>  Größe         %1</translation>
-        </message>
-        <message>
-            <source>  signed by  %1</source>
-            <translation>  signiert von  %1</translation>
-        </message>
-        <message>
-            <source>  proof      %1</source>
-            <translation>  Nachweis   %1</translation>
-        </message>
-        <message>
-            <source>  %1: %2 of %3, %4/s</source>
-            <translation>  %1: %2 von %3, %4/s</translation>
-        </message>
-        <message>
-            <source>%1 is on %2 node and verified there</source>
-            <translation>%1 ist auf %2 Knoten und dort verifiziert</translation>
-        </message>
-        <message>
-            <source>%1 is on %2 nodes and verified there</source>
-            <translation>%1 liegt auf %2 Knoten, dort geprüft</translation>
-        </message>
-        <message>
-            <source>--param needs NAME=VALUE, not &quot;%1&quot;</source>
-            <translation>--param braucht NAME=WERT, nicht „%1“</translation>
-        </message>
-        <message>
-            <source>--param %1 is given twice</source>
-            <translation>--param %1 ist doppelt angegeben</translation>
-        </message>
-        <message>
-            <source>--reserve needs a number of voters, not &quot;%1&quot;</source>
-            <translation>--reserve braucht eine Zahl von Stimmberechtigten, nicht „%1“</translation>
-        </message>
-        <message>
-            <source>%1: %2 steps, about %3, hash %4</source>
-            <translation>%1: %2 Schritte, etwa %3, Hash %4</translation>
-        </message>
-        <message>
-            <source>  warning %1: %2</source>
-            <translation>  Warnung %1: %2</translation>
-        </message>
-        <message>
-            <source>%1 succeeded, %2 waited for a person, %3 failed; about %4, nine of ten within %5</source>
-            <translation>%1 gelungen, %2 warteten auf eine Person, %3 fehlgeschlagen; etwa %4, neun von zehn innerhalb von %5</translation>
-        </message>
-        <message>
-            <source>plan needs --procedure ID</source>
-            <translation>plan braucht --procedure ID</translation>
-        </message>
-        <message>
-            <source>--runs and --seed are whole numbers, --runs at least 1</source>
-            <translation>--runs und --seed sind ganze Zahlen, --runs mindestens 1</translation>
-        </message>
-        <message>
-            <source>? What %1 has is not known</source>
-            <translation>? Was %1 hat, ist nicht bekannt</translation>
-        </message>
-        <message>
-            <source>All nodes are alike.</source>
-            <translation>Alle Knoten sind gleich.</translation>
-        </message>
-        <message>
-            <source>Not like the others: %1. See: product parity</source>
-            <translation>Nicht wie die anderen: %1. Siehe: product parity</translation>
-        </message>
-        <message>
-            <source>No such node has %1</source>
-            <translation>Kein solcher Knoten hat %1</translation>
-        </message>
-        <message>
-            <source>See: product list --json</source>
-            <translation>Siehe: product list --json</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; is not KEY=VALUE</source>
-            <translation>„%1“ ist nicht KEY=VALUE</translation>
-        </message>
-        <message>
-            <source>This service has no properties</source>
-            <translation>Dieser Dienst hat keine Eigenschaften</translation>
-        </message>
-        <message>
-            <source>Say which properties are meant</source>
-            <translation>Geben Sie an, welche Eigenschaften gemeint sind</translation>
-        </message>
-        <message>
-            <source>--set is one of: %1</source>
-            <translation>--set ist eines von: %1</translation>
-        </message>
-        <message>
-            <source>  --set &quot;%1&quot;</source>
-            <translation>  --set &quot;%1&quot;</translation>
-        </message>
-        <message>
-            <source>It is set like that already</source>
-            <translation>Es ist schon so eingestellt</translation>
-        </message>
-        <message>
-            <source>No node runs %1</source>
-            <translation>Auf keinem Knoten läuft %1</translation>
-        </message>
-        <message>
-            <source>See: service list</source>
-            <translation>Siehe: service list</translation>
-        </message>
-        <message>
-            <source>--minutes needs a number of at least 1</source>
-            <translation>--minutes braucht eine Zahl von mindestens 1</translation>
-        </message>
-        <message>
-            <source>Replication needs a passphrase</source>
-            <translation>Replikation braucht eine Passphrase</translation>
-        </message>
-        <message>
-            <source>%1 can be read by others</source>
-            <translation>%1 ist für andere lesbar</translation>
-        </message>
-        <message>
-            <source>Name a file that only you can read: --passphrase-file FILE</source>
-            <translation>Nennen Sie eine Datei, die nur Sie lesen können: --passphrase-file DATEI</translation>
-        </message>
-        <message>
-            <source>There is no server %1</source>
-            <translation>Den Server %1 gibt es nicht</translation>
-        </message>
-        <message>
-            <source>See: replication show</source>
-            <translation>Siehe: replication show</translation>
-        </message>
-        <message>
-            <source>The request for %1 is in %2: send it to your authority</source>
-            <translation>Die Anforderung für %1 liegt in %2: Senden Sie sie an Ihre Zertifizierungsstelle</translation>
-        </message>
-        <message>
-            <source>The keychain keeps the key until the answer comes</source>
-            <translation>Der Schlüsselbund bewahrt den Schlüssel auf, bis die Antwort kommt</translation>
-        </message>
-        <message>
-            <source>The key is in %1, encrypted</source>
-            <translation>Der Schlüssel liegt in %1, verschlüsselt</translation>
-        </message>
-        <message>
-            <source>A key is never written to standard output</source>
-            <translation>Ein Schlüssel wird nie auf die Standardausgabe geschrieben</translation>
-        </message>
-        <message>
-            <source>Name a file after --key-file</source>
-            <translation>Nennen Sie nach --key-file eine Datei</translation>
-        </message>
-        <message>
-            <source>No pending request for %1</source>
-            <translation>Keine Anforderung für %1 wartet</translation>
-        </message>
-        <message>
-            <source>See: cert requests</source>
-            <translation>Siehe: cert requests</translation>
-        </message>
-        <message>
-            <source>%1 requests for %2 pending</source>
-            <translation>%1 Anforderungen für %2 warten</translation>
-        </message>
-        <message>
-            <source>Say which by its key: --forget %1</source>
-            <translation>Sagen Sie durch den Schlüssel, welche: --forget %1</translation>
-        </message>
-        <message>
-            <source>Removed the request for %1 made on %2</source>
-            <translation>Die Anforderung für %1 vom %2 ist vergessen</translation>
-        </message>
-        <message>
-            <source>cert request needs names</source>
-            <translation>cert request braucht Namen</translation>
-        </message>
-        <message>
-            <source>Write them, or the cluster that needs them: --for CLUSTER</source>
-            <translation>Geben Sie sie an oder den Cluster, der sie braucht: --for CLUSTER</translation>
-        </message>
-        <message>
-            <source>The names this certificate needs are unknown</source>
-            <translation>Welche Namen dieses Zertifikat braucht, ist nicht bekannt</translation>
-        </message>
-        <message>
-            <source>List them after the command</source>
-            <translation>Geben Sie sie hinter dem Befehl an</translation>
-        </message>
-        <message>
-            <source>Several runs have not ended: %1</source>
-            <translation>Mehrere Läufe sind noch nicht beendet: %1</translation>
-        </message>
-        <message>
-            <source>Name one of them, or its cluster with --cluster</source>
-            <translation>Nennen Sie einen davon oder mit --cluster seinen Cluster</translation>
-        </message>
-        <message>
-            <source>Run %1 belongs to another cluster, %2</source>
-            <translation>Lauf %1 gehört zu einem anderen Cluster, %2</translation>
-        </message>
-        <message>
-            <source>Name its own cluster, or none</source>
-            <translation>Nennen Sie seinen eigenen Cluster oder keinen</translation>
-        </message>
-        <message>
-            <source>There is no run</source>
-            <translation>Es gibt keinen Lauf</translation>
-        </message>
-        <message>
-            <source>quoratectl run list shows them</source>
-            <translation>quoratectl run list zeigt sie</translation>
-        </message>
-        <message>
-            <source>Run %1 is at step %2, &quot;%3&quot;, and not at %4</source>
-            <translation>Lauf %1 ist bei Schritt %2, „%3“, und nicht bei %4</translation>
-        </message>
-        <message>
-            <source>quoratectl run show shows what it waits for</source>
-            <translation>quoratectl run show zeigt, worauf er wartet</translation>
-        </message>
-        <message>
-            <source>upgrade needs --plan FILE, and --yes for your consent</source>
-            <translation>upgrade braucht --plan DATEI und --yes für Ihre Zustimmung</translation>
-        </message>
-        <message>
-            <source>The plan is for %1, not for %2</source>
-            <translation>Der Plan ist für %1, nicht für %2</translation>
-        </message>
-        <message>
-            <source>Make a plan for this cluster</source>
-            <translation>Erstellen Sie einen Plan für diesen Cluster</translation>
-        </message>
-        <message>
-            <source>%1. quoratectl run cancel %2 gives it up</source>
-            <translation>%1. quoratectl run cancel %2 gibt ihn auf</translation>
-        </message>
-        <message>
-            <source>It cannot be read</source>
-            <translation>Er ist nicht lesbar</translation>
-        </message>
-        <message>
-            <source>still to be undone: %1</source>
-            <translation>noch rückgängig zu machen: %1</translation>
-        </message>
-        <message>
-            <source>possible: %1: %2</source>
-            <translation>möglich: %1: %2</translation>
-        </message>
-        <message>
-            <source>Run %1 is given up; the nodes are left as they are</source>
-            <translation>Lauf %1 ist aufgegeben; die Knoten bleiben, wie sie sind</translation>
-        </message>
-        <message>
-            <source>&quot;%1&quot; is not possible now: %2</source>
-            <translation>„%1“ ist jetzt nicht möglich: %2</translation>
-        </message>
-        <message>
-            <source>quoratectl run show lists the options</source>
-            <translation>quoratectl run show zeigt, was möglich ist</translation>
-        </message>
-        <message>
-            <source>Asked run %1 to pause</source>
-            <translation>Lauf %1 wurde um Anhalten gebeten</translation>
-        </message>
-        <message>
-            <source>Run %1: noted as restored by hand: %2</source>
-            <translation>Lauf %1: als von Hand wiederhergestellt vermerkt: %2</translation>
-        </message>
-        <message>
-            <source>Name it as NAMESPACE/NAME, not &quot;%1&quot;</source>
-            <translation>Nennen Sie es als NAMESPACE/NAME, nicht „%1“</translation>
         </message>
         <message>
             <source>No cluster was connected yet</source>
@@ -16320,12 +15020,1348 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Bei einem verbundenen Cluster ändert quoratectl cluster lease-namespace NAME den Namespace</translation>
         </message>
         <message>
+            <source>The host key of %1 is not known; it is %2</source>
+            <translation>Der Hostschlüssel von %1 ist nicht bekannt; er lautet %2</translation>
+        </message>
+        <message>
+            <source>Verify this fingerprint, then accept it on a terminal or add it to your known hosts</source>
+            <translation>Verifizieren Sie diesen Fingerabdruck, und akzeptieren Sie ihn dann im Terminal oder nehmen Sie ihn in Ihre bekannten Hosts auf</translation>
+        </message>
+        <message>
+            <source>%1 rejected the answer to &quot;%2&quot;</source>
+            <translation>%1 hat die Antwort auf „%2“ abgelehnt</translation>
+        </message>
+        <message>
+            <source>%1 asks &quot;%2&quot;, and no answer was given</source>
+            <translation>%1 fragt „%2“, und es wurde keine Antwort gegeben</translation>
+        </message>
+        <message>
+            <source>Repeat the command to be asked again</source>
+            <translation>Wiederholen Sie den Befehl, um erneut gefragt zu werden</translation>
+        </message>
+        <message>
+            <source>That was rejected. Logging in to %1:</source>
+            <translation>Das wurde abgelehnt. Anmeldung bei %1:</translation>
+        </message>
+        <message>
+            <source>Logging in to %1:</source>
+            <translation>Anmeldung bei %1:</translation>
+        </message>
+        <message>
+            <source>Run this on a terminal, or give a password with --password-stdin</source>
+            <translation>Führen Sie das im Terminal aus, oder geben Sie ein Passwort mit --password-stdin an</translation>
+        </message>
+        <message>
+            <source>Check the password on standard input</source>
+            <translation>Prüfen Sie das Passwort auf der Standardeingabe</translation>
+        </message>
+        <message>
+            <source>on the node only</source>
+            <translation>nur auf dem Knoten</translation>
+        </message>
+        <message>
+            <source>here, not complete</source>
+            <translation>hier, nicht vollständig</translation>
+        </message>
+        <message>
+            <source>No such node answers</source>
+            <translation>Kein solcher Knoten antwortet</translation>
+        </message>
+        <message>
+            <source>See: nodes</source>
+            <translation>Siehe: nodes</translation>
+        </message>
+        <message>
+            <source>--keep needs a number of at least 1</source>
+            <translation>--keep braucht eine Zahl von mindestens 1</translation>
+        </message>
+        <message>
+            <source>where backups are downloaded to</source>
+            <translation>wohin Sicherungen heruntergeladen werden</translation>
+        </message>
+        <message>
+            <source>List backups: on which node, how old, and which are local</source>
+            <translation>Sicherungen auflisten: auf welchem Knoten, wie alt, und welche hier liegen</translation>
+        </message>
+        <message>
+            <source>Take a backup and bring it and its key here</source>
+            <translation>Eine Sicherung erstellen und mit ihrem Schlüssel hierher bringen</translation>
+        </message>
+        <message>
+            <source>Remove old backups from the nodes; copies here stay</source>
+            <translation>Alte Sicherungen von den Knoten entfernen; Kopien hier bleiben</translation>
+        </message>
+        <message>
+            <source>how many backups stay on each node (default 3)</source>
+            <translation>wie viele Sicherungen auf jedem Knoten bleiben (Vorgabe 3)</translation>
+        </message>
+        <message>
+            <source>Standard output is for --json already</source>
+            <translation>Die Standardausgabe ist schon für --json</translation>
+        </message>
+        <message>
+            <source>Name a file instead of &quot;-&quot;</source>
+            <translation>Nennen Sie statt „-“ eine Datei</translation>
+        </message>
+        <message>
+            <source>Show what every endpoint serves, earliest expiry first</source>
+            <translation>Zeigen, was jeder Endpunkt ausliefert; was zuerst abläuft, steht oben</translation>
+        </message>
+        <message>
+            <source>look at this one (may be repeated); also postgresql://HOST</source>
+            <translation>diesen ansehen (auch mehrmals); auch postgresql://HOST</translation>
+        </message>
+        <message>
+            <source>check the endpoints in it, one per line</source>
+            <translation>die Endpunkte darin ansehen, einer je Zeile</translation>
+        </message>
+        <message>
+            <source>write expiry dates there as iCalendar; &quot;-&quot; is standard output</source>
+            <translation>die Ablaufdaten dort als iCalendar schreiben; „-“ ist die Standardausgabe</translation>
+        </message>
+        <message>
+            <source>write the table there as CSV; &quot;-&quot; is standard output</source>
+            <translation>die Tabelle dort als CSV schreiben; „-“ ist die Standardausgabe</translation>
+        </message>
+        <message>
+            <source>Standard input cannot be read</source>
+            <translation>Die Standardeingabe ist nicht lesbar</translation>
+        </message>
+        <message>
+            <source>Standard input is in use for the password</source>
+            <translation>Die Standardeingabe ist schon das Passwort</translation>
+        </message>
+        <message>
+            <source>Write the certificates to a file first</source>
+            <translation>Schreiben Sie die Zertifikate zuerst in eine Datei</translation>
+        </message>
+        <message>
+            <source>Private key, %1, of %2</source>
+            <translation>Privater Schlüssel, %1, von %2</translation>
+        </message>
+        <message>
+            <source>another certificate</source>
+            <translation>einem anderen Zertifikat</translation>
+        </message>
+        <message>
+            <source>%1 serves by %2%3:</source>
+            <translation>%1 bedient mit %2%3:</translation>
+        </message>
+        <message>
+            <source>, and asks for a client certificate</source>
+            <translation>, und verlangt ein Client-Zertifikat</translation>
+        </message>
+        <message>
+            <source>%1 does not: %2</source>
+            <translation>%1 tut es nicht: %2</translation>
+        </message>
+        <message>
+            <source>--host is empty</source>
+            <translation>--host ist leer</translation>
+        </message>
+        <message>
+            <source>Name the host, or leave --host out</source>
+            <translation>Nennen Sie den Host, oder lassen Sie --host weg</translation>
+        </message>
+        <message>
+            <source>Trusted as a TLS server</source>
+            <translation>Als TLS-Server vertraut</translation>
+        </message>
+        <message>
+            <source>Not trusted as a TLS server</source>
+            <translation>Als TLS-Server nicht vertraut</translation>
+        </message>
+        <message>
+            <source>  %1, until %2, issued by %3</source>
+            <translation>  %1, bis %2, ausgestellt von %3</translation>
+        </message>
+        <message>
+            <source>Show certificates and when they expire; &quot;-&quot; is standard input</source>
+            <translation>Zertifikate anzeigen und bis wann sie gelten; „-“ ist die Standardeingabe</translation>
+        </message>
+        <message>
+            <source>Say whether clients trust a server with this certificate, and why not</source>
+            <translation>Sagen, ob Clients einem Server mit diesem Zertifikat vertrauen, und warum nicht</translation>
+        </message>
+        <message>
+            <source>the name or address that clients connect to</source>
+            <translation>der Name oder die Adresse, mit der Clients sich verbinden</translation>
+        </message>
+        <message>
+            <source>trust its authorities too (may be repeated)</source>
+            <translation>auch ihren Zertifizierungsstellen vertrauen (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>check as of this time (default: now)</source>
+            <translation>zu diesem Zeitpunkt beurteilen (Vorgabe: jetzt)</translation>
+        </message>
+        <message>
+            <source>%1 days left</source>
+            <translation>noch %1 Tage</translation>
+        </message>
+        <message>
+            <source>  subject    %1</source>
+            <translation>  für        %1</translation>
+        </message>
+        <message>
+            <source>  issuer     %1</source>
+            <translation>  Aussteller %1</translation>
+        </message>
+        <message>
+            <source>  for        %1</source>
+            <translation>  Namen      %1</translation>
+        </message>
+        <message>
+            <source>  valid      %1 to %2 (%3)</source>
+            <translation>  gültig     %1 bis %2 (%3)</translation>
+        </message>
+        <message>
+            <source>  key        %1, signed with %2</source>
+            <translation>  Schlüssel  %1, signiert mit %2</translation>
+        </message>
+        <message>
+            <source>--days needs a number of days</source>
+            <translation>--days braucht eine Zahl von Tagen</translation>
+        </message>
+        <message>
+            <source>Others can read %1</source>
+            <translation>Andere können %1 lesen</translation>
+        </message>
+        <message>
+            <source>Let only its owner read it: chmod 600</source>
+            <translation>Lassen Sie sie nur den Besitzer lesen: chmod 600</translation>
+        </message>
+        <message>
+            <source>exit with 1 if a certificate expires within N days</source>
+            <translation>mit 1 enden, wenn ein Zertifikat innerhalb von N Tagen abläuft</translation>
+        </message>
+        <message>
+            <source>the same as --cluster</source>
+            <translation>dasselbe wie --cluster</translation>
+        </message>
+        <message>
+            <source>which of its certificates, where there are several: NAMESPACE/SECRET</source>
+            <translation>welches seiner Zertifikate, wenn es mehrere gibt: NAMESPACE/SECRET</translation>
+        </message>
+        <message>
+            <source>the first line opens the key; only its owner may read it</source>
+            <translation>die erste Zeile öffnet den Schlüssel; nur der Besitzer darf sie lesen</translation>
+        </message>
+        <message>
+            <source>%1: refused. Nothing was sent.</source>
+            <translation>%1: abgelehnt. Nichts wurde gesendet.</translation>
+        </message>
+        <message>
+            <source>This cluster counts as production</source>
+            <translation>Dieser Cluster gilt als Produktion</translation>
+        </message>
+        <message>
+            <source>Confirm with --confirm %1</source>
+            <translation>Bestätigen Sie mit --confirm %1</translation>
+        </message>
+        <message>
+            <source>Cannot prompt for input here</source>
+            <translation>Hier lässt sich niemand fragen</translation>
+        </message>
+        <message>
+            <source>Say --yes</source>
+            <translation>Geben Sie --yes an</translation>
+        </message>
+        <message>
+            <source>%1? Type yes to continue:</source>
+            <translation>%1? Geben Sie yes ein, um fortzufahren:</translation>
+        </message>
+        <message>
+            <source>  %1 of %2  %3: %4</source>
+            <translation>  %1 von %2  %3: %4</translation>
+        </message>
+        <message>
+            <source>do it without asking</source>
+            <translation>ohne Rückfrage ausführen</translation>
+        </message>
+        <message>
+            <source>the node's or cluster's name, for destructive acts on production</source>
+            <translation>der Name des Knotens oder Clusters, für zerstörende Aktionen in der Produktion</translation>
+        </message>
+        <message>
+            <source>have the cluster check it; save nothing</source>
+            <translation>den Cluster urteilen lassen und nichts behalten</translation>
+        </message>
+        <message>
+            <source>No cluster was connected yet. Use: quoratectl connect FILE</source>
+            <translation>Noch wurde kein Cluster verbunden. Verwenden Sie: quoratectl connect DATEI</translation>
+        </message>
+        <message>
+            <source>Say on or off, not &quot;%1&quot;</source>
+            <translation>Geben Sie on oder off an, nicht „%1“</translation>
+        </message>
+        <message>
+            <source>%1 is read-only</source>
+            <translation>%1 wird nur gelesen</translation>
+        </message>
+        <message>
+            <source>%1 may be changed</source>
+            <translation>%1 darf geändert werden</translation>
+        </message>
+        <message>
+            <source>Its run finishes the node that it is working on, then pauses.</source>
+            <translation>Sein Lauf schließt den Knoten ab, an dem er arbeitet, und hält dann an.</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not an environment</source>
+            <translation>„%1“ ist keine Umgebung</translation>
+        </message>
+        <message>
+            <source>Say production, staging, test or practice</source>
+            <translation>Geben Sie production, staging, test oder practice an</translation>
+        </message>
+        <message>
+            <source>No environment is set for %1, so it counts as production. To set one: quoratectl --cluster %2 cluster environment NAME</source>
+            <translation>Niemand hat gesagt, wofür %1 da ist, deshalb gilt er als Produktion. So geben Sie es an: quoratectl --cluster %2 cluster environment NAME</translation>
+        </message>
+        <message>
+            <source>The maintenance lease of %1 is kept in the namespace %2; %3</source>
+            <translation>Die Wartungssperre von %1 liegt im Namespace %2; %3</translation>
+        </message>
+        <message>
+            <source>%1 has held it for %2</source>
+            <translation>%1 hält sie seit %2</translation>
+        </message>
+        <message>
+            <source>Connected %1 (%2)</source>
+            <translation>%1 verbunden (%2)</translation>
+        </message>
+        <message>
+            <source>List the clusters that were connected</source>
+            <translation>Die verbundenen Cluster auflisten</translation>
+        </message>
+        <message>
+            <source>Forget a cluster, its pins and its password</source>
+            <translation>Einen Cluster, seine angehefteten Zertifikate und sein Passwort vergessen</translation>
+        </message>
+        <message>
+            <source>Connect a cluster and remember it: a cluster file, a node's address, or with --system its SSH hosts</source>
+            <translation>Einen Cluster verbinden und merken: Clusterdatei, Adresse eines Knotens oder mit --system seine SSH-Hosts</translation>
+        </message>
+        <message>
+            <source>what it is for: production, staging, test or practice</source>
+            <translation>wofür er da ist: production, staging, test oder practice</translation>
+        </message>
+        <message>
+            <source>the system that the hosts run (see: system list)</source>
+            <translation>das System, das auf den Hosts läuft (siehe: system list)</translation>
+        </message>
+        <message>
+            <source>what to call the cluster (default: the system and the first host)</source>
+            <translation>der Name des Clusters (Vorgabe: das System und der erste Host)</translation>
+        </message>
+        <message>
+            <source>Refuse every change of this cluster, or allow them</source>
+            <translation>Jede Änderung dieses Clusters ablehnen oder erlauben</translation>
+        </message>
+        <message>
+            <source>Show or set what the cluster is for: production, staging, test or practice</source>
+            <translation>Zeigen, wofür der Cluster da ist, oder es angeben: production, staging, test oder practice</translation>
+        </message>
+        <message>
+            <source>Show where the maintenance lease is kept and who holds it, or keep it elsewhere</source>
+            <translation>Zeigen, wo die Wartungssperre liegt und wer sie hält, oder sie verlegen</translation>
+        </message>
+        <message>
+            <source>  cluster      %1</source>
+            <translation>  Cluster        %1</translation>
+        </message>
+        <message>
+            <source>  run          %1, %2</source>
+            <translation>  Lauf           %1, %2</translation>
+        </message>
+        <message>
+            <source>  plan         %1</source>
+            <translation>  Plan           %1</translation>
+        </message>
+        <message>
+            <source>  made         %1 by %2, %3</source>
+            <translation>  erstellt       %1 von %2, %3</translation>
+        </message>
+        <message>
+            <source>  signed by    %1</source>
+            <translation>  signiert von   %1</translation>
+        </message>
+        <message>
+            <source>  fingerprint  %1</source>
+            <translation>  Fingerabdruck  %1</translation>
+        </message>
+        <message>
+            <source>Check the evidence of a run, without a network</source>
+            <translation>Den Nachweis eines Laufs prüfen, ohne Netzwerk</translation>
+        </message>
+        <message>
+            <source>Issued now by</source>
+            <translation>Jetzt ausgestellt von</translation>
+        </message>
+        <message>
+            <source>With this certificate</source>
+            <translation>Mit diesem Zertifikat</translation>
+        </message>
+        <message>
+            <source>used by %1</source>
+            <translation>verwendet von %1</translation>
+        </message>
+        <message>
+            <source>warning  %1</source>
+            <translation>Warnung  %1</translation>
+        </message>
+        <message>
+            <source>note     %1</source>
+            <translation>Hinweis  %1</translation>
+        </message>
+        <message>
+            <source>error    %1</source>
+            <translation>Fehler   %1</translation>
+        </message>
+        <message>
+            <source>refused  %1</source>
+            <translation>abgelehnt  %1</translation>
+        </message>
+        <message>
+            <source>It can be applied. Nothing was changed</source>
+            <translation>Es lässt sich anwenden. Nichts wurde geändert</translation>
+        </message>
+        <message>
+            <source>It cannot be applied. Nothing was changed</source>
+            <translation>Es lässt sich nicht anwenden. Nichts wurde geändert</translation>
+        </message>
+        <message>
+            <source>The cluster has the certificate of %1</source>
+            <translation>Der Cluster hat das Zertifikat von %1</translation>
+        </message>
+        <message>
+            <source>. No endpoint is known that serves it</source>
+            <translation>. Kein Endpunkt ist bekannt, der es ausliefert</translation>
+        </message>
+        <message>
+            <source>%1 of %2 endpoints serve %3</source>
+            <translation>%1 von %2 Endpunkten liefern %3 aus</translation>
+        </message>
+        <message>
+            <source>This product takes a certificate only by hand</source>
+            <translation>Dieses Produkt nimmt ein Zertifikat nur von Hand an</translation>
+        </message>
+        <message>
+            <source>Watching until every endpoint serves it</source>
+            <translation>Es wird beobachtet, bis jeder Endpunkt es ausliefert</translation>
+        </message>
+        <message>
+            <source>  %1 of %2 endpoints serve the new one</source>
+            <translation>  %1 von %2 Endpunkten liefern das neue aus</translation>
+        </message>
+        <message>
+            <source> Type yes to continue:</source>
+            <translation> Geben Sie yes ein, um fortzufahren:</translation>
+        </message>
+        <message>
+            <source>Apply it to %1 endpoints?</source>
+            <translation>Auf %1 Endpunkte anwenden?</translation>
+        </message>
+        <message>
+            <source>Go back to the former certificate?</source>
+            <translation>Zum früheren Zertifikat zurückkehren?</translation>
+        </message>
+        <message>
+            <source>keep the current pair there for rollback, not in the keychain</source>
+            <translation>das bisherige Paar dort für den Rückweg aufbewahren, nicht im Schlüsselbund</translation>
+        </message>
+        <message>
+            <source>Rehearse a certificate for a cluster: names, endpoints, who would stop trusting it</source>
+            <translation>Ein Zertifikat für einen Cluster proben: Namen, Endpunkte, wer nicht mehr vertrauen würde</translation>
+        </message>
+        <message>
+            <source>Give a cluster this certificate, and watch until every endpoint serves it</source>
+            <translation>Einem Cluster dieses Zertifikat geben und beobachten, bis jeder Endpunkt es ausliefert</translation>
+        </message>
+        <message>
+            <source>Go back to the certificate before the last one</source>
+            <translation>Zum Zertifikat vor dem letzten zurückkehren</translation>
+        </message>
+        <message>
+            <source>The program executing run %1 did not pick up the command; it was withdrawn</source>
+            <translation>Das Programm, das Lauf %1 ausführt, hat den Befehl nicht angenommen; er wurde zurückgenommen</translation>
+        </message>
+        <message>
+            <source>Use that program, or end it and repeat the command</source>
+            <translation>Verwenden Sie jenes Programm oder beenden Sie es und wiederholen Sie den Befehl</translation>
+        </message>
+        <message>
+            <source>Run %1 stands as it did before the command</source>
+            <translation>Lauf %1 steht, wie er vor dem Befehl stand</translation>
+        </message>
+        <message>
+            <source>quoratectl run show shows what is possible</source>
+            <translation>quoratectl run show zeigt, was möglich ist</translation>
+        </message>
+        <message>
+            <source>To run the step again: quoratectl run retry %1</source>
+            <translation>Den Schritt erneut ausführen: quoratectl run retry %1</translation>
+        </message>
+        <message>
+            <source>To continue: quoratectl run resume %1</source>
+            <translation>Weiter geht es mit: quoratectl run resume %1</translation>
+        </message>
+        <message>
+            <source>If it was done: quoratectl run confirm %1</source>
+            <translation>Wenn er erledigt ist: quoratectl run confirm %1</translation>
+        </message>
+        <message>
+            <source>Left run %1 where it is. To continue: quoratectl run resume %1</source>
+            <translation>Lauf %1 bleibt, wo er ist. Weiter geht es mit: quoratectl run resume %1</translation>
+        </message>
+        <message>
+            <source>Pausing once the current step has finished and its node is back. Press Ctrl-C again to exit now; the run can be resumed.</source>
+            <translation>Hält an: Der laufende Schritt wird beendet und sein Knoten zuerst zurückgebracht. Noch einmal Strg-C bricht sofort ab; der Lauf lässt sich fortsetzen.</translation>
+        </message>
+        <message>
+            <source>It cannot pause now (%1). Press Ctrl-C again to exit now; the run can be resumed.</source>
+            <translation>Er kann jetzt nicht anhalten (%1). Noch einmal Strg-C bricht sofort ab; der Lauf lässt sich fortsetzen.</translation>
+        </message>
+        <message>
+            <source>The program executing run %1 has accepted it: %2</source>
+            <translation>Das Programm, das Lauf %1 ausführt, hat es angenommen: %2</translation>
+        </message>
+        <message>
+            <source>write the report of the run there when it has ended</source>
+            <translation>den Bericht des Laufs dorthin schreiben, wenn er beendet ist</translation>
+        </message>
+        <message>
+            <source>There is no such node: %1</source>
+            <translation>Diesen Knoten gibt es nicht: %1</translation>
+        </message>
+        <message>
+            <source>See: member list</source>
+            <translation>Siehe: member list</translation>
+        </message>
+        <message>
+            <source>could join</source>
+            <translation>könnte beitreten</translation>
+        </message>
+        <message>
+            <source>learner, does not vote yet</source>
+            <translation>Learner, stimmt noch nicht ab</translation>
+        </message>
+        <message>
+            <source>other products</source>
+            <translation>andere Produkte</translation>
+        </message>
+        <message>
+            <source>A new node: </source>
+            <translation>Ein neuer Knoten: </translation>
+        </message>
+        <message>
+            <source>List the members, and nodes that could join</source>
+            <translation>Die Mitglieder auflisten und Knoten, die beitreten könnten</translation>
+        </message>
+        <message>
+            <source>Let a node join; it loses its own data</source>
+            <translation>Einen Knoten aufnehmen; er verliert seine eigenen Daten</translation>
+        </message>
+        <message>
+            <source>Remove a member, even one that is lost</source>
+            <translation>Ein Mitglied entfernen, auch ein verlorenes</translation>
+        </message>
+        <message>
+            <source>Remove a member, then let another node join</source>
+            <translation>Ein Mitglied entfernen, dann einen anderen Knoten aufnehmen</translation>
+        </message>
+        <message>
+            <source>--dates is ymd, dmy or mdy</source>
+            <translation>--dates ist ymd, dmy oder mdy</translation>
+        </message>
+        <message>
+            <source>--column is written like start=Begin</source>
+            <translation>--column wird wie start=Begin geschrieben</translation>
+        </message>
+        <message>
+            <source>--date is written like 2024-03-15</source>
+            <translation>--date wird wie 2024-03-15 geschrieben</translation>
+        </message>
+        <message>
+            <source>, %1 known already, %2 ended since, %3 not readable; %4 rows of a %5</source>
+            <translation>, %1 schon bekannt, %2 seitdem beendet, %3 nicht lesbar; %4 Zeilen, gelesen als %5</translation>
+        </message>
+        <message>
+            <source>  %1 are older than what is kept and were left out (meter keep)</source>
+            <translation>  %1 sind älter als das, was aufgehoben wird, und wurden ausgelassen (meter keep)</translation>
+        </message>
+        <message>
+            <source>  line %1: %2</source>
+            <translation>  Zeile %1: %2</translation>
+        </message>
+        <message>
+            <source>  and %1 more</source>
+            <translation>  und %1 weitere</translation>
+        </message>
+        <message>
+            <source>There are %1 pools called %2</source>
+            <translation>Es gibt %1 Pools namens %2</translation>
+        </message>
+        <message>
+            <source>Name one: %1</source>
+            <translation>Nennen Sie einen: %1</translation>
+        </message>
+        <message>
+            <source>Name a pool, and its number with --licences</source>
+            <translation>Nennen Sie einen Pool und mit --licences seine Zahl</translation>
+        </message>
+        <message>
+            <source>Give a number of days; 0 keeps all for ever</source>
+            <translation>Geben Sie eine Zahl von Tagen an; 0 hebt alles für immer auf</translation>
+        </message>
+        <message>
+            <source>Sessions and denials older than %1 days would be deleted; only sums for each hour are left of them</source>
+            <translation>Sitzungen und Abweisungen, die älter als %1 Tage sind, würden gelöscht; von ihnen bleiben nur Summen für jede Stunde</translation>
+        </message>
+        <message>
+            <source>Single sessions are kept for ever</source>
+            <translation>Einzelne Sitzungen werden für immer aufgehoben</translation>
+        </message>
+        <message>
+            <source>Single sessions are kept for %1 days</source>
+            <translation>Einzelne Sitzungen werden %1 Tage lang aufgehoben</translation>
+        </message>
+        <message>
+            <source>for days, weeks and times without a zone: Europe/Berlin (default: the system's)</source>
+            <translation>von Tagen und Wochen und von Zeiten ohne Zeitzone: Europe/Berlin (Vorgabe: die des Systems)</translation>
+        </message>
+        <message>
+            <source>usage data that a team shares: postgresql://user@host/database</source>
+            <translation>Nutzungsdaten, die ein Team teilt: postgresql://user@host/database</translation>
+        </message>
+        <message>
+            <source>not a true denial if the user got in this soon (default 10)</source>
+            <translation>wer so bald danach hineinkam, wurde nicht abgewiesen (Vorgabe 10)</translation>
+        </message>
+        <message>
+            <source>how many there are; of report: what if there were N</source>
+            <translation>wie viele es gibt; bei report: was wäre, wenn es N gäbe</translation>
+        </message>
+        <message>
+            <source>what was in use from then on: 2024-03-01, 2024-03-01T18:00</source>
+            <translation>was ab dann in Gebrauch war: 2024-03-01, 2024-03-01T18:00</translation>
+        </message>
+        <message>
+            <source>print CSV</source>
+            <translation>CSV ausgeben</translation>
+        </message>
+        <message>
+            <source>write a PDF, to standard output or with -o</source>
+            <translation>ein PDF schreiben, auf die Standardausgabe oder mit -o</translation>
+        </message>
+        <message>
+            <source>hour, day, week or month; of sessions: what to sum them by</source>
+            <translation>hour, day, week oder month; bei sessions: wonach summiert wird</translation>
+        </message>
+        <message>
+            <source>and before then; a day counts as a whole</source>
+            <translation>und vor dann; ein Tag zählt ganz</translation>
+        </message>
+        <message>
+            <source>only these: product=CAD, user=anna … (may be repeated)</source>
+            <translation>nur diese: product=CAD, user=anna … (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>show no names of users, machines and addresses</source>
+            <translation>keine Namen von Benutzern, Rechnern und Adressen zeigen</translation>
+        </message>
+        <message>
+            <source>Import usage data: CSV, TSV, a FlexNet log or lmstat output</source>
+            <translation>Übernehmen, wer was genutzt hat: CSV, TSV, ein FlexNet-Protokoll oder die Ausgabe von lmstat</translation>
+        </message>
+        <message>
+            <source>of dates like 01/02/2024: dmy, mdy or ymd</source>
+            <translation>bei Datumsangaben wie 01/02/2024: dmy, mdy oder ymd</translation>
+        </message>
+        <message>
+            <source>of the first line of a licence log that names no date</source>
+            <translation>der ersten Zeile eines Lizenzprotokolls, das kein Datum nennt</translation>
+        </message>
+        <message>
+            <source>which column has what: start=Begin, user=Who, or an attribute of your own (may be repeated)</source>
+            <translation>welche Spalte was enthält: start=Begin, user=Who, oder ein eigenes Merkmal (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>of a file that does not show it: windows-1251</source>
+            <translation>einer Datei, die sie nicht erkennen lässt: windows-1251</translation>
+        </message>
+        <message>
+            <source>List sessions, or sum them up with --by</source>
+            <translation>Sitzungen auflisten oder mit --by summieren</translation>
+        </message>
+        <message>
+            <source>only sessions that have not ended</source>
+            <translation>nur Sitzungen, die noch nicht beendet sind</translation>
+        </message>
+        <message>
+            <source>Show the most that was in use at once</source>
+            <translation>Die höchste gleichzeitige Nutzung zeigen</translation>
+        </message>
+        <message>
+            <source>Show which hosts were used, by how many and for how long</source>
+            <translation>Zeigen, welche Hosts genutzt wurden, von wie vielen und wie lange</translation>
+        </message>
+        <message>
+            <source>Show who was refused, and who did not get in</source>
+            <translation>Zeigen, wer abgewiesen wurde und wer nicht hineinkam</translation>
+        </message>
+        <message>
+            <source>Write peaks, use, denials and a forecast</source>
+            <translation>Spitzen, Nutzung, Abweisungen und eine Vorhersage schreiben</translation>
+        </message>
+        <message>
+            <source>Set how many days individual sessions are kept; older ones become sums</source>
+            <translation>Angeben, wie viele Tage einzelne Sitzungen aufgehoben werden; aus älteren werden Summen</translation>
+        </message>
+        <message>
+            <source>Show or set how many licences pools have</source>
+            <translation>Zeigen, wie viele Lizenzen Pools haben, oder es angeben</translation>
+        </message>
+        <message>
+            <source>Check the folder and its free space</source>
+            <translation>Prüfen Sie den Ordner und seinen freien Platz</translation>
+        </message>
+        <message>
+            <source>… and %1 more; --csv and --json show all</source>
+            <translation>… und %1 weitere; --csv und --json zeigen alle</translation>
+        </message>
+        <message>
+            <source>--where %1 names nothing that sessions have</source>
+            <translation>--where %1 nennt nichts, was Sitzungen haben</translation>
+        </message>
+        <message>
+            <source>Write it like product=NAME</source>
+            <translation>Schreiben Sie es wie product=NAME</translation>
+        </message>
+        <message>
+            <source>--within needs a number of minutes</source>
+            <translation>--within braucht eine Zahl von Minuten</translation>
+        </message>
+        <message>
+            <source>Sessions have no &quot;%1&quot;</source>
+            <translation>Sitzungen haben kein „%1“</translation>
+        </message>
+        <message>
+            <source>%1 %2 is not a time</source>
+            <translation>%1 %2 ist keine Zeit</translation>
+        </message>
+        <message>
+            <source>Write it like 2024-03-31 or 2024-03-31T18:00</source>
+            <translation>Schreiben Sie sie wie 2024-03-31 oder 2024-03-31T18:00</translation>
+        </message>
+        <message>
+            <source>Choose one of --json, --csv and --pdf</source>
+            <translation>Wählen Sie eines von --json, --csv und --pdf</translation>
+        </message>
+        <message>
+            <source>A terminal cannot display a PDF</source>
+            <translation>Ein PDF ist nichts für ein Terminal</translation>
+        </message>
+        <message>
+            <source>Name a file with -o</source>
+            <translation>Nennen Sie mit -o eine Datei</translation>
+        </message>
+        <message>
+            <source>-o needs --json, --csv or --pdf</source>
+            <translation>-o braucht --json, --csv oder --pdf</translation>
+        </message>
+        <message>
+            <source>This cluster is in production</source>
+            <translation>Dieser Cluster ist in Produktion</translation>
+        </message>
+        <message>
+            <source>Nobody has said what this cluster is for, so it counts as production</source>
+            <translation>Niemand hat gesagt, wofür dieser Cluster da ist, deshalb gilt er als Produktion</translation>
+        </message>
+        <message>
+            <source>, or say what it is for: quoratectl cluster environment NAME</source>
+            <translation>, oder geben Sie an, wofür er da ist: quoratectl cluster environment NAME</translation>
+        </message>
+        <message>
+            <source>%1 needs a number of seconds, 0 to %2</source>
+            <translation>%1 braucht eine Zahl von Sekunden, 0 bis %2</translation>
+        </message>
+        <message>
+            <source>Let a node take no new work</source>
+            <translation>Einen Knoten keine neue Arbeit annehmen lassen</translation>
+        </message>
+        <message>
+            <source>Let a cordoned node take work again</source>
+            <translation>Einen gesperrten Knoten wieder Arbeit annehmen lassen</translation>
+        </message>
+        <message>
+            <source>Take a node out of service</source>
+            <translation>Einen Knoten aus dem Dienst nehmen</translation>
+        </message>
+        <message>
+            <source>drain: also pods that won't be recreated elsewhere</source>
+            <translation>drain: auch Pods, die niemand an anderer Stelle neu startet</translation>
+        </message>
+        <message>
+            <source>drain: also pods whose data on the node (emptyDir) is lost</source>
+            <translation>drain: auch Pods, deren Daten auf dem Knoten (emptyDir) verloren gehen</translation>
+        </message>
+        <message>
+            <source>drain: time each pod gets to stop (default: what it asks for)</source>
+            <translation>drain: wie lange jeder Pod zum Beenden bekommt (Vorgabe: was er verlangt)</translation>
+        </message>
+        <message>
+            <source>drain: how long all of it may take (default 10 minutes)</source>
+            <translation>drain: wie lange alles zusammen dauern darf (Vorgabe 10 Minuten)</translation>
+        </message>
+        <message>
+            <source>Let a drained node work again</source>
+            <translation>Einen geräumten Knoten wieder arbeiten lassen</translation>
+        </message>
+        <message>
+            <source>Restart a node; if Quorate can't, you do it while it watches</source>
+            <translation>Einen Knoten neu starten; wo nichts das kann, tun Sie es, und dies beobachtet</translation>
+        </message>
+        <message>
+            <source>Shut a node down; if Quorate can't, you do it while it watches</source>
+            <translation>Einen Knoten ausschalten; wo nichts das kann, tun Sie es, und dies beobachtet</translation>
+        </message>
+        <message>
+            <source>Clear the service logs of a node</source>
+            <translation>Vergessen, was die Dienste eines Knotens geschrieben haben</translation>
+        </message>
+        <message>
+            <source>  version    %1</source>
+            <translation>  Version       %1</translation>
+        </message>
+        <message>
+            <source>  file       %1</source>
+            <translation>  Datei      %1</translation>
+        </message>
+        <message>
+            <source>  size       %1</source>
+            <translation>  Größe         %1</translation>
+        </message>
+        <message>
+            <source>  signed by  %1</source>
+            <translation>  signiert von  %1</translation>
+        </message>
+        <message>
+            <source>  proof      %1</source>
+            <translation>  Nachweis   %1</translation>
+        </message>
+        <message>
+            <source>  %1: %2 of %3, %4/s</source>
+            <translation>  %1: %2 von %3, %4/s</translation>
+        </message>
+        <message>
+            <source>%1 is on %2 node and verified there</source>
+            <translation>%1 ist auf %2 Knoten und dort verifiziert</translation>
+        </message>
+        <message>
+            <source>%1 is on %2 nodes and verified there</source>
+            <translation>%1 liegt auf %2 Knoten, dort geprüft</translation>
+        </message>
+        <message>
+            <source>Verify a package and show what it is</source>
+            <translation>Ein Paket prüfen und zeigen, was es ist</translation>
+        </message>
+        <message>
+            <source>Put a package on every node</source>
+            <translation>Ein Paket auf jeden Knoten bringen</translation>
+        </message>
+        <message>
+            <source>List the packages on the nodes</source>
+            <translation>Die Pakete auflisten, die auf den Knoten liegen</translation>
+        </message>
+        <message>
+            <source>the checksum that the vendor publishes (one for each file)</source>
+            <translation>die Prüfsumme, die der Hersteller veröffentlicht (eine je Datei)</translation>
+        </message>
+        <message>
+            <source>the vendor's PGP key or certificate, for a detached signature</source>
+            <translation>PGP-Schlüssel oder Zertifikat des Herstellers, für eine abgetrennte Signatur</translation>
+        </message>
+        <message>
+            <source>the package's version, if its file name does not tell it</source>
+            <translation>die Version des Pakets, wenn sein Dateiname sie nicht nennt</translation>
+        </message>
+        <message>
+            <source>the package file (may be repeated)</source>
+            <translation>die Paketdatei (mehrfach möglich)</translation>
+        </message>
+        <message>
+            <source>--param needs NAME=VALUE, not &quot;%1&quot;</source>
+            <translation>--param braucht NAME=WERT, nicht „%1“</translation>
+        </message>
+        <message>
+            <source>--param %1 is given twice</source>
+            <translation>--param %1 ist doppelt angegeben</translation>
+        </message>
+        <message>
+            <source>--reserve needs a number of voters, not &quot;%1&quot;</source>
+            <translation>--reserve braucht eine Zahl von Stimmberechtigten, nicht „%1“</translation>
+        </message>
+        <message>
+            <source>%1: %2 steps, about %3, hash %4</source>
+            <translation>%1: %2 Schritte, etwa %3, Hash %4</translation>
+        </message>
+        <message>
+            <source>  note %1: %2</source>
+            <translation>  Hinweis %1: %2</translation>
+        </message>
+        <message>
+            <source>  warning %1: %2</source>
+            <translation>  Warnung %1: %2</translation>
+        </message>
+        <message>
+            <source>%1 succeeded, %2 waited for a person, %3 failed; about %4, nine of ten within %5</source>
+            <translation>%1 gelungen, %2 warteten auf eine Person, %3 fehlgeschlagen; etwa %4, neun von zehn innerhalb von %5</translation>
+        </message>
+        <message>
+            <source>plan needs --procedure ID</source>
+            <translation>plan braucht --procedure ID</translation>
+        </message>
+        <message>
+            <source>--runs and --seed are whole numbers, --runs at least 1</source>
+            <translation>--runs und --seed sind ganze Zahlen, --runs mindestens 1</translation>
+        </message>
+        <message>
+            <source>List the procedures of the cluster's system, or all</source>
+            <translation>Die Verfahren für das System des Clusters auflisten, oder alle</translation>
+        </message>
+        <message>
+            <source>Make a plan</source>
+            <translation>Einen Plan erstellen</translation>
+        </message>
+        <message>
+            <source>how to upgrade (see: procedures)</source>
+            <translation>wie aktualisiert wird (siehe: procedures)</translation>
+        </message>
+        <message>
+            <source>voters that must stay ready beyond the majority (default 0)</source>
+            <translation>Stimmberechtigte, die über die Mehrheit hinaus bereit bleiben müssen (Vorgabe 0)</translation>
+        </message>
+        <message>
+            <source>of the procedure (may be repeated)</source>
+            <translation>des Verfahrens (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>only these nodes; for procedures that install nothing</source>
+            <translation>nur diese Knoten; für Verfahren, die nichts installieren</translation>
+        </message>
+        <message>
+            <source>Try a plan on a model cluster with faults</source>
+            <translation>Einen Plan an einem Modellcluster mit Störungen ausprobieren</translation>
+        </message>
+        <message>
+            <source>simulated runs (default 200)</source>
+            <translation>simulierte Läufe (Vorgabe 200)</translation>
+        </message>
+        <message>
+            <source>of the simulated faults (default 1)</source>
+            <translation>der simulierten Störungen (Vorgabe 1)</translation>
+        </message>
+        <message>
+            <source>? What %1 has is not known</source>
+            <translation>? Was %1 hat, ist nicht bekannt</translation>
+        </message>
+        <message>
+            <source>All nodes are alike.</source>
+            <translation>Alle Knoten sind gleich.</translation>
+        </message>
+        <message>
+            <source>Not like the others: %1. See: product parity</source>
+            <translation>Nicht wie die anderen: %1. Siehe: product parity</translation>
+        </message>
+        <message>
+            <source>No such node has %1</source>
+            <translation>Kein solcher Knoten hat %1</translation>
+        </message>
+        <message>
+            <source>See: product list --json</source>
+            <translation>Siehe: product list --json</translation>
+        </message>
+        <message>
+            <source>Show which node has which product, differences first</source>
+            <translation>Zeigen, welcher Knoten welches Produkt hat, Unterschiede zuerst</translation>
+        </message>
+        <message>
+            <source>Install activation files on the nodes that lack them</source>
+            <translation>Aktivierungsdateien auf den Knoten installieren, denen sie fehlen</translation>
+        </message>
+        <message>
+            <source>Remove an activation file from its nodes; a copy is kept</source>
+            <translation>Eine Aktivierungsdatei von ihren Knoten entfernen; eine Kopie bleibt</translation>
+        </message>
+        <message>
+            <source>only these nodes</source>
+            <translation>nur diese Knoten</translation>
+        </message>
+        <message>
+            <source>Show what nodes do not have in common</source>
+            <translation>Zeigen, was die Knoten nicht gemeinsam haben</translation>
+        </message>
+        <message>
+            <source>carry out what makes them alike</source>
+            <translation>ausführen, was sie angleicht</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not KEY=VALUE</source>
+            <translation>„%1“ ist nicht KEY=VALUE</translation>
+        </message>
+        <message>
+            <source>This service has no properties</source>
+            <translation>Dieser Dienst hat keine Eigenschaften</translation>
+        </message>
+        <message>
+            <source>Say which properties are meant</source>
+            <translation>Geben Sie an, welche Eigenschaften gemeint sind</translation>
+        </message>
+        <message>
+            <source>--set is one of: %1</source>
+            <translation>--set ist eines von: %1</translation>
+        </message>
+        <message>
+            <source>  --set &quot;%1&quot;</source>
+            <translation>  --set &quot;%1&quot;</translation>
+        </message>
+        <message>
+            <source>It is set like that already</source>
+            <translation>Es ist schon so eingestellt</translation>
+        </message>
+        <message>
+            <source>No node runs %1</source>
+            <translation>Auf keinem Knoten läuft %1</translation>
+        </message>
+        <message>
+            <source>See: service list</source>
+            <translation>Siehe: service list</translation>
+        </message>
+        <message>
+            <source>--minutes needs a number of at least 1</source>
+            <translation>--minutes braucht eine Zahl von mindestens 1</translation>
+        </message>
+        <message>
+            <source>Show how a service is set</source>
+            <translation>Zeigen, wie ein Dienst eingestellt ist</translation>
+        </message>
+        <message>
+            <source>Change properties; KEY= without a value empties it</source>
+            <translation>Eigenschaften ändern; KEY= ohne Wert leert sie</translation>
+        </message>
+        <message>
+            <source>which properties, where a service has several sets of them</source>
+            <translation>welche Eigenschaften, wenn ein Dienst mehrere Gruppen davon hat</translation>
+        </message>
+        <message>
+            <source>remove this property (may be repeated)</source>
+            <translation>diese Eigenschaft entfernen (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>redeploy the service afterwards so that they take effect</source>
+            <translation>den Dienst danach neu starten, damit er sie kennt</translation>
+        </message>
+        <message>
+            <source>Restart a service, node by node</source>
+            <translation>Einen Dienst neu starten, Knoten für Knoten</translation>
+        </message>
+        <message>
+            <source>Show a service's latest logs</source>
+            <translation>Zeigen, was ein Dienst zuletzt schrieb</translation>
+        </message>
+        <message>
+            <source>how many minutes back (default 15)</source>
+            <translation>von wie vielen Minuten (Vorgabe 15)</translation>
+        </message>
+        <message>
+            <source>Replication needs a passphrase</source>
+            <translation>Replikation braucht eine Passphrase</translation>
+        </message>
+        <message>
+            <source>%1 can be read by others</source>
+            <translation>%1 ist für andere lesbar</translation>
+        </message>
+        <message>
+            <source>Name a file that only you can read: --passphrase-file FILE</source>
+            <translation>Nennen Sie eine Datei, die nur Sie lesen können: --passphrase-file DATEI</translation>
+        </message>
+        <message>
+            <source>There is no server %1</source>
+            <translation>Den Server %1 gibt es nicht</translation>
+        </message>
+        <message>
+            <source>See: replication show</source>
+            <translation>Siehe: replication show</translation>
+        </message>
+        <message>
+            <source>Show how servers replicate, and what is wrong with it</source>
+            <translation>Zeigen, wie Server replizieren und was daran nicht stimmt</translation>
+        </message>
+        <message>
+            <source>Let NODE hand its settings to all others, tested in both directions</source>
+            <translation>NODE seine Einstellungen an alle anderen weitergeben lassen, in beiden Richtungen getestet</translation>
+        </message>
+        <message>
+            <source>holds the passphrase; only its owner may read it</source>
+            <translation>enthält die Passphrase; nur der Besitzer darf sie lesen</translation>
+        </message>
+        <message>
+            <source>Make every server stand-alone, replicas first</source>
+            <translation>Jeden Server eigenständig machen, Replikate zuerst</translation>
+        </message>
+        <message>
+            <source>The request for %1 is in %2: send it to your authority</source>
+            <translation>Die Anforderung für %1 liegt in %2: Senden Sie sie an Ihre Zertifizierungsstelle</translation>
+        </message>
+        <message>
+            <source>The keychain keeps the key until the answer comes</source>
+            <translation>Der Schlüsselbund bewahrt den Schlüssel auf, bis die Antwort kommt</translation>
+        </message>
+        <message>
+            <source>The key is in %1, encrypted</source>
+            <translation>Der Schlüssel liegt in %1, verschlüsselt</translation>
+        </message>
+        <message>
+            <source>A key is never written to standard output</source>
+            <translation>Ein Schlüssel wird nie auf die Standardausgabe geschrieben</translation>
+        </message>
+        <message>
+            <source>Name a file after --key-file</source>
+            <translation>Nennen Sie nach --key-file eine Datei</translation>
+        </message>
+        <message>
+            <source>No pending request for %1</source>
+            <translation>Keine Anforderung für %1 wartet</translation>
+        </message>
+        <message>
+            <source>See: cert requests</source>
+            <translation>Siehe: cert requests</translation>
+        </message>
+        <message>
+            <source>%1 requests for %2 pending</source>
+            <translation>%1 Anforderungen für %2 warten</translation>
+        </message>
+        <message>
+            <source>Say which by its key: --forget %1</source>
+            <translation>Sagen Sie durch den Schlüssel, welche: --forget %1</translation>
+        </message>
+        <message>
+            <source>Removed the request for %1 made on %2</source>
+            <translation>Die Anforderung für %1 vom %2 ist vergessen</translation>
+        </message>
+        <message>
+            <source>cert request needs names</source>
+            <translation>cert request braucht Namen</translation>
+        </message>
+        <message>
+            <source>Write them, or the cluster that needs them: --for CLUSTER</source>
+            <translation>Geben Sie sie an oder den Cluster, der sie braucht: --for CLUSTER</translation>
+        </message>
+        <message>
+            <source>The names this certificate needs are unknown</source>
+            <translation>Welche Namen dieses Zertifikat braucht, ist nicht bekannt</translation>
+        </message>
+        <message>
+            <source>List them after the command</source>
+            <translation>Geben Sie sie hinter dem Befehl an</translation>
+        </message>
+        <message>
+            <source>Make a key and a signing request (NAME.csr) for these names, or for those that a cluster needs</source>
+            <translation>Einen Schlüssel und eine Zertifikatsanforderung (NAME.csr) für diese Namen machen, oder für die, die ein Cluster braucht</translation>
+        </message>
+        <message>
+            <source>ec (default), ec-p384, rsa, rsa-3072 or rsa-4096</source>
+            <translation>ec (Vorgabe), ec-p384, rsa, rsa-3072 oder rsa-4096</translation>
+        </message>
+        <message>
+            <source>write the key there, encrypted, not into the keychain</source>
+            <translation>den Schlüssel verschlüsselt dorthin schreiben, nicht in den Schlüsselbund</translation>
+        </message>
+        <message>
+            <source>the requester, in the authority's format</source>
+            <translation>wer anfordert, wie die Zertifizierungsstelle es geschrieben haben will</translation>
+        </message>
+        <message>
+            <source>List the requests that were made here, or forget one with its key</source>
+            <translation>Die hier erstellten Anforderungen auflisten oder eine mit ihrem Schlüssel vergessen</translation>
+        </message>
+        <message>
+            <source>the request with this name or key prefix, and its key in the keychain</source>
+            <translation>die Anforderung für diesen Namen, oder mit dem Schlüssel, der so beginnt, und ihren Schlüssel im Schlüsselbund</translation>
+        </message>
+        <message>
+            <source>Several runs have not ended: %1</source>
+            <translation>Mehrere Läufe sind noch nicht beendet: %1</translation>
+        </message>
+        <message>
+            <source>Name one of them, or its cluster with --cluster</source>
+            <translation>Nennen Sie einen davon oder mit --cluster seinen Cluster</translation>
+        </message>
+        <message>
+            <source>Run %1 belongs to another cluster, %2</source>
+            <translation>Lauf %1 gehört zu einem anderen Cluster, %2</translation>
+        </message>
+        <message>
+            <source>Name its own cluster, or none</source>
+            <translation>Nennen Sie seinen eigenen Cluster oder keinen</translation>
+        </message>
+        <message>
+            <source>There is no run</source>
+            <translation>Es gibt keinen Lauf</translation>
+        </message>
+        <message>
+            <source>quoratectl run list shows them</source>
+            <translation>quoratectl run list zeigt sie</translation>
+        </message>
+        <message>
+            <source>Run %1 is at step %2, &quot;%3&quot;, and not at %4</source>
+            <translation>Lauf %1 ist bei Schritt %2, „%3“, und nicht bei %4</translation>
+        </message>
+        <message>
+            <source>quoratectl run show shows what it waits for</source>
+            <translation>quoratectl run show zeigt, worauf er wartet</translation>
+        </message>
+        <message>
+            <source>%1. quoratectl run cancel %2 gives it up</source>
+            <translation>%1. quoratectl run cancel %2 gibt ihn auf</translation>
+        </message>
+        <message>
+            <source>It cannot be read</source>
+            <translation>Er ist nicht lesbar</translation>
+        </message>
+        <message>
+            <source>still to be undone: %1</source>
+            <translation>noch rückgängig zu machen: %1</translation>
+        </message>
+        <message>
+            <source>possible: %1: %2</source>
+            <translation>möglich: %1: %2</translation>
+        </message>
+        <message>
+            <source>Run %1 is given up; the nodes are left as they are</source>
+            <translation>Lauf %1 ist aufgegeben; die Knoten bleiben, wie sie sind</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not possible now: %2</source>
+            <translation>„%1“ ist jetzt nicht möglich: %2</translation>
+        </message>
+        <message>
+            <source>quoratectl run show lists the options</source>
+            <translation>quoratectl run show zeigt, was möglich ist</translation>
+        </message>
+        <message>
+            <source>Asked run %1 to pause</source>
+            <translation>Lauf %1 wurde um Anhalten gebeten</translation>
+        </message>
+        <message>
+            <source>Run %1: noted as restored by hand: %2</source>
+            <translation>Lauf %1: als von Hand wiederhergestellt vermerkt: %2</translation>
+        </message>
+        <message>
+            <source>only if the run is at this step, as run show numbers it</source>
+            <translation>nur wenn der Lauf bei diesem Schritt ist, wie run show ihn nummeriert</translation>
+        </message>
+        <message>
+            <source>List the runs</source>
+            <translation>Die Läufe auflisten</translation>
+        </message>
+        <message>
+            <source>Show a run, step by step</source>
+            <translation>Einen Lauf zeigen, Schritt für Schritt</translation>
+        </message>
+        <message>
+            <source>Resume an existing run</source>
+            <translation>Einen Lauf fortsetzen</translation>
+        </message>
+        <message>
+            <source>Pause a run where it is safe</source>
+            <translation>Einen Lauf anhalten, wo es sicher ist</translation>
+        </message>
+        <message>
+            <source>End a run; what is open is closed first</source>
+            <translation>Einen Lauf beenden; was offen ist, wird zuerst geschlossen</translation>
+        </message>
+        <message>
+            <source>Repeat the step that failed</source>
+            <translation>Den fehlgeschlagenen Schritt wiederholen</translation>
+        </message>
+        <message>
+            <source>Skip the current step</source>
+            <translation>Den jetzigen Schritt auslassen</translation>
+        </message>
+        <message>
+            <source>Mark the manual step as done</source>
+            <translation>Angeben, dass der Schritt von Hand erledigt ist</translation>
+        </message>
+        <message>
+            <source>Mark the manual step as not done</source>
+            <translation>Angeben, dass der Schritt von Hand nicht erledigt ist</translation>
+        </message>
+        <message>
+            <source>Mark what a run left open as restored by hand</source>
+            <translation>Angeben, dass von Hand wiederhergestellt wurde, was ein Lauf offen ließ</translation>
+        </message>
+        <message>
+            <source>Write report.html, report.json and evidence.zip</source>
+            <translation>report.html, report.json und evidence.zip schreiben</translation>
+        </message>
+        <message>
+            <source>Name it as NAMESPACE/NAME, not &quot;%1&quot;</source>
+            <translation>Nennen Sie es als NAMESPACE/NAME, nicht „%1“</translation>
+        </message>
+        <message>
+            <source>List a cluster's workloads and warnings, if any</source>
+            <translation>Die Workloads und Warnungen eines Clusters auflisten, der welche hat</translation>
+        </message>
+        <message>
+            <source>Restart every instance of a workload</source>
+            <translation>Jede Instanz eines Workloads neu starten</translation>
+        </message>
+        <message>
+            <source>List services, or the workloads of a cluster that has some</source>
+            <translation>Dienste auflisten, oder die Workloads eines Clusters, der welche hat</translation>
+        </message>
+        <message>
             <source>not asked yet</source>
             <translation>noch nicht gefragt</translation>
         </message>
         <message>
             <source> · practice cluster</source>
             <translation> · Übungscluster</translation>
+        </message>
+        <message>
+            <source>Show the quorum and every node; the exit code is the state</source>
+            <translation>Das Quorum und jeden Knoten zeigen; der Exit-Code ist der Zustand</translation>
+        </message>
+        <message>
+            <source>keep showing changes until interrupted</source>
+            <translation>Änderungen anzeigen, bis Sie unterbrechen</translation>
+        </message>
+        <message>
+            <source>List the nodes</source>
+            <translation>Die Knoten auflisten</translation>
+        </message>
+        <message>
+            <source>A support bundle cannot be written to standard output</source>
+            <translation>Ein Supportpaket kann nicht auf die Standardausgabe geschrieben werden</translation>
+        </message>
+        <message>
+            <source>Give a file name after -o</source>
+            <translation>Geben Sie nach -o einen Dateinamen an</translation>
+        </message>
+        <message>
+            <source>Saved the support bundle to %1. It contains host and user names, so review it before you share it.</source>
+            <translation>Das Supportpaket wurde in %1 gespeichert. Es enthält Host- und Benutzernamen; prüfen Sie es, bevor Sie es weitergeben.</translation>
+        </message>
+        <message>
+            <source>Write logs, versions and redacted settings to a ZIP file</source>
+            <translation>Protokolle, Versionen und bereinigte Einstellungen in eine ZIP-Datei schreiben</translation>
+        </message>
+        <message>
+            <source>the ZIP file (default: quorate-support-DATE-TIME.zip)</source>
+            <translation>die ZIP-Datei (Standard: quorate-support-DATE-TIME.zip)</translation>
         </message>
         <message>
             <source>The definition in %1 runs these commands on your hosts:</source>
@@ -16408,40 +16444,36 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Der unbeendete Lauf behält die Befehle seines Plans. Um geänderte Aktionen zu verwenden, brechen Sie ihn ab und planen Sie neu.</translation>
         </message>
         <message>
-            <source>The host key of %1 is not known; it is %2</source>
-            <translation>Der Hostschlüssel von %1 ist nicht bekannt; er lautet %2</translation>
+            <source>List the system definitions</source>
+            <translation>Die Systemdefinitionen auflisten</translation>
         </message>
         <message>
-            <source>Verify this fingerprint, then accept it on a terminal or add it to your known hosts</source>
-            <translation>Verifizieren Sie diesen Fingerabdruck, und akzeptieren Sie ihn dann im Terminal oder nehmen Sie ihn in Ihre bekannten Hosts auf</translation>
+            <source>Create a system definition of your own</source>
+            <translation>Eine eigene Systemdefinition anlegen</translation>
         </message>
         <message>
-            <source>%1 rejected the answer to &quot;%2&quot;</source>
-            <translation>%1 hat die Antwort auf „%2“ abgelehnt</translation>
+            <source>start from a copy of this system instead of the template</source>
+            <translation>mit einer Kopie dieses Systems statt mit der Vorlage beginnen</translation>
         </message>
         <message>
-            <source>%1 asks &quot;%2&quot;, and no answer was given</source>
-            <translation>%1 fragt „%2“, und es wurde keine Antwort gegeben</translation>
+            <source>Validate a system definition and its procedures</source>
+            <translation>Eine Systemdefinition und ihre Verfahren prüfen</translation>
         </message>
         <message>
-            <source>Repeat the command to be asked again</source>
-            <translation>Wiederholen Sie den Befehl, um erneut gefragt zu werden</translation>
+            <source>Poll one host, and show the raw answers, the result of jq and the verdict</source>
+            <translation>Einen Host abfragen und Rohantworten, Ergebnis von jq und Befund zeigen</translation>
         </message>
         <message>
-            <source>That was rejected. Logging in to %1:</source>
-            <translation>Das wurde abgelehnt. Anmeldung bei %1:</translation>
+            <source>poll N more times, and print the median time</source>
+            <translation>N weitere Male abfragen und den Median der Dauer ausgeben</translation>
         </message>
         <message>
-            <source>Logging in to %1:</source>
-            <translation>Anmeldung bei %1:</translation>
+            <source>use this SSH configuration instead of your own</source>
+            <translation>diese SSH-Konfiguration statt der eigenen verwenden</translation>
         </message>
         <message>
-            <source>Run this on a terminal, or give a password with --password-stdin</source>
-            <translation>Führen Sie das im Terminal aus, oder geben Sie ein Passwort mit --password-stdin an</translation>
-        </message>
-        <message>
-            <source>Check the password on standard input</source>
-            <translation>Prüfen Sie das Passwort auf der Standardeingabe</translation>
+            <source>a setting of the system definition (may be repeated)</source>
+            <translation>eine Einstellung der Systemdefinition (mehrfach möglich)</translation>
         </message>
         <message>
             <source>yes, until </source>
@@ -16464,12 +16496,52 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Wählen Sie einen anderen Ordner, oder sagen Sie --yes, um sie zu ersetzen</translation>
         </message>
         <message>
+            <source>Show which servers trust each other's certificates, and which pairs are missing</source>
+            <translation>Zeigen, welche Server den Zertifikaten der anderen vertrauen und welche Paare fehlen</translation>
+        </message>
+        <message>
+            <source>file or folder with what that server trusts (may be repeated)</source>
+            <translation>Datei oder Ordner mit dem, was dieser Server vertraut (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>write each server's certificate there as HOST.crt; other files stay unless you say --yes</source>
+            <translation>das Zertifikat jedes Servers dort als HOST.crt schreiben; andere Dateien bleiben, außer mit --yes</translation>
+        </message>
+        <message>
+            <source>upgrade needs --plan FILE, and --yes for your consent</source>
+            <translation>upgrade braucht --plan DATEI und --yes für Ihre Zustimmung</translation>
+        </message>
+        <message>
+            <source>The plan is for %1, not for %2</source>
+            <translation>Der Plan ist für %1, nicht für %2</translation>
+        </message>
+        <message>
+            <source>Make a plan for this cluster</source>
+            <translation>Erstellen Sie einen Plan für diesen Cluster</translation>
+        </message>
+        <message>
+            <source>Carry out a plan</source>
+            <translation>Einen Plan ausführen</translation>
+        </message>
+        <message>
+            <source>the plan</source>
+            <translation>der Plan</translation>
+        </message>
+        <message>
+            <source>continue despite this warning (may be repeated)</source>
+            <translation>trotz dieser Warnung fortfahren (auch mehrmals)</translation>
+        </message>
+        <message>
             <source>Users connect directly to the cluster.</source>
             <translation>Benutzer kommen direkt zum Cluster.</translation>
         </message>
         <message>
             <source>Users connect via %1.</source>
             <translation>Benutzer kommen über %1.</translation>
+        </message>
+        <message>
+            <source>Put the cluster behind a web server, or show which one is in use</source>
+            <translation>Den Cluster hinter einen Webserver stellen, oder zeigen, über welchen Benutzer kommen</translation>
         </message>
     </context>
     <context>
@@ -16966,8 +17038,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Betriebssystem der etcd-Hosts aktualisieren und neu starten</translation>
         </message>
         <message>
-            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes.</source>
-            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz.</translation>
+            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes. etcd itself is held at its current version.</source>
+            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz. etcd selbst bleibt auf seiner aktuellen Version.</translation>
         </message>
         <message>
             <source>Quorate cannot undo updates of the operating system. /var/log/apt/history.log on each node lists the former versions.</source>
@@ -17062,6 +17134,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>etcd neu starten, ein Mitglied nach dem anderen</translation>
         </message>
         <message>
+            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes.</source>
+            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz.</translation>
+        </message>
+        <message>
             <source>A restart changes nothing that has to be undone.</source>
             <translation>Ein Neustart ändert nichts, was zurückgenommen werden müsste.</translation>
         </message>
@@ -17074,8 +17150,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>etcd mit apt aktualisieren</translation>
         </message>
         <message>
-            <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and the only way back is to restore the snapshot that this run took.</source>
-            <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und zurück geht es nur noch mit dem Snapshot dieses Laufs.</translation>
+            <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.</source>
+            <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und ein Rollback ist nur noch mit dem Snapshot dieses Laufs möglich.</translation>
         </message>
         <message>
             <source>Version of the package etcd-server to install, such as 3.5.16-4</source>
@@ -17130,8 +17206,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Das Paket ist auf jedem Knoten bereitgestellt</translation>
         </message>
         <message>
-            <source>Stage the package again.</source>
-            <translation>Stellen Sie das Paket erneut bereit.</translation>
+            <source>Stage the package on every node.</source>
+            <translation>Stellen Sie das Paket auf jedem Knoten bereit.</translation>
         </message>
         <message>
             <source>Port on which HAProxy answers at the virtual address</source>
@@ -17142,6 +17218,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Virtuelle Adresse (Vorgabe: die erste in der Konfiguration von keepalived)</translation>
         </message>
         <message>
+            <source>URL at the virtual address that this computer must be able to reach (optional)</source>
+            <translation>URL an der virtuellen Adresse, die dieser Computer erreichen muss (optional)</translation>
+        </message>
+        <message>
             <source>Path of keepalived's configuration on the nodes</source>
             <translation>Pfad der Konfiguration von keepalived auf den Knoten</translation>
         </message>
@@ -17150,8 +17230,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Betriebssystem eines keepalived-Paars aktualisieren und neu starten</translation>
         </message>
         <message>
-            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby.</source>
-            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby.</translation>
+            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby. HAProxy itself is held at its current version.</source>
+            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby. HAProxy selbst bleibt auf seiner aktuellen Version.</translation>
         </message>
         <message>
             <source>30 s</source>
@@ -17172,6 +17252,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Restart HAProxy and keepalived, one node at a time</source>
             <translation>HAProxy und keepalived neu starten, ein Knoten nach dem anderen</translation>
+        </message>
+        <message>
+            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby.</source>
+            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby.</translation>
         </message>
         <message>
             <source>Restart HAProxy</source>
@@ -17242,8 +17326,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Betriebssystem der Patroni-Hosts aktualisieren und neu starten</translation>
         </message>
         <message>
-            <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds.</source>
-            <translation>Clients eines Replikats werden getrennt, während es neu startet. Das Switchover trennt die Clients des Primärservers, und Schreibzugriffe schlagen einige Sekunden lang fehl.</translation>
+            <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds. Patroni itself is held at its current version.</source>
+            <translation>Clients eines Replikats werden getrennt, während es neu startet. Das Switchover trennt die Clients des Primärservers, und Schreibzugriffe schlagen einige Sekunden lang fehl. Patroni selbst bleibt auf seiner aktuellen Version.</translation>
         </message>
         <message>
             <source>Switch over to a replica that is in sync</source>
@@ -17252,6 +17336,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Restart Patroni and PostgreSQL, one node at a time</source>
             <translation>Patroni und PostgreSQL neu starten, ein Knoten nach dem anderen</translation>
+        </message>
+        <message>
+            <source>Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and writes fail for a few seconds.</source>
+            <translation>Clients eines Replikats werden getrennt, während es neu startet. Das Switchover trennt die Clients des Primärservers, und Schreibzugriffe schlagen einige Sekunden lang fehl.</translation>
         </message>
         <message>
             <source>Restart Patroni and PostgreSQL</source>

@@ -2,6 +2,8 @@
 // The child process of Quorate's programs. It is not meant to be started by hand.
 //   quorate-helper --jq      evaluates jq programs (core/system/Jq.h)
 //   quorate-helper PROMPT    is ssh's askpass program (core/ssh/Prompts.h)
+#include "core/os/Os.h"
+
 #include <QCoreApplication>
 #include <QFile>
 #include <QLocalSocket>
@@ -10,7 +12,6 @@
 #include <string>
 
 extern "C" {
-#include "core/os/Os.h"
 #include <jq.h>
 }
 

@@ -19,7 +19,7 @@ constexpr std::array<Unit, 4> kUnits{{{"h", 3'600'000}, {"min", 60'000}, {"s", 1
 std::optional<Millis> durationFrom(const QString& text)
 {
     static const QRegularExpression form(
-        QRegularExpression::anchoredPattern(QStringLiteral("([0-9]{1,9}) (h|min|s|ms)")));
+        QRegularExpression::anchoredPattern(QStringLiteral("([0-9]{1,9}) ?(h|min|s|ms)")));
     const auto match = form.match(text);
     if (!match.hasMatch()) {
         return std::nullopt;

@@ -69,7 +69,7 @@ QString unharmedOf(const procedure::Plan& plan, const RunState& state)
 {
     if (state.nodeOut) {
         return plan.voters > 1
-                   ? QStringLiteral("Only %1 is out because of this run").arg(state.nodeOut->value)
+                   ? QStringLiteral("This run is working only on %1").arg(state.nodeOut->value)
                    : QStringLiteral("Nothing else is sent to it");
     }
     return state.current < 0 ? QStringLiteral("Nothing was sent to any node")

@@ -89,7 +89,12 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         view.state = StepState::Next;
     }
     if (index == state.current && !isEnded(state.phase) && state.stage != Stage::Between) {
-        if (progress.state != StepState::Failed) {
+        if (view.state == StepState::Failed && state.phase == RunPhase::Running) {
+            view.state = StepState::Waiting; // for the checks before its retry
+            view.result.clear();
+            view.output.clear();
+        }
+        if (view.state != StepState::Failed) {
             view.waitingFor = waitingFor(state, step, now);
             // The Look stage is brief, and is retried until its limit.
             view.heldUpBy = state.stage == Stage::Look ? QString() : state.live.memory.missing;

@@ -134,6 +134,7 @@ void Client::handshake()
         m_greeting.remove(0, at + m_marker.size() + 1);
         if (event == kShellReady) {
             m_isReady = true;
+            endTrials();
             m_timer.stop();
             Q_EMIT ready();
             return;
@@ -180,6 +181,15 @@ Async<SecretPtr> Client::ask(Prompt prompt, const QStringList& keys)
     return out.future();
 }
 
+void Client::endTrials()
+{
+    for (const auto& [key, secret] : m_tried) {
+        if (m_prompts) {
+            m_prompts->endTrial(key);
+        }
+    }
+}
+
 void Client::onFinished(int status, QProcess::ExitStatus how)
 {
     const bool hasFailed = how != QProcess::NormalExit || status == kSshFailed;
@@ -195,6 +205,7 @@ void Client::end(int status, const Error& error)
 {
     if (!m_hasEnded) {
         close();
+        endTrials();
         Q_EMIT ended(status, error);
     }
 }

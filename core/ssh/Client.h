@@ -55,6 +55,7 @@ Q_SIGNALS:
 private:
     void read();
     void handshake();
+    void endTrials();
     [[nodiscard]] Async<SecretPtr> ask(Prompt prompt, const QStringList& keys);
     void onFinished(int status, QProcess::ExitStatus how);
     void end(int status, const Error& error);

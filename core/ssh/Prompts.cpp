@@ -12,6 +12,7 @@ namespace quorate::ssh {
 namespace {
 
 constexpr qint64 kQuestionBytesMax = 16LL * 1024;
+constexpr std::chrono::seconds kTrialTimeout{15}; ///< sudo takes about 2 s to reject a password
 
 Prompt::Kind kindOf(const QByteArray& hint, const QString& text)
 {
@@ -37,6 +38,8 @@ Prompts::Prompts(Prompter prompter, QObject* parent)
     : QObject(parent)
     , m_prompter(std::move(prompter))
 {
+    m_trialTimeout.setSingleShot(true);
+    connect(&m_trialTimeout, &QTimer::timeout, this, [this] { endTrial(m_keyOnTrial); });
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, [this] {
         while (QLocalSocket* socket = m_server.nextPendingConnection()) {
@@ -93,10 +96,23 @@ void Prompts::serve(QLocalSocket* socket)
 
 Async<SecretPtr> Prompts::ask(Prompt prompt, QStringList keys, SecretPtr rejected)
 {
-    m_queue.push_back({std::move(prompt), std::move(keys), std::move(rejected), {}});
-    Async<SecretPtr> answer = m_queue.back().out.future();
+    const Resolver<SecretPtr> out;
+    const bool hasFailedTrial = rejected && keys.first() == m_keyOnTrial;
+    m_queue.insert(hasFailedTrial ? m_queue.begin() : m_queue.end(),
+                   {std::move(prompt), std::move(keys), std::move(rejected), out});
+    if (hasFailedTrial) {
+        m_keyOnTrial.clear();
+    }
     askNext();
-    return answer;
+    return out.future();
+}
+
+void Prompts::endTrial(const QString& key)
+{
+    if (key == m_keyOnTrial) {
+        m_keyOnTrial.clear();
+        askNext();
+    }
 }
 
 std::optional<Result<SecretPtr>> Prompts::known(const Question& question)
@@ -119,7 +135,7 @@ std::optional<Result<SecretPtr>> Prompts::known(const Question& question)
 
 void Prompts::askNext()
 {
-    while (!m_isAsking && !m_queue.empty()) {
+    while (!m_isAsking && m_keyOnTrial.isEmpty() && !m_queue.empty()) {
         Question question = std::move(m_queue.front());
         m_queue.pop_front();
         if (auto answer = known(question)) {
@@ -136,6 +152,10 @@ void Prompts::askNext()
                         } else if (question.prompt.kind == Prompt::Kind::Password) {
                             m_secrets[key] = *answer;
                         }
+                    }
+                    if (answer && question.keys.size() > 1) {
+                        m_keyOnTrial = question.keys.first();
+                        m_trialTimeout.start(kTrialTimeout);
                     }
                     question.out.resolve(answer);
                     m_isAsking = false;

@@ -6,6 +6,7 @@
 #include <QLocalServer>
 #include <QPointer>
 #include <QProcessEnvironment>
+#include <QTimer>
 
 #include <deque>
 #include <map>
@@ -29,6 +30,10 @@ public:
 
     /// `keys` name the secret, most specific first. `rejected` is what this login tried last.
     [[nodiscard]] Async<SecretPtr> ask(Prompt prompt, QStringList keys, SecretPtr rejected);
+    /// Reports that a login has ended or succeeded. A new password for several hosts is tried on
+    /// one first, so that a typing error cannot lock a central account; the others wait for this
+    /// call.
+    void endTrial(const QString& key);
     void forgetRefusals() { m_refusals.clear(); }
 
 private:
@@ -50,6 +55,8 @@ private:
     std::map<QString, Error> m_refusals;
     std::deque<Question> m_queue;
     bool m_isAsking = false;
+    QString m_keyOnTrial;
+    QTimer m_trialTimeout;
 };
 
 /// A random word that no output can contain by chance.

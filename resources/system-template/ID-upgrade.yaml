@@ -47,7 +47,7 @@ checks:
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
-    cure: Stage the package again.
+    cure: Stage the package on every node.
 
 steps:
   # The nodes take turns, and the leader goes last. A step that exceeds its limit pauses the run.

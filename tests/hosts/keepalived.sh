@@ -8,7 +8,7 @@ start_pair() {
   [[ ${deb##*/} != "$(basename "$(packages haproxy-old)")" ]] || skip "Debian 12 currently offers only one version of HAProxy"
   start_lab 2 keepalived
   trace_install
-  connect keepalived
+  connect keepalived --setting probe-url=http://10.78.0.100/
   owner=$(lab leader)
   standby=$((3 - owner))
   stage "$deb"
@@ -49,6 +49,11 @@ case_unfit_pair() {
   on "$standby" 'ip neigh replace 10.78.0.100 lladdr 02:00:00:00:00:fe dev eth0 nud permanent'
   expect_no_upgrade 'virtual address 10.78.0.100 does not answer'
   on "$standby" 'ip neigh del 10.78.0.100 dev eth0'
+
+  note "the peer reaches the address, but this computer does not"
+  lab in ip route add unreachable 10.78.0.100/32
+  expect_no_upgrade 'from this computer failed'
+  lab in ip route del unreachable 10.78.0.100/32
 
   note "a killed keepalived leaves the address behind"
   on "$owner" 'systemctl kill -s KILL keepalived'

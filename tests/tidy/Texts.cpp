@@ -17,6 +17,10 @@ struct NoText {
 constexpr NoText kNoTexts[] = {
     {"^core/(base/Assert|run/Effects|simulate/(Driver|Model|Scenarios|Looks))", ""},
     {"^core/(metering/(TableHead|Packed)|procedure/Words)", ""}, // lists of words and fields
+    // The log and the support bundle are in English.
+    {"^core/(base/Log|service/run/RunLog)", ""},
+    {"^core/service/SupportBundle", "^Created: |Not included: |^The store %1 does not exist"},
+    {"^core/(net/Handshake|store/Activity|platform/described/Jobs)", R"(^\[%1|^start job )"},
     {"^core/procedure/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
     {"^core/procedure/Checks", "^bytes-min "},
     {"^core/report/Sheet", ""},                  // PDF

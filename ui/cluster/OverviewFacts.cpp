@@ -140,20 +140,24 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
                 item("upgrade", {Glyph::Ring, Tone::Unknown, {}},
                      tr("%1 of %2 nodes hold package %3").arg(count).arg(reachable).arg(id.value),
                      tr("Stage…")));
-        } else if (count > 0 && count == reachable) {
+        } else if (count > 0 && count == reachable && status.assessment.unknown == 0) {
             items.push_back(item("upgrade", {Glyph::Package, Tone::Accent, {}},
                                  tr("All nodes hold package %1").arg(id.value), tr("Upgrade…")));
         }
     }
 }
 
+QString roleText(const quorum::RuleCount& count)
+{
+    return count.rule.role.isEmpty() ? tr("ready nodes") : count.rule.role;
+}
+
 QString ruleText(const quorum::RuleCount& count)
 {
-    const QString& role = count.rule.role;
+    const QString role = roleText(count);
     if (count.rule.kind != AvailabilityRule::Kind::ExactlyOne) {
         return tr("%1: %2 (%3 needed)")
-            .arg(role.isEmpty() ? tr("ready nodes") : role, QString::number(count.holders.size()),
-                 QString::number(count.needed));
+            .arg(role, QString::number(count.holders.size()), QString::number(count.needed));
     }
     QStringList names;
     std::ranges::transform(count.holders, std::back_inserter(names), &NodeId::value);
@@ -210,7 +214,10 @@ QString ringCaption(const service::ClusterStatus& status)
     const auto& assessment = status.assessment;
     if (!assessment.rules.empty()) {
         QStringList lines;
-        std::ranges::transform(assessment.rules, std::back_inserter(lines), ruleText);
+        for (const quorum::RuleCount& count : assessment.rules) {
+            const bool isUnknown = count.holders.empty() && assessment.unknown > 0;
+            lines.append(isUnknown ? tr("%1: not known").arg(roleText(count)) : ruleText(count));
+        }
         return lines.join(u'\n');
     }
     QString caption = tr("needs %1 of %2").arg(assessment.majority).arg(assessment.voters);

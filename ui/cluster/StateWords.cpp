@@ -78,7 +78,7 @@ StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
         return {Glyph::Ring, Tone::Unknown, tr("Can't be reached, its peers still wait")};
     case VoterReason::CannotReach: return {Glyph::Ring, Tone::Unknown, tr("Can't be reached")};
     case VoterReason::Stale: return {Glyph::Ring, Tone::Unknown, tr("Not heard from lately")};
-    case VoterReason::NeverSeen: return {Glyph::Ring, Tone::Unknown, tr("Never seen")};
+    case VoterReason::NeverSeen: return {Glyph::Ring, Tone::Unknown, tr("No answer yet")};
     case VoterReason::NoMajority:
         return {Glyph::Triangle, Tone::Bad, tr("Has no contact with a majority")};
     case VoterReason::IsolatedFromPeers:

@@ -279,9 +279,9 @@ QWidget* ConnectDialog::makeEnvironmentPage()
         column->addWidget(button);
     }
     auto* hint = new TextLabel(theme, TextStyle::Body,
-                               tr("In production you must type a node's name before it is "
-                                  "restarted or shut down. Until you choose, the cluster counts as "
-                                  "production. You can change this in the Cluster menu."),
+                               tr("In production, a restart or shutdown outside an upgrade needs "
+                                  "the node's name typed in. Until you choose, the cluster counts "
+                                  "as production. You can change this in the Cluster menu."),
                                page, Tone::Muted);
     hint->setWordWrap(true);
     column->addWidget(hint);

@@ -152,6 +152,9 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
                 ? StateMark{Glyph::Triangle, Tone::Warn,
                             countsVoters(plan.cluster.rules) ? tr("voter out") : tr("node out")}
                 : StateMark{Glyph::None, Tone::Muted, {}};
+        if (step.when == procedure::When::Leader) {
+            row.state.word = tr("only on the leader");
+        }
         row.waitingFor = step.waitsFor;
         row.expected = step.expected;
         rows.push_back(std::move(row));

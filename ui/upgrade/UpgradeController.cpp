@@ -12,8 +12,7 @@
 namespace quorate::ui {
 namespace {
 
-/// Takes under two seconds for seven nodes (docs/benchmarks.md). A build with sanitizers is far
-/// slower.
+/// Takes a few seconds for seven nodes. A build with sanitizers is far slower.
 #ifdef NDEBUG
 constexpr int kSimulatedRuns = 2000;
 #else

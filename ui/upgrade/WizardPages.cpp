@@ -27,19 +27,16 @@ namespace {
 
 QString rangeText(const VersionRange& range)
 {
-    return WizardPage::tr("%1 to below %2").arg(range.from.toString(), range.below.toString());
+    return QStringLiteral("≥ %1 < %2").arg(range.from.toString(), range.below.toString());
 }
 
 QString pathsText(const procedure::Procedure& method)
 {
     QStringList paths;
     for (const auto& path : method.paths) {
-        paths.append(
-            path.from == path.to
-                ? rangeText(path.from)
-                : WizardPage::tr("from %1, to %2").arg(rangeText(path.from), rangeText(path.to)));
+        paths.append(rangeText(path.from) + QStringLiteral("  →  ") + rangeText(path.to));
     }
-    return paths.join(QStringLiteral(" · "));
+    return paths.join(u'\n');
 }
 
 } // namespace

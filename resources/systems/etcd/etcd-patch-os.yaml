@@ -13,6 +13,7 @@ users:
   impact: >-
     The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when
     the leader changes.
+    etcd itself is held at its current version.
 needs-package: false
 stabilisation: $stabilisation
 undo: >-

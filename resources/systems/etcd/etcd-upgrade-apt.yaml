@@ -23,7 +23,7 @@ wants-backup: true
 stabilisation: $stabilisation
 undo: >-
   While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last
-  member is upgraded, the cluster version rises, and the only way back is to restore the snapshot that this run took.
+  member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.
 
 parameters:
   - id: version

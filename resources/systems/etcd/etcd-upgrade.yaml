@@ -21,7 +21,7 @@ wants-backup: true
 stabilisation: $stabilisation
 undo: >-
   While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last
-  member is upgraded, the cluster version rises, and the only way back is to restore the snapshot that this run took.
+  member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.
 
 parameters:
   - id: stabilisation
@@ -57,7 +57,7 @@ checks:
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
-    cure: Stage the package again.
+    cure: Stage the package on every node.
   - id: disk-free
     severity: error
     title: Every node has 200 MB of free disk space

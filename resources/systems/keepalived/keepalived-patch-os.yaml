@@ -13,6 +13,7 @@ users:
   impact: >-
     The virtual address moves to the other node, which interrupts service for about a second and breaks open connections.
     While one node is out, there is no standby.
+    HAProxy itself is held at its current version.
 needs-package: false
 stabilisation: $stabilisation
 undo: >-

@@ -10,6 +10,7 @@ ssh:
 settings:
   - {id: port, title: Port on which HAProxy answers at the virtual address, default: "80"}
   - {id: virtual-address, title: Virtual address (by default the first one in keepalived's configuration), default: ""}
+  - {id: probe-url, title: URL at the virtual address that this computer must be able to reach (optional), default: ""}
   - {id: config-file, title: Path of keepalived's configuration on the nodes, default: /etc/keepalived/keepalived.conf}
 
 poll:
@@ -26,6 +27,8 @@ poll:
         [ -n "$vip" ] || exit 1
         echo "Address=$vip"
         if [ -n "$(ip -o address show to "$vip")" ]; then echo Owner=yes; elif answers; then echo Answers=yes; fi
+    outside:
+      request: {url: "$probe_url"}
     # keepalived writes its state to a file on SIGUSR1, and logs that. It also logs every change of state, so the file
     # is still current if nothing was logged since. The file contains the VRRP password; only the states leave the node.
     vrrp:
@@ -77,8 +80,10 @@ poll:
        cluster: $address.Address,
        services: [{id: "haproxy", running: ($haproxy.ActiveState == "active")},
                   {id: "keepalived", running: ($vrrp.ActiveState == "active")}],
-       errors: [select($reason == null and ($owner | not) and $address.Answers != "yes")
-                | "The virtual address \($address.Address) does not answer on port \($settings.port) when probed from \($node)."],
+       errors: [(select($reason == null and ($owner | not) and $address.Answers != "yes")
+                 | "The virtual address \($address.Address) does not answer on port \($settings.port) when probed from \($node)."),
+                (select($owner and $settings.probe_url != "" and (.outside.ok | not))
+                 | "The request for \($settings.probe_url) from this computer failed: \(.outside.status // .outside.error)")],
        rebootNeeded: ($haproxy.RebootNeeded == "yes")}
 
 rules:

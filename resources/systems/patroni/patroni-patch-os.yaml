@@ -13,6 +13,7 @@ users:
   impact: >-
     Clients of a replica are disconnected while it restarts. The switchover disconnects the clients of the primary, and
     writes fail for a few seconds.
+    Patroni itself is held at its current version.
 needs-package: false
 stabilisation: $stabilisation
 undo: >-

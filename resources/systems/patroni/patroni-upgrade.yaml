@@ -53,7 +53,7 @@ checks:
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
-    cure: Stage the package again.
+    cure: Stage the package on every node.
   - id: disk-free
     severity: error
     title: Every node has 200 MB of free disk space

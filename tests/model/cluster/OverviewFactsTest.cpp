@@ -76,6 +76,19 @@ TEST(Attention, AnUpgradedNodeDoesNotLackThePackage)
     EXPECT_EQ(std::ranges::count(attentionOf(status, sceneTime()),
                                  QStringLiteral("All nodes hold package p"), &AttentionItem::text),
               1);
+    status.assessment.unknown = 1;
+    EXPECT_EQ(std::ranges::count(attentionOf(status, sceneTime()),
+                                 QStringLiteral("All nodes hold package p"), &AttentionItem::text),
+              0);
+}
+
+TEST(RingCaption, ARoleIsNotCalledVacantWhileANodeIsSilent)
+{
+    service::ClusterStatus status = fixtures::proxyPair();
+    status.assessment.rules.at(0).holders.clear();
+    EXPECT_TRUE(ringCaption(status).contains(QLatin1String("none")));
+    status.assessment.unknown = 1;
+    EXPECT_TRUE(ringCaption(status).endsWith(QLatin1String(": not known")));
 }
 
 TEST(Attention, SaysThatNoNodeAnswers)

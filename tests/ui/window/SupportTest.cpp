@@ -8,21 +8,9 @@
 
 #include <QAction>
 #include <QDesktopServices>
+#include <QTextBrowser>
 
 namespace quorate::ui {
-
-/// Stands in for the desktop's file manager.
-class FileManagerFake : public QObject {
-    Q_OBJECT
-
-public:
-    FileManagerFake() { QDesktopServices::setUrlHandler(u"file"_qs, this, "open"); }
-    ~FileManagerFake() override { QDesktopServices::unsetUrlHandler(u"file"_qs); }
-    Q_INVOKABLE void open(const QUrl& url) { opened = url.toLocalFile(); }
-
-    QString opened;
-};
-
 namespace {
 
 class HelpMenu : public WindowFixture {
@@ -73,9 +61,14 @@ TEST_F(HelpMenu, OpensTheFolderInWhichShownErrorsAreLogged)
     for (int refresh = 0; refresh < 3; ++refresh) {
         notice.setError(makeError(ErrorKind::Server, u"in-pane"_qs, u"It failed"_qs));
     }
-    FileManagerFake manager;
+    QTextBrowser fileManager; // a stand-in: any object with a signal that takes a URL
+    QString opened;
+    QObject::connect(&fileManager, &QTextBrowser::anchorClicked,
+                     [&opened](const QUrl& url) { opened = url.toLocalFile(); });
+    QDesktopServices::setUrlHandler(u"file"_qs, &fileManager, "anchorClicked");
     find<QAction>("logFolderAction")->trigger();
-    EXPECT_EQ(manager.opened, home.path(u"logs"_qs));
+    QDesktopServices::unsetUrlHandler(u"file"_qs);
+    EXPECT_EQ(opened, home.path(u"logs"_qs));
     const QByteArray lines = home.read(u"logs/quorate.log"_qs);
     EXPECT_EQ(lines.count("[server, in-dialog]"), 1);
     EXPECT_EQ(lines.count("[server, in-pane]"), 1);
@@ -83,5 +76,3 @@ TEST_F(HelpMenu, OpensTheFolderInWhichShownErrorsAreLogged)
 
 } // namespace
 } // namespace quorate::ui
-
-#include "SupportTest.moc"

@@ -285,8 +285,9 @@ TEST(Duration, ReadsWhatItWrites)
     for (qint64 millis : {0LL, 1LL, 999LL, 1500LL, 60'000LL, 90'000LL, 3'600'000LL, 7'200'001LL}) {
         EXPECT_EQ(procedure::durationFrom(procedure::durationText(Millis(millis))), Millis(millis));
     }
+    EXPECT_EQ(procedure::durationFrom(key("10s")), Seconds(10));
     for (const char* bad :
-         {"", "5", "5min", "-5 s", "5 days", "1.5 h", "999999999 h", "5  s", "5 s "}) {
+         {"", "5", "5m", "-5 s", "5 days", "1.5 h", "999999999 h", "5  s", "5 s "}) {
         EXPECT_FALSE(procedure::durationFrom(key(bad))) << bad;
     }
 }

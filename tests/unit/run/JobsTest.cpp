@@ -132,6 +132,21 @@ TEST(Jobs, AFailedInstallIsRetriedEvenIfTheNewVersionRunsByNow)
     EXPECT_EQ(jobsOf(bench), QStringLiteral("backup3 health3 install3 install3"));
 }
 
+TEST(Jobs, ARetryThatWaitsForAnotherNodeSaysSo)
+{
+    RunBench bench = benchAtJob("Install");
+    failJob(bench, "command-failed");
+    bench.node(2).answers = false;
+    bench.node(2).peersSay = PeerState::Ready;
+    EXPECT_TRUE(decide(bench, RunCommand::RetryStep));
+    bench.feed(event::Probed{bench.state.serial, ProbeOutcome::Failed});
+    bench.lookOn();
+    const StepView step =
+        viewOf(bench.plan, bench.state, bench.now).steps.at(std::size_t(bench.state.current));
+    EXPECT_EQ(step.state, StepState::Waiting);
+    EXPECT_TRUE(step.waitingFor.contains(QLatin1String("node-2"))) << step.waitingFor.toStdString();
+}
+
 TEST(Jobs, AnAcceptedJobThatTheNodeForgetsIsLost)
 {
     for (const bool crashes : {false, true}) {

@@ -43,6 +43,16 @@ TEST(JobStatus, NoResultAndNoProcessIsUnknown)
     EXPECT_EQ(jobStatusFrom("", {}).error().kind, ErrorKind::Protocol);
 }
 
+TEST(JobStatus, AFailureQuotesTheLineWithItsCause)
+{
+    const auto status =
+        jobStatusFrom("same-boot gone 1\nUnpacking\nfailed to write (No space left on device)\n"
+                      "Errors were encountered while processing:\n a.deb\n",
+                      {});
+    EXPECT_THAT(status.value().message.toStdString(),
+                testing::HasSubstr("(No space left on device) … Errors were"));
+}
+
 TEST(JobStatus, OnlyANewBootIdProvesAReboot)
 {
     const act::Command reboot{.restarts = act::Command::Restarts::Host};

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/ShellQuote.h"
+#include "core/ssh/Prompts.h"
 #include "tests/unit/system/LocalHosts.h"
 
 #include <random>
@@ -31,6 +32,24 @@ TEST(ShellQuote, ARealShellReadsRandomWordsBackUnchanged)
         ASSERT_TRUE(process.waitForFinished());
         EXPECT_TRUE(process.readAllStandardOutput() == expected) << shell.toStdString();
     }
+}
+
+TEST(SharedPassword, IsGivenToOtherHostsOnlyAfterOneHasAcceptedIt)
+{
+    QByteArrayList typed{"wrong", "right"};
+    ssh::Prompts prompts(
+        [&typed](const Prompt&) {
+            return ready<ssh::SecretPtr>(std::make_shared<const Secret>(typed.takeFirst()));
+        },
+        nullptr);
+    const QStringList keysOfA{u"sudo a"_qs, u"sudo"_qs};
+    const auto first = prompts.ask({}, keysOfA, nullptr);
+    const auto ofB = prompts.ask({}, {u"sudo b"_qs, u"sudo"_qs}, nullptr);
+    const ssh::SecretPtr wrong = waitFor(first).value();
+    EXPECT_EQ(waitFor(prompts.ask({}, keysOfA, wrong)).value()->reveal(), "right");
+    EXPECT_FALSE(ofB.isFinished());
+    prompts.endTrial(keysOfA.first());
+    EXPECT_EQ(waitFor(ofB).value()->reveal(), "right");
 }
 
 class Logins : public LocalHosts {
