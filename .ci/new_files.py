@@ -75,7 +75,7 @@ def tidy(build: Path, given: list[str]) -> bool:
         if name.endswith(".cpp"):
             return known[name]
         neighbour = max(known, key=lambda source: len(os.path.commonprefix([source, name])))
-        return [*known[neighbour], "-x", "c++-header"]
+        return [*known[neighbour], "-xc++", "-Wno-pragma-once-outside-header", "-Wno-unused-const-variable"]
 
     CACHE.mkdir(parents=True, exist_ok=True)
     version = output("clang-tidy", "--version")
