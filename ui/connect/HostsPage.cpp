@@ -168,7 +168,7 @@ void HostsPage::showSystem()
             m_entries[static_cast<size_t>(m_system->currentIndex())].definition.error();
         m_invalid->setNotice(Glyph::Cross, Tone::Bad, sentences({error.message, error.cure}));
     }
-    Q_EMIT changed();
+    Q_EMIT changed(); // NOLINT(readability-misleading-indentation): the macro is empty
 }
 
 void HostsPage::showTests(const std::vector<HostTest>& tests)
