@@ -52,6 +52,8 @@ def tidy_file(name: str, flags: list[str], inputs: list[str], checked: list[str]
     """A pass is remembered by the content of all inputs, because one file takes half a minute."""
     headers = "|".join(re.escape(each) for each in inputs if each in checked)
     command = ["clang-tidy", "--quiet", f"--header-filter=({headers})$", name, "--", *flags]
+    if name.endswith(".h"):  # it is compiled as if it were a source
+        command.insert(1, "--checks=-clang-diagnostic-pragma-once-outside-header,-clang-diagnostic-unused-const-variable")
     key = hashlib.sha256((version + shlex.join(command).replace(str(ROOT), "")).encode())
     for each in [".clang-tidy", *inputs]:
         key.update((ROOT / each).read_bytes())
@@ -75,7 +77,7 @@ def tidy(build: Path, given: list[str]) -> bool:
         if name.endswith(".cpp"):
             return known[name]
         neighbour = max(known, key=lambda source: len(os.path.commonprefix([source, name])))
-        return [*known[neighbour], "-xc++", "-Wno-pragma-once-outside-header", "-Wno-unused-const-variable"]
+        return [*known[neighbour], "-xc++"]
 
     CACHE.mkdir(parents=True, exist_ok=True)
     version = output("clang-tidy", "--version")
