@@ -26,6 +26,7 @@ QString redacted(QString text)
         redaction(R"re((")[^ ]*(?=" is no https address))re"),
         redaction(R"((-----BEGIN [A-Z ]*PRIVATE KEY-----).*)"),
         redaction(R"((://)(?:[^\s/:]*:(?!\d+/)\S*|[^\s/]*)(?=@))"),
+        redaction(R"(((?:^|[\s"'])[^\s"'/:@]+:)(?!//|\d+/)\S+(?=@))"), // the same without a scheme
         redaction(R"((://[^\s?]*\?)[^\s"']+)"),
         redaction(R"((\b(?:bearer|authorization:\s*basic)\s+)[\w.~+/=-]{8,})"),
         redaction(R"(((?:password|passwd|passphrase|secret|token|api[_-]?key))"

@@ -31,6 +31,12 @@ protected:
     test::TempDir home;
 };
 
+TEST(AddressWithoutScheme, LosesItsPassword)
+{
+    EXPECT_EQ(log::redacted(u"\"admin:Zebra9@node\" is not an address"_qs),
+              u"\"admin:[redacted]@node\" is not an address"_qs);
+}
+
 TEST_F(LogFiles, ALineIsOnDiskAtOnceAndCannotForgeAnother)
 {
     const LogFile file(home.path(), text("quorate"), false);
