@@ -293,7 +293,7 @@ Commands productCommands()
         {"product parity",
          "",
          "Show what nodes do not have in common",
-         {{"--mend", "", "carry out what makes them alike"}, kYesOption},
+         {{"--mend", "", "apply the changes that bring the nodes in sync"}, kYesOption},
          inSession(compareProducts)},
     };
 }
