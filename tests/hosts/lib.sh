@@ -36,11 +36,11 @@ host_file() { echo "$folder/lab/host-$1/upper$2"; } # host path; for reading onl
 packages() { "$lab_script" packages "$1"; }
 sha256() { sha256sum <"$1" | cut -c 1-64; }
 
-start_lab() { # hosts [system]
+start_lab() { # hosts [system [arguments…]]
   hosts=$(seq "$1")
   lab up "$1" --owner $$
   printf '%s\n' "${ssh_options[@]}" >>"$folder/lab/ssh_config"
-  [[ -z ${2:-} ]] || lab setup "$2"
+  [[ -z ${2:-} ]] || lab setup "${@:2}"
   note "the lab is up"
 }
 

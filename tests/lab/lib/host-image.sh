@@ -2,20 +2,20 @@
 # The root file system that all lab hosts share, and the packages that tests upgrade to. Sourced by hosts.sh.
 
 # Increase a number when its recipe changes, so that an old cache is not used.
-readonly root=$cache/hosts-root-r1
+readonly root=$cache/hosts-root-r2
 readonly debs=$cache/hosts-packages-r1
 
 readonly root_packages=(
   systemd-sysv dbus libpam-systemd mount openssh-server sudo procps iproute2 nftables curl jq python3 supervisor
   nginx-light haproxy keepalived redis-server redis-sentinel postgresql patroni python3-etcd python3-consul
-  etcd-server etcd-client
+  etcd-server etcd-client openssl rpm gpg gpg-agent gpgv
 )
 
 verb_check() {
   local name
   ((EUID == 0)) || die "the host lab needs root"
   [[ $(cat /etc/debian_version 2>/dev/null) == 12* ]] || die "the host lab needs Debian 12"
-  for name in mmdebstrap ip ssh ssh-keygen nsenter pgrep /usr/bin/python3; do
+  for name in mmdebstrap ip ssh ssh-keygen openssl nsenter pgrep /usr/bin/python3; do
     command -v "$name" >/dev/null || die "the host lab needs '$name', which is not installed"
   done
   unshare --net --mount --pid --cgroup --fork true 2>/dev/null || die "this machine does not allow new namespaces"

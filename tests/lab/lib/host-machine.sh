@@ -95,6 +95,7 @@ verb_boot() { # host
   ln -s pts/ptmx dev/ptmx
   cat /proc/sys/kernel/random/uuid >run/boot_id
   mount --bind run/boot_id proc/sys/kernel/random/boot_id
+  mount --bind -o ro "$cache" mnt # for large programs, such as those of Kubernetes
   mkdir -p .machine
   pivot_root . .machine
   cd /

@@ -130,10 +130,32 @@ setup_patroni() {
   await 240 "a primary with streaming replicas" all_replicas_stream
 }
 
-verb_setup() { # system
-  [[ ${1:-} =~ ^(etcd|keepalived|patroni)$ ]] || die "the system must be etcd, keepalived or patroni"
-  remember system "$1"
-  "setup_$1"
+readonly certificate_options=(-x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365)
+
+# Writes server.crt and server.key, signed by $dir/ca.crt, to a folder of the host.
+issue_certificate() { # host folder
+  local place=$dir/host-$1
+  openssl req "${certificate_options[@]}" -CA "$dir/ca.crt" -CAkey "$dir/ca.key" -subj "/CN=host-$1" \
+    -addext "subjectAltName=DNS:host-$1,DNS:localhost,IP:$(host_address "$1"),IP:127.0.0.1" \
+    -addext basicConstraints=CA:FALSE -keyout "$place/server.key" -out "$place/server.crt" 2>/dev/null
+  verb_put "$1" "$2" "$place"/server.{crt,key}
+}
+
+# A product that cannot be installed here has a folder in stand-ins, whose setup.sh defines setup_stand_in.
+verb_setup() { # system arguments…
+  stand_in=$here/stand-ins/${1:-}
+  if [[ ${1:-} =~ ^(etcd|keepalived|patroni)$ ]]; then
+    remember system "$1"
+    "setup_$1"
+  elif [[ -f $stand_in/setup.sh ]]; then
+    remember system "$1"
+    openssl req "${certificate_options[@]}" -subj '/CN=Lab CA' -keyout "$dir/ca.key" -out "$dir/ca.crt" 2>/dev/null
+    # shellcheck source=/dev/null
+    source "$stand_in/setup.sh"
+    setup_stand_in "${@:2}"
+  else
+    die "the system must be etcd, keepalived, patroni or a folder in $here/stand-ins"
+  fi
 }
 
 add_repository() { # host files…
