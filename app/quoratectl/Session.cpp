@@ -3,6 +3,7 @@
 
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/SystemCommands.h"
+#include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Account.h"
 #include "core/service/cluster/KnownClusters.h"
@@ -191,8 +192,9 @@ void Session::connectReference(const QString& reference, std::function<void(cons
     }
     if (!QFileInfo::exists(reference)) {
         if (reference.contains(QLatin1Char('/')) || reference.endsWith(QLatin1String(".json"))) {
-            endWith(makeError(ErrorKind::Validation, QStringLiteral("no-cluster-file"),
-                              QStringLiteral("There is no cluster file %1").arg(reference)));
+            endWith(makeError(
+                ErrorKind::Validation, QStringLiteral("no-cluster-file"),
+                QStringLiteral("There is no cluster file %1").arg(withoutPassword(reference))));
             return;
         }
         connectAddress(reference, std::move(use));

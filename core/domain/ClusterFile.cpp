@@ -3,6 +3,7 @@
 
 #include "core/base/Json.h"
 #include "core/base/PlainFile.h"
+#include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
 
 #include <QDir>
@@ -270,7 +271,8 @@ Result<ClusterFile> ClusterFile::ofAddress(const QString& address)
         || !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-address"),
-            QStringLiteral("\"%1\" is not the address of a node").arg(text.left(80)),
+            QStringLiteral("\"%1\" is not the address of a node")
+                .arg(withoutPassword(text).left(80)),
             QStringLiteral("Write host or host:port, for example gateway.example.com:9443"));
     }
     ClusterFile file;

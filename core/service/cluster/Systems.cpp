@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/Systems.h"
 
+#include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/Context.h"
 #include "core/system/Folders.h"
@@ -52,9 +53,10 @@ Result<QJsonObject> nodeOfHost(const QString& typed)
     }
     if (!match.hasMatch() || !address.isValid() || address.host().isEmpty()
         || address.port() == 0) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                    QStringLiteral("\"%1\" is not an SSH host").arg(typed.left(80)),
-                    QStringLiteral("Write it as host, user@host or host:port"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("bad-address"),
+            QStringLiteral("\"%1\" is not an SSH host").arg(withoutPassword(typed).left(80)),
+            QStringLiteral("Write it as host, user@host or host:port"));
     }
     return QJsonObject{{QStringLiteral("id"), match.captured(2)},
                        {QStringLiteral("address"), address.toString(QUrl::FullyEncoded)}};

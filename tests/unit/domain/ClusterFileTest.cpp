@@ -242,6 +242,16 @@ TEST(ClusterFile, CredentialsAreFoundBesideTheFile)
     EXPECT_TRUE(describe(broken.error()).contains(QStringLiteral("broken.json")));
 }
 
+TEST(ClusterFile, ARefusedAddressIsQuotedWithoutItsPassword)
+{
+    for (const char* typed :
+         {"admin:Zebra9@node", "https://admin:Zebra9@node:9443", "ssh://admin:a@b/Zebra9@node"}) {
+        const auto file = ClusterFile::ofAddress(QLatin1String(typed));
+        ASSERT_FALSE(file) << typed;
+        EXPECT_TRUE(file.error().message.contains(QStringLiteral("admin:***@node"))) << typed;
+    }
+}
+
 TEST(ClusterFile, AMissingFileNamesItsPath)
 {
     const auto file = ClusterFile::read(QStringLiteral("/does/not/exist.json"));
