@@ -25,6 +25,8 @@ q_df() {
   df -Pk "$q_at"
 }
 
+q_is_full() { [ "$(q_df | awk 'NR == 2 { print $4 }')" = 0 ]; }
+
 # MARKER NAME SCRIPT. Answers are joined into a pipeline: they run at the same time, and each passes on the output of its
 # predecessor before it prints its own. That needs no temporary file.
 q_answer() {
@@ -117,8 +119,7 @@ q_start() { # ID JOB.SH VARIABLES RUN CHECK
       q_put "$q_job/job.sh" "$2" && q_put "$q_job/variables.sh" "$3" && q_put "$q_job/run.sh" "$4" &&
       q_put "$q_job/check.sh" "$5" && : >>"$q_job/output" && : >>"$q_job/result" && ln -sfn "$q_job" "$QUORATE_DIR/jobs/current"
   } 2>&1); then
-    printf 'unwritable %s\n' "$q_said"
-    q_df
+    if q_is_full; then printf 'full %s\n' "$QUORATE_DIR"; else printf 'unwritable %s\n' "$q_said"; fi
     return 1
   fi
   # logind can kill everything that a session started, even after setsid. A unit of its own is safe from that.
@@ -146,6 +147,7 @@ q_status() {
     if [ "$q_result" != - ] && q_is_alive "$q_job"; then q_nap; fi
   done
   echo "$q_since $q_state $q_result"
+  if [ "$q_result" != - ] && q_is_full; then echo "The disk of $QUORATE_DIR is full, so this output may be incomplete."; fi
   { tail -c "$2" "$q_job/output.previous"; tail -c "$2" "$q_job/output"; } 2>/dev/null | tail -c "$2"
 }
 

@@ -162,6 +162,7 @@ case_full_disk() {
     expect_unharmed
     return
   fi
+  expect_output 'is full, so this output may be incomplete'
   expect_upgraded
 }
 

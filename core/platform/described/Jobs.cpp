@@ -40,6 +40,13 @@ Error startError(const NodeId& node, const QString& said)
                              .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
                          QStringLiteral("Wait until it has ended, then try again"));
     }
+    if (said.startsWith(QLatin1String("full "))) {
+        return makeError(
+            ErrorKind::Storage, QStringLiteral("job-unwritable"),
+            QStringLiteral("Nothing was started, because the disk that holds %2 on %1 is full")
+                .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
+            QStringLiteral("Free some space on the node, then try again"));
+    }
     if (said.startsWith(QLatin1String("unwritable "))) {
         return makeError(ErrorKind::Storage, QStringLiteral("job-unwritable"),
                          QStringLiteral("Nothing was started, because the job cannot be recorded "
