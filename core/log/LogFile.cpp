@@ -6,6 +6,7 @@
 #include "core/base/PlainFile.h"
 #include "core/base/VisibleText.h"
 #include "core/log/Redact.h"
+#include "core/os/Os.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -75,6 +76,9 @@ spdlog::sink_ptr openRotating(const QString& path, std::size_t oldFilesKept)
     }
     spdlog::file_event_handlers handlers;
     handlers.before_open = [path](const spdlog::filename_t&) { preparePrivate(path); };
+    handlers.after_open = [](const spdlog::filename_t&, std::FILE* file) {
+        os::keepFromChildren(file);
+    };
     try {
         auto sink = std::make_shared<spdlog::sinks::rotating_file_sink_st>(
             QFile::encodeName(path).toStdString(), kLogBytesMax, oldFilesKept, false, handlers);

@@ -32,6 +32,9 @@ void syncFolder(const QString& folder);
 /// is none.
 [[nodiscard]] QByteArray fileIdentity(const QString& path);
 
+/// Prevents child processes from inheriting the open file.
+void keepFromChildren(std::FILE* file);
+
 /// Call before starting the process. Gives it its own process group, so that its children can be
 /// killed with it. Windows has no groups; there only the process itself is killed.
 void giveOwnGroup(QProcess& process);

@@ -136,6 +136,8 @@ std::chrono::nanoseconds steadyNow()
 
 bool syncFile(int handle) { return ::fsync(handle) == 0; }
 
+void keepFromChildren(std::FILE* file) { ::fcntl(::fileno(file), F_SETFD, FD_CLOEXEC); }
+
 void syncFolder(const QString& folder)
 {
     const int handle = ::open(QFile::encodeName(folder).constData(), O_RDONLY | O_CLOEXEC);

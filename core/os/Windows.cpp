@@ -5,6 +5,7 @@
 #include <QProcess>
 
 #include <io.h>
+#include <qt_windows.h>
 
 namespace quorate::os {
 
@@ -15,6 +16,12 @@ QString userName() { return qEnvironmentVariable("USERNAME", QStringLiteral("ope
 std::chrono::nanoseconds steadyNow() { return std::chrono::steady_clock::now().time_since_epoch(); }
 
 bool syncFile(int handle) { return _commit(handle) == 0; }
+
+void keepFromChildren(std::FILE* file)
+{
+    SetHandleInformation(reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(file))),
+                         HANDLE_FLAG_INHERIT, 0);
+}
 
 void syncFolder(const QString& /*folder*/) {} // NTFS journals renames
 

@@ -8,6 +8,7 @@
 
 #include <QDir>
 #include <QLockFile>
+#include <QProcess>
 
 #include <sys/resource.h>
 
@@ -35,6 +36,18 @@ TEST(AddressWithoutScheme, LosesItsPassword)
 {
     EXPECT_EQ(log::redacted(u"\"admin:Zebra9@node\" is not an address"_qs),
               u"\"admin:[redacted]@node\" is not an address"_qs);
+}
+
+TEST_F(LogFiles, AChildProcessDoesNotInheritTheFile)
+{
+    const LogFile file(home.path(), text("quorate"), false);
+    qCInfo(gate) << "opens the file";
+    QProcess child;
+    child.start(text("ls"), {text("-l"), text("/dev/fd/")});
+    ASSERT_TRUE(child.waitForFinished());
+    const std::string open = child.readAllStandardOutput().toStdString();
+    EXPECT_THAT(open, HasSubstr("pipe"));
+    EXPECT_THAT(open, Not(HasSubstr("quorate.log")));
 }
 
 TEST_F(LogFiles, ALineIsOnDiskAtOnceAndCannotForgeAnother)
