@@ -8,9 +8,12 @@
 namespace quorate::store::detail {
 namespace {
 
-constexpr auto kSqliteBusy = "5";   ///< SQLITE_BUSY
-constexpr auto kSqliteLocked = "6"; ///< SQLITE_LOCKED
-constexpr auto kSqliteFull = "13";  ///< SQLITE_FULL
+constexpr auto kSqliteBusy = "5";            ///< SQLITE_BUSY
+constexpr auto kSqliteLocked = "6";          ///< SQLITE_LOCKED
+constexpr auto kSqliteFull = "13";           ///< SQLITE_FULL
+constexpr auto kSqliteCorrupt = "11";        ///< SQLITE_CORRUPT
+constexpr auto kSqliteNotADatabase = "26";   ///< SQLITE_NOTADB
+constexpr auto kPostgresForbidden = "42501"; ///< insufficient_privilege
 /// The space that SQLite's log needs to start. With less, SQLite reports an I/O error.
 constexpr qint64 kRoomMin = 64 * 1024;
 
@@ -88,10 +91,24 @@ Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QStri
         result = makeError(ErrorKind::Storage, QStringLiteral("store-busy"),
                            QStringLiteral("Another program holds the store %1").arg(path),
                            QStringLiteral("End the other program, or try again in a moment"));
+    } else if (native == QLatin1String(kPostgresForbidden)) {
+        result = makeError(ErrorKind::Forbidden, QStringLiteral("store-forbidden"),
+                           QStringLiteral("The database %1 denies access: %2")
+                               .arg(path, error.databaseText().section(u'\n', 0, 0)),
+                           QStringLiteral("Ask its owner to open it once with Quorate and then to "
+                                          "grant you SELECT on its tables; importing also needs "
+                                          "INSERT, UPDATE and DELETE"));
     } else if (native == QLatin1String(kSqliteFull) || isDiskFull(path)) {
         result = makeError(ErrorKind::Storage, QStringLiteral("store-disk-full"),
                            QStringLiteral("The disk of the store %1 is full").arg(path),
                            QStringLiteral("Free some space"));
+    } else if (native == QLatin1String(kSqliteCorrupt)
+               || native == QLatin1String(kSqliteNotADatabase)) {
+        return makeError(
+            ErrorKind::Storage, QStringLiteral("store-failed"),
+            QStringLiteral("The store %1 is damaged (%2)").arg(path, error.databaseText()),
+            QStringLiteral("Restore the file from a backup. Without a backup, rename it and "
+                           "connect your clusters again; their history stays in the renamed file"));
     } else {
         const QString reason =
             error.databaseText().isEmpty() ? error.driverText() : error.databaseText();

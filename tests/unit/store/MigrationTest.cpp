@@ -72,6 +72,17 @@ TEST_F(StoreTest, ASchemaThatNeverWasIsRefusedUntouched)
     }
 }
 
+TEST_F(StoreTest, ADamagedFileIsNamedWithItsRemedy)
+{
+    const QString damaged = m_folder.write(QStringLiteral("damaged.db"), QByteArray(4096, 'x'));
+    const auto opened = Store::open(damaged, m_clock);
+    ASSERT_FALSE(opened);
+    const std::string said = describe(opened.error()).toStdString();
+    EXPECT_THAT(said, testing::HasSubstr("is damaged"));
+    EXPECT_THAT(said, testing::HasSubstr("from a backup"));
+    EXPECT_THAT(said, testing::Not(testing::HasSubstr("PRAGMA")));
+}
+
 TEST_F(StoreTest, DatabaseOfAnotherProgramIsRefused)
 {
     const QString other = m_folder.path(QStringLiteral("other.db"));
