@@ -139,8 +139,8 @@ void MenuBar::onOtherCluster()
     }
     findChild<QAction*>(QStringLiteral("homeAction"))->setEnabled(isAny);
     for (int number = 0; number < m_panes.count(); ++number) {
-        findChild<QAction*>(m_panes.entry(number).name + QStringLiteral("Action"))
-            ->setEnabled((isAny && m_panes.isOffered(number)) || m_panes.entry(number).worksAlone);
+        m_paneActions[number]->setEnabled((isAny && m_panes.isOffered(number))
+                                          || m_panes.entry(number).worksAlone);
     }
     const bool reconnects = isCluster && usesSsh(m_actions.cluster()->status()->identity);
     findChild<QAction*>(QStringLiteral("signInAction"))
@@ -153,10 +153,11 @@ void MenuBar::refresh()
     m_readOnlyAction->setChecked(cluster != nullptr && cluster->status()->readOnly);
     int tab = 0;
     for (int number = 0; number < m_panes.count(); ++number) {
-        auto* action = findChild<QAction*>(m_panes.entry(number).name + QStringLiteral("Action"));
-        action->setVisible(m_panes.isOffered(number));
-        action->setShortcut(action->isVisible() ? QKeySequence(QStringLiteral("Ctrl+%1").arg(++tab))
-                                                : QKeySequence());
+        QAction* action = m_paneActions[number];
+        action->setVisible(m_panes.isOffered(number) || m_panes.entry(number).worksAlone);
+        action->setShortcut(m_panes.isOffered(number)
+                                ? QKeySequence(QStringLiteral("Ctrl+%1").arg(++tab))
+                                : QKeySequence());
     }
     m_leaseAction->setVisible(cluster != nullptr && !cluster->status()->leaseNamespace.isEmpty());
 }
@@ -193,9 +194,9 @@ void MenuBar::makeViewMenu()
     QMenu* menu = addMenu(tr("&View"));
     for (int number = 0; number < m_panes.count(); ++number) {
         const PaneStack::Entry& pane = m_panes.entry(number);
-        connect(add(menu, pane.title, pane.name + QStringLiteral("Action"),
-                    QKeySequence(QStringLiteral("Ctrl+%1").arg(number + 1))),
-                &QAction::triggered, this,
+        m_paneActions.append(
+            add(menu, pane.title, pane.name + QStringLiteral("Action"))); // refresh() numbers them
+        connect(m_paneActions.last(), &QAction::triggered, this,
                 [this, number] { m_window.showPaneOfSome(m_panes.entry(number).name); });
     }
     menu->addSeparator();

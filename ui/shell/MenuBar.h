@@ -46,6 +46,7 @@ private:
     PracticeMenu* m_practice = nullptr;
     EnvironmentMenu* m_environment = nullptr;
     QList<QAction*> m_clusterActions; ///< enabled only while a cluster is shown
+    QList<QAction*> m_paneActions;
     QAction* m_readOnlyAction = nullptr;
     QAction* m_leaseAction = nullptr;
     QTimer* m_scaleSoon = nullptr; ///< changes the text size to m_wishedScale

@@ -190,6 +190,7 @@ TEST_F(SshHosts, TheWindowSpeaksOfTheRulesAndOffersOnlyWhatTheSystemHas)
     const int metering =
         window->findChild<PaneStack*>()->indexOfName(QStringLiteral("meteringPane"));
     EXPECT_FALSE(find<QTabBar>("paneTabs")->isTabVisible(metering));
+    EXPECT_TRUE(find<QAction>("meteringPaneAction")->isVisible());
 }
 
 TEST_F(SshHosts, TheMethodComesFirstAndEditingAChecksumDiscardsTheVerification)
