@@ -12,12 +12,15 @@ import re
 import shlex
 import subprocess
 import sys
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from pathlib import Path
 
 BASE = "63e04a1"
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
+BATCH_SIZE = 12
 OTHER_SYSTEMS = {"core/os/Windows.cpp"}
 
 
@@ -48,24 +51,44 @@ def inputs_of(name: str, flags: list[str]) -> list[str]:
     return sorted({os.path.relpath(ROOT / word, ROOT) for word in shlex.split(rule.replace("\\\n", ""))[1:]})
 
 
-def tidy_file(name: str, flags: list[str], inputs: list[str], checked: list[str], version: str) -> bool:
-    """A pass is remembered by the content of all inputs, because one file takes half a minute."""
-    headers = "|".join(re.escape(each) for each in inputs if each in checked)
-    command = ["clang-tidy", "--quiet", f"--header-filter=({headers})$", name, "--", *flags]
-    if name.endswith(".h"):  # it is compiled as if it were a source
-        command.insert(1, "--checks=-clang-diagnostic-pragma-once-outside-header,-clang-diagnostic-unused-const-variable")
-    key = hashlib.sha256((version + shlex.join(command).replace(str(ROOT), "")).encode())
-    for each in [".clang-tidy", *inputs]:
-        key.update((ROOT / each).read_bytes())
-    passed = CACHE / key.hexdigest()
-    if passed.exists():
-        return True
-    result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    if result.returncode == 0:
-        passed.touch()
-    else:
-        print(f"clang-tidy failed on {name}:\n{result.stdout}", flush=True)
-    return result.returncode == 0
+@dataclass
+class Linter:
+    build: Path
+    checked: list[str]  # findings in these headers count
+    flags: dict[str, list[str]]
+    inputs: dict[str, list[str]]
+    version: str
+
+    def command(self, names: list[str], source: str) -> list[str]:
+        headers = sorted({each for name in names for each in self.inputs[name] if each in self.checked})
+        options = ["--quiet", f"--header-filter=({'|'.join(map(re.escape, headers))})$"]
+        if source.endswith(".h"):  # it is compiled as if it were a source
+            options.insert(0, "--checks=-clang-diagnostic-pragma-once-outside-header,-clang-diagnostic-unused-const-variable")
+        return ["clang-tidy", *options, source, "--", *self.flags[names[0]]]
+
+    def record_of(self, name: str) -> Path:
+        """A pass is remembered by the content of all inputs."""
+        key = hashlib.sha256((self.version + shlex.join(self.command([name], name)).replace(str(ROOT), "")).encode())
+        for each in [".clang-tidy", *self.inputs[name]]:
+            key.update((ROOT / each).read_bytes())
+        return CACHE / key.hexdigest()
+
+    def check(self, names: list[str]) -> list[str]:
+        """Returns the files that fail. Sources are joined, because two thirds of the time go into Qt's headers."""
+        records = [self.record_of(name) for name in names]
+        with tempfile.NamedTemporaryFile(dir=self.build.resolve(), suffix=".cpp") as joined:
+            joined.write(b"".join((ROOT / name).read_bytes() for name in names))
+            joined.flush()
+            command = self.command(names, joined.name if len(names) > 1 else names[0])
+            result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        if result.returncode == 0:
+            for record in records:
+                record.touch()
+            return []
+        if len(names) > 1:  # the joining may be the cause, so only a file that fails alone counts
+            return [failed for name in names for failed in self.check([name])]
+        print(f"clang-tidy failed on {names[0]}:\n{result.stdout}", flush=True)
+        return names
 
 
 def tidy(build: Path, given: list[str]) -> bool:
@@ -85,9 +108,15 @@ def tidy(build: Path, given: list[str]) -> bool:
         inputs = dict(zip(names, pool.map(lambda name: inputs_of(name, flags_of(name)), names)))
         included = {each for name in names if name.endswith(".cpp") for each in inputs[name]}
         units = [name for name in names if name.endswith(".cpp") or name not in included]
-        results = list(pool.map(lambda name: tidy_file(name, flags_of(name), inputs[name], checked, version), units))
-    print(f"clang-tidy: {len(names)} files in {len(units)} runs, {results.count(False)} failed")
-    return all(results)
+        linter = Linter(build, checked, {name: flags_of(name) for name in units}, inputs, version)
+        targets: dict[str, list[str]] = {}
+        for name in units:
+            if not linter.record_of(name).exists():
+                targets.setdefault(name if name.endswith(".h") else shlex.join(known[name]), []).append(name)
+        batches = [each[at : at + BATCH_SIZE] for each in targets.values() for at in range(0, len(each), BATCH_SIZE)]
+        failed = [name for result in pool.map(linter.check, sorted(batches, key=len, reverse=True)) for name in result]
+    print(f"clang-tidy: {len(names)} files, {len(batches)} batches checked, {len(failed)} files failed")
+    return not failed
 
 
 def warnings(log: Path) -> bool:
