@@ -145,6 +145,52 @@ copy_definition() {
   echo "$home/systems/$1"
 }
 
+# ---------------------------------------------------------------------------------------------------- guided steps
+
+readonly lab_names=(--connect-to host-1::10.78.0.11: --connect-to host-2::10.78.0.12:) # for curl on this machine
+
+# Connects to a product's stand-in. Such a cluster starts read-only.
+connect_stand_in() { # system [options…]
+  connect "$@"
+  ctl cluster read-only off
+}
+
+# Prints the ID of the Nth guided step that the driver has announced.
+guided_step() { sed -n 's/^To .*quoratectl run confirm [^ ]* --step \([^ ]*\).*/\1/p' "$folder/driver.log" | sed -n "$1p"; }
+is_guided_or_driver_ended() { [[ -n $(guided_step "$1") ]] || ! kill -0 "$driver"; }
+
+# Starts quoratectl and plays the operator until it ends; the status is that of quoratectl. At each guided step, the function
+# is called with the step's title and the number of its host. It can read $instructions and $link, set $value to answer the
+# step's question, or set $walks_away to return at once and leave the step open.
+operate() { # function arguments of quoratectl…
+  ctl_start "${@:2}"
+  keep_operating "$1" 1
+}
+keep_operating() { # function [number of the next guided step]
+  local id step instructions link value walks_away
+  for ((guided = ${2:-$guided}; ; ++guided)); do
+    await "a guided step or the end of the run" is_guided_or_driver_ended "$guided"
+    id=$(guided_step "$guided")
+    [[ -n $id ]] || break
+    step=$(run_json | jq --arg id "$id" '.stepList[] | select(.id == $id)')
+    instructions=$(jq -r .instructions <<<"$step") link=$(jq -r .link <<<"$step") value= walks_away=
+    note "operator: $(jq -r .title <<<"$step")"
+    [[ -z $link ]] || lab in curl --noproxy '*' -ks -m 20 -o /dev/null "${lab_names[@]}" "$link" ||
+      fail "the link $link leads nowhere"
+    "$1" "$(jq -r .title <<<"$step")" "$(jq -r '.node // "" | ltrimstr("host-")' <<<"$step")"
+    [[ -z $walks_away ]] || return 0
+    ctl_json run confirm --step "$id" ${value:+--value "$value"} >"$folder/confirm.log" 2>&1 ||
+      fail "the step cannot be confirmed: $(<"$folder/confirm.log")"
+  done
+  ctl_wait
+}
+
+# The stand-ins record each step that is taken out of the vendor's order.
+expect_vendor_order() {
+  ! grep -hs ' violation ' "$folder"/lab/host-*/upper/var/log/trace | grep . || fail "the vendor's order was broken"
+}
+expect_nothing_owed() { expect_equal "open obligations" "$(run_json | jq -c '[.obligations[] | select(.closedAt == null).id]')" '[]'; }
+
 # ---------------------------------------------------------------------------------------------------- assertions
 
 await() { # what command…
