@@ -5,6 +5,7 @@
 #include "core/base/PlainFile.h"
 #include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/domain/TypedText.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -22,6 +23,9 @@ Error invalid(const QString& code, const QString& message, const QString& cure =
 {
     return makeError(ErrorKind::Validation, code, QStringLiteral("Cluster file: ") + message, cure);
 }
+
+/// A value from a fixed set, however it was typed.
+QString keywordIn(JsonReader& in, const char* key) { return in.string(key).trimmed().toLower(); }
 
 std::optional<QString> secretField(const QJsonValue& value, int depth = 0);
 
@@ -73,7 +77,7 @@ bool isSshAddress(const QUrl& address)
 void readSystem(JsonReader& in, ClusterFile& file)
 {
     const bool usesSsh = factsOf(file.platform).usesSsh;
-    const auto system = (usesSsh ? anySystemFrom : systemKindFrom)(in.string("system"));
+    const auto system = (usesSsh ? anySystemFrom : systemKindFrom)(keywordIn(in, "system"));
     if (!system) {
         in.reject("system", usesSsh ? QStringLiteral("the id of a system definition")
                                     : QStringLiteral("mss, cm or generic"));
@@ -88,7 +92,7 @@ void readSystem(JsonReader& in, ClusterFile& file)
         if (!it->isString()) {
             in.reject("settings", QStringLiteral("names with texts"));
         }
-        file.settings[it.key()] = it->toString();
+        file.settings[it.key()] = it->toString().trimmed();
     }
 }
 
@@ -97,9 +101,9 @@ std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
     QSet<QString> seen;
     for (JsonReader& entry : in.objects("nodes")) {
         ClusterFileNode node;
-        node.id = NodeId{entry.string("id")};
-        node.name = entry.stringOr("name", node.id.value);
-        node.address = QUrl(entry.string("address"), QUrl::StrictMode);
+        node.id = NodeId{entry.string("id").trimmed()};
+        node.name = entry.stringOr("name", node.id.value).trimmed();
+        node.address = QUrl(entry.string("address").trimmed(), QUrl::StrictMode);
         in.absorb(entry);
         if (in.error()) {
             return std::nullopt;
@@ -147,7 +151,7 @@ std::optional<Error> readPractice(JsonReader& in, ClusterFile& file, const QStri
     JsonReader practice(*object, QStringLiteral("practice"));
     PracticeSettings settings;
     settings.speed = practice.optionalNumber("speed").value_or(1);
-    const QString credentials = practice.stringOr("credentials", {});
+    const QString credentials = practice.stringOr("credentials", {}).trimmed();
     in.absorb(practice);
     if (file.environment != Environment::Practice) {
         return invalid(
@@ -179,9 +183,10 @@ QString addressText(const QUrl& address)
 
 Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& folder)
 {
-    auto object = parseJsonObject(text, JsonLimits{.bytesMax = kBytesMax});
+    auto object = parseTypedJson(text, JsonLimits{.bytesMax = kBytesMax});
     if (!object) {
-        return fail(invalid(QStringLiteral("not-json"), object.error().message));
+        return fail(
+            invalid(QStringLiteral("not-json"), object.error().message, object.error().cure));
     }
     if (auto field = secretField(*object)) {
         return fail(
@@ -191,14 +196,14 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     }
     JsonReader in(*object);
     ClusterFile file;
-    if (in.string("format") != QLatin1String(kFormat)) {
+    if (keywordIn(in, "format") != QLatin1String(kFormat)) {
         in.reject("format", QStringLiteral("\"%1\"").arg(QLatin1String(kFormat)));
     }
     file.name = in.string("name").trimmed();
     if (file.name.isEmpty()) {
         in.reject("name", QStringLiteral("a name"));
     }
-    file.platform = in.string("platform");
+    file.platform = keywordIn(in, "platform");
     readSystem(in, file);
     if (!platformNames().contains(file.platform)) {
         in.reject("platform", platformNames().join(QStringLiteral(" or ")));
@@ -212,7 +217,7 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     file.caPem = in.stringOr("ca", {}).toUtf8();
     if (auto publisher = in.optionalObject("publisher")) {
         JsonReader reader(*publisher, QStringLiteral("publisher"));
-        file.publisherName = reader.stringOr("name", {});
+        file.publisherName = reader.stringOr("name", {}).trimmed();
         file.publisherCertificate = reader.stringOr("certificate", {}).toUtf8();
         in.absorb(reader);
     }

@@ -98,7 +98,7 @@ PeerState peerStateFrom(const QString& text)
 }
 std::optional<Environment> environmentFrom(const QString& text)
 {
-    return valueOf(kEnvironments, text);
+    return valueOf(kEnvironments, text.trimmed().toLower());
 }
 std::optional<Severity> severityFrom(const QString& text) { return valueOf(kSeverities, text); }
 

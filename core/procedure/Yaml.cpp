@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Yaml.h"
 
+#include "core/domain/TypedText.h"
 #include "core/procedure/YamlMerge.h"
 
 #include <QRegularExpression>
@@ -122,6 +123,10 @@ public:
             node.text = textOf(decodedBinary(node), mark);
         }
         node.quoted = !tag.empty() && tag != "?";
+        if (!node.quoted) {
+            refuseOddSpace(node);
+            node.text = node.text.trimmed(); // YAML trims only ordinary spaces
+        }
         remember(anchor, node, mark);
         put(std::move(node));
     }
@@ -245,11 +250,29 @@ private:
         put(std::move(node));
     }
 
+    [[nodiscard]] bool expectsKey() const
+    {
+        return !m_levels.empty() && m_levels.back().node.kind == Kind::Map
+               && !m_levels.back().haveKey;
+    }
+
+    /// YAML takes such a character for text, so what was meant as structure becomes a name or a
+    /// value. `parse` says which character it is.
+    void refuseOddSpace(const Node& node) const
+    {
+        static const QRegularExpression indented(QStringLiteral("^[\\p{Z}\\p{Cf}]"));
+        static const QRegularExpression glued(
+            QStringLiteral("^[\\p{Z}\\p{Cf}]*(-|[\\w-]+:)(?! )[\\p{Z}\\p{Cf}]"));
+        if (glued.match(node.text).hasMatch()
+            || (expectsKey() && indented.match(node.text).hasMatch())) {
+            throw Refusal{node.line, node.column,
+                          QStringLiteral("only ordinary spaces are allowed here")};
+        }
+    }
+
     void refuseKeyKind(const Node& node) const
     {
-        const bool isKey =
-            !m_levels.empty() && m_levels.back().node.kind == Kind::Map && !m_levels.back().haveKey;
-        if (isKey && node.kind != Kind::Scalar) {
+        if (expectsKey() && node.kind != Kind::Scalar) {
             throw Refusal{node.line, node.column, QStringLiteral("a field's name must be a text")};
         }
     }
@@ -326,6 +349,27 @@ Node build(const QByteArray& text, const Limits& limits)
     return root;
 }
 
+/// Blames a tab or an unusual space in the indentation or after a name, on the line of the refusal
+/// or up to `reach` lines from it. The parser's own message would not mention it.
+Refusal explained(Refusal refusal, const QByteArray& text, int reach)
+{
+    static const QRegularExpression structure(
+        QStringLiteral("^([\\t\\p{Z}\\p{Cf}-]*)([\\w-]+:[\\p{Z}\\p{Cf}]?)?"));
+    const QList<QByteArray> lines = text.split('\n');
+    for (const int line : {refusal.line, refusal.line - reach, refusal.line + reach}) {
+        const QString head = structure.match(QString::fromUtf8(lines.value(line - 1))).captured();
+        for (int at = 0; at < head.size(); ++at) {
+            const QString name =
+                head[at] == u'\t' ? QStringLiteral("a tab") : oddSpaceName(head[at]);
+            if (!name.isEmpty()) {
+                return {line, at + 1,
+                        QStringLiteral("%1 is not allowed here; use ordinary spaces").arg(name)};
+            }
+        }
+    }
+    return refusal;
+}
+
 } // namespace
 
 const Node* Node::find(const QString& key) const
@@ -350,14 +394,21 @@ Result<Node> parse(const QByteArray& text, const QString& fileName, const QStrin
         return refused(1, 1,
                        QStringLiteral("the file is larger than %1 bytes").arg(limits.bytesMax));
     }
-    try {
-        return build(text, limits);
-    } catch (const Refusal& refusal) {
+    const QByteArray plain = asPlainUtf8(text);
+    const auto refusedFor = [&](const Refusal& cause, int reach) {
+        const Refusal refusal = explained(cause, plain, reach);
         return refused(refusal.line, refusal.column, refusal.text);
+    };
+    try {
+        return build(plain, limits);
+    } catch (const Refusal& refusal) {
+        return refusedFor(refusal, 0);
     } catch (const YAML::Exception& error) {
         const Place place = placeOf(error.mark);
-        return refused(place.line, place.column,
-                       QStringLiteral("not valid YAML: %1").arg(QString::fromStdString(error.msg)));
+        return refusedFor(
+            {place.line, place.column,
+             QStringLiteral("not valid YAML: %1").arg(QString::fromStdString(error.msg))},
+            1);
     } catch (const std::exception& error) {
         return refused(1, 1,
                        QStringLiteral("not readable: %1").arg(QString::fromUtf8(error.what())));

@@ -117,10 +117,10 @@ QString MapReader::idText(const QString& key)
     if (value == nullptr) {
         return {};
     }
-    if (!form.match(value->text).hasMatch()) {
+    if (!form.match(value->text.trimmed()).hasMatch()) {
         reject(key, QStringLiteral("%1 must be %2 (at most 64)").arg(shown(value->text), expected));
     }
-    return value->text;
+    return value->text.trimmed();
 }
 
 bool MapReader::flagOr(const QString& key, bool fallback)
@@ -129,8 +129,9 @@ bool MapReader::flagOr(const QString& key, bool fallback)
     if (value == nullptr) {
         return fallback;
     }
-    const bool isTrue = value->text == QLatin1String("true");
-    if (value->quoted || (!isTrue && value->text != QLatin1String("false"))) {
+    const QString word = value->text.toLower();
+    const bool isTrue = word == QLatin1String("true");
+    if (value->quoted || (!isTrue && word != QLatin1String("false"))) {
         reject(key, QStringLiteral("%1 must be true or false").arg(shown(value->text)));
     }
     return isTrue;
@@ -197,7 +198,7 @@ Millis MapReader::durationOr(const QString& key, Millis fallback)
     if (value == nullptr) {
         return fallback;
     }
-    const auto read = durationFrom(value->text);
+    const auto read = durationFrom(value->text.simplified());
     if (!read) {
         reject(key, QStringLiteral("%1 must be %2").arg(shown(value->text), expected));
     }
@@ -219,17 +220,19 @@ QString MapReader::choiceOr(const QString& key, const QStringList& allowed, cons
     if (value == nullptr) {
         return fallback;
     }
-    if (!allowed.contains(value->text)) {
-        reject(key, QStringLiteral("%1 is not known; it may be %2")
-                        .arg(shown(value->text), oneOf(allowed)));
-        return fallback;
+    for (const QString& word : allowed) {
+        if (word.compare(value->text.trimmed(), Qt::CaseInsensitive) == 0) {
+            return word;
+        }
     }
-    return value->text;
+    reject(key,
+           QStringLiteral("%1 is not known; it may be %2").arg(shown(value->text), oneOf(allowed)));
+    return fallback;
 }
 
 Version MapReader::version(const QString& key)
 {
-    const QString written = text(key);
+    const QString written = text(key).simplified();
     const auto read = Version::parseVendor(written);
     if (!read) {
         reject(key, QStringLiteral("%1 must be a version such as 14.2.0").arg(shown(written)));
@@ -239,7 +242,7 @@ Version MapReader::version(const QString& key)
 
 VersionRange MapReader::range(const QString& key)
 {
-    const QString written = text(key);
+    const QString written = text(key).simplified();
     const auto read = VersionRange::parse(written);
     if (!read || !(read->from < read->below)) {
         reject(key, QStringLiteral("%1 must be a range of versions such as \">=14.0.0 <14.2.0\"")
@@ -251,7 +254,7 @@ VersionRange MapReader::range(const QString& key)
 
 TimePoint MapReader::time(const QString& key)
 {
-    const QString written = text(key);
+    const QString written = text(key).simplified();
     const auto read = fromIso(written);
     if (!read || !fromIso(toIso(*read))) { // the UTC offset may push the date out of range
         reject(key, QStringLiteral("%1 must be a time such as 2026-11-21T10:04:05.123Z")
@@ -262,7 +265,7 @@ TimePoint MapReader::time(const QString& key)
 
 QByteArray MapReader::hex(const QString& key, int bytes)
 {
-    const QString written = text(key);
+    const QString written = text(key).simplified();
     static const QRegularExpression digits(
         QRegularExpression::anchoredPattern(QStringLiteral("[0-9a-f]*")));
     if (written.size() != bytes * 2 || !digits.match(written).hasMatch()) {
