@@ -2,11 +2,13 @@
 #include "ui/shell/AlertsDialog.h"
 
 #include "core/base/Log.h"
+#include "core/service/alert/Webhook.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
@@ -45,8 +47,9 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     m_command = addField(
         tr("By a command, a program with its arguments. It gets the alert as JSON on its input:"),
         settings.command, QStringLiteral("alertCommandEdit"));
-    m_webhook = addField(tr("By a webhook. The same JSON is posted to this https address:"),
+    m_webhook = addField(tr("By a webhook. The alert is posted to this https address:"),
                          settings.webhook, QStringLiteral("alertWebhookEdit"));
+    addFormat(settings);
     m_notice = new NoticeBar(theme, this);
     column->addWidget(m_notice);
     auto* buttons = new QHBoxLayout;
@@ -66,7 +69,8 @@ AlertsDialog::AlertsDialog(const UiContext& context, service::Alerts& alerts, QW
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_save, &QPushButton::clicked, this, &AlertsDialog::save);
     connect(m_try, &QPushButton::clicked, this, &AlertsDialog::tryOut);
-    for (const QLineEdit* field : {m_command, m_webhook}) { // editing invalidates the result
+    for (const QLineEdit* field :
+         {m_command, m_webhook, m_routingKey}) { // editing invalidates the result
         connect(field, &QLineEdit::textChanged, m_notice,
                 [this] { m_notice->setNotice(Glyph::None, Tone::Plain, {}); });
     }
@@ -85,12 +89,46 @@ QLineEdit* AlertsDialog::addField(const QString& label, const QString& text, con
     return field;
 }
 
+void AlertsDialog::addFormat(const service::AlertSettings& settings)
+{
+    m_format = new QComboBox(this);
+    m_format->setObjectName(QStringLiteral("alertFormatBox"));
+    m_format->setAccessibleName(tr("Webhook format"));
+    m_format->addItems({tr("Generic JSON"), QStringLiteral("Slack"),
+                        QStringLiteral("Microsoft Teams"), QStringLiteral("PagerDuty")});
+    m_format->setCurrentIndex(static_cast<int>(settings.format));
+    m_routingKey = new QLineEdit(settings.routingKey, this);
+    m_routingKey->setObjectName(QStringLiteral("alertRoutingKeyEdit"));
+    m_routingKey->setAccessibleName(tr("Integration key"));
+    m_routingKey->setPlaceholderText(tr("Integration key"));
+    m_routingKey->setEchoMode(QLineEdit::Password);
+    m_routingKey->setVisible(settings.format == service::WebhookFormat::PagerDuty);
+    auto* label = new TextLabel(m_context.theme, TextStyle::Body, tr("Webhook format"), this);
+    label->setBuddy(m_format);
+    auto* row = new QHBoxLayout;
+    row->addWidget(label);
+    row->addWidget(m_format, 1);
+    row->addWidget(m_routingKey, 1);
+    static_cast<QVBoxLayout*>(layout())->addLayout(row);
+    connect(m_format, &QComboBox::currentIndexChanged, this, [this] {
+        m_routingKey->setVisible(chosen().format == service::WebhookFormat::PagerDuty);
+        m_notice->setNotice(Glyph::None, Tone::Plain, {});
+    });
+    connect(m_webhook, &QLineEdit::textChanged, this, [this](const QString& address) {
+        if (const auto format = service::webhookFormatAt(address)) {
+            m_format->setCurrentIndex(static_cast<int>(*format));
+        }
+    });
+}
+
 service::AlertSettings AlertsDialog::chosen() const
 {
     return {.notification = m_notification->isChecked(),
             .sound = m_sound->isChecked(),
             .command = m_command->text().trimmed(),
-            .webhook = m_webhook->text().trimmed()};
+            .webhook = m_webhook->text().trimmed(),
+            .format = static_cast<service::WebhookFormat>(m_format->currentIndex()),
+            .routingKey = m_routingKey->text().trimmed()};
 }
 
 void AlertsDialog::tryOut()
@@ -116,7 +154,10 @@ void AlertsDialog::tryOut()
             taken.append(tr("The command succeeded."));
         }
         if (!settings.webhook.isEmpty()) {
-            taken.append(tr("The webhook accepted it."));
+            taken.append(settings.format == service::WebhookFormat::Teams
+                             ? tr("Teams accepted it, but does not report whether it was posted. "
+                                  "Check the channel.")
+                             : tr("The webhook accepted it."));
         }
         m_notice->setNotice(Glyph::Check, Tone::Ok,
                             taken.isEmpty() ? tr("Sent.") : taken.join(QLatin1Char(' ')));

@@ -6,6 +6,7 @@
 #include <QDialog>
 
 class QCheckBox;
+class QComboBox;
 class QLineEdit;
 class QPushButton;
 
@@ -22,6 +23,7 @@ public:
 
 private:
     [[nodiscard]] service::AlertSettings chosen() const;
+    void addFormat(const service::AlertSettings& settings);
     void tryOut();
     void save();
     QLineEdit* addField(const QString& label, const QString& text, const QString& name);
@@ -32,6 +34,8 @@ private:
     QCheckBox* m_sound = nullptr;
     QLineEdit* m_command = nullptr;
     QLineEdit* m_webhook = nullptr;
+    QComboBox* m_format = nullptr; ///< in the order of WebhookFormat
+    QLineEdit* m_routingKey = nullptr;
     NoticeBar* m_notice = nullptr;
     QPushButton* m_try = nullptr;
     QPushButton* m_save = nullptr;

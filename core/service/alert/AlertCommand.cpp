@@ -38,16 +38,6 @@ QString wholeText(const Need& need)
                                : QStringLiteral("%1. %2").arg(headOf(need), need.text);
 }
 
-QJsonObject alertFacts(const Need& need)
-{
-    return {{QStringLiteral("kind"), kindText(need)},
-            {QStringLiteral("cluster"), need.clusterName},
-            {QStringLiteral("severity"), toString(need.severity)},
-            {QStringLiteral("title"), need.title},
-            {QStringLiteral("text"), wholeText(need)},
-            {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
-}
-
 /// One run of the command. Deletes itself when the process ends.
 class CommandRun final : public QObject {
 public:
@@ -136,6 +126,16 @@ private:
 };
 
 } // namespace
+
+QJsonObject alertFacts(const Need& need)
+{
+    return {{QStringLiteral("kind"), kindText(need)},
+            {QStringLiteral("cluster"), need.clusterName},
+            {QStringLiteral("severity"), toString(need.severity)},
+            {QStringLiteral("title"), need.title},
+            {QStringLiteral("text"), wholeText(need)},
+            {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
+}
 
 QByteArray toJson(const Need& need) { return visibleJson(alertFacts(need)); }
 

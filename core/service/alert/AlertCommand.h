@@ -3,9 +3,13 @@
 
 #include "core/service/alert/AlertNews.h"
 
+#include <QJsonObject>
+
 namespace quorate::service {
 
-/// The alert as passed to a command or webhook: one line of JSON.
+/// The fields of an alert: kind, cluster, severity, title, text and since.
+[[nodiscard]] QJsonObject alertFacts(const Need& need);
+/// The alert as passed to a command or a generic webhook: one line of JSON.
 [[nodiscard]] QByteArray toJson(const Need& need);
 
 /// Runs the user's command with its arguments, without a shell. The alert is passed as JSON on

@@ -5,6 +5,7 @@
 #include "core/base/Retry.h"
 #include "core/net/HttpClient.h"
 #include "core/service/alert/AlertCommand.h"
+#include "core/service/alert/Webhook.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
@@ -22,6 +23,7 @@ const QString kToldKey = QStringLiteral("alerts/told");
 /// The network may be the very thing that has just failed: docs/limits.md.
 constexpr RetryPolicy kWebhookRetry{
     .attemptsMax = 3, .delayFirst = Seconds(5), .delayMax = Seconds(10)};
+constexpr qsizetype kRoutingKeySize = 32;
 
 Result<void> judgeSettings(const AlertSettings& settings)
 {
@@ -32,6 +34,12 @@ Result<void> judgeSettings(const AlertSettings& settings)
         return fail(ErrorKind::Validation, QStringLiteral("bad-webhook"),
                     QStringLiteral("\"%1\" is no https address").arg(settings.webhook),
                     QStringLiteral("Give it as https://host/path, without a user or password"));
+    }
+    if (isHttps && settings.format == WebhookFormat::PagerDuty
+        && settings.routingKey.size() != kRoutingKeySize) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-routing-key"),
+                    QStringLiteral("PagerDuty needs an integration key of 32 characters"),
+                    QStringLiteral("Copy it from the service's Events API v2 integration"));
     }
     if (!settings.command.isEmpty() && QProcess::splitCommand(settings.command).isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-command"),
@@ -94,7 +102,9 @@ Alerts::Alerts(Attention& attention, store::Store& store, std::shared_ptr<const 
     m_settings = {.notification = read("alerts/notification", "yes") == QLatin1String("yes"),
                   .sound = read("alerts/sound", "no") == QLatin1String("yes"),
                   .command = read("alerts/command", ""),
-                  .webhook = read("alerts/webhook", "")};
+                  .webhook = read("alerts/webhook", ""),
+                  .format = webhookFormatFrom(read("alerts/format", "")),
+                  .routingKey = read("alerts/routing-key", "")};
     attention.addSource([alerts = QPointer<Alerts>(this)](const ClusterId& cluster) {
         return alerts && cluster.isEmpty() ? alerts->ownNeeds() : std::vector<Need>();
     });
@@ -115,7 +125,9 @@ Result<void> Alerts::setSettings(const AlertSettings& settings)
          {std::pair{QStringLiteral("alerts/notification"), word(settings.notification)},
           std::pair{QStringLiteral("alerts/sound"), word(settings.sound)},
           std::pair{QStringLiteral("alerts/command"), settings.command},
-          std::pair{QStringLiteral("alerts/webhook"), settings.webhook}}) {
+          std::pair{QStringLiteral("alerts/webhook"), settings.webhook},
+          std::pair{QStringLiteral("alerts/format"), toString(settings.format)},
+          std::pair{QStringLiteral("alerts/routing-key"), settings.routingKey}}) {
         if (auto kept = m_store.setSetting(key, value); !kept) {
             return kept;
         }
@@ -208,7 +220,7 @@ Async<bool> Alerts::send(const Need& need, const AlertSettings& settings)
         ways.push_back(runAlertCommand(settings.command, need, this));
     }
     if (!settings.webhook.isEmpty()) {
-        ways.push_back(post(need, settings.webhook));
+        ways.push_back(post(need, settings));
     }
     const Resolver<bool> out;
     all<bool>(std::move(ways)).then([out](const std::vector<Result<bool>>& answers) {
@@ -217,16 +229,16 @@ Async<bool> Alerts::send(const Need& need, const AlertSettings& settings)
     return out.future();
 }
 
-Async<bool> Alerts::post(const Need& need, const QString& webhook)
+Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
 {
     if (!m_http) {
         m_http = std::make_unique<net::HttpClient>(m_trust, m_clock);
     }
     net::HttpRequest request;
     request.method = "POST";
-    request.url = QUrl(webhook);
+    request.url = QUrl(settings.webhook);
     request.secretPath = true;
-    request.body = toJson(need);
+    request.body = webhookBody(need, settings);
     // The same key for every attempt, so the receiver can drop duplicates.
     request.idempotencyKey = QString::fromLatin1(
         QCryptographicHash::hash(request.body, QCryptographicHash::Sha256).toHex());

@@ -12,12 +12,16 @@ class HttpClient;
 
 namespace quorate::service {
 
+enum class WebhookFormat { Generic, Slack, Teams, PagerDuty };
+
 /// How the user wants to be alerted outside the window.
 struct AlertSettings {
     bool notification = true;
     bool sound = false;
     QString command{}; ///< a program with its arguments: see runAlertCommand
-    QString webhook{}; ///< https address that the same JSON is posted to
+    QString webhook{}; ///< https address that the alert is posted to
+    WebhookFormat format = WebhookFormat::Generic;
+    QString routingKey{}; ///< PagerDuty's integration key
     bool operator==(const AlertSettings&) const = default;
 };
 
@@ -54,7 +58,7 @@ private:
     [[nodiscard]] std::vector<Need> ownNeeds() const;
     /// Runs the command and calls the webhook.
     [[nodiscard]] Async<bool> send(const Need& need, const AlertSettings& settings);
-    [[nodiscard]] Async<bool> post(const Need& need, const QString& webhook);
+    [[nodiscard]] Async<bool> post(const Need& need, const AlertSettings& settings);
 
     Attention& m_attention;
     store::Store& m_store;

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/service/alert/Webhook.h"
+
+#include "core/base/VisibleText.h"
+#include "core/service/alert/AlertCommand.h"
+
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QUrl>
+
+#include <array>
+
+namespace quorate::service {
+namespace {
+
+constexpr std::array kWebhookNames{"generic", "slack", "teams", "pagerduty"};
+constexpr qsizetype kPagerSummaryMax = 1024; ///< PagerDuty's limit
+
+/// An incoming webhook's message. Slack wants exactly these three characters escaped.
+QJsonObject slackMessage(QString text)
+{
+    text.replace(u'&', QStringLiteral("&amp;"))
+        .replace(u'<', QStringLiteral("&lt;"))
+        .replace(u'>', QStringLiteral("&gt;"));
+    return {{QStringLiteral("text"), text}, {QStringLiteral("mrkdwn"), false}};
+}
+
+/// A paragraph of an Adaptive Card. Unlike a TextBlock, a TextRun is not read as Markdown.
+QJsonObject cardParagraph(const QString& text, const QString& weight)
+{
+    const QJsonObject run{{QStringLiteral("type"), QStringLiteral("TextRun")},
+                          {QStringLiteral("text"), visibleText(text)},
+                          {QStringLiteral("weight"), weight}};
+    return {{QStringLiteral("type"), QStringLiteral("RichTextBlock")},
+            {QStringLiteral("inlines"), QJsonArray{run}}};
+}
+
+QJsonObject teamsMessage(const Need& need)
+{
+    QJsonArray body{cardParagraph(headOf(need), QStringLiteral("bolder"))};
+    if (!need.text.isEmpty()) {
+        body.append(cardParagraph(need.text, QStringLiteral("default")));
+    }
+    const QJsonObject card{{QStringLiteral("$schema"),
+                            QStringLiteral("http://adaptivecards.io/schemas/adaptive-card.json")},
+                           {QStringLiteral("type"), QStringLiteral("AdaptiveCard")},
+                           {QStringLiteral("version"), QStringLiteral("1.2")},
+                           {QStringLiteral("body"), body}};
+    const QJsonObject attachment{
+        {QStringLiteral("contentType"), QStringLiteral("application/vnd.microsoft.card.adaptive")},
+        {QStringLiteral("contentUrl"), QJsonValue::Null},
+        {QStringLiteral("content"), card}};
+    return {{QStringLiteral("type"), QStringLiteral("message")},
+            {QStringLiteral("attachments"), QJsonArray{attachment}}};
+}
+
+/// A trigger event of the Events API v2, whose severities include ours.
+QJsonObject pagerEvent(const Need& need, const QString& text, const QString& routingKey)
+{
+    const QJsonObject facts = alertFacts(need);
+    QJsonObject payload{{QStringLiteral("summary"), text.left(kPagerSummaryMax)},
+                        {QStringLiteral("source"),
+                         need.clusterName.isEmpty() ? QStringLiteral("Quorate") : need.clusterName},
+                        {QStringLiteral("severity"), toString(need.severity)},
+                        {QStringLiteral("class"), facts[QStringLiteral("kind")]},
+                        {QStringLiteral("custom_details"), facts}};
+    if (need.since) {
+        payload.insert(QStringLiteral("timestamp"), toIso(*need.since));
+    }
+    // A repeated request joins its incident. A later event opens a new one and pages again.
+    const QByteArray key = QCryptographicHash::hash(toJson(need), QCryptographicHash::Sha256);
+    return {{QStringLiteral("routing_key"), routingKey},
+            {QStringLiteral("event_action"), QStringLiteral("trigger")},
+            {QStringLiteral("dedup_key"), QString::fromLatin1(key.toHex())},
+            {QStringLiteral("payload"), payload}};
+}
+
+} // namespace
+
+QString toString(WebhookFormat format)
+{
+    return QString::fromLatin1(kWebhookNames.at(static_cast<std::size_t>(format)));
+}
+
+WebhookFormat webhookFormatFrom(const QString& text)
+{
+    for (std::size_t at = 0; at < kWebhookNames.size(); ++at) {
+        if (text == QLatin1String(kWebhookNames.at(at))) {
+            return static_cast<WebhookFormat>(at);
+        }
+    }
+    return WebhookFormat::Generic;
+}
+
+std::optional<WebhookFormat> webhookFormatAt(const QString& address)
+{
+    const QString host = QUrl(address.trimmed()).host();
+    for (const auto& [domain, format] : {std::pair{".slack.com", WebhookFormat::Slack},
+                                         std::pair{".logic.azure.com", WebhookFormat::Teams},
+                                         std::pair{".powerplatform.com", WebhookFormat::Teams},
+                                         std::pair{".pagerduty.com", WebhookFormat::PagerDuty}}) {
+        if (host.endsWith(QLatin1String(domain))) {
+            return format;
+        }
+    }
+    return std::nullopt;
+}
+
+QByteArray webhookBody(const Need& need, const AlertSettings& settings)
+{
+    const QString text = visibleText(alertFacts(need).value(QStringLiteral("text")).toString());
+    switch (settings.format) {
+    case WebhookFormat::Slack: return visibleJson(slackMessage(text));
+    case WebhookFormat::Teams: return visibleJson(teamsMessage(need));
+    case WebhookFormat::PagerDuty: return visibleJson(pagerEvent(need, text, settings.routingKey));
+    case WebhookFormat::Generic: break;
+    }
+    return toJson(need);
+}
+
+} // namespace quorate::service

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/alert/Alerts.h"
+
+/// What each kind of receiver expects from a webhook. Pure.
+namespace quorate::service {
+
+[[nodiscard]] QString toString(WebhookFormat format); ///< "generic", "slack", "teams", "pagerduty"
+[[nodiscard]] WebhookFormat webhookFormatFrom(const QString& text); ///< Generic if it is unknown
+/// The format that a well-known receiver at this address needs.
+[[nodiscard]] std::optional<WebhookFormat> webhookFormatAt(const QString& address);
+
+/// The request body. Text from nodes is never interpreted as markup, a link or a mention.
+[[nodiscard]] QByteArray webhookBody(const Need& need, const AlertSettings& settings);
+
+} // namespace quorate::service
