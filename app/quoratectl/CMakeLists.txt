@@ -7,7 +7,7 @@ quorate_library(NAME quoratectl
     commands/NodeCommands.cpp commands/PackageCommands.cpp commands/PlanCommands.cpp commands/ProductCommands.cpp
     commands/PropertyCommands.cpp commands/ReplicationCommands.cpp commands/RequestCommands.cpp commands/RunCommands.cpp
     commands/ServiceCommands.cpp commands/StatusCommands.cpp commands/StopWish.cpp commands/SupportCommands.cpp
-    commands/SystemCommands.cpp commands/TrustCommands.cpp commands/UpgradeCommands.cpp commands/WebServerCommands.cpp
+    commands/SystemCommands.cpp commands/TrustCommands.cpp commands/UpgradeCommands.cpp commands/VoterCommands.cpp commands/WebServerCommands.cpp
   ALONE Arguments.cpp # the only source that includes CLI11, which is slow to compile
   LINKS quorate::service quorate::report quorate::certificate quorate::metering quorate::language quorate::log
   PRIVATE_LINKS CLI11::CLI11)

@@ -15,12 +15,12 @@ const Commands& commands()
     static const Commands list = [] {
         Commands all;
         for (const auto group :
-             {clusterCommands,   systemCommands,      statusCommands,      nodeCommands,
-              packageCommands,   planCommands,        upgradeCommands,     runCommands,
-              evidenceCommands,  productCommands,     serviceCommands,     propertyCommands,
-              webServerCommands, backupCommands,      replicationCommands, memberCommands,
-              meterCommands,     certificateCommands, boardCommands,       exchangeCommands,
-              requestCommands,   trustCommands,       supportCommands}) {
+             {clusterCommands,  voterCommands,     systemCommands,      statusCommands,
+              nodeCommands,     packageCommands,   planCommands,        upgradeCommands,
+              runCommands,      evidenceCommands,  productCommands,     serviceCommands,
+              propertyCommands, webServerCommands, backupCommands,      replicationCommands,
+              memberCommands,   meterCommands,     certificateCommands, boardCommands,
+              exchangeCommands, requestCommands,   trustCommands,       supportCommands}) {
             std::ranges::move(group(), std::back_inserter(all));
         }
         return all;

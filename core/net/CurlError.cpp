@@ -57,11 +57,18 @@ Error notConnected(const FailedTransfer& failed, const QString& reason)
 Error explain(const FailedTransfer& failed)
 {
     const QString reason = QString::fromLocal8Bit(failed.words).simplified().left(200);
-    if (failed.trust.hasRefused()) {
-        return failed.trust.refusal(failed.endpoint);
-    }
     long proxyStatus = 0;
     curl_easy_getinfo(failed.handle, CURLINFO_HTTP_CONNECTCODE, &proxyStatus);
+    if (failed.trust.hasRefused() || failed.code == CURLE_PEER_FAILED_VERIFICATION) {
+        if (proxyStatus == 0 && failed.proxy.startsWith(QLatin1String("https:"))) {
+            return transport(
+                QStringLiteral("proxy-certificate"),
+                QStringLiteral("The certificate of the proxy %1 is not trusted").arg(failed.proxy),
+                QStringLiteral("It must name the proxy, and its authority must be among those "
+                               "that are trusted for the server"));
+        }
+        return failed.trust.refusal(failed.endpoint);
+    }
     if (proxyStatus >= 300) {
         return transport(QStringLiteral("proxy-refused"),
                          QStringLiteral("The proxy %1 answered with status %2")
@@ -70,7 +77,6 @@ Error explain(const FailedTransfer& failed)
                          QStringLiteral("Check the proxy's address, user and password"));
     }
     switch (failed.code) {
-    case CURLE_PEER_FAILED_VERIFICATION: return failed.trust.refusal(failed.endpoint);
     case CURLE_SSL_CONNECT_ERROR:
     case CURLE_SSL_CIPHER:
     case CURLE_SSL_CERTPROBLEM:
@@ -101,6 +107,8 @@ Error explain(const FailedTransfer& failed)
         return tooLargeError(QStringLiteral("The header of the answer"),
                              failed.limits.headerBytesMax);
     case CURLE_GOT_NOTHING:
+    case CURLE_HTTP2:
+    case CURLE_HTTP2_STREAM:
     case CURLE_PARTIAL_FILE:
     case CURLE_SEND_ERROR:
     case CURLE_SEND_FAIL_REWIND:

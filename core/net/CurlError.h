@@ -20,8 +20,8 @@ struct FailedTransfer {
 /// Converts the failure to an Error that names the endpoint and any proxy.
 /// Tls: a trust error, "client-certificate-refused" (by the server), "tls-handshake-failed".
 /// Timeout: "connect-timeout". Protocol: "not-http", "answer-too-large".
-/// Transport: "proxy-unreachable", "proxy-refused", "host-not-found", "connection-refused",
-/// "connection-cut", "connection-failed".
+/// Transport: "proxy-unreachable", "proxy-refused", "proxy-certificate", "host-not-found",
+/// "connection-refused", "connection-cut", "connection-failed".
 Error explainTransfer(const FailedTransfer& failed);
 
 /// Names `proxy` in an error about a missing response, since either the proxy or the server may be

@@ -77,6 +77,8 @@ void prepareTransfer(CURL* handle, Millis connectLimit, char* errorText)
     curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "https");
     curl_easy_setopt(handle, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
     curl_easy_setopt(handle, CURLOPT_NOSIGNAL, 1L);
+    // Otherwise ending a transfer blocks this thread until a silent name server times out.
+    curl_easy_setopt(handle, CURLOPT_QUICK_EXIT, 1L);
     curl_easy_setopt(handle, CURLOPT_USERAGENT, "Quorate");
     curl_easy_setopt(handle, CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(connectLimit.count()));
     curl_easy_setopt(handle, CURLOPT_ERRORBUFFER, errorText);
@@ -136,6 +138,8 @@ void CurlLoop::open()
     curl_multi_setopt(m_multi, CURLMOPT_TIMERFUNCTION, &Hooks::timer);
     curl_multi_setopt(m_multi, CURLMOPT_TIMERDATA, this);
     curl_multi_setopt(m_multi, CURLMOPT_MAXCONNECTS, kConnectionsKept);
+    // One request per connection with HTTP/2 too, so that a timeout can close its connection.
+    curl_multi_setopt(m_multi, CURLMOPT_PIPELINING, static_cast<long>(CURLPIPE_NOTHING));
 }
 
 void CurlLoop::closeConnections()

@@ -3,10 +3,12 @@
 
 #include "core/base/Secret.h"
 #include "core/net/Http.h"
+#include "core/net/HttpRoute.h"
 #include "core/net/TrustStore.h"
 
 #include <QHostAddress>
 #include <QNetworkProxyFactory>
+#include <QRegularExpression>
 
 #include <curl/curl.h>
 
@@ -17,24 +19,77 @@ namespace {
 
 constexpr Millis kProxyKept{60'000}; ///< our own choice: a laptop may move to another network
 
-bool isAnySet(std::initializer_list<const char*> variables)
+QString proxyVariable(const char* name)
 {
-    return std::any_of(variables.begin(), variables.end(),
-                       [](const char* name) { return !qEnvironmentVariableIsEmpty(name); });
+    const QString value = qEnvironmentVariable(name).trimmed();
+    return value.isEmpty() ? qEnvironmentVariable(QByteArray(name).toUpper().constData()).trimmed()
+                           : value;
 }
 
-/// Qt falls back to http_proxy for any scheme without its own variable.
-bool namesOnlyPlainProxy()
+/// One entry of no_proxy: `*`, a subnet, or an address or domain with an optional port. A domain
+/// includes its subdomains, and may begin with `.` or `*.`.
+bool exempts(const QString& entry, const QUrl& url)
 {
-    return isAnySet({"http_proxy", "HTTP_PROXY"}) && !isAnySet({"https_proxy", "HTTPS_PROXY"});
+    static const QRegularExpression wildcard(QStringLiteral("^[*]?[.]"));
+    const QHostAddress address(url.host());
+    if (entry.contains(QLatin1Char('/'))) {
+        return !address.isNull() && address.isInSubnet(QHostAddress::parseSubnet(entry));
+    }
+    if (entry == QLatin1String("*") || (!address.isNull() && address == QHostAddress(entry))) {
+        return true;
+    }
+    const QUrl named(QStringLiteral("https://") + QString(entry).remove(wildcard));
+    const auto bare = [](const QString& name) {
+        return name.endsWith(QLatin1Char('.')) ? name.chopped(1) : name;
+    };
+    const QString host = bare(url.host());
+    const QString domain = bare(named.host());
+    return !domain.isEmpty() && named.port(url.port(443)) == url.port(443)
+           && (host == domain || (address.isNull() && host.endsWith(QLatin1Char('.') + domain)));
+}
+
+/// Reads the environment as curl and kubectl do; Qt's reading differs from theirs, and from one
+/// system to the next. Returns nullopt if the environment does not decide.
+std::optional<QNetworkProxy> proxyOfEnvironment(const QUrl& url)
+{
+    static const QRegularExpression separator(QStringLiteral("[,\\s]+"));
+    const QStringList exempt = proxyVariable("no_proxy").split(separator, Qt::SkipEmptyParts);
+    const QString named = proxyVariable("https_proxy");
+    if (std::ranges::any_of(exempt, [&url](const QString& entry) { return exempts(entry, url); })
+        || (named.isEmpty() && !proxyVariable("http_proxy").isEmpty())) {
+        return QNetworkProxy(QNetworkProxy::NoProxy);
+    }
+    return proxyOfUrl(
+        QUrl(named.contains(QLatin1String("://")) ? named : QStringLiteral("http://") + named));
 }
 
 bool isProxy(const QNetworkProxy& proxy)
 {
-    return proxy.type() == QNetworkProxy::HttpProxy || proxy.type() == QNetworkProxy::Socks5Proxy;
+    return proxy.type() == QNetworkProxy::HttpProxy || proxy.type() == QNetworkProxy::Socks5Proxy
+           || proxy.type() == kTlsProxy;
 }
 
 } // namespace
+
+std::optional<QNetworkProxy> proxyOfUrl(const QUrl& url)
+{
+    struct Scheme {
+        const char* name;
+        QNetworkProxy::ProxyType type;
+        int port;
+    };
+    for (const Scheme& scheme :
+         {Scheme{"http", QNetworkProxy::HttpProxy, 80}, Scheme{"https", kTlsProxy, 443},
+          Scheme{"socks5", QNetworkProxy::Socks5Proxy, 1080},
+          Scheme{"socks5h", QNetworkProxy::Socks5Proxy, 1080}}) {
+        if (url.isValid() && !url.host().isEmpty() && url.scheme() == QLatin1String(scheme.name)) {
+            return QNetworkProxy(scheme.type, url.host(), quint16(url.port(scheme.port)),
+                                 url.userName(QUrl::FullyDecoded),
+                                 url.password(QUrl::FullyDecoded));
+        }
+    }
+    return std::nullopt;
+}
 
 QNetworkProxy ProxyChoice::proxyFor(const QUrl& url)
 {
@@ -42,14 +97,19 @@ QNetworkProxy ProxyChoice::proxyFor(const QUrl& url)
     if (m_fixed) {
         return *m_fixed;
     }
-    if (host == QStringLiteral("localhost") || QHostAddress(host).isLoopback()
-        || namesOnlyPlainProxy()) {
+    if (host == QStringLiteral("localhost") || QHostAddress(host).isLoopback()) {
         return QNetworkProxy(QNetworkProxy::NoProxy);
+    }
+    if (const auto named = proxyOfEnvironment(url)) {
+        return *named;
     }
     Answer& known = m_answers[hostPortText(host, url.port(443))];
     if (!known.age.isValid() || known.age.hasExpired(kProxyKept.count())) {
         const auto proxies = QNetworkProxyFactory::systemProxyForQuery(QNetworkProxyQuery(url));
         known.proxy = proxies.value(0, QNetworkProxy(QNetworkProxy::NoProxy));
+        if (known.proxy.type() == kTlsProxy) { // from Qt, it means a proxy that cannot tunnel
+            known.proxy = QNetworkProxy(QNetworkProxy::NoProxy);
+        }
         known.age.start();
     }
     return known.proxy;
@@ -57,7 +117,8 @@ QNetworkProxy ProxyChoice::proxyFor(const QUrl& url)
 
 QString proxyText(const QNetworkProxy& proxy)
 {
-    return isProxy(proxy) ? hostPortText(proxy.hostName(), proxy.port()) : QString();
+    const QString scheme = proxy.type() == kTlsProxy ? QStringLiteral("https://") : QString();
+    return isProxy(proxy) ? scheme + hostPortText(proxy.hostName(), proxy.port()) : QString();
 }
 
 void prepareProxy(CURL* handle, const QNetworkProxy& proxy)
@@ -69,11 +130,14 @@ void prepareProxy(CURL* handle, const QNetworkProxy& proxy)
     }
     QUrl url;
     url.setScheme(proxy.type() == QNetworkProxy::HttpProxy ? QStringLiteral("http")
+                  : proxy.type() == kTlsProxy              ? QStringLiteral("https")
                                                            : QStringLiteral("socks5h"));
     url.setHost(proxy.hostName());
     url.setPort(proxy.port());
     curl_easy_setopt(handle, CURLOPT_PROXY, url.toEncoded().constData());
     curl_easy_setopt(handle, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+    curl_easy_setopt(handle, CURLOPT_PROXY_CAINFO, nullptr); // CurlTrust verifies a kTlsProxy too
+    curl_easy_setopt(handle, CURLOPT_PROXY_CAPATH, nullptr);
     if (!proxy.user().isEmpty()) {
         QByteArray password = proxy.password().toUtf8();
         curl_easy_setopt(handle, CURLOPT_PROXYAUTH, static_cast<long>(CURLAUTH_ANY));

@@ -14,9 +14,9 @@ using CURL = void;
 
 namespace quorate::net {
 
-/// Chooses the given proxy, or else the system's, which is never used for localhost. As with
-/// kubectl and curl, http_proxy does not apply to https. System lookups are cached for a while,
-/// because each starts a thread and blocks the GUI thread. Not thread-safe.
+/// Chooses the given proxy, or else the environment's or the system's, which are never used for
+/// localhost. As with kubectl and curl, http_proxy does not apply to https. System lookups are
+/// cached for a while, because each starts a thread and blocks the GUI thread. Not thread-safe.
 class ProxyChoice {
 public:
     explicit ProxyChoice(std::optional<QNetworkProxy> fixed = {})
@@ -38,7 +38,7 @@ private:
 /// "127.0.0.1:1080", for display; empty if there is no proxy. Never includes user or password.
 [[nodiscard]] QString proxyText(const QNetworkProxy& proxy);
 
-/// Configures an HTTP or SOCKS 5 proxy, or none. Makes libcurl ignore the environment.
+/// Configures an HTTP, HTTPS or SOCKS 5 proxy, or none. Makes libcurl ignore the environment.
 void prepareProxy(CURL* handle, const QNetworkProxy& proxy);
 
 } // namespace quorate::net

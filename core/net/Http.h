@@ -57,6 +57,7 @@ struct HttpRequest {
     bool plainHttp = false;  ///< also allow an http URL; never for a request with credentials
     bool secretPath = false; ///< keep the URL's path out of errors and the log
     bool isPoll = false;     ///< log it as a routine read, whatever its method
+    bool http2 = false;      ///< ask for HTTP/2, and append the trailers to the response headers
 
     /// GET, HEAD and OPTIONS change nothing on the server and may be retried.
     [[nodiscard]] bool isSafe() const;

@@ -11,6 +11,14 @@ namespace {
 
 QString serverOf(const QUrl& url) { return hostPortText(url.host(), url.port(443)); }
 
+/// A server that has several certificates shows its default one to a client that names no host.
+bool mayHaveAnotherCertificate(const Result<HttpResponse>& answer)
+{
+    return !answer
+           && (answer.error().code == QLatin1String("certificate-wrong-host")
+               || answer.error().code == QLatin1String("certificate-unknown"));
+}
+
 } // namespace
 
 HttpClient::HttpClient(TrustPolicy policy, std::shared_ptr<const Clock> clock, QObject* parent)
@@ -24,9 +32,10 @@ HttpClient::HttpClient(TrustPolicy policy, HttpRoute route, std::shared_ptr<cons
     , m_proxies(std::make_unique<ProxyChoice>(route.proxy))
     , m_loop(std::make_unique<CurlLoop>([this] { noticeGap(); }))
     , m_awakeSince(clock->awakeSince())
+    , m_peerName(route.peerName)
+    , m_otherPeerName(route.otherPeerName)
 {
     m_settings->tls = TlsPolicy::make(std::move(policy), route.identity);
-    m_settings->peerName = route.peerName;
     m_settings->clock = std::move(clock);
 }
 
@@ -66,6 +75,35 @@ void HttpClient::noticeGap()
 
 Async<HttpResponse> HttpClient::send(HttpRequest request, std::stop_token stop)
 {
+    if (m_otherPeerName.isEmpty() || m_otherPeerName == m_peerName) {
+        return sendAs(m_peerName, std::move(request), std::move(stop));
+    }
+    // Any request may be repeated here, because nothing is sent to a server that is not trusted.
+    const Resolver<HttpResponse> out;
+    detail::onAnswer<HttpResponse>(
+        sendAs(m_peerName, request, stop),
+        [self = QPointer(this), request, stop, out](Result<HttpResponse> first) {
+            if (!self || !mayHaveAnotherCertificate(first)) {
+                out.resolve(std::move(first));
+                return;
+            }
+            detail::onAnswer<HttpResponse>(
+                self->sendAs(self->m_otherPeerName, request, stop),
+                [self, out, refusal = first.error()](Result<HttpResponse> second) {
+                    if (self && second) {
+                        self->m_peerName = self->m_otherPeerName;
+                    } else if (!second && second.error().kind == ErrorKind::Tls) {
+                        second = fail(refusal);
+                    }
+                    out.resolve(std::move(second));
+                });
+        });
+    return out.future();
+}
+
+Async<HttpResponse> HttpClient::sendAs(const QString& peerName, HttpRequest request,
+                                       std::stop_token stop)
+{
     if (m_closed || stop.stop_requested()) {
         return ready<HttpResponse>(fail(cancelledError()));
     }
@@ -83,7 +121,7 @@ Async<HttpResponse> HttpClient::send(HttpRequest request, std::stop_token stop)
                                         QStringLiteral("The request's method is not a word")));
     }
     noticeGap();
-    auto* exchange = new HttpExchange(std::move(request), *m_settings, this);
+    auto* exchange = new HttpExchange(std::move(request), peerName, *m_settings, this);
     m_exchanges.insert(exchange);
     const QString server = serverOf(exchange->url());
     connect(exchange, &HttpExchange::ended, this, [this, exchange, server] {

@@ -50,6 +50,8 @@ public:
     void noticeGap();
 
 private:
+    [[nodiscard]] Async<HttpResponse> sendAs(const QString& peerName, HttpRequest request,
+                                             std::stop_token stop);
     void launchNext(const QString& server);
 
     std::unique_ptr<HttpSettings> m_settings;
@@ -59,6 +61,8 @@ private:
     std::map<QString, std::set<HttpExchange*>> m_launched; ///< by host:port
     std::map<QString, std::deque<QPointer<HttpExchange>>> m_waiting;
     TimePoint m_awakeSince; ///< Clock::awakeSince for the current requests and connections
+    QString m_peerName;
+    QString m_otherPeerName; ///< see HttpRoute; becomes m_peerName once it has worked
     bool m_closed = false;
 };
 

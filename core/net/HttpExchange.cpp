@@ -52,10 +52,11 @@ struct HttpExchange::Hooks {
     }
 };
 
-HttpExchange::HttpExchange(HttpRequest request, const HttpSettings& settings, QObject* parent)
+HttpExchange::HttpExchange(HttpRequest request, QString peerName, const HttpSettings& settings,
+                           QObject* parent)
     : QObject(parent)
     , m_request(std::move(request))
-    , m_peerName(settings.peerName)
+    , m_peerName(std::move(peerName))
     , m_trust(settings.tls, m_request.url, settings.clock->now())
 {
     m_response.endpoint =
@@ -181,8 +182,11 @@ bool HttpExchange::takeHeaderLine(const QByteArray& line)
         return refuse(tooLargeError(QStringLiteral("The header of the answer"),
                                     m_request.limits.headerBytesMax));
     }
-    if (m_response.status > 0) {
-        return true; // a trailer after chunks
+    if (m_response.status > 0) { // a trailer
+        if (m_request.http2) {
+            addHeaderLine(m_response.headers, line);
+        }
+        return true;
     }
     addHeaderLine(m_response.headers, line);
     if (line.trimmed().isEmpty()) {
@@ -248,6 +252,9 @@ void HttpExchange::stopWith(Error error)
 {
     if (hasEnded()) {
         return;
+    }
+    if (m_handle != nullptr && m_request.http2) { // or libcurl keeps a connection that may be dead
+        curl_easy_setopt(m_handle, CURLOPT_FORBID_REUSE, kOn);
     }
     const bool isSilent = m_headBytes == 0;
     finish(fail(withPlace(isSilent ? throughProxy(std::move(error), m_proxy) : std::move(error))));
@@ -326,6 +333,9 @@ void HttpExchange::prepare(const QNetworkProxy& proxy)
     prepareTransfer(m_handle, m_request.limits.connect, m_errorText);
     if (m_request.plainHttp) {
         curl_easy_setopt(m_handle, CURLOPT_PROTOCOLS_STR, "http,https");
+    }
+    if (m_request.http2) {
+        curl_easy_setopt(m_handle, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_2TLS));
     }
     setHooks();
     prepareBody();

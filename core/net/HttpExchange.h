@@ -20,7 +20,6 @@ namespace quorate::net {
 /// Settings shared by all exchanges of one client.
 struct HttpSettings {
     std::shared_ptr<const TlsPolicy> tls;
-    QString peerName; ///< see HttpRoute
     std::shared_ptr<const Clock> clock;
 };
 
@@ -29,7 +28,9 @@ struct HttpSettings {
 class HttpExchange final : public QObject, private CurlTransfer {
     Q_OBJECT
 public:
-    HttpExchange(HttpRequest request, const HttpSettings& settings, QObject* parent);
+    /// `peerName`: see HttpRoute.
+    HttpExchange(HttpRequest request, QString peerName, const HttpSettings& settings,
+                 QObject* parent);
     ~HttpExchange() override;
 
     [[nodiscard]] Async<HttpResponse> start(std::stop_token stop);

@@ -26,6 +26,15 @@ struct HttpRoute {
     ClientIdentity identity; ///< empty: no client certificate
     QString peerName;        ///< if set, replaces the URL's host for SNI and verification
     std::optional<QNetworkProxy> proxy; ///< used even for localhost; nullopt: the system's
+    /// Tried as the peer name if the server's certificate is not valid for the URL's host.
+    QString otherPeerName{};
 };
+
+/// An HTTP proxy that is itself reached over TLS. Qt has no such type, so we borrow an unused one.
+/// As with kubectl, its certificate is verified against the same authorities as the server's.
+inline constexpr QNetworkProxy::ProxyType kTlsProxy = QNetworkProxy::HttpCachingProxy;
+
+/// Converts an http, https or socks5 URL. Returns nullopt for anything else.
+[[nodiscard]] std::optional<QNetworkProxy> proxyOfUrl(const QUrl& url);
 
 } // namespace quorate::net

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
+#include "core/domain/ControlPlane.h"
 #include "core/quorum/Rules.h"
 
 #include <QSet>
@@ -151,6 +152,11 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     }
     if (!a.rules.empty()) {
         return rulesSentence(evidence, a, out);
+    }
+    if (a.voters == 1 && conditionOf(*evidence.fresh.front(), kManagedControlPlane) != nullptr) {
+        return {a.ready == 1 ? QStringLiteral("The provider's control plane is ready")
+                             : QStringLiteral("The provider's control plane is not ready"),
+                QStringLiteral(". Its voters cannot be seen from here.")};
     }
     if (a.voters == 1) {
         return ofOne(a, out);

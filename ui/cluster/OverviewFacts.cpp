@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/common/Format.h"
 
@@ -346,6 +347,11 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, Tim
                              error ? StateMark{Glyph::Cross, Tone::Bad, {}}
                                    : StateMark{Glyph::Triangle, Tone::Warn, {}},
                              disagreement.text));
+    }
+    if (service::assumedVoters(*status.snapshot).needsConfirmation()) {
+        items.push_back(item("voters", {Glyph::Triangle, Tone::Warn, {}},
+                             tr("Nothing proves that the listed voters are all there are."),
+                             tr("Confirm…")));
     }
     if (status.etcdError) {
         items.push_back(

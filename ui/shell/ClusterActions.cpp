@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/ClusterActions.h"
 
+#include "core/service/cluster/ConfirmedVoters.h"
 #include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/connect/ConnectDialog.h"
@@ -11,6 +12,17 @@ ConnectDialog& ClusterActions::makeConnectDialog()
 {
     auto* dialog = new ConnectDialog(m_context, m_window);
     connect(dialog, &ConnectDialog::connected, this, &ClusterActions::connected);
+    connect(dialog, &ConnectDialog::connected, this, [this](const ClusterId& id) {
+        auto* service = m_context.clusters.service(id);
+        if (service == nullptr) {
+            return;
+        }
+        deliver(service->refresh(), this, [this](const Result<service::StatusPtr>& status) {
+            if (status && service::assumedVoters(*(*status)->snapshot).needsConfirmation()) {
+                askAboutVoters(**status);
+            }
+        });
+    });
     return *dialog;
 }
 
@@ -130,6 +142,49 @@ void ClusterActions::changeReadOnly(bool on)
         }
         Q_EMIT changed();
     });
+}
+
+void ClusterActions::confirmVoters()
+{
+    if (const auto* service = cluster()) {
+        askAboutVoters(*service->status());
+    }
+}
+
+void ClusterActions::askAboutVoters(const service::ClusterStatus& status)
+{
+    const service::VoterList voters = service::assumedVoters(*status.snapshot);
+    if (voters.names.isEmpty()) {
+        return;
+    }
+    const bool withdraws = !voters.confirmed.isEmpty();
+    const QString list = voters.names.join(QStringLiteral(", "));
+    Confirmation question;
+    question.title = tr("Voters of %1").arg(clusterName(m_context.clusters, status.identity));
+    question.action = withdraws ? tr("Withdraw the confirmation") : tr("Confirm the voters");
+    question.decline = tr("Not now");
+    question.consequence =
+        withdraws ? tr("These nodes are confirmed as the only voters: %1. Without the "
+                       "confirmation, none of them can be restarted from here.")
+                        .arg(list)
+                  : tr("These nodes are marked as voters: %1. Without etcd's client certificate, "
+                       "Quorate cannot see whether etcd has other members, such as one left "
+                       "behind by a deleted node. If it has, restarting a node can stop the "
+                       "cluster. Confirm only if you know that it has none. The confirmation is "
+                       "recorded, and becomes void when the control-plane nodes change.")
+                        .arg(list);
+    m_context.dialogs.confirm(
+        question, [this, id = status.identity.id,
+                   names = withdraws ? QStringList() : voters.names](bool yes) {
+            auto* asked = yes ? m_context.clusters.service(id) : nullptr;
+            if (asked == nullptr) {
+                return;
+            }
+            if (const auto kept = asked->confirmVoters(names); !kept) {
+                m_context.dialogs.showError(kept.error(), {});
+            }
+            deliver(asked->refresh(), this, [](const Result<service::StatusPtr>&) {});
+        });
 }
 
 /// Only some platforms offer a choice of lease location.

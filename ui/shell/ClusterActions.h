@@ -33,6 +33,8 @@ public:
     void removeCluster();
     void changeReadOnly(bool on);
     void changeLeaseNamespace();
+    /// Asks whether the assumed voters are all there are, or whether to withdraw that confirmation.
+    void confirmVoters();
 
 Q_SIGNALS:
     void connected(const ClusterId& id);
@@ -41,6 +43,7 @@ Q_SIGNALS:
 
 private:
     ConnectDialog& makeConnectDialog(); ///< deletes itself when it is closed
+    void askAboutVoters(const service::ClusterStatus& status);
     void keepReadOnly(service::ClusterService& cluster, bool on);
 
     const UiContext& m_context;

@@ -25,6 +25,8 @@ void Links::followLink(const QString& target)
         m_actions.askPassword();
     } else if (target == QLatin1String("trust")) {
         m_actions.decideTrust();
+    } else if (target == QLatin1String("voters")) {
+        m_actions.confirmVoters();
     } else if (target == QLatin1String("refresh")) {
         if (auto* service = m_actions.cluster()) {
             deliver(service->refresh(), this, [](const Result<service::StatusPtr>&) {});

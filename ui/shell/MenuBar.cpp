@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/MenuBar.h"
 
+#include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/EvidenceText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/table/TableView.h"
@@ -104,6 +105,8 @@ void MenuBar::makeClusterMenu()
     menu->addMenu(m_environment);
     m_leaseAction = add(menu, tr("Maintenance &lease…"), QStringLiteral("leaseAction"));
     connect(m_leaseAction, &QAction::triggered, &m_actions, &ClusterActions::changeLeaseNamespace);
+    m_votersAction = add(menu, tr("&Voters…"), QStringLiteral("votersAction"));
+    connect(m_votersAction, &QAction::triggered, &m_actions, &ClusterActions::confirmVoters);
     connect(add(menu, tr("&Forget this cluster…"), QStringLiteral("forgetAction")),
             &QAction::triggered, &m_actions, &ClusterActions::removeCluster);
     menu->addSeparator();
@@ -159,6 +162,9 @@ void MenuBar::refresh()
                                 ? QKeySequence(QStringLiteral("Ctrl+%1").arg(++tab))
                                 : QKeySequence());
     }
+    m_votersAction->setVisible(cluster != nullptr
+                               && service::assumedVoters(*cluster->status()->snapshot).names.size()
+                                      > 1);
     m_leaseAction->setVisible(cluster != nullptr && !cluster->status()->leaseNamespace.isEmpty());
 }
 

@@ -49,6 +49,7 @@ private:
     QList<QAction*> m_paneActions;
     QAction* m_readOnlyAction = nullptr;
     QAction* m_leaseAction = nullptr;
+    QAction* m_votersAction = nullptr;
     QTimer* m_scaleSoon = nullptr; ///< changes the text size to m_wishedScale
     double m_wishedScale = 1;
 };

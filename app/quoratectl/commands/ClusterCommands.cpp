@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/commands/SystemCommands.h"
+#include "app/quoratectl/commands/VoterCommands.h"
 
 #include <QJsonArray>
 
@@ -218,7 +219,8 @@ void connectCluster(Session& session)
             }
             ClusterIdentity identity = cluster->status()->identity;
             identity.environment = wanted.value_or(identity.environment);
-            sayConnected(session, identity);
+            confirmVotersThen(session, *cluster, {session.arguments().value("--voters")},
+                              [&session, identity] { sayConnected(session, identity); });
         });
 }
 
@@ -238,6 +240,7 @@ Commands clusterCommands()
          "Connect a cluster and remember it: a cluster file, a node's address, or with --system "
          "its SSH hosts",
          {{"--environment", "NAME", "what it is for: production, staging, test or practice"},
+          {"--voters", "NODE,...", "confirm that these are all the voters (see: cluster voters)"},
           {"--system", "ID", "the system that the hosts run (see: system list)"},
           kSshConfigOption,
           kSettingOption,

@@ -2,6 +2,7 @@
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
+#include "app/quoratectl/commands/VoterCommands.h"
 #include "core/domain/Workers.h"
 
 #include <QJsonDocument>
@@ -121,6 +122,9 @@ void printStatus(Session& session, const service::ClusterStatus& status)
                    status.practice ? QStringLiteral(" · practice cluster") : QString()));
     for (const QString& reason : status.assessment.reasons) {
         print(QStringLiteral("  ") + reason);
+    }
+    if (const QString hint = votersHint(status); !hint.isEmpty()) {
+        print(QStringLiteral("  ") + hint);
     }
     for (const quorum::Disagreement& one : status.assessment.disagreements) {
         print(QStringLiteral("  ") + one.text);

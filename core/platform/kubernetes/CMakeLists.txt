@@ -1,7 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
+find_path(QUORATE_PROTOZERO_INCLUDE protozero/pbf_reader.hpp REQUIRED) # headers only
+add_library(protozero::protozero INTERFACE IMPORTED GLOBAL)
+set_target_properties(protozero::protozero PROPERTIES INTERFACE_INCLUDE_DIRECTORIES ${QUORATE_PROTOZERO_INCLUDE})
 quorate_library(NAME platform_kubernetes
   SOURCES
     client/EtcdClient.cpp
+    client/EtcdWire.cpp
+    observe/EtcdOnly.cpp
     config/EtcdSeal.cpp
     config/ExecPlugin.cpp
     config/ExecRun.cpp
@@ -48,4 +53,4 @@ quorate_library(NAME platform_kubernetes
     KubeconfigOpening.cpp
     Registration.cpp
   LINKS quorate::platform quorate::net quorate::certificate
-  PRIVATE_LINKS quorate::procedure OpenSSL::Crypto)
+  PRIVATE_LINKS quorate::procedure OpenSSL::Crypto protozero::protozero)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/Discover.h"
 
+#include "core/domain/ControlPlane.h"
 #include "core/platform/kubernetes/observe/Merge.h"
 
 #include <QHostAddress>
@@ -12,6 +13,7 @@ namespace kubernetes {
 namespace {
 
 constexpr int kApiPort = 6443; ///< default of kubeadm, k3s, RKE2, Talos and OpenShift
+constexpr int kEtcdPort = 2379;
 /// Timeout for a page of 500 nodes (about 2.5 MB). After it we fall back to the server's cache,
 /// which needs no etcd. Our own choice.
 constexpr Millis kFirstPageMax{3000};
@@ -25,6 +27,15 @@ QUrl addressOf(const NodeObject& node, int port)
     url.setHost(node.internalAddresses.value(0, node.meta.name));
     url.setPort(port);
     return url;
+}
+
+/// The Endpoints name no node, or the provider is recognised. Anything less could be a control
+/// plane whose nodes merely have no marks.
+bool isManaged(const QStringList& apiServers, const QUrl& server, const QString& version)
+{
+    return !apiServers.isEmpty() || version.contains(QLatin1String("-eks-"))
+           || version.contains(QLatin1String("-gke."))
+           || server.host().endsWith(QLatin1String(".azmk8s.io"));
 }
 
 /// Discovery state, used before a platform exists. Keeps the client alive until all requests end.
@@ -52,7 +63,8 @@ Async<KubernetesCluster> askVersion(const AskingPtr& asking, std::stop_token sto
                                ErrorKind::Validation, QStringLiteral("no-control-plane"),
                                QStringLiteral("The cluster does not tell which of its nodes serve "
                                               "the API (a hosted control plane?)"),
-                               QStringLiteral("Quorate needs a control plane of its own nodes"));
+                               QStringLiteral("Ask for the right to read the Endpoints "
+                                              "\"kubernetes\" in the namespace default"));
                        }
                        return out;
                    });
@@ -119,25 +131,48 @@ Async<KubeListEnd> listNodes(const AskingPtr& asking, std::stop_token stop)
                      std::move(stop));
 }
 
+/// Whether the failure looks the same on a busy server and on one without etcd.
+bool isUnexplained(const Error& error)
+{
+    return error.kind == ErrorKind::Timeout || error.httpStatus == 429 || error.httpStatus == 504;
+}
+
+/// Fails with "no-majority" if readyz blames etcd, and otherwise with `error`.
+Async<KubeListEnd> blameEtcd(const AskingPtr& asking, const Error& error, std::stop_token stop)
+{
+    KubeRequest request;
+    request.path = QStringLiteral("/readyz");
+    request.query = readyzQuery();
+    const Resolver<KubeListEnd> out;
+    detail::onAnswer<KubeAnswer>(
+        asking->client->send(std::move(request), std::move(stop)),
+        [asking, error, out](const Result<KubeAnswer>& answer) {
+            const bool lost =
+                answer && !readHealth(answer->status, answer->body).etcd().value_or(true);
+            out.resolve(fail(lost ? noMajority(asking) : error));
+        });
+    return out.future();
+}
+
 /// Lists the nodes with a quorum read, or else from the server's cache, so that a lost cluster can
 /// be shown as lost.
 Async<KubeListEnd> findNodes(const AskingPtr& asking, std::stop_token stop)
 {
     const Resolver<KubeListEnd> out;
-    detail::onAnswer<KubeListEnd>(listNodes(asking, stop), [asking, stop,
-                                                            out](Result<KubeListEnd> first) {
-        const bool tooLong = !first && first.error().kind == ErrorKind::Timeout;
-        if (first || asking->certain || !(tooLong || isWithoutEtcd(first.error()))) {
-            out.resolve(std::move(first));
-            return;
-        }
-        asking->remembered = true;
-        detail::onAnswer<KubeListEnd>(listNodes(asking, stop), [asking,
-                                                                out](Result<KubeListEnd> second) {
-            const bool lost = !second && isWithoutEtcd(second.error());
-            out.resolve(lost ? Result<KubeListEnd>(fail(noMajority(asking))) : std::move(second));
+    const auto finish = [out](Result<KubeListEnd> listed) { out.resolve(std::move(listed)); };
+    detail::onAnswer<KubeListEnd>(
+        listNodes(asking, stop), [asking, stop, finish](Result<KubeListEnd> listed) {
+            if (listed || asking->certain
+                || !(isUnexplained(listed.error()) || isWithoutEtcd(listed.error()))) {
+                finish(std::move(listed));
+            } else if (!std::exchange(asking->remembered, true)) {
+                detail::onAnswer<KubeListEnd>(findNodes(asking, stop), finish);
+            } else if (isWithoutEtcd(listed.error())) {
+                finish(fail(noMajority(asking)));
+            } else {
+                detail::onAnswer<KubeListEnd>(blameEtcd(asking, listed.error(), stop), finish);
+            }
         });
-    });
     return out.future();
 }
 
@@ -155,6 +190,35 @@ Result<Observation> secondHand(Observation seen)
     seen.self.conditions = view ? view->conditions : std::vector<Condition>{};
     seen.cluster.majority.reset();
     return seen;
+}
+
+Result<Observation> asManaged(Observation seen)
+{
+    seen.self.name = QStringLiteral("control plane");
+    seen.self.voter = true;
+    seen.self.facts.clear();
+    std::erase_if(seen.self.conditions, [](const Condition& condition) {
+        return condition.id == QLatin1String("node-absent");
+    });
+    seen.self.conditions.push_back({kManagedControlPlane, Severity::Info,
+                                    QStringLiteral("it is run by the cluster's provider")});
+    seen.cluster.proofMissing.clear();
+    const bool isReady = seen.self.state == NodeState::Ready;
+    seen.cluster.members.insert(seen.cluster.members.begin(),
+                                {.id = seen.node,
+                                 .name = seen.self.name,
+                                 .voter = true,
+                                 .state = isReady ? PeerState::Ready : PeerState::Unknown,
+                                 .stateText = seen.self.stateText,
+                                 .roles = QStringLiteral("provider")});
+    return seen;
+}
+
+bool isEtcdOnly(const QUrl& address) { return address.port() == kEtcdPort; }
+
+QString otherServerName(const QString& tlsServerName, const QUrl& named, const QUrl& node)
+{
+    return tlsServerName.isEmpty() && named.host() != node.host() ? named.host() : QString();
 }
 
 bool isSameServer(const QUrl& a, const QUrl& b)
@@ -175,6 +239,7 @@ KubeClient::Options clientOptions(const KubernetesOptions& options, const QStrin
     KubeClient::Options to = options;
     to.label = label;
     to.server = server;
+    to.otherServerName = otherServerName(options.tlsServerName, options.server, server);
     return to;
 }
 
@@ -205,17 +270,24 @@ KubernetesCluster clusterFrom(const std::vector<NodePtr>& nodes, const QStringLi
         const NodeObject& node = *shared;
         const NodeRole role = roles.of(node.meta.name);
         out.workers += role.isWorker() ? 1 : 0;
-        if (!role.controlPlane) {
+        if (role.isWorker()) {
             continue;
         }
         out.distribution = distributionOf(node);
         ClusterFileNode entry;
         entry.id = NodeId{node.meta.name};
         entry.name = node.meta.name;
-        const bool isHere = isOnlyWay || node.hasAddress(server.host());
+        const bool isHere =
+            role.controlPlane ? isOnlyWay || node.hasAddress(server.host()) : isGateway(server);
         isNamed = isNamed || isHere;
-        entry.address = isHere ? server : addressOf(node, port);
+        entry.address = isHere ? server : addressOf(node, role.controlPlane ? port : kEtcdPort);
         out.nodes.push_back(std::move(entry));
+    }
+    if (roles.controlPlane().isEmpty()) {
+        const bool managed = out.nodes.empty() && isManaged(apiServers, server, version);
+        out.nodes.assign(managed ? 1 : 0,
+                         {NodeId{kManagedNode}, QStringLiteral("control plane"), server});
+        return out;
     }
     std::ranges::sort(out.nodes, {}, &ClusterFileNode::id);
     if (!isNamed && !out.nodes.empty()) {

@@ -39,8 +39,8 @@ struct KubernetesPollTimes {
 
 /// How to reach one Kubernetes cluster. `server` comes from the kubeconfig. It is used to discover
 /// the nodes, and for acts when no node's own server responds. If it has a path, it is a gateway
-/// such as Rancher's (see `isGateway`). `nodes`: the control-plane nodes with their own API
-/// addresses, as found by `discoverKubernetes`.
+/// such as Rancher's (see `isGateway`). `nodes`: the control-plane and etcd nodes with their
+/// own addresses, as found by `discoverKubernetes`.
 struct KubernetesOptions : kubernetes::KubeClient::Options {
     std::vector<ClusterFileNode> nodes;
     QString leaseNamespace =

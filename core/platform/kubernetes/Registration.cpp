@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/net/Certificates.h"
 #include "core/net/HttpClient.h"
+#include "core/platform/kubernetes/Discover.h"
 #include "core/platform/kubernetes/KubeconfigOpening.h"
 #include "core/platform/kubernetes/config/EtcdSeal.h"
 #include "core/platform/kubernetes/config/KubeSeal.h"
@@ -97,6 +98,7 @@ std::unique_ptr<Platform> makePlatform(const SharedPtr& shared, const PlatformRe
         return route;
     }
     route.peerName = sealed->context.tlsServerName;
+    route.otherPeerName = otherServerName(route.peerName, sealed->context.server, request.address);
     if (sealed->context.proxy.isEmpty()) {
         return route;
     }
@@ -109,6 +111,9 @@ std::unique_ptr<Platform> makePlatform(const SharedPtr& shared, const PlatformRe
 /// Checks that the server responds and that its certificate is trusted. Any status counts.
 Async<bool> reachServer(const SharedPtr& shared, const ReachRequest& request)
 {
+    if (isEtcdOnly(request.address)) { // etcd has its own authority, and takes no credentials
+        return ready<bool>(true);
+    }
     const auto route = routeOf(request);
     if (!route) {
         return ready<bool>(fail(route.error()));

@@ -4,6 +4,7 @@
 #include "core/quorum/Quorum.h"
 #include "core/service/Context.h"
 #include "core/service/cluster/Account.h"
+#include "core/service/cluster/ConfirmedVoters.h"
 #include "core/service/cluster/NodePolls.h"
 #include "core/service/cluster/PlatformHandle.h"
 
@@ -73,7 +74,9 @@ private:
     store::ClusterProfile m_profile;
     std::function<bool()> m_isAtWork;
     Account m_account;
-    PlatformHandle m_platform{[this] { return signInTried(); }};
+    PlatformHandle m_platform{
+        [this] { return signInTried(); },
+        [this](Observation& seen) { applyConfirmedVoters(m_context, m_profile.id, seen); }};
     std::unique_ptr<NodePolls> m_polls;
     std::vector<Resolver<bool>> m_accountWaiters;
     std::optional<Error> m_accountError;

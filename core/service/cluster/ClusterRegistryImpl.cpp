@@ -337,7 +337,8 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
         return removed;
     }
     m_profiles.erase(found);
-    if (auto removed = removePinsOf(profile); !removed) {
+    if (auto removed = removePinsOf(profile).and_then([&] { return forgetVoters(m_context, id); });
+        !removed) {
         return removed;
     }
     const auto running = m_services.find(id);

@@ -128,6 +128,13 @@ public:
         Q_UNUSED(environment)
         return {};
     }
+    /// Records that the operator knows these nodes to be all the voters (see ConfirmedVoters.h).
+    /// An empty list withdraws the confirmation.
+    [[nodiscard]] virtual Result<void> confirmVoters(const QStringList& names)
+    {
+        Q_UNUSED(names)
+        return fail(cancelledError());
+    }
     /// Changes where the lease is kept. Errors: Validation "bad-namespace"; Precondition
     /// "run-active", "act-active" or "lease-held" while the lease may be held in the current
     /// namespace; any error from reading the lease there.

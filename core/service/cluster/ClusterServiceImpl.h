@@ -49,6 +49,10 @@ public:
     {
         return m_link.setEnvironment(environment);
     }
+    [[nodiscard]] Result<void> confirmVoters(const QStringList& names) override
+    {
+        return recordVoters(m_context, *m_status->snapshot, names);
+    }
     [[nodiscard]] Async<bool> setLeaseNamespace(QString nameSpace) override;
     [[nodiscard]] Async<bool> signIn(QString user, Secret password, bool remember) override;
 

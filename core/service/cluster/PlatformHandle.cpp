@@ -113,8 +113,15 @@ Async<std::vector<ClusterFileNode>> PlatformHandle::findNodes(std::stop_token st
 
 Async<Observation> PlatformHandle::observe(NodeId node, std::stop_token stop)
 {
-    return forward<Observation>(
+    auto seen = forward<Observation>(
         [&](auto& to) { return to.observe(std::move(node), std::move(stop)); });
+    return andThen(std::move(seen),
+                   [self = QPointer(this)](Observation observation) -> Result<Observation> {
+                       if (self && self->m_amend) {
+                           self->m_amend(observation);
+                       }
+                       return observation;
+                   });
 }
 
 Async<OperationId> PlatformHandle::perform(ActTarget target, Act act, platform::IdempotencyKey key,

@@ -19,8 +19,11 @@ namespace quorate::service {
 class PlatformHandle final : public QObject, public platform::Platform {
     Q_OBJECT
 public:
-    explicit PlatformHandle(std::function<Async<bool>()> signInTried = {})
+    /// `amend` is applied to every observation.
+    explicit PlatformHandle(std::function<Async<bool>()> signInTried = {},
+                            std::function<void(Observation&)> amend = {})
         : m_signInTried(std::move(signInTried))
+        , m_amend(std::move(amend))
     {}
     ~PlatformHandle() override;
     /// `clusterId`: the expected Capabilities::clusterId; empty accepts the first cluster to
@@ -60,6 +63,7 @@ private:
     [[nodiscard]] Result<bool> compareCluster();
 
     std::function<Async<bool>()> m_signInTried;
+    std::function<void(Observation&)> m_amend;
     std::unique_ptr<platform::Platform> m_inner;
     int m_exchanges = 0; ///< how often m_inner was replaced
     QString m_clusterId;

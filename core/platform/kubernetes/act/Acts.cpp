@@ -2,6 +2,7 @@
 #include "core/platform/kubernetes/act/Acts.h"
 
 #include "core/platform/Probes.h"
+#include "core/platform/kubernetes/Discover.h"
 
 #include <QPointer>
 #include <QUuid>
@@ -163,6 +164,12 @@ Async<OperationId> Acts::perform(const ActTarget& target, const Act& act, const 
     }
     if (!target.node) {
         return ready<OperationId>(fail(noNodeError()));
+    }
+    if (target.node->value == kManagedNode) {
+        return ready<OperationId>(
+            fail(ErrorKind::Precondition, QStringLiteral("managed-control-plane"),
+                 QStringLiteral("The cluster's provider runs the control plane"),
+                 QStringLiteral("Use the provider's console to change it")));
     }
     if (isByHand) {
         return watchByHand(*target.node, isReboot, id, std::move(stop));
@@ -396,6 +403,12 @@ Async<ProbeOutcome> Acts::probe(const ActTarget& target, const Act& act, const I
         drain != m_drains.end()
         && drain->second->status().state == OperationStatus::State::Running) {
         return ready<ProbeOutcome>(outcomeOf(drain->second->status().state));
+    }
+    if (const auto drain = m_drains.find(id);
+        drain != m_drains.end()
+        && drain->second->status().state == OperationStatus::State::Succeeded) {
+        // Replacements may have come back, so only the cordon is left to check.
+        return probe(target, act::Cordon{}, {}, std::move(before), std::move(stop));
     }
     if (const auto watch = m_byHand.find(id); watch != m_byHand.end()) {
         return ready<ProbeOutcome>(outcomeOf(watch->second->status().state));

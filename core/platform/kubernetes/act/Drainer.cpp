@@ -41,6 +41,14 @@ bool isFinal(const Error& error)
     }
 }
 
+/// What a pod and its replacement have in common.
+QString originOf(const PodObject& pod)
+{
+    return pod.controller
+               ? pod.meta.nameSpace + u' ' + pod.controller->kind + u' ' + pod.controller->name
+               : pod.fullName();
+}
+
 } // namespace
 
 Drainer::Drainer(Servers& servers, OperationId id, NodeId node, act::Drain drain,
@@ -108,9 +116,21 @@ void Drainer::onPods(const Result<QJsonArray>& items)
         return;
     }
     deliver(m_servers.getJson(nodePath(m_node), {}, m_stop.get_token()), this,
-            [this, plan = planDrain(podsIn(*items), m_drain)](const Result<QJsonObject>& object) {
-                onNode(plan, object);
-            });
+            [this, plan = planDrain(withoutReplacements(podsIn(*items)), m_drain)](
+                const Result<QJsonObject>& object) { onNode(plan, object); });
+}
+
+std::vector<PodObject> Drainer::withoutReplacements(std::vector<PodObject> pods)
+{
+    m_cameBack.clear();
+    std::erase_if(pods, [this](const PodObject& pod) {
+        const bool cameBack = !m_seen.contains(pod.meta.uid) && m_origins.contains(originOf(pod));
+        if (cameBack) {
+            m_cameBack.append(pod.fullName());
+        }
+        return cameBack;
+    });
+    return pods;
 }
 
 void Drainer::onNode(const DrainPlan& plan, const Result<QJsonObject>& object)
@@ -261,6 +281,7 @@ void Drainer::report(const DrainPlan& plan)
     for (const auto* list : {&plan.evict, &plan.leaving}) {
         for (const PodObject& pod : *list) {
             here.insert(pod.meta.uid);
+            m_origins.insert(originOf(pod));
         }
     }
     m_seen.insert(here.begin(), here.end());
@@ -354,8 +375,13 @@ void Drainer::succeed()
     m_status.state = OperationStatus::State::Succeeded;
     m_status.heldUpBy.clear();
     m_status.progress = 1;
+    const QString gone = QString::number(m_seen.size());
     m_status.message =
-        QStringLiteral("%1 is empty: %2 pods have gone").arg(m_node.value).arg(m_seen.size());
+        m_cameBack.isEmpty()
+            ? QStringLiteral("%1 is empty: %2 pods have gone").arg(m_node.value, gone)
+            : QStringLiteral("%1 is drained: %2 pods have gone, but these replacements ignore the "
+                             "cordon and run there again: %3")
+                  .arg(m_node.value, gone, m_cameBack.join(QStringLiteral(", ")));
 }
 
 } // namespace quorate::platform::kubernetes

@@ -13,7 +13,8 @@
 namespace quorate::platform::kubernetes {
 
 /// Empties a node that is already cordoned. Polls its pods, evicts those that have to go, and
-/// succeeds when none is left and the node is still cordoned. It never bypasses a disruption
+/// succeeds when none is left and the node is still cordoned. A replacement that tolerates the
+/// cordon and comes back is named, not evicted again. It never bypasses a disruption
 /// budget. Each poll reads the state from the cluster, so a drain that was cut short can simply be
 /// restarted. A gap (Clock::awakeSince) ends the drain: the caller must first check whether it may
 /// continue.
@@ -43,6 +44,7 @@ private:
     void onPods(const Result<QJsonArray>& items);
     void onNode(const DrainPlan& plan, const Result<QJsonObject>& object);
     void onTrouble(const Error& error);
+    [[nodiscard]] std::vector<PodObject> withoutReplacements(std::vector<PodObject> pods);
     void judge(const DrainPlan& plan);
     void onBudgets(const Result<QJsonArray>& items);
     void evict(const DrainPlan& plan);
@@ -74,6 +76,8 @@ private:
     std::set<QString> m_asked;            ///< uids whose eviction was accepted
     std::set<QString> m_seen;             ///< uids of all pods that had to go
     std::map<QString, Waiting> m_waiting; ///< by uid
+    std::set<QString> m_origins;          ///< their controllers, or their names if they have none
+    QStringList m_cameBack;               ///< replacements on the node at the last poll
     std::vector<DisruptionBudget> m_budgets;
     bool m_isKubeletSilent = false;
     std::stop_token m_callersStop;

@@ -25,7 +25,7 @@ EtcdView viewFrom(const std::vector<Result<EtcdAnswers>>& answers)
     for (std::size_t at = 0; at < answers.size(); ++at) {
         const auto& answer = answers[at];
         const bool isWell = answer && answer->health && answer->health->ok && answer->status
-                            && answer->status->knowsLeader();
+                            && answer->status->knowsLeader() && answer->status->errors.isEmpty();
         if (!isWell) {
             continue;
         }
@@ -81,7 +81,73 @@ Error noEtcdAccess()
         QStringLiteral("Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca"));
 }
 
+bool isCalled(const EtcdMember& member, const NodeId& name)
+{
+    return memberName(member) == name.value;
+}
+
+/// Removes a member, then reads the list again: only etcd can say that the vote is gone.
+Async<bool> removeAndVerify(EtcdClient* etcd, const QString& id, const std::stop_token& stop)
+{
+    const auto verify = [id](const EtcdAnswers& answers) -> Result<bool> {
+        if (answers.members && std::ranges::count(*answers.members, id, &EtcdMember::id) == 0) {
+            return true;
+        }
+        return fail(ErrorKind::Server, QStringLiteral("removal-unconfirmed"),
+                    QStringLiteral("Etcd has not confirmed that the member is gone"),
+                    QStringLiteral("Look at the members of etcd, and try again"));
+    };
+    return andThen(etcd->removeMember(id, kEtcdChangeMax, stop),
+                   [client = QPointer(etcd), stop, verify](bool) {
+                       return client ? andThen(client->ask(kEtcdAnswerMax, stop), verify)
+                                     : ready<bool>(fail(cancelledError()));
+                   });
+}
+
 } // namespace
+
+struct KubeMembers::Found {
+    EtcdView view;
+    NodeId name; ///< see etcdNameOf
+};
+
+Result<NodeId> etcdNameOf(const NodeId& node, const std::vector<NodeObject>& nodes,
+                          const std::vector<EtcdMember>& members)
+{
+    QStringList unmatched;
+    std::ranges::transform(members, std::back_inserter(unmatched), &memberName);
+    if (unmatched.contains(node.value)) {
+        return node;
+    }
+    QString own;
+    QStringList others; // members of other nodes
+    QStringList named;  // those of them that are known by name, not only by address
+    for (NodeObject each : nodes) {
+        const EtcdMember* member = memberOf(each, members);
+        if (member != nullptr && each.meta.name == node.value) {
+            own = memberName(*member);
+        } else if (member != nullptr) {
+            others.append(memberName(*member));
+            each.internalAddresses = each.externalAddresses = {};
+            named.append(memberOf(each, members) != nullptr ? others.last() : QString());
+        }
+    }
+    if (!own.isEmpty() && !others.contains(own)) { // a successor may have its address now
+        return NodeId{own};
+    }
+    unmatched.removeIf([&](const QString& name) {
+        return named.contains(name) || (name != own && others.contains(name));
+    });
+    if (unmatched.isEmpty()) {
+        return node;
+    }
+    return fail(ErrorKind::Precondition, QStringLiteral("member-unmatched"),
+                QStringLiteral("It is not clear which etcd member belongs to %1. It may be one of "
+                               "these: %2")
+                    .arg(node.value, unmatched.join(QStringLiteral(", "))),
+                QStringLiteral(
+                    "Check etcd's member list, then give the member's name instead of the node's"));
+}
 
 EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
                               const std::set<QString>& healthy, const NodeId& node)
@@ -90,7 +156,7 @@ EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
     int staying = 0;
     int well = 0;
     for (const EtcdMember& member : members) {
-        if (member.name == node.value) {
+        if (isCalled(member, node)) {
             out.memberId = member.id;
         } else if (!member.isLearner) {
             staying += 1;
@@ -120,7 +186,7 @@ EtcdPromotion decideEtcdPromotion(const std::vector<EtcdMember>& members,
     int voters = 0;
     int well = 0;
     for (const EtcdMember& member : members) {
-        if (member.name == node.value) {
+        if (isCalled(member, node)) {
             out.memberId = member.id;
             out.votes = !member.isLearner;
         } else if (!member.isLearner) {
@@ -175,7 +241,7 @@ KubeMembers::KubeMembers(Servers& servers, QObject* parent)
     const KubernetesOptions& options = servers.options();
     for (const ClusterFileNode& node :
          options.etcd ? options.nodes : std::vector<ClusterFileNode>()) {
-        m_etcds.push_back(new EtcdClient(*options.etcd, node.address.host(), options.clock, this));
+        m_etcds.push_back(new EtcdClient(options, node.address.host(), this));
     }
 }
 
@@ -215,13 +281,37 @@ std::optional<NodeId> KubeMembers::promotedBy(const OperationId& operation)
                : std::nullopt;
 }
 
+Async<KubeMembers::Found> KubeMembers::findMember(const NodeId& node, const std::stop_token& stop)
+{
+    return andThen(lookAt(m_etcds, stop), [self = QPointer(this), node,
+                                           stop](const EtcdView& view) {
+        const auto isNamed = [&node](const EtcdMember& member) { return isCalled(member, node); };
+        if (!self || view.members.empty() || std::ranges::any_of(view.members, isNamed)) {
+            return ready<Found>(Found{view, node});
+        }
+        return andThen(self->m_servers.list(QStringLiteral("/api/v1/nodes"), {}, stop),
+                       [view, node](const QJsonArray& items) {
+                           std::vector<NodeObject> nodes;
+                           for (const QJsonValue item : items) {
+                               nodes.push_back(
+                                   decodeNodeObject(item.toObject()).value_or(NodeObject{}));
+                           }
+                           return etcdNameOf(node, nodes, view.members).map([&view](NodeId name) {
+                               return Found{view, std::move(name)};
+                           });
+                       });
+    });
+}
+
 Async<OperationStatus> KubeMembers::promote(const NodeId& newcomer, std::stop_token stop)
 {
     const QPointer<KubeMembers> self(this);
     return andThen(
-        lookAt(m_etcds, stop),
-        [self, newcomer, stop](const EtcdView& view) -> Async<OperationStatus> {
-            const EtcdPromotion wanted = decideEtcdPromotion(view.members, view.healthy, newcomer);
+        findMember(newcomer, stop),
+        [self, newcomer, stop](const Found& found) -> Async<OperationStatus> {
+            const EtcdView& view = found.view;
+            const EtcdPromotion wanted =
+                decideEtcdPromotion(view.members, view.healthy, found.name);
             if (!self || wanted.refusal) {
                 return ready<OperationStatus>(fail(wanted.refusal.value_or(cancelledError())));
             }
@@ -244,8 +334,9 @@ Async<OperationStatus> KubeMembers::promote(const NodeId& newcomer, std::stop_to
 Async<bool> KubeMembers::removeFromEtcd(const NodeId& node, const std::stop_token& stop)
 {
     const QPointer<KubeMembers> self(this);
-    return andThen(lookAt(m_etcds, stop), [self, node, stop](const EtcdView& view) -> Async<bool> {
-        const EtcdRemoval removal = decideEtcdRemoval(view.members, view.healthy, node);
+    return andThen(findMember(node, stop), [self, stop](const Found& found) -> Async<bool> {
+        const EtcdView& view = found.view;
+        const EtcdRemoval removal = decideEtcdRemoval(view.members, view.healthy, found.name);
         if (!self || removal.refusal) {
             return ready<bool>(fail(removal.refusal.value_or(cancelledError())));
         }
@@ -254,7 +345,7 @@ Async<bool> KubeMembers::removeFromEtcd(const NodeId& node, const std::stop_toke
         }
         for (const auto& [member, at] : view.askedBy) {
             if (member != removal.memberId) {
-                return self->m_etcds[at]->removeMember(removal.memberId, kEtcdChangeMax, stop);
+                return removeAndVerify(self->m_etcds[at], removal.memberId, stop);
             }
         }
         return ready<bool>(fail(cancelledError())); // unreachable: a healthy majority remains

@@ -9,6 +9,12 @@
 
 namespace quorate::platform::kubernetes {
 
+/// The name that etcd has for a node's member: k3s, RKE2 and Kubespray do not use the node's name.
+/// `node` is a Node or a member without one. Returns `node` itself if it has no member. Pure.
+/// Precondition error "member-unmatched" if it might be one of the members that match no Node.
+[[nodiscard]] Result<NodeId> etcdNameOf(const NodeId& node, const std::vector<NodeObject>& nodes,
+                                        const std::vector<EtcdMember>& members);
+
 /// The etcd member of a node to be removed, or why the removal is refused. Pure.
 struct EtcdRemoval {
     QString memberId{}; ///< empty without a refusal: the node is no longer an etcd member
@@ -55,6 +61,8 @@ public:
                                                       std::stop_token stop) override;
 
 private:
+    struct Found;
+    [[nodiscard]] Async<Found> findMember(const NodeId& node, const std::stop_token& stop);
     [[nodiscard]] Async<bool> removeFromEtcd(const NodeId& node, const std::stop_token& stop);
 
     Servers& m_servers;

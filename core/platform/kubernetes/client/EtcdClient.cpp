@@ -4,30 +4,38 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-net::HttpRoute routeOf(const EtcdAccess& access)
+constexpr char kEtcdRead[] = "KV/Range";
+constexpr char kEtcdStatus[] = "Maintenance/Status";
+constexpr char kEtcdMembers[] = "Cluster/MemberList";
+constexpr qint64 kEtcdBytesMax = 256LL * 1024; ///< a member list takes about 100 bytes per member
+
+net::HttpRoute routeOf(const KubernetesOptions& options)
 {
     net::HttpRoute route;
-    route.identity = access.identity;
+    route.identity = options.etcd->identity;
+    route.proxy = net::proxyOfUrl(options.proxy);
     return route;
 }
 
-void takeHealth(EtcdAnswers& answers, const QJsonObject& object)
+void takeHealth(EtcdAnswers& answers, const GrpcReply& reply)
 {
-    if (auto health = decodeEtcdHealth(object)) {
-        answers.health = *std::move(health);
+    // Etcd checks permissions after it has reached a majority. A learner serves no such read.
+    if (!reply.reason.contains(QLatin1String("not supported for learner"))) {
+        const bool ok = reply.code == GrpcReply::Ok || reply.code == GrpcReply::PermissionDenied;
+        answers.health = HealthCheck{QStringLiteral("etcd"), ok, ok ? QString() : reply.reason};
     }
 }
 
-void takeStatus(EtcdAnswers& answers, const QJsonObject& object)
+void takeStatus(EtcdAnswers& answers, const GrpcReply& reply)
 {
-    if (auto status = decodeEtcdStatus(object)) {
+    if (auto status = decodeEtcdStatus(reply.message)) {
         answers.status = *std::move(status);
     }
 }
 
-void takeMembers(EtcdAnswers& answers, const QJsonObject& object)
+void takeMembers(EtcdAnswers& answers, const GrpcReply& reply)
 {
-    if (auto members = decodeMembers(object)) {
+    if (auto members = decodeMembers(reply.message)) {
         answers.members = *std::move(members);
     }
 }
@@ -51,20 +59,26 @@ Error explained(const Error& error)
 }
 
 /// Decodes the response to a promotion; false if the member's state does not allow it yet.
-Result<bool> decodePromotion(const net::HttpResponse& answer)
+Result<bool> decodePromotion(const GrpcReply& reply)
 {
-    constexpr int kFailedPrecondition = 9; // gRPC status code
-    if (answer.status == 200) {
-        return true;
-    }
-    const QJsonObject problem = parseJsonObject(answer.body).value_or(QJsonObject());
-    if (problem.value(QStringLiteral("code")).toInt() == kFailedPrecondition) {
-        return false;
+    if (reply.code == GrpcReply::Ok || reply.code == GrpcReply::FailedPrecondition) {
+        return reply.code == GrpcReply::Ok;
     }
     return fail(ErrorKind::Server, QStringLiteral("promotion-refused"),
-                QStringLiteral("Etcd does not let it vote: %1")
-                    .arg(problem.value(QStringLiteral("error")).toString().left(200)),
+                QStringLiteral("Etcd does not let it vote: %1").arg(reply.reason),
                 QStringLiteral("Look at the members of etcd, and try again"));
+}
+
+Result<bool> decodeRemoval(const GrpcReply& reply)
+{
+    if (reply.code == GrpcReply::Ok) {
+        return true;
+    }
+    Error error = makeError(ErrorKind::Server, QStringLiteral("removal-refused"),
+                            QStringLiteral("Etcd did not remove the member: %1").arg(reply.reason),
+                            QStringLiteral("Look at the members of etcd, and try again"));
+    error.retryable = reply.code == GrpcReply::Unavailable;
+    return fail(std::move(error));
 }
 
 /// Prefers the error that the user can fix.
@@ -84,14 +98,13 @@ struct EtcdClient::Round {
     Resolver<EtcdAnswers> out;
 };
 
-EtcdClient::EtcdClient(const EtcdAccess& access, const QString& host,
-                       std::shared_ptr<const Clock> clock, QObject* parent)
+EtcdClient::EtcdClient(const KubernetesOptions& options, const QString& host, QObject* parent)
     : QObject(parent)
-    , m_client(access.trust, routeOf(access), std::move(clock))
+    , m_client(options.etcd->trust, routeOf(options), options.clock)
 {
     m_url.setScheme(QStringLiteral("https"));
     m_url.setHost(host);
-    m_url.setPort(access.port);
+    m_url.setPort(options.etcd->port);
 }
 
 Async<EtcdAnswers> EtcdClient::ask(Millis limit, std::stop_token stop)
@@ -101,59 +114,54 @@ Async<EtcdAnswers> EtcdClient::ask(Millis limit, std::stop_token stop)
     round->stop = std::move(stop);
     round->open = 1; // held until all requests are sent
     auto future = round->out.future();
-    send(round, QStringLiteral("/health"), &takeHealth);
-    send(round, QStringLiteral("/v3/maintenance/status"), &takeStatus);
-    send(round, QStringLiteral("/v3/cluster/member/list"), &takeMembers);
+    send(round, kEtcdRead, encodeHealthRead(), &takeHealth);
+    send(round, kEtcdStatus, {}, &takeStatus);
+    send(round, kEtcdMembers, {}, &takeMembers);
     part(*round);
     return future;
 }
 
-net::HttpRequest EtcdClient::memberRequest(const char* verb, const QString& id, Millis limit) const
+Async<GrpcReply> EtcdClient::call(const char* method, const QByteArray& message, Millis limit,
+                                  std::stop_token stop)
 {
     net::HttpRequest request;
     request.method = "POST";
     request.url = m_url;
-    request.url.setPath(QStringLiteral("/v3/cluster/member/") + QLatin1String(verb));
-    request.body = "{\"ID\":\"" + id.toLatin1() + "\"}";
+    request.url.setPath(QStringLiteral("/etcdserverpb.") + QLatin1String(method));
+    request.http2 = true;
+    request.contentType = "application/grpc";
+    request.headers.emplaceBack("TE", "trailers");
+    if (method == kEtcdRead) { // fail at once rather than wait for an election
+        request.headers.emplaceBack("hasleader", "true");
+    }
+    request.body = grpcFrame(message);
     request.limits.connect = limit;
     request.limits.total = limit;
-    return request;
+    request.limits.bodyBytesMax = kEtcdBytesMax;
+    request.isPoll = method == kEtcdRead || message.isEmpty();
+    return andThen(m_client.send(std::move(request), std::move(stop)), &grpcReply);
 }
 
 Async<bool> EtcdClient::removeMember(const QString& id, Millis limit, std::stop_token stop)
 {
-    return andThen(m_client.send(memberRequest("remove", id, limit), std::move(stop)),
-                   [](const net::HttpResponse&) -> Result<bool> { return true; });
+    return andThen(call("Cluster/MemberRemove", encodeMemberId(id), limit, std::move(stop)),
+                   &decodeRemoval);
 }
 
 Async<bool> EtcdClient::promoteMember(const QString& id, Millis limit, std::stop_token stop)
 {
-    net::HttpRequest request = memberRequest("promote", id, limit);
-    request.anyStatus = true;
-    return andThen(m_client.send(std::move(request), std::move(stop)),
-                   [](const net::HttpResponse& answer) { return decodePromotion(answer); });
+    return andThen(call("Cluster/MemberPromote", encodeMemberId(id), limit, std::move(stop)),
+                   &decodePromotion);
 }
 
-void EtcdClient::send(const RoundPtr& round, const QString& path, Take take)
+void EtcdClient::send(const RoundPtr& round, const char* method, const QByteArray& message,
+                      Take take)
 {
-    net::HttpRequest request;
-    request.url = m_url;
-    request.url.setPath(path);
-    if (path.startsWith(QLatin1String("/v3"))) {
-        request.method = "POST";
-        request.body = "{}";
-        request.isPoll = true;
-    }
-    request.limits.connect = round->limit;
-    request.limits.total = round->limit;
-    request.anyStatus = true; // an unhealthy etcd returns 503 with the reason
     ++round->open;
-    deliver(m_client.send(std::move(request), round->stop), this,
-            [round, take](const Result<net::HttpResponse>& answer) {
+    deliver(call(method, message, round->limit, round->stop), this,
+            [round, take](const Result<GrpcReply>& answer) {
                 if (answer) {
-                    if (const auto object = parseJsonObject(answer->body)) {
-                        take(round->answers, *object);
-                    }
+                    take(round->answers, *answer);
                 } else if (Error error = explained(answer.error()); saysMore(error, round->error)) {
                     round->error = std::move(error);
                 }
@@ -168,11 +176,9 @@ void EtcdClient::part(Round& round)
     }
     EtcdAnswers& answers = round.answers;
     if (!answers.health && !answers.status && !answers.members) {
-        answers.trouble = round.error.value_or(
-            makeError(ErrorKind::Protocol, QStringLiteral("etcd-gateway"),
-                      QStringLiteral("it has no JSON gateway on this address"),
-                      QStringLiteral("Etcd serves it on its client address unless "
-                                     "--enable-grpc-gateway is off")));
+        answers.trouble =
+            round.error.value_or(makeError(ErrorKind::Protocol, QStringLiteral("bad-etcd-answer"),
+                                           QStringLiteral("it refuses every request")));
     }
     round.out.resolve(std::move(answers));
 }

@@ -3,7 +3,7 @@
 
 #include "core/net/HttpClient.h"
 #include "core/platform/kubernetes/Kubernetes.h"
-#include "core/platform/kubernetes/client/Health.h"
+#include "core/platform/kubernetes/client/EtcdWire.h"
 
 namespace quorate::platform::kubernetes {
 
@@ -15,13 +15,13 @@ struct EtcdAnswers {
     std::optional<Error> trouble; ///< why the requests failed; set only if none was answered
 };
 
-/// Talks to one node's etcd through the JSON gateway on its client port (`/v3/…`, HTTP/1.1) and
-/// through `/health`.
+/// Talks to one node's etcd by gRPC, the only protocol that every distribution serves on its client
+/// port.
 class EtcdClient final : public QObject {
     Q_OBJECT
 public:
-    EtcdClient(const EtcdAccess& access, const QString& host, std::shared_ptr<const Clock> clock,
-               QObject* parent = nullptr);
+    /// `options.etcd` must be set. Connects through the same proxy as the API servers' clients.
+    EtcdClient(const KubernetesOptions& options, const QString& host, QObject* parent = nullptr);
 
     /// Never fails: errors go into `EtcdAnswers::trouble`. Completes within `limit`.
     [[nodiscard]] Async<EtcdAnswers> ask(Millis limit, std::stop_token stop);
@@ -35,10 +35,10 @@ public:
 private:
     struct Round;
     using RoundPtr = std::shared_ptr<Round>;
-    using Take = void (*)(EtcdAnswers&, const QJsonObject&);
-    [[nodiscard]] net::HttpRequest memberRequest(const char* verb, const QString& id,
-                                                 Millis limit) const;
-    void send(const RoundPtr& round, const QString& path, Take take);
+    using Take = void (*)(EtcdAnswers&, const GrpcReply&);
+    [[nodiscard]] Async<GrpcReply> call(const char* method, const QByteArray& message, Millis limit,
+                                        std::stop_token stop);
+    void send(const RoundPtr& round, const char* method, const QByteArray& message, Take take);
     static void part(Round& round);
 
     net::HttpClient m_client;

@@ -39,16 +39,6 @@ std::optional<qint64> integerOf(const QJsonObject& object, const char* key)
     return value.toInteger();
 }
 
-std::optional<quint64> bigOf(const QJsonObject& object, const char* key)
-{
-    if (const auto number = integerOf(object, key)) {
-        return *number < 0 ? std::nullopt : std::optional(static_cast<quint64>(*number));
-    }
-    bool isNumber = false;
-    const quint64 number = textOf(object, key).toULongLong(&isNumber);
-    return isNumber ? std::optional(number) : std::nullopt;
-}
-
 bool truthOf(const QJsonObject& object, const char* key)
 {
     return valueOf(object, key).toBool(false);

@@ -21,8 +21,6 @@ inline constexpr int kListMax = 10'000; ///< elements of one list inside one obj
 
 [[nodiscard]] QString textOf(const QJsonObject& object, const char* key);
 [[nodiscard]] std::optional<qint64> integerOf(const QJsonObject& object, const char* key);
-/// Also accepts numbers written as strings, which is how etcd's gateway writes 64-bit values.
-[[nodiscard]] std::optional<quint64> bigOf(const QJsonObject& object, const char* key);
 [[nodiscard]] bool truthOf(const QJsonObject& object, const char* key);
 [[nodiscard]] std::optional<TimePoint> timeOf(const QJsonObject& object, const char* key);
 [[nodiscard]] QJsonObject objectOf(const QJsonObject& object, const char* key);

@@ -8,28 +8,6 @@ namespace {
 
 constexpr int kChecksMax = 500; ///< our own bound; a 1.33 server has about 60
 
-Error badEtcdAnswer(const QString& what)
-{
-    return makeError(ErrorKind::Protocol, QStringLiteral("bad-etcd-answer"),
-                     QStringLiteral("The answer of etcd cannot be read: %1").arg(what),
-                     QStringLiteral("Check that the address is one of etcd's client addresses"));
-}
-
-QStringList textsOf(const QJsonObject& object, const char* key)
-{
-    QStringList out;
-    for (const QJsonValue& value : listOf(object, key)) {
-        out.append(value.toString().left(kTextMax));
-    }
-    return out;
-}
-
-QString idOf(const QJsonObject& object, const char* key)
-{
-    const auto id = bigOf(object, key);
-    return id ? QString::number(*id) : QString();
-}
-
 } // namespace
 
 std::optional<bool> HealthReport::etcd() const
@@ -86,64 +64,6 @@ HealthReport readHealth(int status, const QByteArray& body)
         report.checks.push_back(std::move(check));
     }
     return report;
-}
-
-Result<std::vector<EtcdMember>> decodeMembers(const QJsonObject& object)
-{
-    std::vector<EtcdMember> members;
-    for (const QJsonValue& value : listOf(object, "members")) {
-        const QJsonObject one = value.toObject();
-        EtcdMember member;
-        member.id = idOf(one, "ID");
-        member.name = textOf(one, "name");
-        member.peerUrls = textsOf(one, "peerURLs");
-        member.clientUrls = textsOf(one, "clientURLs");
-        member.isLearner = truthOf(one, "isLearner");
-        if (member.id.isEmpty()) {
-            return fail(badEtcdAnswer(QStringLiteral("a member has no id")));
-        }
-        members.push_back(std::move(member));
-    }
-    if (members.empty()) {
-        return fail(badEtcdAnswer(QStringLiteral("it lists no members")));
-    }
-    return members;
-}
-
-Result<EtcdStatus> decodeEtcdStatus(const QJsonObject& object)
-{
-    EtcdStatus status;
-    const QJsonObject header = objectOf(object, "header");
-    status.memberId = idOf(header, "member_id");
-    status.leaderId = idOf(object, "leader");
-    status.version = textOf(object, "version");
-    status.raftTerm = bigOf(object, "raftTerm").value_or(0);
-    status.appliedIndex =
-        bigOf(object, "raftAppliedIndex").value_or(bigOf(object, "raftIndex").value_or(0));
-    status.databaseBytes = static_cast<qint64>(
-        std::min<quint64>(bigOf(object, "dbSize").value_or(0), quint64(1) << 62));
-    status.isLearner = truthOf(object, "isLearner");
-    status.errors = textsOf(object, "errors");
-    if (status.memberId.isEmpty() || status.version.isEmpty()) {
-        return fail(badEtcdAnswer(QStringLiteral("it does not say which member it is")));
-    }
-    return status;
-}
-
-Result<HealthCheck> decodeEtcdHealth(const QJsonObject& object)
-{
-    const QJsonValue value = object.value(QLatin1String("health"));
-    HealthCheck check;
-    check.name = QStringLiteral("etcd");
-    if (value.isBool()) {
-        check.ok = value.toBool();
-    } else if (value.toString() == QLatin1String("true")) {
-        check.ok = true;
-    } else if (value.toString() != QLatin1String("false")) {
-        return fail(badEtcdAnswer(QStringLiteral("it says nothing of its health")));
-    }
-    check.text = textOf(object, "reason");
-    return check;
 }
 
 } // namespace quorate::platform::kubernetes

@@ -31,18 +31,14 @@ struct HealthReport {
 HealthReport readHealth(int status, const QByteArray& body);
 
 struct EtcdMember {
-    QString id; ///< decimal, as etcd's gateway writes it
+    QString id; ///< decimal
     QString name;
     QStringList peerUrls;
     QStringList clientUrls;
     bool isLearner = false;
     bool operator==(const EtcdMember&) const = default;
 };
-/// Decodes the response to POST /v3/cluster/member/list. Protocol error "bad-etcd-answer" if it
-/// lists no members.
-[[nodiscard]] Result<std::vector<EtcdMember>> decodeMembers(const QJsonObject& object);
 
-/// The response to POST /v3/maintenance/status.
 struct EtcdStatus {
     QString memberId;
     QString leaderId; ///< "0" or empty: it knows of no leader
@@ -51,15 +47,12 @@ struct EtcdStatus {
     quint64 appliedIndex = 0;
     qint64 databaseBytes = 0;
     bool isLearner = false;
-    QStringList errors; ///< alarms: "NOSPACE"
+    QStringList errors; ///< alarms: "memberID:7 alarm:NOSPACE"
     bool operator==(const EtcdStatus&) const = default;
     [[nodiscard]] bool knowsLeader() const
     {
         return !leaderId.isEmpty() && leaderId != QLatin1String("0");
     }
 };
-[[nodiscard]] Result<EtcdStatus> decodeEtcdStatus(const QJsonObject& object);
-/// `/health`: {"health":"true"}, since 3.5 with a reason.
-[[nodiscard]] Result<HealthCheck> decodeEtcdHealth(const QJsonObject& object);
 
 } // namespace quorate::platform::kubernetes

@@ -251,6 +251,7 @@ std::shared_ptr<KubeClient::Lane> KubeClient::laneFor(const KubeCredential& cred
     net::HttpRoute route;
     route.identity = credential.identity;
     route.peerName = m_options.tlsServerName;
+    route.otherPeerName = m_options.otherServerName;
     if (!m_options.proxy.isEmpty()) {
         const auto proxy = proxyFrom(m_options.proxy);
         if (!proxy) {
@@ -375,26 +376,20 @@ QUrlQuery anyVersion()
     return query;
 }
 
+QUrlQuery readyzQuery() { return QUrlQuery(QStringLiteral("verbose=true&exclude=etcd-readiness")); }
+
 Result<QNetworkProxy> proxyFrom(const QUrl& url)
 {
-    const auto refuse = [](const QString& what) {
-        return fail(ErrorKind::Validation, QStringLiteral("proxy-unsupported"), what,
-                    QStringLiteral("Name the proxy as http://host:port or socks5://host:port"));
-    };
-    const QString scheme = url.scheme();
-    const bool isSocks = scheme == QLatin1String("socks5") || scheme == QLatin1String("socks5h");
-    if (!url.isValid() || url.host().isEmpty()) {
-        return refuse(QStringLiteral("The proxy-url is not an address"));
+    if (const auto proxy = net::proxyOfUrl(url)) {
+        return *proxy;
     }
-    if (!isSocks && scheme != QLatin1String("http")) {
-        return refuse(
-            QStringLiteral("A proxy reached by %1 is not supported").arg(scheme.left(20)));
-    }
-    constexpr int kHttpPort = 80;
-    constexpr int kSocksPort = 1080;
-    return QNetworkProxy(isSocks ? QNetworkProxy::Socks5Proxy : QNetworkProxy::HttpProxy,
-                         url.host(), quint16(url.port(isSocks ? kSocksPort : kHttpPort)),
-                         url.userName(QUrl::FullyDecoded), url.password(QUrl::FullyDecoded));
+    return fail(
+        ErrorKind::Validation, QStringLiteral("proxy-unsupported"),
+        !url.isValid() || url.host().isEmpty()
+            ? QStringLiteral("The proxy-url is not an address")
+            : QStringLiteral("A proxy reached by %1 is not supported").arg(url.scheme().left(20)),
+        QStringLiteral("Name the proxy as http://host:port, https://host:port or "
+                       "socks5://host:port"));
 }
 
 } // namespace quorate::platform::kubernetes

@@ -72,12 +72,13 @@ public:
         QUrl server;
         net::TrustPolicy trust;
         QString tlsServerName;
-        QUrl proxy; ///< http or socks5; empty: the system's proxy settings
+        QUrl proxy; ///< http, https or socks5; empty: the system's proxy settings
         std::shared_ptr<KubeCredentials> credentials;
         std::shared_ptr<const Clock> clock;
         net::HttpLimits limits;
         int busyAttemptsMax = 5; ///< for a safe request that gets 429 or 503
         Millis busyPauseMax{10'000};
+        QString otherServerName{}; ///< see net::HttpRoute::otherPeerName
     };
     explicit KubeClient(Options options, QObject* parent = nullptr);
     ~KubeClient() override;
@@ -137,7 +138,9 @@ QString kubeletLeasesPath();
 QString apiEndpointsPath();
 /// resourceVersion=0: read from the server's cache, which needs no etcd quorum.
 QUrlQuery anyVersion();
-/// Converts an http or socks5 URL. Validation error "proxy-unsupported" for other schemes.
+/// Asks readyz for its checks. Each of the two checks of etcd waits 2 s, so one is left out.
+QUrlQuery readyzQuery();
+/// Converts an http, https or socks5 URL. Validation error "proxy-unsupported" for other schemes.
 [[nodiscard]] Result<QNetworkProxy> proxyFrom(const QUrl& url);
 
 /// Reads all pages. Fails with "list-expired" if the continue token has expired (410). The caller

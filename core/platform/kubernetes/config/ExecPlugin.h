@@ -58,10 +58,12 @@ QByteArray execInfo(const ExecSpec& spec, const ExecCluster& cluster);
 QString maskedText(const QByteArray& text, const std::vector<SecretPtr>& secrets);
 
 /// Runs the plug-in without a shell or standard input. Errors: Timeout "exec-plugin-timeout",
-/// Unauthorized "exec-plugin-failed" (with its masked standard error), Cancelled.
+/// Unauthorized "exec-plugin-failed" (with its masked standard error), Cancelled. `onSaid` gets
+/// that masked text whenever it grows, because it may hold a code that the user has to enter.
 [[nodiscard]] Async<ExecResult> runExec(const ExecSpec& spec, const ExecCommand& command,
                                         const ExecCluster& cluster,
                                         const QProcessEnvironment& environment, ExecLimits limits,
-                                        std::stop_token stop);
+                                        std::stop_token stop,
+                                        std::function<void(const QString&)> onSaid = {});
 
 } // namespace quorate::platform::kubernetes

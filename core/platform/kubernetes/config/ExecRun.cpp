@@ -14,10 +14,12 @@ namespace {
 /// Resolves as soon as the result is known.
 class ExecRun final : public QObject {
 public:
-    ExecRun(const ExecSpec& spec, const ExecCommand& command, ExecLimits limits)
+    ExecRun(const ExecSpec& spec, const ExecCommand& command, ExecLimits limits,
+            std::function<void(const QString&)> onSaid)
         : m_spec(spec)
         , m_command(command)
         , m_limits(limits)
+        , m_onSaid(std::move(onSaid))
     {
         connect(&m_process, &QProcess::readyReadStandardOutput, this, &ExecRun::onOutput);
         connect(&m_process, &QProcess::readyReadStandardError, this, &ExecRun::onErrors);
@@ -78,6 +80,9 @@ private:
     {
         m_errors += m_process.readAllStandardError();
         m_errors = m_errors.right(m_limits.errorBytesMax);
+        if (m_onSaid && !m_out.isResolved()) {
+            m_onSaid(said());
+        }
     }
 
     void onError(QProcess::ProcessError error)
@@ -109,13 +114,18 @@ private:
         deleteLater();
     }
 
-    [[nodiscard]] QString complaint() const
+    [[nodiscard]] QString said() const
     {
         std::vector<SecretPtr> secrets;
         for (const auto& variable : m_spec.environment) {
             secrets.push_back(variable.second);
         }
-        const QString text = maskedText(m_errors, secrets);
+        return maskedText(m_errors, secrets);
+    }
+
+    [[nodiscard]] QString complaint() const
+    {
+        const QString text = said();
         return text.isEmpty() ? text : QStringLiteral(": ") + text;
     }
 
@@ -139,6 +149,7 @@ private:
     ExecSpec m_spec;
     ExecCommand m_command;
     ExecLimits m_limits;
+    std::function<void(const QString&)> m_onSaid;
     QProcess m_process;
     QByteArray m_output;
     QByteArray m_errors;
@@ -150,12 +161,13 @@ private:
 
 Async<ExecResult> runExec(const ExecSpec& spec, const ExecCommand& command,
                           const ExecCluster& cluster, const QProcessEnvironment& environment,
-                          ExecLimits limits, std::stop_token stop)
+                          ExecLimits limits, std::stop_token stop,
+                          std::function<void(const QString&)> onSaid)
 {
     if (stop.stop_requested()) {
         return ready<ExecResult>(fail(cancelledError()));
     }
-    return (new ExecRun(spec, command, limits))
+    return (new ExecRun(spec, command, limits, std::move(onSaid)))
         ->start(environment, execInfo(spec, cluster), std::move(stop));
 }
 

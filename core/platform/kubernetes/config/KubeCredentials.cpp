@@ -251,16 +251,25 @@ void KubeCredentials::run(const ExecCommand& command)
 {
     m_slow = std::make_unique<QTimer>();
     m_slow->setSingleShot(true);
-    m_slow->callOnTimeout(this, [this, command] {
-        if (m_options.onSlow) {
-            m_options.onSlow(QStringLiteral("Waiting for %1, which signs in; it has %2 s")
-                                 .arg(command.text().left(kCommandShown))
-                                 .arg(m_options.limits.total.count() / 1000));
+    const auto said = std::make_shared<QString>();
+    const auto tell = [this, command, said] {
+        const QString waiting = QStringLiteral("Waiting for %1, which signs in; it has %2 s")
+                                    .arg(command.text().left(kCommandShown))
+                                    .arg(m_options.limits.total.count() / 1000);
+        if (m_options.onSlow) { // what it says comes first, because a status line may be cut short
+            m_options.onSlow(said->isEmpty() ? waiting
+                                             : QStringLiteral("%1 (%2)").arg(*said, waiting));
         }
-    });
+    };
+    m_slow->callOnTimeout(this, tell);
     m_slow->start(m_options.slowAfter);
+    const auto onSaid = [slow = QPointer(m_slow.get()), said, tell](const QString& text) {
+        if (std::exchange(*said, text) != text && slow && !slow->isActive()) {
+            tell();
+        }
+    };
     deliver(runExec(*m_options.user.exec, command, m_options.cluster, m_options.environment,
-                    m_options.limits, m_stop.get_token()),
+                    m_options.limits, m_stop.get_token(), onSaid),
             this, [this](Result<ExecResult> result) { renewed(std::move(result)); });
 }
 

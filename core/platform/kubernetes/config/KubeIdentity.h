@@ -80,7 +80,7 @@ struct KubeUser {
     QString userName;
     SecretPtr password;
     std::optional<ExecSpec> exec;
-    QString authProvider; ///< a legacy method that clients have dropped; `resolve` rejects it
+    QString authProvider; ///< only "oidc" is accepted; its id-token is in `token`
     Impersonation impersonation;
     QStringList notes; ///< about ignored fields
 };

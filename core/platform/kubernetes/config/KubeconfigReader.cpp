@@ -320,6 +320,10 @@ void KubeconfigReader::readUser(const Node& value, const QString& name, const Pl
         const QString provider =
             text(*old, QStringLiteral("name"), path + QStringLiteral(".auth-provider"));
         out.authProvider = provider.isEmpty() ? QStringLiteral("?") : provider;
+        if (provider == QLatin1String("oidc") && !out.token) {
+            const Node* config = field(*old, QStringLiteral("config"), Kind::Map, path);
+            out.token = config ? secretText(*config, QStringLiteral("id-token"), path) : nullptr;
+        }
     }
     readImpersonation(value, out.impersonation, path);
     out.notes = noteUnknown(

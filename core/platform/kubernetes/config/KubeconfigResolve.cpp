@@ -187,7 +187,17 @@ private:
 
     [[nodiscard]] Result<void> methods()
     {
-        if (!m_user.authProvider.isEmpty()) {
+        if (m_user.authProvider == QLatin1String("oidc")) {
+            if (!m_user.token) {
+                return refuseUser(m_user.place,
+                                  QStringLiteral("the auth-provider \"oidc\" has no id-token yet"),
+                                  QStringLiteral("Run any kubectl command, which fetches one"));
+            }
+            // A refresh token may be valid only once, so using it here would sign kubectl out.
+            m_out.warnings.append(QStringLiteral(
+                "Quorate does not refresh the OIDC id-token. When it expires, run any kubectl "
+                "command and connect again, or use an exec plug-in such as kubelogin"));
+        } else if (!m_user.authProvider.isEmpty()) {
             return refuseUser(m_user.place,
                               QStringLiteral("the auth-provider \"%1\" is of a kind that clients "
                                              "no longer support")

@@ -19,6 +19,9 @@ namespace {
 
 /// Minimum timeout for requests sent late in a round.
 constexpr Millis kAnswerMin{200};
+/// Readyz is sent after the quorum read and takes 2 s to report a lost majority, so it gets more
+/// time. The sum stays below the console's own timeout for a node.
+constexpr Millis kReadyzExtra{200};
 /// If a member is silent before any has answered, wait this long for the others. They are queried
 /// at the same time (20 ms) and show whether etcd is reachable from here at all. Our own choice.
 constexpr Millis kMembersWait{500};
@@ -74,8 +77,8 @@ ApiServer::ApiServer(const KubernetesOptions& options, ClusterFileNode node, QSt
     }
     m_client = std::make_shared<KubeClient>(clientOptions(options, m_node.name, m_node.address));
     m_store = new NodeStore(m_client, this);
-    if (options.etcd && !m_secondHand) {
-        m_etcd = std::make_unique<EtcdClient>(*options.etcd, m_node.address.host(), m_clock);
+    if (options.etcd && !m_secondHand && m_node.id.value != kManagedNode) {
+        m_etcd = std::make_unique<EtcdClient>(options, m_node.address.host());
     }
 }
 
@@ -93,6 +96,9 @@ Async<Observation> ApiServer::observe(std::stop_token stop)
     auto seen = andThen(askSignedIn(std::move(stop)), [self](ServerAnswers answers) {
         return self ? self->merged(std::move(answers)) : ready<Observation>(fail(cancelledError()));
     });
+    if (m_node.id.value == kManagedNode) {
+        return andThen(std::move(seen), &asManaged);
+    }
     return m_secondHand ? andThen(std::move(seen), &secondHand) : seen;
 }
 
@@ -134,7 +140,7 @@ Async<ServerAnswers> ApiServer::ask(std::stop_token stop)
     verbose.addQueryItem(QStringLiteral("verbose"), QStringLiteral("true"));
     round->open = 1; // held until all requests are sent
     askOwnNode(round, false);
-    queue(*round, QStringLiteral("/readyz"), verbose, &ApiServer::takeReadyz);
+    queue(*round, QStringLiteral("/readyz"), readyzQuery(), &ApiServer::takeReadyz);
     if (!m_wasReady) { // ready implies alive, so livez matters only when not ready
         queue(*round, QStringLiteral("/livez"), verbose, &ApiServer::takeLivez);
     }
@@ -245,7 +251,9 @@ void ApiServer::sendNext(const RoundPtr& round)
 
 void ApiServer::send(const RoundPtr& round, const QString& path, const QUrlQuery& query, Take take)
 {
-    transmit(round, requestOf(*round, path, query), take);
+    KubeRequest request = requestOf(*round, path, query);
+    request.limits->total += take == &ApiServer::takeReadyz ? kReadyzExtra : Millis(0);
+    transmit(round, std::move(request), take);
 }
 
 KubeRequest ApiServer::requestOf(const Round& round, const QString& path,
@@ -299,10 +307,11 @@ void ApiServer::answered(const RoundPtr& round, Take take, const Result<KubeAnsw
         round->ownNodeStop.request_stop();
         const bool inTime = answer || answer.error().kind != ErrorKind::Timeout;
         if (!inTime) {
-            round->answers.quorum = QuorumRead::NoMajority;
+            round->answers.quorum = QuorumRead::Slow;
         }
         if (answer || !inTime) {
-            awaitList(round, isWithoutEtcd(round->answers.quorum));
+            const QuorumRead read = round->answers.quorum;
+            awaitList(round, isWithoutEtcd(read) || read == QuorumRead::Slow);
         } else {
             askMore(round);
         }
@@ -445,6 +454,10 @@ void ApiServer::finish(const RoundPtr& round)
                                    QStringLiteral("It had not answered for a while")));
     }
     ServerAnswers& answers = round->answers;
+    const bool isUntold = answers.quorum == QuorumRead::Slow && !answers.readyz && !answers.etcd;
+    answers.quorum =
+        isUntold && m_wasWithoutMajority ? QuorumRead::NoMajority : settledRead(answers);
+    m_wasWithoutMajority = answers.quorum == QuorumRead::NoMajority;
     // A server without etcd loses its node list, but its problem must still be reported.
     if (!m_store->isSynced() && !isWithoutEtcd(answers.quorum)) {
         round->out.resolve(fail(m_store->error().value_or(noNodeList(m_node.name))));

@@ -39,12 +39,13 @@ public:
 
     [[nodiscard]] Async<Observation> observe(std::stop_token stop);
     [[nodiscard]] Async<Observation> observeWorker(QString worker, std::stop_token stop);
+    /// One round of requests, not yet merged.
+    [[nodiscard]] Async<ServerAnswers> askSignedIn(std::stop_token stop);
 
 private:
     struct Round;
     using RoundPtr = std::shared_ptr<Round>;
     using Take = void (ApiServer::*)(Round&, const KubeAnswer&);
-    [[nodiscard]] Async<ServerAnswers> askSignedIn(std::stop_token stop);
     [[nodiscard]] Async<ServerAnswers> ask(std::stop_token stop);
     [[nodiscard]] Async<Observation> merged(ServerAnswers answers);
     void queue(Round& round, const QString& path, const QUrlQuery& query, Take take) const;
@@ -88,6 +89,7 @@ private:
     std::optional<QString> m_balancer; ///< the kubeconfig's host, until this server responds
     bool m_awaitedMembers = false;
     bool m_wasSilent = false;
+    bool m_wasWithoutMajority = false;
     bool m_wasReady = true; ///< according to its last readyz
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/observe/Merge.h"
 
-#include <QUrl>
+#include "core/domain/ControlPlane.h"
 
 #include <algorithm>
 #include <array>
@@ -54,7 +54,7 @@ std::vector<Condition> conditionsOf(const NodeObject& node)
         }
     }
     const NodeCondition* voter = node.condition("EtcdIsVoter");
-    if (voter != nullptr && voter->status == std::optional(false)) {
+    if (voter != nullptr && voter->status == std::optional(false)) { // a learner, or unhealthy
         warn(out, "etcd-no-voter",
              because(QStringLiteral("it has no vote in etcd"), voter->message));
     }
@@ -79,6 +79,7 @@ class Merger {
 public:
     explicit Merger(const ServerAnswers& answers)
         : m_answers(answers)
+        , m_read(settledRead(answers))
         , m_roles(rolesOf(nodes(), answers.hints))
         , m_times(timesOf(answers.version))
     {
@@ -133,10 +134,11 @@ private:
 
     [[nodiscard]] std::optional<bool> majority() const
     {
-        switch (m_answers.quorum) {
+        switch (m_read) {
         case QuorumRead::Proved: return true;
         case QuorumRead::NoMajority: return false;
         case QuorumRead::StoreDown: return std::nullopt;
+        case QuorumRead::Slow:
         case QuorumRead::NotTold: break;
         }
         // Prefer etcd's own status. Then use the API server's check, which at least passes only
@@ -144,8 +146,12 @@ private:
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             return false;
         }
+        if (m_answers.etcdHealth && m_answers.etcdHealth->ok) {
+            return true;
+        }
         const auto checked = m_answers.readyz ? m_answers.readyz->etcd() : std::nullopt;
-        return checked.value_or(false) ? std::optional(true) : std::nullopt;
+        return checked.value_or(false) && m_read != QuorumRead::Slow ? std::optional(true)
+                                                                     : std::nullopt;
     }
 
     /// The kubelet's last heartbeat, converted to our clock. Assumes that the clock that wrote it
@@ -163,8 +169,8 @@ private:
     void setState(const NodeObject& node, PeerView& out) const
     {
         out.stateText = kubectlWord(node);
-        const bool old = m_answers.remembered || isWithoutEtcd(m_answers.quorum)
-                         || majority() == std::optional(false);
+        const bool old =
+            m_answers.remembered || isWithoutEtcd(m_read) || majority() == std::optional(false);
         if (old && node.meta.name != m_answers.node) {
             out.stateText += QStringLiteral(" (remembered)");
             out.state = PeerState::Unknown;
@@ -190,7 +196,8 @@ private:
         ClusterView out;
         out.majority = majority();
         if (!m_answers.votersKnown) {
-            out.proofMissing = QStringLiteral("etcd's client certificate");
+            out.proofMissing =
+                QStringLiteral("etcd's client certificate or a confirmed list of voters");
         }
         out.members.reserve(nodes().size());
         for (const NodePtr& node : nodes()) {
@@ -208,15 +215,6 @@ private:
         return out;
     }
 
-    /// A member that has never started has no name yet.
-    static QString nameOf(const EtcdMember& member)
-    {
-        const QString host = QUrl(member.peerUrls.value(0)).host();
-        return !member.name.isEmpty()
-                   ? member.name
-                   : QStringLiteral("etcd member ") + (host.isEmpty() ? member.id : host);
-    }
-
     /// Adds etcd members that run outside the cluster's nodes. They vote, but we cannot query them.
     void addForeignMembers(ClusterView& out) const
     {
@@ -226,7 +224,7 @@ private:
             });
             if (!known) {
                 PeerView view;
-                view.name = nameOf(member);
+                view.name = memberName(member);
                 view.id = NodeId{view.name};
                 view.voter = !member.isLearner;
                 view.learner = member.isLearner;
@@ -275,6 +273,12 @@ private:
             warn(out.conditions, "node-absent",
                  QStringLiteral("the API server does not list its own node"));
         }
+        if (m_read == QuorumRead::Slow) {
+            warn(out.conditions, "slow", QStringLiteral("its API server is slow to respond"));
+        }
+        if (m_answers.nodes && !m_answers.remembered) {
+            out.facts[kVotersMark] = votersMark(nodes(), view.members);
+        }
         if (m_roles.votersAssumed) {
             out.conditions.push_back(
                 Condition{QStringLiteral("voters-assumed"), Severity::Info,
@@ -290,7 +294,7 @@ private:
     {
         const auto& readyz = m_answers.readyz;
         out.state = NodeState::Ready;
-        if (m_answers.quorum == QuorumRead::StoreDown) {
+        if (m_read == QuorumRead::StoreDown) {
             out.state = NodeState::NotReady;
             warn(out.conditions, "etcd-down", QStringLiteral("its etcd does not answer"));
         } else if (view.majority == std::optional(false)) {
@@ -325,9 +329,9 @@ private:
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             out.state = NodeState::NotReady;
             warn(out.conditions, "etcd-no-leader", QStringLiteral("its own etcd knows no leader"));
-        } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok && !isAlarmed()) {
+        } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok) {
             out.state = NodeState::NotReady; // addEtcd adds the condition
-        } else if (m_answers.etcdTrouble && m_answers.anyEtcdAnswered
+        } else if (m_answers.etcdTrouble && m_answers.anyEtcdAnswered && !isApiOnly()
                    && (m_answers.etcdTrouble->kind == ErrorKind::Transport
                        || m_answers.etcdTrouble->kind == ErrorKind::Timeout)) {
             out.state = NodeState::Unrecognised;
@@ -340,12 +344,11 @@ private:
         return out.state == NodeState::Ready;
     }
 
-    /// One member's alarm makes all members report unhealthy (etcd, Maintenance: alarms), but they
-    /// still vote. Since etcd 3.5 the alarm is in the health reason; before, only in the status.
-    [[nodiscard]] bool isAlarmed() const
+    /// It serves the API and has no etcd to ask.
+    [[nodiscard]] bool isApiOnly() const
     {
-        return m_answers.etcdHealth->text.startsWith(QLatin1String("ALARM"))
-               || (m_answers.etcd && !m_answers.etcd->errors.isEmpty());
+        const NodeRole role = m_roles.of(m_answers.node);
+        return role.controlPlane && role.etcd == EtcdRole::None;
     }
 
     void judgeReadyz(NodeSelf& out, const HealthReport& readyz, const ClusterView& view) const
@@ -373,7 +376,7 @@ private:
                 out.conditions, "etcd-health",
                 because(QStringLiteral("etcd calls itself unhealthy"), m_answers.etcdHealth->text));
         }
-        if (m_answers.etcdTrouble) {
+        if (m_answers.etcdTrouble && !isApiOnly()) {
             // The API server reports whether etcd works, but only we can report a problem with our
             // certificate.
             const bool ours = m_answers.etcdTrouble->kind == ErrorKind::Tls;
@@ -395,6 +398,7 @@ private:
     }
 
     const ServerAnswers& m_answers;
+    QuorumRead m_read;
     Roles m_roles;
     NodeTimes m_times;
 };
@@ -407,8 +411,8 @@ QuorumRead quorumReadOf(int status, const QString& message)
     const auto says = [&message](const char* text) {
         return message.contains(QLatin1String(text), Qt::CaseInsensitive);
     };
-    if (status == 0 || status == 504) {
-        return QuorumRead::NoMajority;
+    if (status == 0 || (status == 504 && !says("etcdserver"))) {
+        return QuorumRead::Slow;
     }
     if (status / 100 == 2 || status == 404) {
         return QuorumRead::Proved;
@@ -422,6 +426,16 @@ QuorumRead quorumReadOf(int status, const QString& message)
     const bool etcdSays = says("etcdserver") || says("no leader") || says("deadline exceeded")
                           || says("timed out") || says("unavailable");
     return etcdSays ? QuorumRead::NoMajority : QuorumRead::NotTold;
+}
+
+QuorumRead settledRead(const ServerAnswers& answers)
+{
+    if (answers.quorum != QuorumRead::Slow || (answers.etcdHealth && answers.etcdHealth->ok)) {
+        return answers.quorum;
+    }
+    const bool confirmed = (answers.etcd && !answers.etcd->knowsLeader())
+                           || (answers.readyz && !answers.readyz->etcd().value_or(true));
+    return confirmed ? QuorumRead::NoMajority : QuorumRead::Slow;
 }
 
 NodeTimes timesOf(const QString& version)

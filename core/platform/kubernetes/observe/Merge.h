@@ -14,7 +14,8 @@ namespace quorate::platform::kubernetes {
 /// only if etcd has quorum. `readyz` alone is no proof, because some releases cache its result.
 enum class QuorumRead {
     Proved,     ///< answered, even if with "not found"
-    NoMajority, ///< timed out, or etcd reports no contact with a majority
+    NoMajority, ///< etcd reports no contact with a majority
+    Slow,       ///< timed out, which a busy server does too
     StoreDown,  ///< the API server cannot even connect to its etcd
     NotTold,    ///< not sent, forbidden, or the response says nothing about etcd
 };
@@ -48,6 +49,9 @@ struct ServerAnswers {
     TimePoint serverNow{};        ///< server time (Date header), for the age of its timestamps
     TimePoint now{};              ///< our time
 };
+
+/// A slow read counts as NoMajority only if etcd itself or the check of etcd in readyz confirms it.
+[[nodiscard]] QuorumRead settledRead(const ServerAnswers& answers);
 
 /// The cluster's timeouts. Source: docs/limits.md; Kubernetes' own defaults.
 struct NodeTimes {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/kubernetes/observe/NodeRoles.h"
 
+#include <QCryptographicHash>
 #include <QUrl>
 
 #include <algorithm>
@@ -28,7 +29,7 @@ EtcdRole rancherRole(const NodeObject& node)
     if (voter == nullptr || !voter->status) {
         return node.hasMark(kEtcd) ? EtcdRole::Voter : EtcdRole::None;
     }
-    if (*voter->status) {
+    if (*voter->status || voter->reason == QLatin1String("Unhealthy")) { // it still counts
         return EtcdRole::Voter;
     }
     const bool learns = voter->reason.contains(QLatin1String("Learner"));
@@ -114,19 +115,42 @@ Distribution distributionOf(const NodeObject& node)
 
 const EtcdMember* memberOf(const NodeObject& node, const std::vector<EtcdMember>& members)
 {
+    const auto isNamed = [&node](const EtcdMember& member) {
+        return !member.name.isEmpty()
+               && (member.name == node.meta.name
+                   || member.name == node.mark("etcd.k3s.cattle.io/node-name")
+                   || member.name == node.mark("etcd.rke2.cattle.io/node-name"));
+    };
     const auto isHere = [&node](const EtcdMember& member) {
-        if (!member.name.isEmpty()
-            && (member.name == node.meta.name
-                || member.name == node.mark("etcd.k3s.cattle.io/node-name")
-                || member.name == node.mark("etcd.rke2.cattle.io/node-name"))) {
-            return true;
-        }
         return std::ranges::any_of(member.peerUrls, [&node](const QString& text) {
             return node.hasAddress(QUrl(text).host());
         });
     };
-    const auto found = std::ranges::find_if(members, isHere);
+    auto found = std::ranges::find_if(members, isNamed); // an address may have been reused
+    found = found == members.end() ? std::ranges::find_if(members, isHere) : found;
     return found == members.end() ? nullptr : &*found;
+}
+
+QString memberName(const EtcdMember& member)
+{
+    const QString host = QUrl(member.peerUrls.value(0)).host();
+    return !member.name.isEmpty()
+               ? member.name
+               : QStringLiteral("etcd member ") + (host.isEmpty() ? member.id : host);
+}
+
+QString votersMark(const std::vector<NodePtr>& nodes, const std::vector<PeerView>& members)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (std::size_t at = 0; at < members.size(); ++at) {
+        if (!members[at].worker) {
+            const QString uid = at < nodes.size() ? nodes[at]->meta.uid : QString();
+            hash.addData(
+                (members[at].name + u' ' + uid + (members[at].voter ? u'+' : u'-')).toUtf8());
+        }
+    }
+    constexpr qsizetype kDigits = 32;
+    return QString::fromLatin1(hash.result().toHex().left(kDigits));
 }
 
 NodeRole Roles::of(const QString& node) const

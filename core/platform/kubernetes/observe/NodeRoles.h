@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/domain/Observation.h"
 #include "core/platform/kubernetes/client/Health.h"
 #include "core/platform/kubernetes/observe/NodeObject.h"
 
@@ -44,5 +45,11 @@ bool isControlPlaneMarked(const std::vector<NodePtr>& nodes);
 
 /// Finds this node's etcd member by name, by the k3s or RKE2 annotation, or by address.
 const EtcdMember* memberOf(const NodeObject& node, const std::vector<EtcdMember>& members);
+/// A member that has never started has no name yet, and is called by its address.
+[[nodiscard]] QString memberName(const EtcdMember& member);
+
+/// The value of kVotersMark. `members` begins with one entry for each of `nodes`.
+[[nodiscard]] QString votersMark(const std::vector<NodePtr>& nodes,
+                                 const std::vector<PeerView>& members);
 
 } // namespace quorate::platform::kubernetes

@@ -2,6 +2,7 @@
 #include "core/platform/kubernetes/observe/Servers.h"
 
 #include "core/platform/kubernetes/Discover.h"
+#include "core/platform/kubernetes/observe/EtcdOnly.h"
 
 #include <QJsonDocument>
 #include <QPointer>
@@ -51,9 +52,13 @@ Servers::Servers(KubernetesOptions options, QObject* parent)
     for (const ClusterFileNode& node : m_options.nodes) {
         names.append(node.id.value);
     }
-    const auto membership = std::make_shared<Membership>();
     for (const ClusterFileNode& node : m_options.nodes) {
-        m_servers.push_back(new ApiServer(m_options, node, names, membership, this));
+        if (isEtcdOnly(node.address)) {
+            m_etcdOnly[node.id] =
+                m_options.etcd ? new EtcdClient(m_options, node.address.host(), this) : nullptr;
+        } else {
+            m_servers.push_back(new ApiServer(m_options, node, names, m_membership, this));
+        }
     }
     if (!namesANode(m_options) && m_options.server.isValid()) {
         m_named = std::make_unique<KubeClient>(
@@ -98,13 +103,40 @@ Async<Observation> Servers::observe(const NodeId& node, std::stop_token stop)
                 });
         return out.future();
     }
-    for (ApiServer* server : m_servers) {
-        if (&server->client() == m_preferred || m_preferred == nullptr) {
-            return server->observeWorker(node.value, std::move(stop));
-        }
+    ApiServer* server = witness();
+    if (server == nullptr) {
+        return ready<Observation>(fail(unknownNode(node)));
     }
-    return m_servers.empty() ? ready<Observation>(fail(unknownNode(node)))
-                             : m_servers.front()->observeWorker(node.value, std::move(stop));
+    return m_etcdOnly.contains(node) ? observeEtcdOnly(node, *server, stop)
+                                     : server->observeWorker(node.value, std::move(stop));
+}
+
+ApiServer* Servers::witness() const
+{
+    const auto best = std::ranges::max_element(m_servers, {}, [this](const ApiServer* server) {
+        return std::pair(!server->isSilent(), &server->client() == m_preferred);
+    });
+    return best == m_servers.end() ? nullptr : *best;
+}
+
+Async<Observation> Servers::observeEtcdOnly(const NodeId& node, ApiServer& server,
+                                            const std::stop_token& stop)
+{
+    EtcdClient* etcd = m_etcdOnly.at(node);
+    const Resolver<Observation> out;
+    deliver(etcd != nullptr ? etcd->ask(m_options.poll.answer, stop)
+                            : ready<EtcdAnswers>(EtcdAnswers{}),
+            this,
+            [this, node, out, asked = server.askSignedIn(stop)](const Result<EtcdAnswers>& said) {
+                const EtcdAnswers own = said.value_or(EtcdAnswers{});
+                if (own.members) {
+                    *m_membership = {own.members, m_options.clock->now()};
+                }
+                deliver(asked, this, [this, node, out, own](const Result<ServerAnswers>& told) {
+                    out.resolve(mergeEtcdOnly(node.value, own, told, m_options.clock->now()));
+                });
+            });
+    return out.future();
 }
 
 TimePoint Servers::serverNow() const

@@ -46,9 +46,15 @@ private:
     struct Tour;
     void next(const std::shared_ptr<Tour>& tour);
     [[nodiscard]] std::vector<KubeClient*> inOrder() const;
+    /// The server to ask about a node that has none; null if the cluster has no server.
+    [[nodiscard]] ApiServer* witness() const;
+    [[nodiscard]] Async<Observation> observeEtcdOnly(const NodeId& node, ApiServer& server,
+                                                     const std::stop_token& stop);
 
     KubernetesOptions m_options;
     std::vector<ApiServer*> m_servers;
+    std::shared_ptr<Membership> m_membership = std::make_shared<Membership>();
+    std::map<NodeId, EtcdClient*> m_etcdOnly; ///< children; null without access to etcd
     std::unique_ptr<KubeClient> m_named; ///< for the kubeconfig's server, unless that is a node
     KubeClient* m_preferred = nullptr;
 };
