@@ -13,7 +13,7 @@ struct CertificateSite {
     net::TlsEndpoint endpoint{};
     QString address{};      ///< connect here instead of resolving the endpoint's host
     QByteArray known{};     ///< PEM or DER certificates that no handshake would show
-    bool mayBeShut = false; ///< often unreachable from here, which is not reported
+    bool mayBeShut = false; ///< often behind a firewall, which the advice mentions
 };
 
 /// A replaceable certificate and key that a cluster serves.
@@ -28,6 +28,7 @@ struct CertificatePair {
     bool keepsFormer = false;  ///< the cluster keeps the previous pair and can restore it
     QByteArray formerSha256{}; ///< fingerprint of the previous certificate
     std::vector<CertificateSite> sites{}; ///< the sites that serve it
+    QStringList steps{}; ///< how a person installs it, if the id is "by-hand"; may be empty
 };
 
 struct CertificateExchange {
