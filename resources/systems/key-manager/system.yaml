@@ -1,0 +1,256 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# PrivX Key Manager on Red Hat or Rocky Linux 8 and 9. docs/systems/key-manager.md says which lines are inferred.
+format: 1
+id: key-manager
+title: PrivX Key Manager
+tested: stand-ins
+ssh:
+  sudo: true
+  hold:
+    fallback-port: $second_ssh_port
+    advice: Log in on the server's console, run "service ssh-server-g3 start", and resume the run
+
+settings:
+  - {id: second-ssh-port, title: Port of a second SSH server on the back ends that is not Tectia, default: ""}
+  - {id: front-ends, title: "Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)", default: ""}
+  - {id: back-ends, title: "Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)", default: ""}
+  - {id: port, title: HTTPS port of the front ends, default: "443"}
+  - {id: backup-paths, title: "Further files and folders to back up, separated by spaces", default: ""}
+
+poll:
+  answers:
+    # Exits with 3 when a program is stopped, so only the text counts.
+    programs: {run: timeout 6 supervisorctl status}
+    units: {run: systemctl is-active ssh-server-g3 nginx}
+    version: {run: "timeout 6 rpm -q --queryformat '%{VERSION}' sshmgr"}
+    gui: {run: 'curl -ks -m 4 --noproxy "*" -o /dev/null -w "%{http_code}" "https://localhost:$port/"'}
+  jq: |
+    [.programs.text | splits("\n")
+     | capture("^(?<name>\\S+) +(?<state>[A-Z]{5,})\\b(?: +pid (?<pid>[0-9]+))?") | .group = (.name | split(":")[0])] as $programs
+    | def has_role($listed; $group):
+        if $listed == "" then any($programs[]; .group == $group) else any($listed | splits("[ ,]+"); . == $node) end;
+      has_role($settings.front_ends; "frontend") as $front
+    | has_role($settings.back_ends; "backend") as $back
+    | (.units.text | split("\n")) as [$tectia, $nginx]
+    | [(select($back) | "backend"), (select($front) | "frontend", "graphupdate"), (select($front or $back) | "redis")] as $groups
+    | [($groups[] as $group | [$programs[] | select(.group == $group)]
+        | {id: $group, state: (if . == [] then "missing" else map(.state | select(. != "RUNNING"))[0] end)}),
+       (select($back) | {id: "ssh-server-g3", state: ($tectia | if . == "active" then null else . // "unknown" end)}),
+       (select($front) | {id: "nginx", state: ($nginx | if . == "active" then null else . // "unknown" end)})] as $services
+    | (if .version.ok | not then "The version of the package sshmgr cannot be read: \((.version.text + .version.error)[:150])"
+       elif $programs == [] then "supervisord lists no programs: \((.programs.text + .programs.error)[:150])"
+       elif $groups == [] then "This host is neither a front end nor a back end."
+       elif any($services[]; .state) then "Not running: \([$services[] | select(.state) | "\(.id) (\(.state))"] | join(", "))"
+       elif $front and (.gui.text | test("^([23]..|40[13])$") | not) then "The web interface does not answer (HTTP status \(.gui.text))."
+       else null end) as $reason
+    | (if .version.ok then .version.text else null end) as $version
+    | {ready: ($reason == null),
+       reason: $reason,
+       version: $version,
+       roles: [select($reason == null) | (select($front) | "front end"), (select($back) | "back end")],
+       services: [$services[] | {id, running: (.state == null), version: (if .id | endswith("end") then $version else null end)}]}
+
+rules:
+  - {at-least: 1, role: front end}
+  - {at-least: 1, role: back end}
+
+package:
+  file-name: '^sshmgr-(?<version>[0-9]+\.[0-9]+\.[0-9]+)-.*\.x86_64\.tar$'
+  check: |
+    . /etc/os-release
+    [ "$(uname -m)" = x86_64 ] || { echo "The package is for x86_64, but this server is $(uname -m)."; exit 1; }
+    files=$(tar -tf "$package")
+    for pattern in 'sshmgr-[^/]*' "os-support/rhel${VERSION_ID%%.*}/[^/]*" 'ssh-tectia-server/ssh-tectia-server-[^/]*'; do
+      echo "$files" | grep -q "^[^/]*/$pattern\\.rpm\$" ||
+        { echo "The package is not for $ID $VERSION_ID, or is incomplete: no file matches $pattern.rpm."; exit 1; }
+    done
+
+console: https://$address:$port/
+
+licences:
+  run: /opt/sshmgr/bin/ssh-mgr-controller --check-license
+  jq: |
+    (.text + .error) as $said
+    | ($said | contains("No valid licenses found")) as $missing
+    | if $missing or .ok then [{name: "PrivX Key Manager", valid: ($missing | not), note: $said[:200]}]
+      else error("The licence check failed: \($said[:200])") end
+
+actions:
+  verify-fallback-port:
+    check: |
+      [ -n "$second_ssh_port" ] ||
+        { echo "No second SSH server is set. Connect with the setting second-ssh-port, or plan with console-access."; exit 1; }
+      listeners=$(ss -Hltnp "sport = :$second_ssh_port")
+      case $listeners in
+        *ssh-server-g3* | *ssh-servant*) echo "Port $second_ssh_port belongs to Tectia, which the upgrade stops."; exit 1 ;;
+      esac
+    check-timeout: 5 s
+
+  oracle-timezone-file:
+    check: |
+      su -s /bin/sh sshmgr -c 'cat /opt/sshmgr/.runtime/lib/oracore/zoneinfo/*.dat' >/dev/null
+      others=$(find /opt/sshmgr/.runtime/lib/oracore ! -user sshmgr -o ! -group tectia)
+      [ -z "$others" ] || { echo "These must belong to sshmgr:tectia: $others"; exit 1; }
+    check-timeout: 5 s
+
+  stop-tectia:
+    run: service ssh-server-g3 stop
+    check: systemctl is-active ssh-server-g3 | grep -x 'inactive\|failed'
+    repeatable: true
+
+  workers-finished:
+    check: |
+      workers=$(pgrep -af ssh_mgr_worker) || [ $? = 1 ]
+      [ -z "$workers" ] || { echo "These workers are still running: $workers"; sleep 1; exit 1; }
+    check-timeout: 1 h
+
+  stop-back-end:
+    run: "supervisorctl stop backend:"
+    check: |
+      supervisorctl status backend: | awk '{ print } $2 !~ /^(STOPPED|EXITED|FATAL)$/ { bad = 1 } END { exit bad || !NR }'
+    repeatable: true
+
+  cancel-jobs:
+    run: ssh-mgr-client cancel-jobs
+    takes-node-away: false
+    repeatable: true
+
+  stop-nginx:
+    run: service nginx stop
+    check: systemctl is-active nginx | grep -x 'inactive\|failed'
+    repeatable: true
+
+  stop-all:
+    run: supervisorctl stop all
+    check: |
+      supervisorctl status | awk '{ print } $2 !~ /^(STOPPED|EXITED|FATAL)$/ { bad = 1 } END { exit bad || !NR }'
+    repeatable: true
+
+  # The pattern also matches unrelated commands, such as a pager on a log file, so other users' processes are only listed.
+  end-leftovers:
+    run: |
+      pgrep -u sshmgr -af 'celery|redis|gunicorn' || exit 0
+      pkill -u sshmgr -f 'celery|redis|gunicorn' || true
+      for _ in $(seq 100); do pgrep -u sshmgr -f 'celery|redis|gunicorn' >/dev/null || exit 0; sleep 0.2; done
+      pkill -KILL -u sshmgr -f 'celery|redis|gunicorn' || true
+    check: |
+      left=$(pgrep -af 'celery|redis|gunicorn') || [ $? = 1 ]
+      [ -z "$left" ] || { echo "End these processes, then retry: $left"; exit 1; }
+    check-timeout: 10 s
+    takes-node-away: false
+    repeatable: true
+
+  take-backup:
+    run: |
+      {
+        printf '%s\n' /etc/sysconfig/sshmgr /opt/sshmgr/app/localsettings.py /opt/sshmgr/app/settings.py $backup_paths
+        for path in /etc/nginx/sites-available/sshmgr /opt/sshmgr/plugins; do [ ! -e $path ] || echo $path; done
+        rpm --verify --nodeps sshmgr | sed -n 's|^..5[^/]*/|/|p' # files whose content was changed
+      } | sort -u | tar -cvzf "$backup" -T -
+    check: test -s "$backup"
+    backup: key-manager-settings.tar.gz
+    takes-node-away: false
+    repeatable: true
+
+  unpack:
+    run: |
+      rm -rf "$package_dir/unpacked"
+      mkdir "$package_dir/unpacked"
+      tar -xvf "$package" -C "$package_dir/unpacked"
+    takes-node-away: false
+    repeatable: true
+
+  install-support-packages:
+    run: |
+      . /etc/os-release
+      cd "$package_dir"/unpacked/sshmgr-*/
+      yum -y install "os-support/rhel${VERSION_ID%%.*}"/*.rpm || { echo "If packages conflict, remove them, then retry."; exit 1; }
+    takes-node-away: false
+    repeatable: true
+
+  install-tectia:
+    run: |
+      cd "$package_dir"/unpacked/sshmgr-*/
+      yum -y install ssh-tectia-server/ssh-tectia-common-*.rpm && yum -y install ssh-tectia-server/ssh-tectia-server-*.rpm ||
+        { echo "If packages conflict, remove them, then retry."; exit 1; }
+    takes-node-away: false
+    repeatable: true
+
+  # A supervisord that starts may start its programs too.
+  ensure-supervisord:
+    run: |
+      ! service supervisord status >/dev/null || exit 0
+      service supervisord start
+      for _ in $(seq 60); do supervisorctl pid >/dev/null && break; sleep 0.5; done
+      supervisorctl stop all
+    takes-node-away: false
+    repeatable: true
+
+  install:
+    run: |
+      cd "$package_dir"/unpacked/sshmgr-*/
+      yum -y install sshmgr-*.x86_64.rpm
+    check: rpm -q "sshmgr-$target_version"
+    check-timeout: 5 s
+    installs: true
+
+  upgrade-settings:
+    run: |
+      log=$QUORATE_DIR/key-manager-upgrade.log
+      /opt/sshmgr/sbin/upgrade >"$log" 2>&1 || { cat "$log"; exit 1; }
+      echo '--- Output of the upgrade script'
+      # A captured value is limited to 4000 characters.
+      [ "$(wc -c <"$log")" -le 3500 ] || echo "This is only the end of the output. Read all of it in $log."
+      tail -c 3500 "$log"
+      echo '--- End of the output'
+    takes-node-away: false
+
+  restart-tectia:
+    run: service ssh-server-g3 restart
+    check: systemctl is-active ssh-server-g3
+    takes-node-away: false
+    repeatable: true
+
+  restart-supervisord:
+    run: service supervisord restart
+    check: supervisorctl pid
+    takes-node-away: false
+    repeatable: true
+
+  # A missing licence must not stop the run here, because it is imported on a front end, and those start next.
+  start-back-end:
+    run: |
+      supervisorctl start backend: || true
+      supervisorctl start redis || true
+      if /opt/sshmgr/bin/ssh-mgr-controller --check-license 2>&1 | grep 'No valid licenses found'; then
+        echo licence-missing=yes
+        exit 0
+      fi
+      for _ in $(seq 60); do supervisorctl status backend: redis | grep -q STARTING || break; sleep 0.5; done
+      supervisorctl status backend: redis | awk '{ print } $2 != "RUNNING" { bad = 1 } END { exit bad || !NR }'
+      echo licence-missing=no
+    takes-node-away: false
+    repeatable: true
+
+  start-front-end:
+    run: |
+      for name in frontend: graphupdate redis; do supervisorctl start $name || true; done
+      service nginx start
+    check: |
+      supervisorctl status frontend: graphupdate redis | awk '{ print } $2 != "RUNNING" { bad = 1 } END { exit bad || !NR }'
+    takes-node-away: false
+    repeatable: true
+
+  restart-front-end:
+    run: "supervisorctl restart frontend:"
+    takes-node-away: false
+    repeatable: true
+
+  start-licensed-back-end:
+    run: |
+      ! /opt/sshmgr/bin/ssh-mgr-controller --check-license 2>&1 | grep 'No valid licenses found' || exit 1
+      supervisorctl start backend: || true
+    check: |
+      supervisorctl status backend: | awk '{ print } $2 != "RUNNING" { bad = 1 } END { exit bad || !NR }'
+    takes-node-away: false
+    repeatable: true

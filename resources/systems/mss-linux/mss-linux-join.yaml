@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: mss-linux-join
+title: Join a node to the cluster (guided)
+system: mss-linux
+source:
+  document: Management and Security Server Deployment Guide
+  section: 4.2.2 Clustering when using Linux installations
+users:
+  cut-off: false
+  impact: The cluster keeps serving. The new node loses its own application data and gets the cluster's.
+needs-package: false
+undo: You can remove the node again under Cluster Management > Nodes, but its former data is lost once it has joined.
+
+parameters:
+  - {id: new-node, type: text, title: Host name of the node that joins}
+
+checks:
+  - {id: all-nodes-ready, severity: error, title: Every node is ready, cure: Repair the nodes that are not ready.}
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - {id: no-foreign-work, severity: error, title: No other maintenance is in progress, cure: Wait until it has finished.}
+
+steps:
+  - on-one:
+      steps:
+        - {do: run, action: new-node-is-unknown, title: Verify that the node is not a member yet, expected: 2 s, limit: 2 min}
+        - do: manual
+          title: Prepare {new-node}
+          instructions: >-
+            Install the same products on {new-node} as on the cluster, and make sure that it is healthy. Joining deletes its
+            application data, such as configured sessions. If it replaces a node, remove that node from the cluster first.
+          question: Does {new-node} have the same products, and may its data be deleted?
+          expected: 5 min
+          limit: 24 h
+        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        # Guided, because the token is a secret and the output of an action is kept as evidence.
+        - do: manual
+          title: Join {new-node} to the cluster
+          instructions: >-
+            On {node}, run "sudo cspctl cluster token". On {new-node}, run "sudo cspctl cluster join -s {address} -t TOKEN" with that
+            token. Joining takes 5 to 15 minutes.
+          question: Have you started the join?
+          proof: new-node-is-ready
+          point-of-no-return: true
+          expected: 10 min
+          limit: 24 h
+        - do: manual
+          title: Add {new-node} to Quorate
+          instructions: >-
+            After this run, connect the cluster again and list {new-node} too. Until then, Quorate reports an unlisted member and
+            takes no node out. If the number of nodes is now even, join another one.
+          question: Have you noted this?
+          expected: 1 min
+          limit: 24 h

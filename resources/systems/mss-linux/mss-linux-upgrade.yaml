@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: mss-linux-upgrade
+title: Upgrade MSS with the Linux installer
+system: mss-linux
+source:
+  document: Management and Security Server Deployment Guide
+  section: 6.3 Upgrading using the Linux installer
+versions:
+  - {from: ">=14.0.0 <15.0.0", to: ">=14.0.0 <15.0.0"}
+method: {keeps-cluster: true}
+users:
+  cut-off: true
+  impact: Users cannot work with the cluster from the first node until the cluster has been scaled at the end.
+stabilisation: $stabilisation
+undo: >-
+  Nothing changes until the installer runs on the first node. The vendor documents no downgrade, so after that you can roll back
+  only to snapshots of your own.
+
+parameters:
+  - {id: stabilisation, type: duration, title: How long a node must stay healthy before the next one starts (at least 10 s), default: 2 min}
+
+checks:
+  - {id: all-nodes-ready, severity: error, title: Every node is ready, cure: Repair the nodes that are not ready.}
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - {id: no-foreign-work, severity: error, title: No other maintenance is in progress, cure: Wait until it has finished.}
+  - id: quorum-margin
+    severity: error
+    title: The cluster keeps its quorum without one node
+    cure: Bring back the missing nodes, or lower the reserve.
+  - {id: odd-voters, severity: warning, title: The number of nodes is odd, cure: Add or remove a node afterwards., before-each-node: false}
+  - {id: versions-supported, severity: error, title: The upgrade path is supported, cure: Use an installer of version 14.}
+  - {id: package-staged-everywhere, severity: error, title: The installer is staged on every node, cure: Stage the installer.}
+  - id: disk-free
+    severity: error
+    title: Every node has room to unpack the installer
+    cure: Free some disk space on the node.
+    parameters: {bytes-min: 200000000, package-copies: 2}
+  - id: mixed-versions
+    severity: warning
+    title: All nodes run the same version
+    cure: This is expected when you continue an interrupted upgrade.
+    before-each-node: false
+
+steps:
+  - once:
+      steps:
+        - do: manual
+          title: Remove obsolete activation files
+          instructions: >-
+            Open Configure Settings > Product Activation and remove the activation files of earlier versions of Host Access for the
+            Cloud. If they stay, users may lose access to sessions.
+          link: "https://{first-address}/adminconsole"
+          look-for: No product is listed in an earlier version.
+          question: Are the obsolete activation files removed?
+          expected: 2 min
+          limit: 24 h
+  - each:
+      steps:
+        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - do: run
+          action: install
+          title: Run the installer
+          when: not-on-target
+          point-of-no-return: true
+          expected: 10 min
+          warn-after: 30 min
+          limit: 60 min
+        - {do: wait-back, title: Wait until the node is Ready, expected: 5 min, warn-after: 10 min, limit: 15 min}
+  - on-one:
+      steps:
+        - {do: run, action: scale, title: Scale the cluster, expected: 1 min, limit: 15 min}
+        - {do: wait-all-ready, title: Wait until all nodes are Ready, expected: 5 min, warn-after: 10 min, limit: 15 min}
+  - on-nodes:
+      steps:
+        - {do: run, action: serves-users, title: Verify that the node serves users, expected: 2 s, limit: 20 min}

@@ -1,0 +1,120 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The Key Manager definition against its stand-in: host-1 is a front end, host-2 a back end, and host-3 both.
+source "$(dirname "$0")/lib.sh"
+
+readonly package=lab/sshmgr-7.0.0-118.x86_64.tar
+readonly warnings=(--accept outage --accept held-connection)
+
+sql() { lab run 1 /usr/lib/postgresql/15/bin/psql -Atq -h host-1 -U postgres -c "$1"; }
+gui() { lab in curl --noproxy '*' -fsS --cacert lab/ca.crt "$link$1" "${@:2}"; } # page [options of curl…]
+has_running_job() { [[ $(sql "select count(*) from jobs where state = 'running'") == 1 ]]; }
+
+# The operator knows nothing but what the steps say.
+operator() { # title host
+  case $1 in
+    "${stop_at:-}") walks_away=1 ;;
+    'Remove all hotfixes') sql "update settings set value = '' where name = 'hotfix'" ;;
+    'Read Maximum processes') value=$(gui maximum-processes) ;;
+    'Set Maximum processes to 0')
+      gui maximum-processes -d 0
+      # The running job ends a little later, and another one stays queued.
+      on 1 "systemd-run -q --on-active=3 --timer-property=AccuracySec=100ms psql -h host-1 -U postgres -c 'update jobs set seconds = 0'"
+      sql 'insert into jobs (seconds) values (1)' ;;
+    'Verify that no job is left') expect_equal "open jobs" "$(gui open-jobs)" 0 ;;
+    'Back up the database') on 1 'pg_dump -h host-1 -U postgres -f /var/tmp/database.sql' ;;
+    'Run the commands'*) on "$2" "$(sed -n 's|^ *\(/opt/.*\)|\1|p' <<<"$instructions")" ;;
+    'Restore Maximum processes') gui maximum-processes -d "$(grep -o '[0-9]\+' <<<"$instructions")" ;;
+    'Import a valid licence') sql "update settings set value = '7.0.0' where name = 'licence'" ;;
+    "Copy Oracle's time zone file")
+      on_each "$hosts" 'cd /opt/sshmgr; install -D /dev/null .runtime/lib/oracore/zoneinfo/timezlrg_32.dat; chown -R sshmgr:tectia .runtime' ;;
+  esac
+}
+
+start_key_manager() { # second-sshd|console-access [options of plan…]
+  start_lab 3 key-manager "$1"
+  sql "update settings set value = 'hotfix_common_1' where name = 'hotfix'; insert into jobs (seconds) values (900)"
+  await "a job to run" has_running_job
+  if [[ $1 == second-sshd ]]; then
+    connect_stand_in key-manager --setting second-ssh-port=2222
+  else
+    connect_stand_in key-manager
+    set -- "$@" --param console-access=true
+  fi
+  stage "$package"
+  plan key-manager-upgrade --package "$package" --backup-folder backups "${@:2}"
+}
+
+expect_serving() { # version
+  expect_vendor_order
+  expect_nothing_owed
+  expect_equal "Maximum processes" "$(sql "select value from settings where name = 'Maximum processes'")" 12
+  expect_equal "the versions" "$(sql "select version from servers union select value from settings where name = 'schema'")" "$1"
+  expect_equal "the job that was running" "$(sql 'select state from jobs where id = 1')" done
+  on_each "$hosts" 'supervisorctl status'
+  on_each '2 3' 'systemctl -q is-active ssh-server-g3'
+  on_each '1 3' 'systemctl -q is-active nginx'
+}
+
+# There is no second SSH server, so everything on the back ends goes over the connections that Quorate holds.
+case_upgrade() {
+  start_key_manager console-access
+  on 2 'echo "# changed" >>/opt/sshmgr/sbin/upgrade'
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  expect_once_each install
+  expect_once_each upgrade
+  expect_equal "migrations" "$(events migrate | wc -w)" 1
+  expect_serving 7.0.0
+  expect_equal "the backup of host-2" "$(tar -tf "$(find backups -name 'host-2-*.tar.gz')" | grep -v '/$' | xargs -n 1 basename | xargs)" \
+    'sshmgr localsettings.py settings.py custom.py upgrade'
+  tar -tf "$(find backups -name 'host-1-*.tar.gz')" etc/nginx/sites-available/sshmgr
+}
+
+# Quorate is killed while everything is stopped. It comes back through the second SSH server and restores what it changed.
+case_crash_and_cancel() {
+  start_key_manager second-sshd
+  stop_at='Back up the database' operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
+  ctl_kill
+  ctl run show
+  expect_output 'Maximum processes is 0 \(it was 12\)'
+  stop_at='Back up the database' operate operator run cancel
+  expect_phase cancelled
+  expect_equal "installations" "$(events install)" ''
+  expect_serving 6.2.0
+}
+
+# The upgrade script fails on one server, and the licence does not cover the new version.
+case_script_fails() {
+  start_key_manager second-sshd --param oracle=true
+  on 2 'touch /run/fail-upgrade'
+  sql "update settings set value = '6.2.0' where name = 'licence'"
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
+  expect_stop operation-failed 'Cannot write the component settings'
+  on 1 '! systemctl -q is-active nginx'
+  on 2 'rm /run/fail-upgrade'
+  operate operator run retry
+  expect_output 'Import a valid licence'
+  expect_once_each install
+  expect_serving 7.0.0
+}
+
+# Without a second way in, nothing is stopped. With only a console, the run says what to do when its connection is lost.
+case_no_second_way() {
+  start_key_manager console-access
+  mv plan.yaml console.yaml
+  plan key-manager-upgrade --package "$package" --backup-folder backups
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
+  expect_stop operation-failed 'second SSH server|second-ssh-port'
+  on_each '2 3' 'systemctl -q is-active ssh-server-g3'
+  cancel_failed_run
+
+  stop_at='Back up the database' operate operator upgrade --plan console.yaml --yes "${warnings[@]}"
+  on 2 'pkill -x ssh-server-g3'
+  keep_operating operator && fail "the run went on"
+  expect_stop '.*' 'service ssh-server-g3 start'
+  on_each '2 3' 'service ssh-server-g3 start'
+  operate operator run cancel || true
+  expect_serving 6.2.0
+}
+
+run_case "$@"

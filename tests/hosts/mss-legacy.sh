@@ -1,0 +1,91 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The definition of MSS before 14 against its stand-in. There is no SSH, so the servers are listed by their addresses.
+source "$(dirname "$0")/lib.sh"
+
+readonly master=10.78.0.11
+
+# The operator knows nothing but what the steps say.
+operator() { # title address
+  local host=${2#10.78.0.1} slave
+  case $1 in
+    "${stop_at:-}") walks_away=1 ;;
+    'Disable replication'*) on "$host" 'webstation role standalone' ;;
+    Upgrade*) on "$host" "webstation upgrade ${1##* }" || walks_away=1 ;;
+    'Make the master'*) for slave in $(tail -n +2 <<<"$hosts"); do import "$slave" "$host"; done ;;
+    'Make the slave'*) [[ $host == "${forgets_import:-}" ]] || import 1 "$host" ;;
+    'Make '*' the master') on "$host" 'webstation role master secret' ;;
+    'Make '*' a slave') on "$host" 'webstation role slave secret; webstation add host-1; webstation test host-1' || walks_away=1 ;;
+    'Add the slaves'*) on "$host" 'for slave in $(tail -n +2 /MSSData/servers); do webstation add $slave; done' ;;
+  esac
+}
+
+# Imports the certificate that Quorate has fetched from one host into the store of another.
+import() { # from to
+  lab put "$2" /MSSData/certificates fetched/10.78.0.1"$1"*.crt
+  on "$2" "cd /MSSData/certificates; webstation import 10.78.0.1$1*.crt"
+}
+
+start_legacy() { # hosts [standalone]
+  start_lab "$1" mss-legacy "${@:2}"
+  mapfile -t addresses < <(seq -f 10.78.0.1%g "$1")
+  ctl connect --system mss-legacy --environment test --setting master=$master --ca lab/ca.crt "${addresses[@]}"
+  await_healthy
+  ctl cluster read-only off
+}
+
+expect_replicating() { # version
+  local host
+  expect_vendor_order
+  expect_nothing_owed
+  on_each "$hosts" "grep -qx $1 /MSSData/version"
+  for host in $(tail -n +2 <<<"$hosts"); do
+    on 1 "webstation test host-$host"
+    on "$host" 'webstation test host-1'
+  done
+}
+
+plan_upgrade() { plan mss-legacy-upgrade --param running-version=12.4.0 --param version="$1"; }
+upgrade() { operate operator upgrade --plan plan.yaml --yes --accept snapshot-taken --accept version-unverified; }
+
+case_upgrade() {
+  start_legacy 3
+  ! plan_upgrade 14.0.0 || fail "a version without replication was accepted"
+  expect_output 14.0.0
+  plan_upgrade 12.4.1
+  upgrade
+  expect_equal "the order of disabling" "$(events standalone)" '2 3 1'
+  expect_once_each install 1
+  expect_replicating 12.4.1
+}
+
+# The installer fails on the slave. The operator restores its snapshot and cancels, and is guided back to replication.
+case_installer_fails() {
+  start_legacy 2
+  plan_upgrade 12.4.1
+  on 2 'touch /run/fail-install'
+  upgrade
+  ctl run deny
+  ctl_wait && fail "the run went on"
+  expect_phase paused
+  on 2 'echo 12.4.0 >/MSSData/version; systemctl start nginx'
+  stop_at='Upgrade 10.78.0.12 to 12.4.1' operate operator run cancel || true
+  expect_equal "installations" "$(events install)" 2
+  expect_replicating 12.4.0
+}
+
+# The operator forgets one certificate, so a test fails.
+case_replicate() {
+  start_legacy 3 standalone
+  ctl cert trust "${addresses[@]}" --save fetched --yes || true
+  ctl plan --procedure mss-legacy-replicate -o plan.yaml
+  forgets_import=3 operate operator upgrade --plan plan.yaml --yes
+  ctl run deny
+  ctl_wait && fail "the run went on"
+  expect_phase paused
+  import 1 3
+  operate operator run retry
+  expect_replicating 12.4.0
+}
+
+run_case "$@"

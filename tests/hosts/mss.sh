@@ -1,0 +1,129 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The definitions mss-linux and mss-vm against the stand-in for MSS 14, with real etcd members and Kubernetes API servers.
+source "$(dirname "$0")/lib.sh"
+
+readonly installer=lab/install-mss-14.1.0.sh
+
+# The operator knows nothing but what the steps say.
+operator() { # title host
+  case $1 in
+    "${stop_at:-}") walks_away=1 ;;
+    'Install the online updates'* | 'Install the new updates'*) on "$2" 'appliance-console update-now' ;;
+    'Install the upgrade'*) on "$2" 'appliance-console upgrade' ;;
+    # The step is confirmed while the node is still Ready.
+    Reboot*) on "$2" 'systemd-run -q --on-active=12 --timer-property=AccuracySec=100ms appliance-console reboot' ;;
+    Check*) if [[ $(on "$2" 'appliance-console updates') == 0 ]]; then value=no; else value=yes; fi ;;
+    'Start SSH'*) on "$2" 'appliance-console start-ssh' ;;
+    'Stop SSH'*) on "$2" 'appliance-console stop-ssh' ;;
+    Join*) told=$instructions && join_as_told || note "the join failed" ;;
+  esac
+}
+
+join_as_told() {
+  if [[ $told =~ \"sudo\ (cspctl\ cluster\ join[^\"]*)\" ]]; then
+    on 2 "${BASH_REMATCH[1]/TOKEN/$(on 1 'cspctl cluster token')}"
+  else
+    on 2 'appliance-console join host-1'
+  fi
+}
+
+start_mss() { # linux|vm hosts [members]
+  "$source_dir/tests/lab/build-kube.sh" --check >/dev/null || missing "the Kubernetes of the lab is not built (./dev lab)"
+  start_lab "$2" mss "$1" "${3:-$2}"
+  hosts=$(seq "${3:-$2}")
+  with_kubeconfig=(--setting kubeconfig="$folder/lab/kubeconfig")
+  [[ $1 == linux ]] || with_kubeconfig+=(--ca lab/ca.crt)
+}
+
+plan_installer() { # [options of connect…]
+  connect_stand_in mss-linux "$@"
+  stage "$installer"
+  plan mss-linux-upgrade --package "$installer"
+}
+
+expect_upgraded() { # event
+  expect_vendor_order
+  expect_nothing_owed
+  expect_once_each "$1"
+  expect_equal "scalings" "$(events scale | wc -w)" 1
+  on_each "$hosts" 'rpm -q mss-14.1.0; systemctl -q is-enabled csp; curl -fksS https://localhost/ping'
+}
+
+case_linux_upgrade() {
+  start_mss linux 3
+  plan_installer
+  operate operator upgrade --plan plan.yaml --yes
+  expect_upgraded install
+}
+
+# The installer of the second node fails its verification, and that of the third asks about a PGP key.
+case_linux_installer_fails() {
+  start_mss linux 3
+  plan_installer "${with_kubeconfig[@]}"
+  on 2 'touch /run/fail-verify'
+  on 3 'rm /etc/csp/vendor-key'
+  operate operator upgrade --plan plan.yaml --yes && fail "the run went on"
+  expect_stop operation-failed 'AppArmor'
+  expect_equal "installations" "$(events install)" '1 2'
+  on 2 'rm /run/fail-verify; cspctl verify; cspctl start; cspctl enable'
+  refused run confirm
+  expect_stop operation-failed 'unknown key'
+  on 3 'echo y | /var/lib/quorate/packages/*/install-mss-14.1.0.sh'
+  ctl run confirm
+  expect_upgraded install
+}
+
+# The second node does not come back by itself, Quorate is killed at a guided step, and the first scaling fails.
+case_vm_update() {
+  start_mss vm 3
+  connect_stand_in mss-vm "${with_kubeconfig[@]}"
+  plan mss-vm-update
+  on 2 'touch /run/fail-boot'
+  stop_at='Reboot host-2' operate operator upgrade --plan plan.yaml --yes --accept snapshot-taken
+  ctl_kill
+  on 1 'touch /run/fail-scale'
+  (
+    await "the reboot of host-2" on 2 'test ! -e /run/fail-boot'
+    sleep 20 # twice the stabilisation time; a run that goes on meanwhile is recorded as a violation
+    on 2 'cspctl start; cspctl enable'
+  ) &
+  operate operator run resume && fail "the run went on"
+  expect_stop operation-failed 'could not be scaled'
+  on 1 'rm /run/fail-scale'
+  operate operator run retry
+  expect_upgraded upgrade
+  expect_once_each reboot
+  expect_equal "online updates" "$(events update)" '1 1 2 3'
+  on_each "$hosts" '! systemctl -q is-active ssh'
+}
+
+# The first attempt is refused, because the new node has another product. The run must not take that for a join.
+join_node() { # linux|vm
+  local definition
+  start_mss "$1" 2 1
+  definition=$(copy_definition "mss-$1")
+  sed -i 's/check-timeout: 15 min/check-timeout: 20 s/' "$definition/system.yaml"
+  [[ $1 == vm ]] || with_kubeconfig=()
+  connect_stand_in "mss-$1" "${with_kubeconfig[@]}" --accept-system
+  ctl plan --procedure "mss-$1-join" --param new-node=host-1 -o plan.yaml
+  refused upgrade --plan plan.yaml --yes
+  expect_stop operation-failed 'already a member'
+  cancel_failed_run
+
+  ctl plan --procedure "mss-$1-join" --param new-node=host-2 -o plan.yaml
+  on 2 'echo mss hacloud >/var/opt/opentext/csp/state/products'
+  operate operator upgrade --plan plan.yaml --yes && fail "the run went on"
+  expect_stop operation-failed 'does not list host-2 as Ready'
+  on 2 'echo mss >/var/opt/opentext/csp/state/products'
+  join_as_told
+  await "host-2 to join" on 1 'cspctl status | grep -x "host-2 Ready"'
+  operate operator run retry
+  expect_vendor_order
+  hosts=$(seq 2)
+  connect "mss-$1" "${with_kubeconfig[@]}"
+}
+case_linux_join() { join_node linux; }
+case_vm_join() { join_node vm; }
+
+run_case "$@"
