@@ -1,0 +1,220 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A stand-in for a Pulse Secure cluster member. It carries no traffic. Releases before 9.0 have no REST API here.
+
+The routes under /dana-admin stand for what an administrator does in the console. They are not the product's.
+"""
+import base64
+import io
+import re
+import subprocess
+import threading
+import time
+import uuid
+import zipfile
+
+from appliance import (HOST, Json, Refusal, Reply, Request, call_peer, has_fault, later, notice, route, serve, state,
+                       trace, update)
+
+KEY_SECONDS = 20
+PAGE_MAX = 200
+ENABLED, UNREACHABLE, SYNCING, MEMBER, HOLDS_VIP, LEADER, COMMUNICATES = 0x4, 0x8, 0x100, 0x1000, 0x2000, 0x8000, 0x10000
+keys: dict[str, float] = {}
+seen: dict[str, Json | None] = {}
+
+
+def numbers(version: str) -> list[int]:
+    return [int(part) for part in re.findall(r"\d+", version)]
+
+
+def peers() -> list[str]:
+    return [name for name in state["members"] if name != HOST]
+
+
+def watch_peers() -> None:
+    while True:
+        for name in peers():
+            seen[name] = call_peer(name, "state")
+        time.sleep(1)
+
+
+def status_code(member: Json | None) -> int:
+    if not member or member["phase"] == "installing" or member["version"] != state["version"]:
+        return MEMBER | ENABLED | UNREACHABLE
+    if member["phase"] == "syncing":
+        return MEMBER | ENABLED | SYNCING
+    return member.get("code") or (MEMBER | ENABLED | COMMUNICATES | (HOLDS_VIP if member["vip"] else 0)
+                                  | (LEADER if member["leads"] else 0))
+
+
+def credentials(request: Request) -> list[str]:
+    return base64.b64decode(request.authorization.removeprefix("Basic ")).decode().split(":", 1)
+
+
+def admit(request: Request) -> None:
+    if not request.path.startswith("/api/"):
+        return
+    if numbers(state["version"]) < [9]:
+        raise Refusal(404, "<html><body>The page could not be found.</body></html>\n")
+    if request.path not in ("/api/v1/auth", "/api/v1/realm_auth"):
+        if keys.get(credentials(request)[0], 0) < time.monotonic() or credentials(request)[1:] != [""]:
+            raise Refusal(403, b"")
+
+
+def issue_key(request: Request) -> Reply:
+    if credentials(request) != ["admin", state["password"]]:
+        return 401, b""
+    key = base64.b64encode(uuid.uuid4().bytes).decode()
+    keys[key] = time.monotonic() + KEY_SECONDS
+    return 200, {"api_key": key}
+
+
+@route("GET", "/api/v1/auth")
+def old_sign_in(request: Request) -> Reply:
+    return issue_key(request) if numbers(state["version"]) < [22, 7, 2, 1] else (404, b"")
+
+
+@route("POST", "/api/v1/realm_auth")
+def realm_sign_in(request: Request) -> Reply:
+    if numbers(state["version"]) < [22]:
+        return 404, b""
+    return issue_key(request) if request.body.get("realm") == "Admin Users" else (401, b"")
+
+
+@route("GET", "/dana-na/healthcheck/healthcheck.cgi")
+def health(_: Request) -> Reply:
+    if state["phase"] != "up":
+        return 503, "<html><body>Not available</body></html>\n"
+    figures = {"CPU-UTILIZATION": 2, "DISK-UTILIZATION": 18, "USER-COUNT": state["users"],
+               "MAX-LICENSED-USERS-REACHED": "YES" if state["users"] >= 500 else "NO"}
+    return 200, "<html><body><h1>Health check details:</h1>" + "<br>".join(
+        f"{name}={value};\n" for name, value in figures.items()) + "</body></html>\n"
+
+
+@route("GET", "/api/v1/system/system-information")
+def information(_: Request) -> Reply:
+    rollback = {"rollback-partition-information": {"os-version": state["previous"]}} if "previous" in state else {}
+    return 200, {"software-inventory": {"software": {"build": "1647", "version": state["version"]}},
+                 "system-information": {"hardware-model": "Stand-in", "host-name": HOST, "machine-id": f"ID-{HOST}"}, **rollback}
+
+
+def one_or_list(items: list[Json]) -> Json | list[Json]:
+    return items[0] if len(items) == 1 else items
+
+
+@route("GET", "/api/v1/system/status/overview")
+def overview(_: Request) -> Reply:
+    members = [{"name": name, "enabled": True, "notes": "",
+                "status-code": f"0x{status_code(state if name == HOST else seen.get(name)):08x}"} for name in state["members"]]
+    return 200, {"cluster-member-status": one_or_list(members), "uptime": {"days": 12, "hours": 3, "minutes": 44, "seconds": 1}}
+
+
+@route("GET", "/api/v1/system/user-stats")
+def user_statistics(_: Request) -> Reply:
+    return 200, {"user-stats": {"allocated-user-count": "500", "current-user-count": str(state["users"]),
+                                "max-active-user-count-24hrs": "260"}}
+
+
+@route("GET", "/api/v1/system/active-users")
+def active_users(request: Request) -> Reply:
+    start = int(request.query.get("start", 0))
+    end = min(start + min(int(request.query.get("number", PAGE_MAX)), PAGE_MAX), state["users"])
+    records = [{"active-user-name": f"user{number}", "login-node": state["members"][number % len(state["members"])],
+                "session-id": f"sid{uuid.uuid5(uuid.NAMESPACE_OID, str(number)).hex}00000000", "network-connect-ip": None,
+                "source-ip": f"198.51.100.{number % 250}", "user-sign-in-time": state["signed_in"]}
+               for number in range(start, end)]
+    return 200, {"active-users": {"active-user-records": {"active-user-record": one_or_list(records)} if records else {},
+                                  "total-matched-record-number": state["users"], "total-returned-record-number": len(records)}}
+
+
+def record_export() -> None:
+    trace("export")
+    update(exported=True)
+
+
+@route("GET", "/api/v1/system/binary-configuration")
+def export(request: Request) -> Reply:
+    archive = io.BytesIO()
+    with zipfile.ZipFile(archive, "w") as files:
+        for name in ("system.cfg", "user.cfg"):
+            files.writestr(name, f"{name} of {HOST}, password {request.query.get('password')}\n" + "." * 1500000)
+    record_export()
+    return 200, base64.encodebytes(archive.getvalue())
+
+
+# ---- The administrator's console
+
+@route("POST", "/dana-admin/export")
+def export_in_console(_: Request) -> Reply:
+    record_export()
+    return 200, "Saved.\n"
+
+
+@route("POST", "/dana-admin/clear-logs")
+def clear_logs(_: Request) -> Reply:
+    trace("clear-logs")
+    return 200, "Cleared.\n"
+
+
+@route("POST", "/dana-admin/stage")
+def stage(request: Request) -> Reply:
+    trace("stage")
+    update(staged=request.body["version"])
+    return 200, "Staged.\n"
+
+
+@route("POST", "/dana-admin/fail-over")
+def fail_over(_: Request) -> Reply:
+    trace("fail-over")
+    call_peer(peers()[0], "state", {"vip": state["vip"]})
+    update(vip=not state["vip"])
+    return 200, "The VIP has moved.\n"
+
+
+@route("POST", "/dana-admin/install")
+def install_in_console(_: Request) -> Reply:
+    if not state.get("staged") or numbers(state["staged"]) <= numbers(state["version"]):
+        return 400, "No newer package is staged.\n"
+    members = [state] + [call_peer(name, "state") or {} for name in peers()]
+    if state["vip"]:
+        notice("the upgrade was started on the active node")
+    if not any(member.get("exported") for member in members):
+        notice("the configuration was not exported")
+    if any(member.get("staged") != state["staged"] for member in members):
+        notice("the package was not staged on every node")
+    update(initiator=True)
+    return install(Request("", {}, "", {"version": state["staged"]}))
+
+
+@route("POST", "/stand-in/install")
+def install(request: Request) -> Reply:
+    def work() -> None:
+        subprocess.run(["systemctl", "stop", "nginx"], check=True)
+        trace("install")
+        time.sleep(3)
+        if not has_fault("install"):
+            update(previous=state["version"], version=request.body["version"])
+        subprocess.run(["systemctl", "reboot"], check=False)
+    update(phase="installing", exported=False)
+    later(0.5, work)
+    return 200, {}
+
+
+def push_to_peers() -> None:
+    """The node on which the upgrade began takes over the VIP, and upgrades all others at once."""
+    trace("push")
+    update(initiator=False, vip=state["mode"] == "active-passive")
+    for name in peers():
+        if (call_peer(name, "state", {"vip": False}) or {}).get("version") != state["version"]:
+            call_peer(name, "install", {"version": state["version"]})
+
+
+def finish_boot() -> None:
+    update(phase="up")
+    if state.get("initiator") and state["version"] == state["staged"]:
+        later(3, push_to_peers)
+
+
+update(phase="syncing")
+later(2, finish_boot)
+threading.Thread(target=watch_peers, daemon=True).start()
+serve(admit)
