@@ -13,7 +13,7 @@ namespace kubernetes {
 namespace {
 
 constexpr int kApiPort = 6443; ///< default of kubeadm, k3s, RKE2, Talos and OpenShift
-constexpr int kEtcdPort = 2379;
+constexpr int kEtcdClientPort = 2379;
 /// Timeout for a page of 500 nodes (about 2.5 MB). After it we fall back to the server's cache,
 /// which needs no etcd. Our own choice.
 constexpr Millis kFirstPageMax{3000};
@@ -214,7 +214,7 @@ Result<Observation> asManaged(Observation seen)
     return seen;
 }
 
-bool isEtcdOnly(const QUrl& address) { return address.port() == kEtcdPort; }
+bool isEtcdOnly(const QUrl& address) { return address.port() == kEtcdClientPort; }
 
 QString otherServerName(const QString& tlsServerName, const QUrl& named, const QUrl& node)
 {
@@ -280,7 +280,8 @@ KubernetesCluster clusterFrom(const std::vector<NodePtr>& nodes, const QStringLi
         const bool isHere =
             role.controlPlane ? isOnlyWay || node.hasAddress(server.host()) : isGateway(server);
         isNamed = isNamed || isHere;
-        entry.address = isHere ? server : addressOf(node, role.controlPlane ? port : kEtcdPort);
+        entry.address =
+            isHere ? server : addressOf(node, role.controlPlane ? port : kEtcdClientPort);
         out.nodes.push_back(std::move(entry));
     }
     if (roles.controlPlane().isEmpty()) {

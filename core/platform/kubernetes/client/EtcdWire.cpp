@@ -86,7 +86,7 @@ EtcdStatus statusIn(pbf_reader in)
     return status;
 }
 
-pbf_reader readerOf(const QByteArray& message)
+pbf_reader fieldsOf(const QByteArray& message)
 {
     return {message.constData(), static_cast<std::size_t>(message.size())};
 }
@@ -137,7 +137,7 @@ Result<std::vector<EtcdMember>> decodeMembers(const QByteArray& message)
 {
     std::vector<EtcdMember> members;
     try {
-        pbf_reader in = readerOf(message);
+        pbf_reader in = fieldsOf(message);
         while (in.next(2, protozero::pbf_wire_type::length_delimited)) {
             members.push_back(memberIn(in.get_message()));
             if (members.back().id.isEmpty()) {
@@ -156,7 +156,7 @@ Result<std::vector<EtcdMember>> decodeMembers(const QByteArray& message)
 Result<EtcdStatus> decodeEtcdStatus(const QByteArray& message)
 {
     try {
-        EtcdStatus status = statusIn(readerOf(message));
+        EtcdStatus status = statusIn(fieldsOf(message));
         if (status.memberId.isEmpty() || status.version.isEmpty()) {
             return fail(badEtcdAnswer(QStringLiteral("it does not say which member it is")));
         }

@@ -75,7 +75,8 @@ private:
         add(QStringLiteral("labelSelector"), m_options.labelSelector);
         add(QStringLiteral("fieldSelector"), m_options.fieldSelector);
         // A cache ignores the limit. A server whose cache is down would ask etcd instead, and hang.
-        if (m_options.pageSize > 0 && m_options.resourceVersion != QLatin1String("0")) {
+        if (m_options.pageSize > 0
+            && (!token.isEmpty() || m_options.resourceVersion != QLatin1String("0"))) {
             add(QStringLiteral("limit"), QString::number(m_options.pageSize));
         }
         if (token.isEmpty()) {

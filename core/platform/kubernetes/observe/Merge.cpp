@@ -329,8 +329,9 @@ private:
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             out.state = NodeState::NotReady;
             warn(out.conditions, "etcd-no-leader", QStringLiteral("its own etcd knows no leader"));
-        } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok) {
-            out.state = NodeState::NotReady; // addEtcd adds the condition
+        } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok
+                   && (!m_answers.etcd || m_answers.etcd->errors.isEmpty())) {
+            out.state = NodeState::NotReady; // an alarm fails its reads too, but it still votes
         } else if (m_answers.etcdTrouble && m_answers.anyEtcdAnswered && !isApiOnly()
                    && (m_answers.etcdTrouble->kind == ErrorKind::Transport
                        || m_answers.etcdTrouble->kind == ErrorKind::Timeout)) {
