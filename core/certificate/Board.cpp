@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Board.h"
 
+#include "core/certificate/Revocation.h"
+
 #include <QHash>
 
 #include <algorithm>
@@ -10,6 +12,8 @@ namespace quorate::certificate {
 namespace {
 
 using Days = std::chrono::days;
+
+constexpr Days kFullLifetime{90}; ///< the first reminder is due with a third of it left
 
 /// What the places of one cluster and role should have in common.
 QByteArray commonPart(const BoardRow& row)
@@ -28,7 +32,7 @@ QString groupOf(const BoardRow& row)
 {
     // For a manually entered endpoint, all addresses of its name form one group.
     const QString what = row.place.clusterId.isEmpty() ? row.place.endpoint : row.place.role;
-    return row.place.clusterId + QLatin1Char('\n') + what;
+    return row.place.clusterId + QLatin1Char(row.isSecond ? '\t' : '\n') + what;
 }
 
 Problem otherThan(const BoardRow& row, const BoardRow& usual, qsizetype others)
@@ -73,20 +77,20 @@ void compare(std::vector<BoardRow>& rows)
     }
 }
 
-Urgency urgencyOf(TimePoint end, TimePoint now)
+/// Problems that matter even where trust is not checked.
+bool concernsValidity(const Problem& problem)
 {
-    const auto reminder = reminderOf(end, now);
-    return !reminder ? Urgency::Fine : *reminder == 0 ? Urgency::Ended : Urgency::Soon;
+    return problem.isGap || problem.code.startsWith(QLatin1String("revo"))
+           || problem.code == QLatin1String("not-yet-valid")
+           || problem.code == QLatin1String("unused-certificate");
 }
 
-/// For non-server certificates, where only expiry is checked.
-std::vector<Certificate> withoutRoot(const Bundle& bundle)
+void setExpiry(BoardRow& row, TimePoint now)
 {
-    std::vector<Certificate> chain = bundle.certificates;
-    while (chain.size() > 1 && chain.back().isSelfIssued) {
-        chain.pop_back();
-    }
-    return chain;
+    const Certificate* first = std::ranges::min(pathOf(row), {}, &Certificate::notAfter);
+    row.endsAt = first->notAfter;
+    row.endsFirst = first == &row.chain.front() ? QString() : first->name;
+    row.urgency = urgencyOf(row, now);
 }
 
 /// Sort key: expired, expiring and rejected first, then unknown, then the rest.
@@ -105,18 +109,74 @@ int daysUntil(TimePoint end, TimePoint now)
     return int(std::chrono::floor<Days>(end - now).count());
 }
 
-std::optional<int> reminderOf(TimePoint end, TimePoint now)
+Millis reminderLead(int days, Millis lifetime)
+{
+    // Rounded up to hours, since many 90-day certificates are a second short.
+    const auto life = std::chrono::ceil<std::chrono::hours>(
+        std::clamp<Millis>(lifetime, Millis(0), kFullLifetime));
+    return Millis(life) * days / kFullLifetime.count();
+}
+
+std::optional<int> reminderOf(TimePoint end, TimePoint now, Millis lifetime)
 {
     if (end <= now) {
         return 0;
     }
     std::optional<int> reached;
     for (const int days : kReminderDays) {
-        if (end - now <= Days(days)) {
+        if (end - now <= reminderLead(days, lifetime)) {
             reached = days;
         }
     }
     return reached;
+}
+
+std::optional<int> reminderOf(const BoardRow& row, TimePoint now)
+{
+    std::optional<int> reached;
+    for (const Certificate* one : pathOf(row)) {
+        const bool isDated = one->notAfter > one->notBefore;
+        const auto own = isDated ? reminderOf(one->notAfter, now, one->notAfter - one->notBefore)
+                                 : reminderOf(row.endsAt, now);
+        if (own && (!reached || *own < *reached)) {
+            reached = own;
+        }
+    }
+    return reached;
+}
+
+Urgency urgencyOf(const BoardRow& row, TimePoint now)
+{
+    if (row.chain.empty()) {
+        return Urgency::Unknown;
+    }
+    const auto reminder = reminderOf(row, now);
+    return !reminder ? Urgency::Fine : *reminder == 0 ? Urgency::Ended : Urgency::Soon;
+}
+
+std::vector<const Certificate*> pathOf(const BoardRow& row)
+{
+    std::vector<const Certificate*> path;
+    path.reserve(row.chain.size() + 1);
+    for (const Certificate& certificate : row.chain) {
+        path.push_back(&certificate);
+    }
+    if (row.root) {
+        path.push_back(&*row.root);
+    }
+    return path;
+}
+
+QString placeText(const BoardRow& row)
+{
+    QStringList details{row.address};
+    if (row.isSecond && !row.chain.empty()) {
+        details.append(row.chain.front().key);
+    }
+    details.removeAll(QString());
+    return details.isEmpty() ? row.place.endpoint
+                             : QStringLiteral("%1 (%2)").arg(row.place.endpoint,
+                                                             details.join(QStringLiteral(", ")));
 }
 
 const Problem* refusalOf(const BoardRow& row)
@@ -136,22 +196,63 @@ BoardRow boardRow(const Sighting& sighting, const std::vector<Certificate>& auth
     row.protocol = sighting.protocol;
     row.asksForCertificate = sighting.asksForCertificate;
     row.error = sighting.error;
-    if (sighting.shown.certificates.empty()) {
+    row.isSecond = sighting.isSecond;
+    if (row.isSecond) {
+        row.id += QLatin1String("\nsecond");
+    }
+    const Bundle& shown = sighting.shown;
+    if (shown.certificates.empty()) {
+        if (!row.error) {
+            row.error = makeError(ErrorKind::Protocol, QStringLiteral("not-checked"),
+                                  QStringLiteral("Its certificate cannot be read"));
+        }
         return row;
     }
-    if (row.place.isPublic) {
-        Verdict verdict = judge(sighting.shown, {now, row.place.host, authorities});
-        row.isTrusted = verdict.isTrusted;
-        row.problems = std::move(verdict.problems);
-        row.chain = std::move(verdict.chain);
-    } else {
-        row.chain = withoutRoot(sighting.shown);
+    Verdict verdict = judge({.certificates = shown.certificates,
+                             .problems = shown.problems,
+                             .isServed = true,
+                             .revocations = shown.revocations},
+                            {now, row.place.host, authorities, false, true});
+    row.isTrusted = row.place.isPublic && verdict.isTrusted;
+    row.problems = std::move(verdict.problems);
+    row.chain = std::move(verdict.chain);
+    row.root = std::move(verdict.root);
+    if (!row.place.isPublic) {
+        std::erase_if(row.problems, std::not_fn(concernsValidity));
     }
-    const auto first = std::ranges::min_element(row.chain, std::less{}, &Certificate::notAfter);
-    row.endsAt = first->notAfter;
-    row.endsFirst = first == row.chain.begin() ? QString() : first->name;
-    row.urgency = urgencyOf(row.endsAt, now);
+    std::ranges::copy_if(shown.certificates, std::back_inserter(row.unused),
+                         [&row](const Certificate& one) {
+                             return one != row.root && std::ranges::count(row.chain, one) == 0;
+                         });
+    setExpiry(row, now);
     return row;
+}
+
+BoardRow uncheckedRow(Place place, const QString& why, const QString& cure)
+{
+    return boardRow(
+        {.place = std::move(place),
+         .error = makeError(ErrorKind::Precondition, QStringLiteral("not-checked"), why, cure)},
+        {}, {});
+}
+
+std::vector<BoardRow> rowsOf(const Bundle& bundle, TimePoint now)
+{
+    const detail::Revocations revocations(bundle.revocations);
+    std::vector<BoardRow> rows;
+    for (const Certificate& certificate : bundle.certificates) {
+        BoardRow& row = rows.emplace_back();
+        row.place = {.endpoint = certificate.name, .isPublic = false};
+        row.chain = {certificate};
+        row.problems = revocations.check(certificate, bundle.certificates, now);
+        setExpiry(row, now);
+    }
+    for (const Problem& problem : bundle.problems) {
+        if (problem.isGap) {
+            rows.push_back(uncheckedRow({.endpoint = problem.text}, problem.text, problem.cure));
+        }
+    }
+    return rows;
 }
 
 std::vector<BoardRow> arranged(std::vector<BoardRow> rows)

@@ -25,6 +25,8 @@ struct Place {
     bool isShared = false;
     /// Any client should be able to trust this server. If false, only expiry is checked.
     bool isPublic = true;
+    /// Not empty: this place stands for endpoints that could not be listed, for this reason.
+    QString unlisted{};
     bool operator==(const Place&) const = default;
 };
 
@@ -36,12 +38,13 @@ struct Sighting {
     QString protocol{}; ///< "TLS 1.3"
     bool asksForCertificate = false;
     std::optional<Error> error{};
+    bool isSecond = false; ///< the other certificate of a server that has both EC and RSA
 };
 
 enum class Urgency {
     Unknown, ///< could not be checked
     Fine,
-    Soon,  ///< expires within the first of kReminderDays
+    Soon,  ///< the first reminder is due
     Ended, ///< expired
 };
 
@@ -52,20 +55,34 @@ struct BoardRow {
     std::vector<Certificate> chain{}; ///< leaf first; empty if `error` is set
     std::vector<Problem> problems{};  ///< errors first; includes mismatches within the group
     bool isTrusted = false;           ///< only set for public places
-    /// The earliest expiry in the chain. From then on, some clients reject it.
+    /// The earliest expiry in the chain, root included. From then on, some clients reject it.
     TimePoint endsAt{};
     QString endsFirst{}; ///< the certificate that expires first; empty if it is the leaf
     Urgency urgency = Urgency::Unknown;
     QString protocol{};
     bool asksForCertificate = false;
     std::optional<Error> error{};
+    bool isSecond = false;
+    std::optional<Certificate> root{};
+    std::vector<Certificate> unused{}; ///< served, but not needed to reach `root`
     bool operator==(const BoardRow&) const = default;
 };
 
 /// Whole days until `end`, rounded down; negative if it is in the past.
 [[nodiscard]] int daysUntil(TimePoint end, TimePoint now);
+/// How long before expiry the reminder for `days` is due. It shrinks in proportion for certificates
+/// that live less than 90 days: a 6-day certificate gets its first reminder 2 days ahead.
+[[nodiscard]] Millis reminderLead(int days, Millis lifetime);
 /// The smallest of kReminderDays that has been reached; 0: expired; nullopt: none yet.
-[[nodiscard]] std::optional<int> reminderOf(TimePoint end, TimePoint now);
+[[nodiscard]] std::optional<int> reminderOf(TimePoint end, TimePoint now,
+                                            Millis lifetime = Millis::max());
+/// The same for the most urgent certificate of the row.
+[[nodiscard]] std::optional<int> reminderOf(const BoardRow& row, TimePoint now);
+[[nodiscard]] Urgency urgencyOf(const BoardRow& row, TimePoint now);
+/// The row's chain and its root.
+[[nodiscard]] std::vector<const Certificate*> pathOf(const BoardRow& row);
+/// "name:443 (10.0.0.1)"
+[[nodiscard]] QString placeText(const BoardRow& row);
 
 /// Why clients reject an unexpired certificate; null if they accept it.
 [[nodiscard]] const Problem* refusalOf(const BoardRow& row);
@@ -73,14 +90,20 @@ struct BoardRow {
 /// Builds the row for one place. `authorities` are trusted in addition to the system roots.
 [[nodiscard]] BoardRow boardRow(const Sighting& sighting,
                                 const std::vector<Certificate>& authorities, TimePoint now);
+/// A row for something that could not be checked.
+[[nodiscard]] BoardRow uncheckedRow(Place place, const QString& why, const QString& cure = {});
+/// One row for each certificate in files, and one for each part that was not read.
+[[nodiscard]] std::vector<BoardRow> rowsOf(const Bundle& bundle, TimePoint now);
 /// Sorts the rows of one scan, most urgent first. Adds a problem to each row that differs from the
 /// rest of its group.
 [[nodiscard]] std::vector<BoardRow> arranged(std::vector<BoardRow> rows);
 
-/// iCalendar (RFC 5545): one event per certificate expiry, with an alarm for each of kReminderDays.
-[[nodiscard]] QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now);
+/// iCalendar (RFC 5545): one event per certificate expiry, with an alarm for each of kReminderDays,
+/// and one event for all that was not checked. `waiting` counts endpoints that have no row yet.
+[[nodiscard]] QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now,
+                                    int waiting = 0);
 /// RFC 4180 with a header row, UTF-8. Cells are escaped so spreadsheets do not run them as
 /// formulas.
-[[nodiscard]] QByteArray toCsv(const std::vector<BoardRow>& rows, TimePoint now);
+[[nodiscard]] QByteArray toCsv(const std::vector<BoardRow>& rows, TimePoint now, int waiting = 0);
 
 } // namespace quorate::certificate

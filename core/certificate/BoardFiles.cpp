@@ -2,6 +2,7 @@
 #include "core/certificate/Board.h"
 
 #include "core/base/Csv.h"
+#include "core/certificate/Summary.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -54,9 +55,9 @@ QMap<QByteArray, Ending> endingsOf(const std::vector<BoardRow>& rows)
 {
     QMap<QByteArray, Ending> endings;
     for (const BoardRow& row : rows) {
-        for (const Certificate& certificate : row.chain) {
-            Ending& ending = endings[certificate.sha256];
-            ending.certificate = &certificate;
+        for (const Certificate* certificate : pathOf(row)) {
+            Ending& ending = endings[certificate->sha256];
+            ending.certificate = certificate;
             const QString place =
                 (row.place.cluster + QLatin1Char(' ') + row.place.endpoint).trimmed();
             if (!ending.places.contains(place)) {
@@ -88,18 +89,41 @@ QStringList cellsOf(const BoardRow& row, TimePoint now)
                   QString::number(daysUntil(row.endsAt, now)),
                   QString::fromLatin1(own.sha256.toHex())};
     }
-    return cells << row.protocol << problems.join(QStringLiteral("; "));
+    return cells << row.protocol << problems.join(QStringLiteral("; "))
+                 << toWord(statusOf(row, now));
+}
+
+/// "-P7D", or minutes for a short-lived certificate.
+QString triggerOf(int days, const Certificate& certificate)
+{
+    const Millis lead = reminderLead(days, certificate.notAfter - certificate.notBefore);
+    return lead == std::chrono::days(days)
+               ? QStringLiteral("TRIGGER:-P%1D").arg(days)
+               : QStringLiteral("TRIGGER:-PT%1M")
+                     .arg(std::chrono::ceil<std::chrono::minutes>(lead).count());
 }
 
 } // namespace
 
-QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now)
+QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now, int waiting)
 {
     QByteArray out;
     const auto add = [&out](const QString& line) { addLine(out, line); };
     add(QStringLiteral("BEGIN:VCALENDAR"));
     add(QStringLiteral("VERSION:2.0"));
     add(QStringLiteral("PRODID:-//Quorate//Certificates//EN"));
+    const Summary verdict = summarize(rows, now, {.waiting = waiting});
+    add(QStringLiteral("X-WR-CALDESC:") + escaped(verdict.text));
+    if (!verdict.isComplete()) {
+        add(QStringLiteral("BEGIN:VEVENT"));
+        add(QStringLiteral("UID:not-checked@quorate"));
+        add(QStringLiteral("DTSTAMP:") + calendarTime(now));
+        add(QStringLiteral("DTSTART:") + calendarTime(now));
+        add(QStringLiteral("SUMMARY:") + QStringLiteral("Not all certificates were checked"));
+        add(QStringLiteral("DESCRIPTION:")
+            + escaped((QStringList(verdict.text) + verdict.unchecked).join(QLatin1Char('\n'))));
+        add(QStringLiteral("END:VEVENT"));
+    }
     for (const Ending& ending : endingsOf(rows)) {
         const Certificate& certificate = *ending.certificate;
         const QString summary = QStringLiteral("Certificate of %1 expires").arg(certificate.name);
@@ -115,7 +139,7 @@ QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now)
             add(QStringLiteral("BEGIN:VALARM"));
             add(QStringLiteral("ACTION:DISPLAY"));
             add(QStringLiteral("DESCRIPTION:") + escaped(summary));
-            add(QStringLiteral("TRIGGER:-P%1D").arg(days));
+            add(triggerOf(days, certificate));
             add(QStringLiteral("END:VALARM"));
         }
         add(QStringLiteral("END:VEVENT"));
@@ -124,12 +148,16 @@ QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now)
     return out;
 }
 
-QByteArray toCsv(const std::vector<BoardRow>& rows, TimePoint now)
+QByteArray toCsv(const std::vector<BoardRow>& rows, TimePoint now, int waiting)
 {
     QByteArray out = "cluster,role,endpoint,address,name,names,issuer,ends,days,sha256,protocol,"
-                     "problems\r\n";
+                     "problems,status\r\n";
     for (const BoardRow& row : rows) {
         out += csvRecord(cellsOf(row, now)).toUtf8() + "\r\n";
+    }
+    if (rows.empty() || waiting > 0) { // gaps that have no row of their own
+        const BoardRow gap = uncheckedRow({}, summarize(rows, now, {.waiting = waiting}).text);
+        out += csvRecord(cellsOf(gap, now)).toUtf8() + "\r\n";
     }
     return out;
 }

@@ -53,6 +53,7 @@ struct Problem {
     QString text;
     QString cure;
     bool isError = false; ///< makes a certificate untrusted or the input unreadable
+    bool isGap = false;   ///< something was left unchecked, so the result cannot be an all-clear
     bool operator==(const Problem&) const = default;
 };
 
@@ -63,6 +64,14 @@ struct Bundle {
     std::vector<PrivateKey> keys{};
     std::vector<Problem> problems{};
     bool isOrdered = true; ///< a server would send them in this order; false for PKCS#7 and PKCS#12
+    bool isServed = false; ///< from a handshake, so the first certificate is the server's
+    QByteArrayList revocations{}; ///< CRLs and OCSP responses, DER
+    QStringList ignored{};        ///< text files in a folder or archive that hold no certificate
 };
+
+/// "44:6F:…", in full.
+[[nodiscard]] QString fingerprintOf(const QByteArray& sha256);
+/// Name, issuer, expiry date and fingerprint, for confirmations and the activity log.
+[[nodiscard]] QString identityOf(const Certificate& certificate);
 
 } // namespace quorate::certificate

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Explain.h"
 
+#include "core/certificate/Revocation.h"
+
 #include <openssl/x509_vfy.h>
 
 #include <algorithm>
@@ -194,6 +196,23 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
     }
 }
 
+/// A cross-certificate that this computer does not need may still matter to other clients.
+void adviseOnUnused(const std::vector<Certificate>& path, const Bundle& bundle,
+                    std::vector<Problem>& out)
+{
+    const TimePoint end = std::ranges::min_element(path, {}, &Certificate::notAfter)->notAfter;
+    for (const Certificate& one : bundle.certificates) {
+        const auto isIssued = [&one](const Certificate& below) { return isSignedBy(below, one); };
+        if (one.notAfter < end && (bundle.isServed || std::ranges::any_of(path, isIssued))) {
+            out.push_back(advice("unused-certificate",
+                                 QStringLiteral("The chain does not need %1 from %2, whose expiry "
+                                                "date is %3, but older clients may rely on it")
+                                     .arg(one.name, one.issuerName, dayOf(one.notAfter)),
+                                 QStringLiteral("Remove or replace it")));
+        }
+    }
+}
+
 } // namespace
 
 Problem onlyKeys()
@@ -215,8 +234,15 @@ std::vector<Problem> explain(const Path& path, const Bundle& bundle, const Quest
     if (!path.certificates.empty()) {
         adviseOnServer(path.certificates.front(), bundle, out);
         adviseOnChain(path.certificates, bundle, out);
+        adviseOnUnused(path.certificates, bundle, out);
+        if (auto choice = choiceOf(path.certificates.front(), bundle, question)) {
+            out.push_back(*std::move(choice));
+        }
     }
+    const Revocations revocations(bundle.revocations + question.revocations);
     for (const Certificate& certificate : path.certificates) {
+        std::ranges::move(revocations.check(certificate, path.certificates, question.at),
+                          std::back_inserter(out));
         adviseOnStrength(certificate, out);
     }
     std::stable_partition(out.begin(), out.end(), std::mem_fn(&Problem::isError));

@@ -24,5 +24,8 @@ struct Path {
 [[nodiscard]] std::vector<Problem> explain(const Path& path, const Bundle& bundle,
                                            const Question& question);
 [[nodiscard]] Problem onlyKeys();
+/// Says that `leaf` was one of several. It is a gap if neither a name nor a key decided.
+[[nodiscard]] std::optional<Problem> choiceOf(const Certificate& leaf, const Bundle& bundle,
+                                              const Question& question);
 
 } // namespace quorate::certificate::detail

@@ -2,6 +2,8 @@
 #include "core/certificate/Files.h"
 
 #include "core/base/PlainFile.h"
+#include "core/base/VisibleText.h"
+#include "core/certificate/Reader.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -11,35 +13,58 @@
 namespace quorate::certificate {
 namespace {
 
-[[nodiscard]] Result<Bundle> readOne(const QString& path, const Secret& password)
+[[nodiscard]] Result<void> readOne(detail::Reader& reader, const QString& path, const QString& name,
+                                   bool isChosen)
 {
     QFile file(path);
     if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
-        return fail(std::move(opened).error());
+        return opened;
     }
     // Allocate no more than the file needs, because the whole buffer is wiped.
     QByteArray bytes = file.read(std::min<qint64>(file.size(), ReadLimits::kBytesMax + 1));
-    Bundle bundle = readBundle(bytes, password);
+    reader.resetLimits();
+    detail::Unwrapper(reader).readEntry(name, bytes, isChosen);
     wipeBytes(bytes);
-    return bundle;
+    return {};
 }
 
-void nameFile(Bundle& bundle, const QString& path)
+/// Follows links, but visits each folder once.
+void readFolder(detail::Reader& reader, const QString& path)
 {
-    for (Problem& problem : bundle.problems) {
-        problem.text = QStringLiteral("%1: %2").arg(QFileInfo(path).fileName(), problem.text);
-    }
-}
-
-/// Ignores unrelated files such as a README. Encrypted keys and Java key stores are still reported.
-void forgetStrangers(Bundle& bundle)
-{
-    if (bundle.certificates.empty() && bundle.keys.empty()) {
-        std::erase_if(bundle.problems, [](const Problem& problem) {
-            return problem.code != QLatin1String("password-needed")
-                   && problem.code != QLatin1String("wrong-password")
-                   && problem.code != QLatin1String("java-store");
-        });
+    const QDir top(path);
+    QStringList folders{path};
+    QSet<QString> seen{top.canonicalPath()};
+    int left = ReadLimits::kFilesMax;
+    while (!folders.isEmpty()) {
+        const QDir folder(folders.takeFirst());
+        const QFileInfoList entries = folder.entryInfoList(
+            QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot, QDir::Name);
+        if (entries.isEmpty() && (folder == top || !folder.isReadable())) {
+            reader.addGap(
+                "no-certificate",
+                QStringLiteral("The folder %1 is empty or cannot be read").arg(folder.path()),
+                QStringLiteral("Check the path and your rights"));
+        }
+        for (const QFileInfo& entry : entries) {
+            if (--left < 0) {
+                reader.addGap("too-many",
+                              QStringLiteral("Only the first %1 entries of %2 are read")
+                                  .arg(ReadLimits::kFilesMax)
+                                  .arg(path),
+                              QStringLiteral("Read fewer at once"));
+                return;
+            }
+            if (!entry.isDir()) {
+                const QString name = top.relativeFilePath(entry.absoluteFilePath());
+                if (const auto read = readOne(reader, entry.filePath(), name, false); !read) {
+                    reader.addGap("unreadable-file", visibleText(read.error().message),
+                                  QStringLiteral("Check the path and your rights"));
+                }
+            } else if (!seen.contains(entry.canonicalFilePath())) {
+                seen.insert(entry.canonicalFilePath());
+                folders.append(entry.filePath());
+            }
+        }
     }
 }
 
@@ -59,60 +84,51 @@ void merge(Bundle& bundle, Bundle more)
     add(bundle.keys, more.keys,
         [](const PrivateKey& a, const PrivateKey& b) { return a.publicPart == b.publicPart; });
     add(bundle.problems, more.problems, std::equal_to{});
+    bundle.revocations += more.revocations;
+    bundle.ignored += more.ignored;
     bundle.isOrdered = false;
+    bundle.isServed = false;
 }
 
 Result<Bundle> readFiles(const QStringList& paths, const Secret& password)
 {
-    if (paths.size() == 1 && !QFileInfo(paths.first()).isDir()) {
-        return readOne(paths.first(), password);
-    }
-    Bundle all;
+    const bool isSingle = paths.size() == 1 && !QFileInfo(paths.first()).isDir();
+    detail::Reader reader(password);
     for (const QString& path : paths) {
-        if (!QFileInfo(path).isDir()) {
-            auto bundle = readOne(path, password);
-            if (!bundle) {
-                return bundle;
-            }
-            nameFile(*bundle, path);
-            merge(all, *std::move(bundle));
-            continue;
-        }
-        const QDir folder(path);
-        for (const QString& name : folder.entryList(QDir::Files, QDir::Name).mid(0, kFilesMax)) {
-            if (auto bundle = readOne(folder.filePath(name), password)) {
-                forgetStrangers(*bundle);
-                nameFile(*bundle, name);
-                merge(all, *std::move(bundle));
-            }
+        const QFileInfo info(path);
+        if (info.isDir()) {
+            readFolder(reader, path);
+        } else if (auto read = readOne(reader, path, isSingle ? QString() : info.fileName(), true);
+                   !read) {
+            return fail(std::move(read).error());
         }
     }
-    const bool isNothing = all.certificates.empty() && all.keys.empty();
-    if (isNothing && all.problems.empty()) {
-        all.problems.push_back({QStringLiteral("no-certificate"),
-                                QStringLiteral("There is neither a certificate nor a key in it"),
-                                QStringLiteral("Look for the right file"), true});
-    }
-    for (Problem& problem : all.problems) {
-        problem.isError = isNothing;
-    }
+    Bundle all = reader.take();
+    all.isOrdered = all.isOrdered && isSingle;
     return all;
 }
 
-Result<std::vector<Certificate>> readAuthorities(const QStringList& paths)
+Result<Bundle> readAuthorities(const QStringList& paths, const Secret& password)
 {
-    std::vector<Certificate> all;
+    Bundle all;
     for (const QString& path : paths) {
-        auto bundle = readFiles({path});
+        auto bundle = readFiles({path}, password);
         if (!bundle) {
-            return fail(std::move(bundle).error());
+            return bundle;
         }
-        if (bundle->certificates.empty()) {
+        const auto gap = std::ranges::find_if(bundle->problems, [](const Problem& problem) {
+            return problem.isGap && problem.code != QLatin1String("no-certificate");
+        });
+        if (gap != bundle->problems.end()) {
+            return fail(ErrorKind::Validation, QStringLiteral("no-authority"),
+                        QStringLiteral("%1: %2").arg(path, gap->text), gap->cure);
+        }
+        if (bundle->certificates.empty() && bundle->revocations.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("no-authority"),
                         QStringLiteral("%1 holds no certificate to trust").arg(path),
                         QStringLiteral("Name the file with the authority's certificate"));
         }
-        std::ranges::move(bundle->certificates, std::back_inserter(all));
+        merge(all, *std::move(bundle));
     }
     return all;
 }

@@ -6,15 +6,13 @@
 
 namespace quorate::certificate {
 
-/// Our own limit per folder; /etc/ssl/certs has 300 files.
-constexpr int kFilesMax = 2000;
-
-/// Reads files and folders into one bundle, without duplicates. With several files, each problem
-/// names its file. Unrelated files in a folder are skipped. Storage error "unreadable-file" if one
-/// of `paths` cannot be read.
+/// Reads files and folders, with their subfolders, into one bundle without duplicates. With several
+/// files, each problem names its file. Storage error "unreadable-file" if one of `paths` cannot be
+/// read.
 [[nodiscard]] Result<Bundle> readFiles(const QStringList& paths, const Secret& password = {});
-/// Reads certificates to trust. Validation error "no-authority" if a file contains none.
-[[nodiscard]] Result<std::vector<Certificate>> readAuthorities(const QStringList& paths);
+/// Reads certificates to trust, and their CRLs. Validation error "no-authority" if a file contains
+/// none or cannot be read in full.
+[[nodiscard]] Result<Bundle> readAuthorities(const QStringList& paths, const Secret& password = {});
 /// Adds the contents of `more` to `bundle`, skipping duplicates.
 void merge(Bundle& bundle, Bundle more);
 

@@ -7,7 +7,6 @@
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
-#include <QSet>
 
 #include <openssl/err.h>
 #include <openssl/x509_vfy.h>
@@ -96,8 +95,9 @@ void setQuestion(X509_STORE_CTX* context, const Question& question)
     X509_VERIFY_PARAM* parameters = X509_STORE_CTX_get0_param(context);
     X509_VERIFY_PARAM_set_time(parameters,
                                std::chrono::floor<Seconds>(question.at).time_since_epoch().count());
-    const QByteArray host = question.host.toUtf8();
-    if (detail::isAddress(question.host)) {
+    const QString name = hostFrom(question.host).value_or(question.host);
+    const QByteArray host = name.toUtf8();
+    if (detail::isAddress(name)) {
         X509_VERIFY_PARAM_set1_ip_asc(parameters, host.constData());
     } else if (!host.isEmpty()) {
         X509_VERIFY_PARAM_set1_host(parameters, host.constData(),
@@ -162,6 +162,17 @@ Path findPath(const Certificate& leaf, const Bundle& bundle, const Question& que
     return path;
 }
 
+/// Whether the path reaches a root in the trust store, even an expired one.
+bool isAnchored(const Path& path)
+{
+    return std::ranges::none_of(path.objections, [](const Objection& objection) {
+        return objection.error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT
+               || objection.error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
+               || objection.error == X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT
+               || objection.error == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN;
+    });
+}
+
 } // namespace
 
 Result<TimePoint> timeFrom(const QString& text)
@@ -176,29 +187,10 @@ Result<TimePoint> timeFrom(const QString& text)
     return fromIso(text.size() == kDaySize ? text + QStringLiteral("T00:00:00Z") : text);
 }
 
-const Certificate* findLeaf(const Bundle& bundle)
-{
-    QSet<QString> issuers;
-    for (const Certificate& certificate : bundle.certificates) {
-        if (!certificate.isSelfIssued) {
-            issuers.insert(certificate.issuer);
-        }
-    }
-    const auto rank = [&](const Certificate& certificate) {
-        const bool isLast = !issuers.contains(certificate.subject);
-        const bool hasKey = std::ranges::any_of(bundle.keys, [&certificate](const PrivateKey& key) {
-            return key.belongsTo(certificate);
-        });
-        return (isLast ? 4 : 0) + (hasKey ? 2 : 0) + (certificate.isAuthority ? 0 : 1);
-    };
-    const auto best = std::ranges::max_element(bundle.certificates, std::less{}, rank);
-    return best == bundle.certificates.end() ? nullptr : &*best;
-}
-
 Verdict judge(const Bundle& bundle, const Question& question)
 {
     Verdict out;
-    const Certificate* leaf = findLeaf(bundle);
+    const Certificate* leaf = findLeaf(bundle, question);
     if (leaf == nullptr) {
         out.problems = bundle.problems;
         if (!bundle.keys.empty()) {
@@ -207,9 +199,15 @@ Verdict judge(const Bundle& bundle, const Question& question)
         return out;
     }
     Path path = findPath(*leaf, bundle, question);
-    out.isTrusted = path.isTrusted;
+    if (question.keepsSystemFile && !question.authorities.empty() && !isAnchored(path)) {
+        if (Path other = findPath(*leaf, bundle, {question.at, question.host}); isAnchored(other)) {
+            path = std::move(other);
+        }
+    }
     out.problems = detail::explain(path, bundle, question);
+    out.isTrusted = path.isTrusted && std::ranges::none_of(out.problems, &Problem::isError);
     if (path.certificates.size() > 1 && path.certificates.back().isSelfIssued) {
+        out.root = path.certificates.back();
         path.certificates.pop_back(); // every client has the root, or does not trust it
     }
     out.chain = std::move(path.certificates);

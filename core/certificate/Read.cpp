@@ -4,8 +4,8 @@
 #include "core/certificate/Pem.h"
 #include "core/certificate/Reader.h"
 
-#include <array>
 #include <openssl/err.h>
+#include <openssl/ocsp.h>
 #include <openssl/pem.h>
 #include <openssl/pkcs7.h>
 
@@ -13,28 +13,10 @@ namespace quorate::certificate {
 namespace detail {
 namespace {
 
-constexpr char kSequence = 0x30; ///< the first byte of all DER that is read here
-
 /// Blocks that often accompany keys and certificates and can be ignored.
 bool isCompanion(const QByteArray& label)
 {
-    return label == "EC PARAMETERS" || label == "DH PARAMETERS" || label == "X509 CRL";
-}
-
-/// Narrows UTF-16 text as saved by Windows. PEM is ASCII, so dropping zero bytes is enough.
-QByteArray narrowed(const QByteArray& bytes)
-{
-    QByteArray out = bytes;
-    if (bytes.startsWith("\xff\xfe") || bytes.startsWith("\xfe\xff")) {
-        out.removeIf([](char byte) { return byte == '\0'; });
-    }
-    return out;
-}
-
-/// Key store formats that Java wrote before version 9: JKS and JCEKS.
-bool isJavaStore(const QByteArray& bytes)
-{
-    return bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce");
+    return label == "EC PARAMETERS" || label == "DH PARAMETERS";
 }
 
 const QString kCopyAgain = QStringLiteral("Copy the whole text again from its source");
@@ -84,89 +66,69 @@ qint64 roundsOf(const X509_ALGOR* algorithm)
 
 } // namespace
 
-void Reader::readText(const QByteArray& text)
+void Reader::addCutShort()
 {
-    if (isJavaStore(text)) {
-        addProblem("java-store",
-                   QStringLiteral("It is a key store in a form that only Java reads (JKS)"),
-                   QStringLiteral("Make a PKCS#12 file of it: keytool -importkeystore -srckeystore "
-                                  "FILE -destkeystore NEW.p12 -deststoretype PKCS12"));
-        return;
-    }
-    PemScanner scanner(text);
-    bool isPem = false;
-    while (auto block = scanner.next()) {
-        isPem = true;
-        if (isFull()) {
-            return;
-        }
-        readBlock(*block);
-        wipeBytes(block->der);
-    }
-    if (isPem) {
-        return;
-    }
-    QByteArray inner = fromBase64(text); // for example, from a Kubernetes secret
-    if (inner.startsWith(kSequence)) {
-        readDer(inner);
-    } else if (inner.contains("-----BEGIN ") || isJavaStore(inner)) {
-        readText(inner);
-    }
-    wipeBytes(inner);
+    addGap("cut-short", QStringLiteral("Part of it is cut off"), kCopyAgain);
 }
 
 void Reader::readBlock(PemBlock& block)
 {
+    m_rest = 0;
+    const bool isGap = !block.label.endsWith(" KEY");
     if (block.isCut) {
-        addProblem("cut-short", QStringLiteral("A block of the text has no end"), kCopyAgain);
+        addGap("cut-short", QStringLiteral("A block of the text has no end"), kCopyAgain);
     } else if (block.der.isEmpty()) {
         addProblem("damaged",
                    QStringLiteral("The block %1 is damaged").arg(QString::fromLatin1(block.label)),
-                   kCopyAgain);
+                   kCopyAgain, isGap);
     } else if (block.headers.contains("ENCRYPTED")) {
         readOldKey(block);
     } else if (!isCompanion(block.label) && !readDer(block.der)) {
         addProblem("unknown-content",
                    QStringLiteral("The block %1 holds neither a certificate nor a private key")
                        .arg(QString::fromLatin1(block.label)),
-                   QStringLiteral("Leave it out, or look for the right file"));
+                   QStringLiteral("Leave it out, or look for the right file"), isGap);
     }
 }
 
 void Reader::readOldKey(PemBlock& block)
 {
     EVP_CIPHER_INFO cipher{};
-    if (m_password.isEmpty()) {
-        addLocked(QStringLiteral("private key"));
-        return;
-    }
+    const Secret none;
+    const Secret* tried = nullptr;
     // OpenSSL accepts at most `size` bytes, so it cannot have encrypted with a longer password.
     const auto answer = [](char* out, int size, int, void* password) {
         const QByteArray& word = static_cast<const Secret*>(password)->reveal();
         return word.size() > size ? -1 : int(std::copy(word.begin(), word.end(), out) - out);
     };
     QByteArray clear;
-    const bool isOpen = decrypt([&] {
+    const auto open = [&] {
         wipeBytes(clear);
         clear = QByteArray(block.der.constData(), block.der.size());
         long size = long(clear.size());
         const bool done = PEM_get_EVP_CIPHER_INFO(block.headers.data(), &cipher) == 1
                           && PEM_do_header(&cipher, reinterpret_cast<unsigned char*>(clear.data()),
-                                           &size, answer, const_cast<Secret*>(&m_password))
+                                           &size, answer, const_cast<Secret*>(tried))
                                  == 1;
         clear.truncate(done ? size : 0);
-        return done;
-    });
-    if (!isOpen || !readKey(clear)) {
-        addLocked(QStringLiteral("private key"));
+        return done && readKey(clear);
+    };
+    const auto opensWith = [&](const Secret& word) {
+        tried = &word;
+        return decrypt(open);
+    };
+    if (!opensWith(m_password) && !opensWith(none)) {
+        addLocked(true);
     }
+    ERR_clear_error();
     wipeBytes(clear);
 }
 
 bool Reader::readDer(const QByteArray& der)
 {
+    m_rest = 0;
     const bool known = readCertificates(der) || readLockedKey(der) || readKey(der) || readPkcs7(der)
-                       || readPkcs12(der) || readOther(der);
+                       || readPkcs12(der) || readRevocation(der) || readOther(der);
     ERR_clear_error();
     return known;
 }
@@ -176,7 +138,10 @@ bool Reader::readCertificates(const QByteArray& der)
     const unsigned char* at = raw(der);
     const unsigned char* end = at + der.size();
     bool found = false;
-    while (at < end && !isFull()) {
+    while (at < end) {
+        if (isFull()) {
+            return true;
+        }
         // A "TRUSTED CERTIFICATE" is followed by its trust settings.
         X509Ptr certificate(d2i_X509_AUX(nullptr, &at, end - at));
         if (!certificate) {
@@ -188,7 +153,25 @@ bool Reader::readCertificates(const QByteArray& der)
         found = true;
         add(certificate.get());
     }
+    if (found) {
+        noteRest(der, at);
+    }
     return found;
+}
+
+bool Reader::readRevocation(const QByteArray& der)
+{
+    const unsigned char* at = raw(der);
+    const Owned<X509_CRL, X509_CRL_free> list(d2i_X509_CRL(nullptr, &at, der.size()));
+    const Owned<OCSP_RESPONSE, OCSP_RESPONSE_free> response(
+        list ? nullptr : d2i_OCSP_RESPONSE(nullptr, &at, der.size()));
+    if (!list && !response) {
+        return false;
+    }
+    ++m_findings;
+    m_bundle.revocations.append(QByteArray(der.constData(), at - raw(der)));
+    noteRest(der, at);
+    return true;
 }
 
 bool Reader::readKey(const QByteArray& der)
@@ -197,6 +180,7 @@ bool Reader::readKey(const QByteArray& der)
     const KeyPtr key(d2i_AutoPrivateKey(nullptr, &at, der.size()));
     if (key) {
         add(key.get());
+        noteRest(der, at);
     }
     return key != nullptr;
 }
@@ -216,6 +200,8 @@ bool Reader::readOther(const QByteArray& der)
 
 void Reader::add(X509* certificate)
 {
+    ++m_findings;
+    ++m_spent.certificates;
     Certificate value = describe(certificate);
     if (!m_seen.contains(value.sha256)) {
         m_seen.insert(value.sha256);
@@ -245,44 +231,58 @@ void Reader::add(EVP_PKEY* key)
         value.kind = keyText(key);
         value.publicPart = publicPart(key);
         OPENSSL_clear_free(der, static_cast<std::size_t>(size));
-        m_bundle.keys.push_back(std::move(value));
+        ++m_findings;
+        ++m_spent.keys;
+        if (std::ranges::count(m_bundle.keys, value.publicPart, &PrivateKey::publicPart) == 0) {
+            m_bundle.keys.push_back(std::move(value));
+        }
     }
 }
 
-void Reader::addProblem(const char* code, const QString& text, const QString& cure)
+void Reader::addProblem(const char* code, const QString& text, const QString& cure, bool isGap)
 {
-    Problem problem{QString::fromLatin1(code), text, cure};
+    ++m_findings;
+    Problem problem{QString::fromLatin1(code),
+                    source.isEmpty() ? text : QStringLiteral("%1: %2").arg(source, text), cure,
+                    false, isGap};
     if (std::ranges::find(m_bundle.problems, problem) == m_bundle.problems.end()) {
         m_bundle.problems.push_back(std::move(problem));
     }
 }
 
-void Reader::addLocked(const QString& what)
+void Reader::addGap(const char* code, const QString& text, const QString& cure)
 {
+    addProblem(code, text, cure, true);
+}
+
+void Reader::addLocked(bool isKey)
+{
+    const QString what = isKey ? QStringLiteral("private key") : QStringLiteral("file");
     if (m_password.isEmpty()) {
         addProblem("password-needed", QStringLiteral("The %1 is encrypted").arg(what),
-                   QStringLiteral("Give its password"));
+                   QStringLiteral("Give its password"), !isKey);
     } else {
         addProblem("wrong-password", QStringLiteral("The password does not open the %1").arg(what),
-                   QStringLiteral("Enter the one it was encrypted with"));
+                   QStringLiteral("Enter the one it was encrypted with"), !isKey);
     }
 }
 
-bool Reader::isFull() const
+bool Reader::isFull()
 {
-    return m_bundle.certificates.size() >= ReadLimits::kCertificatesMax
-           || m_bundle.keys.size() >= ReadLimits::kKeysMax;
+    if (m_spent.certificates < ReadLimits::kCertificatesMax
+        && m_spent.keys < ReadLimits::kKeysMax) {
+        return false;
+    }
+    addGap("too-many",
+           QStringLiteral("Only the first %1 certificates and %2 keys are read")
+               .arg(ReadLimits::kCertificatesMax)
+               .arg(ReadLimits::kKeysMax),
+           QStringLiteral("Read fewer at once"));
+    return true;
 }
 
 Bundle Reader::take()
 {
-    if (isFull()) {
-        addProblem("too-many",
-                   QStringLiteral("Only the first %1 certificates and %2 keys are read")
-                       .arg(ReadLimits::kCertificatesMax)
-                       .arg(ReadLimits::kKeysMax),
-                   QStringLiteral("Read fewer at once"));
-    }
     if (m_usedOldCiphers) {
         m_bundle.problems.push_back(
             {QStringLiteral("old-encryption"),
@@ -292,9 +292,7 @@ Bundle Reader::take()
     }
     const bool isNothing = m_bundle.certificates.empty() && m_bundle.keys.empty();
     if (isNothing && m_bundle.problems.empty()) {
-        addProblem("no-certificate",
-                   QStringLiteral("There is neither a certificate nor a key in it"),
-                   QStringLiteral("Use a file in PEM, DER, PKCS#7 or PKCS#12 format"));
+        Unwrapper(*this).readEntry({}, {}, true);
     }
     for (Problem& problem : m_bundle.problems) {
         problem.isError = isNothing;
@@ -304,20 +302,23 @@ Bundle Reader::take()
 
 OldCiphers oldCiphers() { return OldCiphers(OSSL_PROVIDER_try_load(nullptr, "legacy", 1)); }
 
-bool Reader::spend(qint64 rounds)
+bool Reader::spend(qint64 rounds, bool isKey)
 {
-    if (rounds < 0 || m_rounds + rounds > ReadLimits::kRoundsMax) {
+    if (rounds < 0 || rounds > ReadLimits::kRoundsMax - m_spent.rounds) {
         addProblem("too-many-rounds",
                    QStringLiteral("Its password is hashed with more than %1 rounds")
                        .arg(ReadLimits::kRoundsMax),
-                   QStringLiteral("Export it again with fewer"));
+                   QStringLiteral("Export it again with fewer"), !isKey);
         return false;
     }
-    m_rounds += rounds;
+    m_spent.rounds += rounds;
     return true;
 }
 
-bool Reader::spend(const X509_ALGOR* algorithm) { return spend(roundsOf(algorithm)); }
+bool Reader::spend(const X509_ALGOR* algorithm, bool isKey)
+{
+    return spend(roundsOf(algorithm), isKey);
+}
 
 bool Reader::readPkcs7(const QByteArray& der)
 {
@@ -331,7 +332,17 @@ bool Reader::readPkcs7(const QByteArray& der)
     for (int index = 0; index < sk_X509_num(certificates) && !isFull(); ++index) {
         add(sk_X509_value(certificates, index));
     }
-    return sk_X509_num(certificates) > 0;
+    const STACK_OF(X509_CRL)* lists = file->d.sign->crl;
+    for (int index = 0; index < sk_X509_CRL_num(lists); ++index) {
+        const X509_CRL* list = sk_X509_CRL_value(lists, index);
+        QByteArray bytes(std::max(i2d_X509_CRL(list, nullptr), 0), '\0');
+        auto* out = reinterpret_cast<unsigned char*>(bytes.data());
+        if (!bytes.isEmpty() && i2d_X509_CRL(list, &out) > 0) {
+            readRevocation(bytes);
+        }
+    }
+    noteRest(der, at);
+    return sk_X509_num(certificates) > 0 || sk_X509_CRL_num(lists) > 0;
 }
 
 bool Reader::readLockedKey(const QByteArray& der)
@@ -343,18 +354,19 @@ bool Reader::readLockedKey(const QByteArray& der)
     }
     const X509_ALGOR* algorithm = nullptr;
     X509_SIG_get0(key.get(), &algorithm, nullptr);
-    if (!m_password.isEmpty() && !spend(algorithm)) {
+    noteRest(der, at);
+    if (!spend(algorithm, true)) {
         return true;
     }
-    const QByteArray& word = m_password.reveal();
-    const auto open = [&] {
-        return Pkcs8Ptr(PKCS8_decrypt(key.get(), word.constData(), int(word.size())));
+    const auto open = [&](const QByteArray& word) {
+        return decrypt(
+            [&] { return Pkcs8Ptr(PKCS8_decrypt(key.get(), word.constData(), int(word.size()))); });
     };
-    if (const Pkcs8Ptr info = m_password.isEmpty() ? nullptr : decrypt(open)) {
-        add(info.get());
-    } else {
-        addLocked(QStringLiteral("private key"));
+    Pkcs8Ptr info = open(m_password.reveal());
+    if (!info && !m_password.isEmpty()) {
+        info = open({});
     }
+    info ? add(info.get()) : addLocked(true);
     return true;
 }
 
@@ -368,9 +380,13 @@ bool Reader::readPkcs12(const QByteArray& der)
     m_bundle.isOrdered = false;
     const auto word = wordOf(file.get());
     const SafesPtr safes(word ? PKCS12_unpack_authsafes(file.get()) : nullptr);
+    if (word && !safes) {
+        addCutShort();
+    }
     for (int index = 0; index < sk_PKCS7_num(safes.get()); ++index) {
         readSafe(sk_PKCS7_value(safes.get(), index), *word);
     }
+    noteRest(der, at);
     return true;
 }
 
@@ -382,17 +398,16 @@ std::optional<Reader::Word> Reader::wordOf(PKCS12* file)
     }
     const ASN1_INTEGER* rounds = nullptr;
     PKCS12_get0_mac(nullptr, nullptr, nullptr, &rounds, file);
-    const std::array<Word, 2> words{given, Word{}}; // without a password: try empty, then null
-    const std::size_t count = m_password.isEmpty() ? 2 : 1;
-    for (std::size_t at = 0; at < count; ++at) {
-        if (!spend(rounds != nullptr ? ASN1_INTEGER_get(rounds) : 1)) {
-            return std::nullopt;
-        }
-        if (PKCS12_verify_mac(file, words[at].text, words[at].size) == 1) {
-            return words[at];
+    const qint64 count = rounds != nullptr ? ASN1_INTEGER_get(rounds) : 1;
+    if (!spend(count)) {
+        return std::nullopt;
+    }
+    for (const Word& word : {given, Word{"", 0}, Word{}}) {
+        if (PKCS12_verify_mac(file, word.text, word.size) == 1) {
+            return word;
         }
     }
-    addLocked(QStringLiteral("file"));
+    addLocked(false);
     return std::nullopt;
 }
 
@@ -411,7 +426,7 @@ void Reader::readSafe(PKCS7* safe, const Word& word)
     if (bags) {
         readBags(bags.get(), word, 0);
     } else {
-        addLocked(QStringLiteral("file"));
+        addLocked(false);
     }
 }
 
@@ -428,26 +443,30 @@ void Reader::readBag(const PKCS12_SAFEBAG* bag, const Word& word, int depth)
     case NID_certBag:
         if (const X509Ptr certificate(PKCS12_SAFEBAG_get1_cert(bag)); certificate) {
             add(certificate.get());
+        } else {
+            addCutShort();
         }
         break;
     case NID_keyBag: add(PKCS12_SAFEBAG_get0_p8inf(bag)); break;
     case NID_pkcs8ShroudedKeyBag: {
         const X509_ALGOR* algorithm = nullptr;
         X509_SIG_get0(PKCS12_SAFEBAG_get0_pkcs8(bag), &algorithm, nullptr);
-        if (!spend(algorithm)) {
+        if (!spend(algorithm, true)) {
             break;
         }
         const auto open = [&] { return Pkcs8Ptr(PKCS12_decrypt_skey(bag, word.text, word.size)); };
         if (const Pkcs8Ptr info = decrypt(open)) {
             add(info.get());
         } else {
-            addLocked(QStringLiteral("private key"));
+            addLocked(true);
         }
         break;
     }
     case NID_safeContentsBag:
         if (depth < kDepthMax) {
             readBags(PKCS12_SAFEBAG_get0_safes(bag), word, depth + 1);
+        } else {
+            addCutShort();
         }
         break;
     default: break; // a revocation list, a secret of another kind
@@ -459,20 +478,18 @@ void Reader::readBag(const PKCS12_SAFEBAG* bag, const Word& word, int depth)
 Bundle readBundle(const QByteArray& bytes, const Secret& password)
 {
     detail::Reader reader(password);
-    if (bytes.size() > ReadLimits::kBytesMax) {
-        Bundle out;
-        out.problems.push_back({QStringLiteral("too-large"),
-                                QStringLiteral("It is over %1 MB, too large for a certificate")
-                                    .arg(ReadLimits::kBytesMax / 1024 / 1024),
-                                QStringLiteral("Look for the right file"), true});
-        return out;
-    }
-    if (!bytes.startsWith(detail::kSequence) || !reader.readDer(bytes)) {
-        QByteArray text = detail::narrowed(bytes);
-        reader.readText(text);
-        wipeBytes(text);
-    }
+    detail::Unwrapper(reader).readEntry({}, bytes, true);
     return reader.take();
+}
+
+Bundle readServed(const QByteArrayList& certificates, const QByteArray& staple)
+{
+    Bundle bundle = readBundle(certificates.join());
+    bundle.isServed = true;
+    if (!staple.isEmpty()) {
+        bundle.revocations.append(staple);
+    }
+    return bundle;
 }
 
 } // namespace quorate::certificate

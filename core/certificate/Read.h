@@ -13,11 +13,17 @@ struct ReadLimits {
     /// Key derivation rounds per file: about one second. OWASP recommends 600,000 for a password
     /// (2023), and a PKCS#12 file needs three derivations.
     static constexpr qint64 kRoundsMax = 2'000'000;
+    static constexpr int kFilesMax = 2000; ///< per folder or archive; /etc/ssl/certs has 300
+    static constexpr int kNestingMax = 4;  ///< archives and base64 inside one another
+    static constexpr qsizetype kUnpackedMax = 4 * kBytesMax; ///< all archive entries of one file
 };
 
-/// Reads certificates and keys, detecting the format from the content: PEM embedded in any text,
-/// DER, PKCS#7, PKCS#12, or keys as PKCS#1, PKCS#8 or SEC1. Bare base64 works too. If `password` is
-/// empty, PKCS#12 is tried with both an empty and a null password.
+/// Reads certificates, keys, CRLs and OCSP responses, detecting the format from the content: DER,
+/// PKCS#7, PKCS#12, JKS, JCEKS, ZIP, keys as PKCS#1, PKCS#8 or SEC1, and PEM or base64 embedded in
+/// any text. The empty password is always tried. Whatever might hold a certificate but was not read
+/// becomes a problem with `isGap`.
 [[nodiscard]] Bundle readBundle(const QByteArray& bytes, const Secret& password = {});
+/// The certificates (DER) and the stapled OCSP response of a handshake.
+[[nodiscard]] Bundle readServed(const QByteArrayList& certificates, const QByteArray& staple = {});
 
 } // namespace quorate::certificate

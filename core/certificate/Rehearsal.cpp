@@ -6,8 +6,6 @@
 
 #include <QCryptographicHash>
 
-#include <openssl/x509v3.h>
-
 #include <algorithm>
 
 namespace quorate::certificate {
@@ -15,50 +13,141 @@ namespace {
 
 QString day(TimePoint time) { return toIso(time).left(10); }
 
-bool isTrusted(const Bundle& candidate, const QString& host, std::vector<Certificate> authorities,
-               TimePoint now)
+void warnOnce(Rehearsal& out, const QString& warning)
 {
-    return judge(candidate, {now, host, std::move(authorities)}).isTrusted;
+    if (!out.warnings.contains(warning)) {
+        out.warnings.append(warning);
+    }
 }
 
-/// The authority at the top of a chain.
-QString authorityOf(const std::vector<Certificate>& chain)
+/// The candidate as clients would see it.
+struct Offer {
+    Bundle served;
+    std::vector<Certificate> path; ///< with its root, if known
+    QString authority;             ///< the name of that root
+    bool isTrustedBySystem = false;
+    bool isTrustedHere = false; ///< by the system or the given authorities
+};
+
+/// Whether a client that trusts only the root of today's chain accepts the offer. Nullopt if that
+/// root is not at hand and the offer names the same one.
+std::optional<bool> keepsTrust(const BoardRow& today, const Offer& offer, TimePoint now)
 {
-    return chain.empty() ? QString() : chain.back().issuerName;
+    const Certificate& top = today.root ? *today.root : today.chain.back();
+    if (top.isSelfIssued) {
+        return judge(offer.served, {now, {}, {top}, true}).isTrusted;
+    }
+    const auto signsTop = [&top](const Certificate& one) { return detail::isSignedBy(top, one); };
+    if (std::ranges::count(offer.served.certificates, top) > 0
+        || std::ranges::any_of(offer.path, signsTop)) {
+        return true;
+    }
+    const Certificate& last = offer.path.back();
+    return !last.isSelfIssued && last.issuer == top.issuer ? std::nullopt : std::optional(false);
 }
 
-Forecast forecastOf(const BoardRow& place, const Bundle& candidate,
-                    const std::vector<Certificate>& chain, const RehearsalInput& input,
-                    TimePoint now)
+void addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehearsal& out)
 {
-    Forecast out{.now = place};
-    const QString& host = place.place.host;
-    if (!host.isEmpty() && !covers(chain.front(), host)) {
-        out.outlook = Outlook::Bad;
-        out.text = QStringLiteral("name not covered");
-        return out;
+    const auto say = [&](Outlook outlook, const QString& text) {
+        out.places.push_back({place, outlook, text});
+    };
+    if (!place.place.host.isEmpty() && !covers(out.chain.front(), place.place.host)) {
+        say(Outlook::Bad, QStringLiteral("name not covered"));
+        return;
     }
-    if (isTrusted(candidate, host, {}, now)) {
-        out.text = QStringLiteral("trusted by system roots");
-        return out;
+    if (place.chain.empty()) {
+        say(Outlook::Doubtful, QStringLiteral("not checked, because it does not answer"));
+        return;
     }
-    const QString authority = authorityOf(chain);
-    if (isTrusted(candidate, host, input.authorities, now)) {
-        out.text = QStringLiteral("trusted by whoever trusts %1").arg(authority);
-        return out;
-    }
-    out.outlook = Outlook::Doubtful;
-    if (authorityOf(place.chain) == authority && !place.chain.empty()) {
-        out.outlook = Outlook::Good;
-        out.text = QStringLiteral("trusted as it is now: by clients that trust %1").arg(authority);
-    } else if (place.isTrusted) {
-        out.outlook = Outlook::Bad;
-        out.text =
-            QStringLiteral("clients will stop trusting it unless they trust %1").arg(authority);
+    const QString former = place.chain.back().issuerName;
+    const auto keeps = keepsTrust(place, offer, now);
+    if (!keeps) {
+        say(Outlook::Doubtful, QStringLiteral("cannot be verified without %1").arg(former));
+        warnOnce(out,
+                 QStringLiteral("Both chains name %1 as their root, but that cannot be verified "
+                                "without its certificate")
+                     .arg(former));
+    } else if (*keeps) {
+        say(Outlook::Good,
+            offer.isTrustedBySystem ? QStringLiteral("trusted by system roots")
+            : offer.isTrustedHere
+                ? QStringLiteral("trusted by whoever trusts %1").arg(offer.authority)
+                : QStringLiteral("trusted as it is now: by clients that trust %1").arg(former));
     } else {
-        out.text = QStringLiteral("requires trust in %1").arg(authority);
+        say(offer.isTrustedHere ? Outlook::Doubtful : Outlook::Bad,
+            QStringLiteral("clients will stop trusting it unless they trust %1")
+                .arg(offer.authority));
+        warnOnce(out,
+                 former == offer.authority
+                     ? QStringLiteral("The new %1 is not the one in use today, despite its "
+                                      "name; clients must be given the new one")
+                           .arg(former)
+                     : QStringLiteral("Clients that trust only %1 will reject it").arg(former));
     }
-    return out;
+}
+
+/// Whether `one` gives clients another way from the chain to a root.
+bool isCrossFor(const Certificate& one, const std::vector<Certificate>& chain, TimePoint now)
+{
+    return one.isAuthority && !detail::isSignedBy(one, one) && one.notAfter > now
+           && std::ranges::count(chain, one) == 0
+           && std::ranges::any_of(
+               chain, [&one](const Certificate& below) { return detail::isSignedBy(below, one); });
+}
+
+/// Keeps cross-certificates, whether or not this computer needs them, and names what is left out.
+void completeChain(const Bundle& candidate, const RehearsalInput& input, TimePoint now,
+                   Rehearsal& out)
+{
+    const auto isCross = [&](const Certificate& one) { return isCrossFor(one, out.chain, now); };
+    const std::vector<Certificate>& given = candidate.certificates;
+    for (auto next = std::ranges::find_if(given, isCross); next != given.end();
+         next = std::ranges::find_if(given, isCross)) {
+        out.chain.push_back(*next);
+    }
+    for (const Certificate& one : given) {
+        if (one.isAuthority && !one.isSelfIssued && std::ranges::count(out.chain, one) == 0) {
+            warnOnce(out, QStringLiteral("%1 from %2 will not be served, because it has expired or "
+                                         "belongs to another chain")
+                              .arg(one.name, one.issuerName));
+        }
+    }
+    for (const BoardRow& place : input.places) {
+        for (const Certificate& one : place.unused) {
+            if (isCross(one)) {
+                warnOnce(out, QStringLiteral("The cross-certificate for %1 is served today but is "
+                                             "missing here; clients that trust only %2 need it")
+                                  .arg(one.name, one.issuerName));
+            }
+        }
+    }
+}
+
+void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint now, Rehearsal& out)
+{
+    Offer offer{.served = {.certificates = out.chain, .isServed = true},
+                .path = verdict.chain,
+                .authority = verdict.chain.back().issuerName,
+                .isTrustedHere = verdict.isTrusted};
+    if (verdict.root) {
+        offer.path.push_back(*verdict.root);
+    }
+    offer.isTrustedBySystem = judge(offer.served, {now}).isTrusted;
+    for (const BoardRow& place : input.places) {
+        if (!place.isSecond) {
+            addForecast(place, offer, now, out);
+        } else if (!place.chain.empty()) {
+            warnOnce(out,
+                     QStringLiteral("%1 serves both an EC and an RSA certificate, and only one "
+                                    "is being replaced")
+                         .arg(place.place.endpoint));
+        }
+    }
+    if (!verdict.isTrusted && out.isGood()) {
+        out.warnings.prepend(
+            QStringLiteral("Clients that do not trust %1 will get a certificate error")
+                .arg(offer.authority));
+    }
 }
 
 void checkNames(const RehearsalInput& input, Rehearsal& out)
@@ -144,16 +233,14 @@ void checkSharing(const RehearsalInput& input, Rehearsal& out)
 /// says who trusts it.
 bool forbids(const Problem& problem)
 {
+    if (problem.code == QLatin1String("several-certificates")) {
+        return problem.isGap; // never install a guess
+    }
     return problem.isError && problem.code != QLatin1String("unknown-authority")
            && problem.code != QLatin1String("self-signed");
 }
 
 constexpr qsizetype kShortPrint = 23; ///< eight bytes tell two keys apart
-
-QString fingerprint(const QByteArray& sha256)
-{
-    return QString::fromLatin1(sha256.toHex(':').toUpper());
-}
 
 QString chainText(const Bundle& bundle)
 {
@@ -162,7 +249,7 @@ QString chainText(const Bundle& bundle)
                            : QStringLiteral("%1 by %2 until %3, chain of %4, SHA-256 %5")
                                  .arg(leaf->name, leaf->issuerName, day(leaf->notAfter))
                                  .arg(bundle.certificates.size())
-                                 .arg(fingerprint(leaf->sha256));
+                                 .arg(fingerprintOf(leaf->sha256));
 }
 
 QString keyText(const Bundle& bundle)
@@ -171,9 +258,10 @@ QString keyText(const Bundle& bundle)
     return leaf == nullptr
                ? QStringLiteral("none")
                : QStringLiteral("%1, public half %2…")
-                     .arg(leaf->key, fingerprint(QCryptographicHash::hash(
-                                                     leaf->publicPart, QCryptographicHash::Sha256))
-                                         .left(kShortPrint));
+                     .arg(leaf->key,
+                          fingerprintOf(QCryptographicHash::hash(leaf->publicPart,
+                                                                 QCryptographicHash::Sha256))
+                              .left(kShortPrint));
 }
 
 } // namespace
@@ -190,29 +278,19 @@ QStringList differences(const QByteArray& beforePem, const QByteArray& afterPem)
             line(QStringLiteral("key"), keyText(before), keyText(after))};
 }
 
-bool covers(const Certificate& certificate, const QString& name)
-{
-    const QByteArray utf8 = name.toUtf8();
-    X509* x509 = certificate.parsed.get();
-    // Clients have not looked at the CN for years.
-    return detail::isAddress(name)
-               ? X509_check_ip_asc(x509, utf8.constData(), 0) == 1
-               : X509_check_host(x509, utf8.constData(), static_cast<std::size_t>(utf8.size()),
-                                 X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, nullptr)
-                     == 1;
-}
-
 Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoint now)
 {
     Rehearsal out;
-    Verdict verdict = judge(candidate, {now, {}, input.authorities});
-    out.problems = std::move(verdict.problems);
-    out.chain = std::move(verdict.chain);
+    Question question{now, {}, input.authorities, false, true};
+    std::ranges::transform(input.names, std::back_inserter(question.names), &NeededName::name);
+    const Verdict verdict = judge(candidate, question);
+    out.problems = verdict.problems;
+    out.chain = verdict.chain;
     if (out.chain.empty()) {
         out.blocking.append(QStringLiteral("There is no certificate for a server in it"));
         return out;
     }
-    const Certificate& leaf = out.chain.front();
+    const Certificate& leaf = verdict.chain.front();
     const auto key = std::ranges::find_if(
         candidate.keys, [&leaf](const PrivateKey& one) { return one.belongsTo(leaf); });
     if (key != candidate.keys.end()) {
@@ -231,9 +309,8 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
     checkNames(input, out);
     checkFormerNames(input, out);
     checkLife(leaf, input, out);
-    for (const BoardRow& place : input.places) {
-        out.places.push_back(forecastOf(place, candidate, out.chain, input, now));
-    }
+    completeChain(candidate, input, now, out);
+    checkTrust(verdict, input, now, out);
     checkSharing(input, out);
     return out;
 }

@@ -57,9 +57,6 @@ struct RehearsalInput {
     std::vector<Certificate> authorities{};
 };
 
-/// Whether the certificate is valid for `name`, a DNS name or an IP address.
-[[nodiscard]] bool covers(const Certificate& certificate, const QString& name);
-
 [[nodiscard]] Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input,
                                  TimePoint now);
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Trust.h"
 
-#include "core/certificate/Rehearsal.h"
-
 #include <algorithm>
 
 namespace quorate::certificate {
@@ -31,24 +29,24 @@ TrustCell cellOf(const TrustMember& who, const TrustMember& whom, TimePoint now)
     if (!who.trusted) {
         return cell;
     }
-    cell.state = TrustCell::State::Missing;
+    cell.state = who.isPartial ? TrustCell::State::Unknown : TrustCell::State::Missing;
     if (std::ranges::find(*who.trusted, leaf) != who.trusted->end()) {
         cell.through = leaf.name;
         cell.until = leaf.notAfter;
         cell.state = leaf.notAfter > now ? TrustCell::State::Trusted : TrustCell::State::Missing;
         return cell;
     }
-    const Verdict verdict = judge({.certificates = whom.shown}, {now, {}, *who.trusted, true});
+    const Verdict verdict =
+        judge({.certificates = whom.shown, .isServed = true, .revocations = whom.revocations},
+              {now, {}, *who.trusted, true});
     if (!verdict.isTrusted) {
         return cell;
     }
     cell.state = TrustCell::State::Trusted;
     cell.through = verdict.chain.back().issuerName;
     cell.until = std::ranges::min(verdict.chain, {}, &Certificate::notAfter).notAfter;
-    for (const Certificate& authority : *who.trusted) {
-        if (authority.subject == verdict.chain.back().issuer) {
-            cell.until = std::min(*cell.until, authority.notAfter);
-        }
+    if (verdict.root) {
+        cell.until = std::min(*cell.until, verdict.root->notAfter);
     }
     return cell;
 }
@@ -61,7 +59,10 @@ std::vector<TrustCell> trustAmong(const std::vector<TrustMember>& members, TimeP
     for (const TrustMember& who : members) {
         for (const TrustMember& whom : members) {
             if (&who != &whom) {
-                cells.push_back(cellOf(who, whom, now));
+                TrustCell& cell = cells.emplace_back(cellOf(who, whom, now));
+                if (cell.until && !whom.second.empty()) {
+                    cell.until = std::min(*cell.until, whom.second.front().notAfter);
+                }
             }
         }
     }

@@ -16,6 +16,9 @@ struct TrustMember {
     std::optional<Error> error{};     ///< why the chain is unknown
     /// The member's trusted certificates; nullopt: unknown.
     std::optional<std::vector<Certificate>> trusted{};
+    bool isPartial = false;            ///< part of that list could not be read
+    QByteArrayList revocations{};      ///< its stapled OCSP response
+    std::vector<Certificate> second{}; ///< its other chain, if it has both EC and RSA
     bool operator==(const TrustMember&) const = default;
 };
 

@@ -97,6 +97,17 @@ QStringList issuerUrlsOf(X509* x509)
     return urls;
 }
 
+QString serialOf(const X509* x509)
+{
+    const ASN1_INTEGER* serial = X509_get0_serialNumber(x509);
+    return QString::fromLatin1(
+        QByteArray(reinterpret_cast<const char*>(ASN1_STRING_get0_data(serial)),
+                   ASN1_STRING_length(serial))
+            .toHex());
+}
+
+} // namespace
+
 TimePoint timeOf(const ASN1_TIME* time)
 {
     std::tm parts{};
@@ -108,17 +119,6 @@ TimePoint timeOf(const ASN1_TIME* time)
                          / parts.tm_mday; // tm: years from 1900, months from 0
     return day + hours(parts.tm_hour) + minutes(parts.tm_min) + seconds(parts.tm_sec);
 }
-
-QString serialOf(const X509* x509)
-{
-    const ASN1_INTEGER* serial = X509_get0_serialNumber(x509);
-    return QString::fromLatin1(
-        QByteArray(reinterpret_cast<const char*>(ASN1_STRING_get0_data(serial)),
-                   ASN1_STRING_length(serial))
-            .toHex());
-}
-
-} // namespace
 
 QString keyText(const EVP_PKEY* key)
 {
@@ -205,4 +205,36 @@ bool isAddress(const QString& name)
     return sixth != nullptr || four.match(name).hasMatch();
 }
 
+bool isSignedBy(const Certificate& certificate, const Certificate& issuer)
+{
+    const bool isSigned =
+        certificate.parsed && issuer.parsed
+        && X509_NAME_cmp(X509_get_issuer_name(certificate.parsed.get()),
+                         X509_get_subject_name(issuer.parsed.get()))
+               == 0
+        && X509_verify(certificate.parsed.get(), X509_get0_pubkey(issuer.parsed.get())) == 1;
+    ERR_clear_error();
+    return isSigned;
+}
+
 } // namespace quorate::certificate::detail
+
+namespace quorate::certificate {
+
+QString fingerprintOf(const QByteArray& sha256)
+{
+    return QString::fromLatin1(sha256.toHex(':').toUpper());
+}
+
+QString identityOf(const Certificate& certificate)
+{
+    const QString day = toIso(certificate.notAfter).left(10);
+    const QString print = fingerprintOf(certificate.sha256);
+    return certificate.isSelfIssued
+               ? QStringLiteral("%1 (self-signed, expires %2, SHA-256 %3)")
+                     .arg(certificate.name, day, print)
+               : QStringLiteral("%1 (issued by %2, expires %3, SHA-256 %4)")
+                     .arg(certificate.name, certificate.issuerName, day, print);
+}
+
+} // namespace quorate::certificate

@@ -21,6 +21,7 @@ using X509Ptr = Owned<X509, X509_free>;
 
 /// The result holds a reference to `x509`.
 [[nodiscard]] Certificate describe(X509* x509);
+[[nodiscard]] TimePoint timeOf(const ASN1_TIME* time);
 /// "EC P-256", "RSA 2048", "ED25519".
 [[nodiscard]] QString keyText(const EVP_PKEY* key);
 /// Bytes that identify a key among keys of its type. Empty for types that no TLS server uses.
@@ -28,5 +29,7 @@ using X509Ptr = Owned<X509, X509_free>;
 /// True for IPv6, or IPv4 without leading zeros: OpenSSL reads 010.1.1.1 as 10.1.1.1, but browsers
 /// read it as 8.1.1.1.
 [[nodiscard]] bool isAddress(const QString& name);
+/// Whether the key of `issuer` made the signature. Names alone prove nothing.
+[[nodiscard]] bool isSignedBy(const Certificate& certificate, const Certificate& issuer);
 
 } // namespace quorate::certificate::detail

@@ -62,6 +62,35 @@ QString protocolOf(const SSL* ssl)
                : QString(text).replace(QLatin1Char('v'), QLatin1Char(' '));
 }
 
+/// Lets the server use only one kind of key. PKCS#1 stays allowed for the signatures in an elliptic
+/// chain: TLS 1.3 never signs a handshake with it, and before 1.3 the cipher suite decides.
+void askFor(SSL* ssl, ServerKey key)
+{
+    if (key == ServerKey::Rsa) {
+        SSL_set_cipher_list(ssl, "aRSA:!eNULL:@SECLEVEL=0");
+        SSL_set1_sigalgs_list(ssl, "rsa_pss_rsae_sha256:rsa_pss_rsae_sha384:rsa_pss_rsae_sha512:"
+                                   "rsa_pss_pss_sha256:RSA+SHA256:RSA+SHA384:RSA+SHA512:RSA+SHA1");
+    } else if (key == ServerKey::Elliptic) {
+        SSL_set_cipher_list(ssl, "aECDSA:!eNULL:@SECLEVEL=0");
+        SSL_set1_sigalgs_list(ssl, "ECDSA+SHA256:ECDSA+SHA384:ECDSA+SHA512:ed25519:ed448:"
+                                   "RSA+SHA256:RSA+SHA384:RSA+SHA512");
+    }
+}
+
+bool hasRsaKey(const SSL* ssl)
+{
+    const X509* leaf = sk_X509_value(SSL_get_peer_cert_chain(ssl), 0);
+    const EVP_PKEY* key = leaf != nullptr ? X509_get0_pubkey(leaf) : nullptr;
+    return key != nullptr && (EVP_PKEY_is_a(key, "RSA") == 1 || EVP_PKEY_is_a(key, "RSA-PSS") == 1);
+}
+
+QByteArray stapleOf(SSL* ssl)
+{
+    unsigned char* der = nullptr;
+    const long size = SSL_get_tlsext_status_ocsp_resp(ssl, &der);
+    return size > 0 ? QByteArray(reinterpret_cast<const char*>(der), size) : QByteArray();
+}
+
 /// Deletes itself after delivering its result.
 class Handshake final : public QObject {
 public:
@@ -70,7 +99,11 @@ public:
         , m_isOpen(endpoint.opening == Opening::None)
         , m_endpoint(hostPortText(endpoint.host, endpoint.port))
         , m_name(options.route.peerName.isEmpty() ? endpoint.host : options.route.peerName)
+        , m_key(options.key)
     {
+        if (m_name.endsWith(QLatin1Char('.'))) {
+            m_name.chop(1); // RFC 6066 section 3
+        }
         connect(&m_socket, &QTcpSocket::connected, this, &Handshake::onConnected);
         connect(&m_socket, &QTcpSocket::readyRead, this, &Handshake::onReceived);
         connect(&m_socket, &QTcpSocket::errorOccurred, this, &Handshake::onError);
@@ -133,6 +166,8 @@ private:
         if (QHostAddress(m_name).isNull()) {
             SSL_set_tlsext_host_name(m_ssl.get(), QUrl::toAce(m_name).constData());
         }
+        SSL_set_tlsext_status_type(m_ssl.get(), TLSEXT_STATUSTYPE_ocsp);
+        askFor(m_ssl.get(), m_key);
         SSL_set_connect_state(m_ssl.get());
         advance();
     }
@@ -169,7 +204,8 @@ private:
     {
         Served served;
         if (m_ssl) {
-            served = {certificatesOf(m_ssl.get()), protocolOf(m_ssl.get()), m_asksForCertificate};
+            served = {certificatesOf(m_ssl.get()), protocolOf(m_ssl.get()), m_asksForCertificate,
+                      hasRsaKey(m_ssl.get()), stapleOf(m_ssl.get())};
         }
         if (served.certificates.isEmpty()) {
             return false;
@@ -220,6 +256,7 @@ private:
     bool m_isOpen; ///< ready to start TLS
     QString m_endpoint;
     QString m_name;
+    ServerKey m_key;
     QTcpSocket m_socket;
     Owned<SSL, SSL_free> m_ssl;
     bool m_asksForCertificate = false;

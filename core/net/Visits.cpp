@@ -5,6 +5,8 @@
 
 #include <QHostAddress>
 #include <QHostInfo>
+#include <QRegularExpression>
+#include <QStringDecoder>
 #include <QTimer>
 
 #include <algorithm>
@@ -26,7 +28,16 @@ constexpr Scheme kSchemes[] = {{"https", Opening::None, 443},
                                {"postgres", Opening::PostgreSql, 5432},
                                {"smtp", Opening::Smtp, 25},
                                {"smtp", Opening::Smtp, 587},
-                               {"ldap", Opening::Ldap, 389}};
+                               {"ldap", Opening::Ldap, 389},
+                               {"ssl", Opening::None, 443},
+                               {"wss", Opening::None, 443},
+                               {"smtps", Opening::None, 465},
+                               {"ftps", Opening::None, 990},
+                               {"imaps", Opening::None, 993},
+                               {"pop3s", Opening::None, 995},
+                               {"amqps", Opening::None, 5671},
+                               {"rediss", Opening::None, 6379},
+                               {"mqtts", Opening::None, 8883}};
 
 Opening openingAt(int port)
 {
@@ -89,24 +100,87 @@ QString TlsEndpoint::text() const
 
 Result<TlsEndpoint> parseEndpoint(const QString& text)
 {
-    const auto refuse = [&text] {
+    // Quotes and brackets from a mail or a table, the scheme, the user, and the rest up to the
+    // path.
+    static const QRegularExpression parts(
+        QStringLiteral(R"(\A["'<]?(?:jdbc:)?(?:([\w+]+)://(?:[^/]*@)?)?([^/?#"'>,;]*))"
+                       R"((?:[/?#][^\n]*|["'>,;]*)\z)"));
+    const auto match = parts.match(text.trimmed());
+    const bool hasScheme = match.capturedLength(1) > 0;
+    const QString name = hasScheme ? match.captured(1).toLower() : QStringLiteral("tls");
+    const QUrl url(QStringLiteral("tls://") + match.captured(2), QUrl::StrictMode);
+    const auto* scheme = std::ranges::find_if(
+        kSchemes, [&name](const Scheme& one) { return name == QLatin1String(one.name); });
+    const bool hasPort = hasScheme || url.port() > 0 || match.captured(2).endsWith(u']');
+    if (!url.isValid() || url.host().isEmpty() || !url.userInfo().isEmpty()
+        || scheme == std::end(kSchemes) || !hasPort || url.port() == 0) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-endpoint"),
-            QStringLiteral("\"%1\" is not an endpoint").arg(text.left(200)),
-            QStringLiteral("Write HOST:PORT, or postgresql://HOST, smtp://HOST, ldap://HOST"));
-    };
-    const bool hasScheme = text.contains(QLatin1String("://"));
-    const QUrl url(hasScheme ? text : QStringLiteral("tls://") + text, QUrl::StrictMode);
-    const auto* scheme = std::ranges::find_if(
-        kSchemes, [&url](const Scheme& one) { return url.scheme() == QLatin1String(one.name); });
-    const bool isBare = (url.path().isEmpty() || url.path() == QLatin1String("/"))
-                        && url.userInfo().isEmpty() && !url.hasQuery() && !url.hasFragment();
-    if (!url.isValid() || url.host().isEmpty() || !isBare || scheme == std::end(kSchemes)
-        || (!hasScheme && url.port() <= 0) || url.port() == 0) {
-        return refuse();
+            QStringLiteral("\"%1\" is not an endpoint").arg(text.section(u'@', -1).left(200)),
+            QStringLiteral("Write HOST:PORT, or a URL that begins with https://, postgresql://, "
+                           "smtp:// or ldap://"));
     }
     const int port = url.port(scheme->port);
-    return TlsEndpoint{url.host(), port, hasScheme ? scheme->opening : openingAt(port)};
+    return TlsEndpoint{url.host(QUrl::EncodeUnicode), port,
+                       hasScheme ? scheme->opening : openingAt(port)};
+}
+
+Result<TlsEndpoint> parseHostOrEndpoint(const QString& text)
+{
+    const QString bare = text.trimmed();
+    if (bare.contains(u':') && !QHostAddress(bare).isNull() && !bare.startsWith(u'[')) {
+        return parseEndpoint(u'[' + bare + u']');
+    }
+    if (bare.contains(u'.') && !bare.contains(u':') && !bare.contains(u'@')) {
+        if (auto endpoint = parseEndpoint(QStringLiteral("https://") + bare)) {
+            return endpoint;
+        }
+    }
+    return parseEndpoint(bare);
+}
+
+std::vector<ListedEndpoint> readEndpointList(const QByteArray& bytes)
+{
+    static const QRegularExpression lineEnd(QStringLiteral("\r\n|\r|\n"));
+    const auto encoding = QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8);
+    QString text = QStringDecoder(encoding).decode(bytes);
+    // Zeros remain of UTF-16 without a byte order mark.
+    text.remove(QChar(0)).remove(QChar(QChar::ByteOrderMark));
+    std::vector<ListedEndpoint> listed;
+    int number = 0;
+    for (const QString& line : text.split(lineEnd)) {
+        ++number;
+        if (const QString entry = line.section(u'#', 0, 0).trimmed(); !entry.isEmpty()) {
+            listed.push_back({number, parseHostOrEndpoint(entry)});
+        }
+    }
+    return listed;
+}
+
+Async<std::vector<Visit>> visitOne(const TlsEndpoint& endpoint, const HandshakeOptions& options,
+                                   const std::stop_token& stop)
+{
+    const Resolver<std::vector<Visit>> out;
+    quorate::detail::onAnswer<Served>(
+        shakeHands(endpoint, options, stop), [=](const Result<Served>& first) {
+            if (!first) {
+                out.resolve(std::vector<Visit>{{options.address, first}});
+                return;
+            }
+            HandshakeOptions other = options;
+            other.key = first->isRsa ? ServerKey::Elliptic : ServerKey::Rsa;
+            quorate::detail::onAnswer<Served>(
+                shakeHands(endpoint, other, stop),
+                [out, first, address = options.address](Result<Served> second) {
+                    std::vector<Visit> visits{{address, first}};
+                    if (second ? second->certificates.first() != first->certificates.first()
+                               : second.error().kind != ErrorKind::Tls) {
+                        visits.push_back({address, std::move(second), true});
+                    }
+                    out.resolve(std::move(visits));
+                });
+        });
+    return out.future();
 }
 
 Async<std::vector<Visit>> visitAll(TlsEndpoint endpoint, std::stop_token stop, Millis limit,
@@ -139,17 +213,18 @@ Async<std::vector<Visit>> visitAll(TlsEndpoint endpoint, std::stop_token stop, M
                 out.resolve(std::vector<Visit>{{{}, fail(addresses.error())}});
                 return;
             }
-            std::vector<Async<Served>> all;
+            std::vector<Async<std::vector<Visit>>> all;
             for (const QString& address : *addresses) {
                 HandshakeOptions options{.limit = limit, .route = {}, .address = address};
                 options.route.proxy = proxy;
-                all.push_back(shakeHands(endpoint, std::move(options), stop));
+                all.push_back(visitOne(endpoint, options, stop));
             }
             quorate::all(std::move(all))
-                .then([out, addresses = *addresses](std::vector<Result<Served>> served) {
+                .then([out](const std::vector<Result<std::vector<Visit>>>& each) {
                     std::vector<Visit> visits;
-                    for (std::size_t at = 0; at < served.size(); ++at) {
-                        visits.push_back({addresses.at(qsizetype(at)), std::move(served[at])});
+                    for (const auto& one : each) {
+                        std::ranges::copy(one ? *one : std::vector<Visit>{{{}, fail(one.error())}},
+                                          std::back_inserter(visits));
                     }
                     out.resolve(worthTelling(std::move(visits)));
                 });

@@ -2,6 +2,7 @@
 #include "ui/certificates/BoardPage.h"
 
 #include "core/service/certificate/ByHand.h"
+#include "ui/certificates/Intake.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/FilterBar.h"
@@ -24,8 +25,11 @@ namespace {
 
 using certificate::Certificate;
 
-QString chainText(const std::vector<Certificate>& chain)
+QString chainText(std::vector<Certificate> chain, const std::optional<Certificate>& root)
 {
+    if (root) {
+        chain.push_back(*root);
+    }
     QStringList lines;
     for (const Certificate& certificate : chain) {
         lines.append(BoardPage::tr("%1, until %2")
@@ -39,10 +43,10 @@ QString chainText(const std::vector<Certificate>& chain)
 
 std::vector<KeyValueItem> factsOf(const certificate::BoardRow& row)
 {
-    std::vector<KeyValueItem> items = certificateFacts(row.problems, row.chain);
+    std::vector<KeyValueItem> items = certificateFacts(row.problems, row.chain, row.root);
     if (row.error) {
         items.push_back(
-            {BoardPage::tr("No answer"), describe(*row.error), TextStyle::Body, Tone::Unknown});
+            {BoardPage::tr("Not checked"), describe(*row.error), TextStyle::Body, Tone::Unknown});
     }
     if (!row.protocol.isEmpty()) {
         items.push_back({BoardPage::tr("Protocol"),
@@ -56,18 +60,19 @@ std::vector<KeyValueItem> factsOf(const certificate::BoardRow& row)
 } // namespace
 
 std::vector<KeyValueItem> certificateFacts(const std::vector<certificate::Problem>& problems,
-                                           const std::vector<Certificate>& chain)
+                                           const std::vector<Certificate>& chain,
+                                           const std::optional<Certificate>& root)
 {
     std::vector<KeyValueItem> items;
     for (const certificate::Problem& problem : problems) {
         items.push_back({problem.isError ? BoardPage::tr("Problem") : BoardPage::tr("Note"),
-                         problem.text + QStringLiteral(". ") + problem.cure, TextStyle::Body,
-                         problem.isError ? Tone::Bad : Tone::Warn});
+                         wrappable(problem.text) + QStringLiteral(". ") + problem.cure,
+                         TextStyle::Body, problem.isError ? Tone::Bad : Tone::Warn});
     }
     if (!chain.empty()) {
         const Certificate& own = chain.front();
         items.push_back({BoardPage::tr("Names"), own.names.join(QStringLiteral(", "))});
-        items.push_back({BoardPage::tr("Chain"), chainText(chain)});
+        items.push_back({BoardPage::tr("Chain"), chainText(chain, root)});
         items.push_back({BoardPage::tr("Key"), own.key});
         items.push_back({BoardPage::tr("SHA-256"), inTwoLines(net::fingerprintText(own.sha256)),
                          TextStyle::Fixed});
@@ -126,6 +131,10 @@ void BoardPage::makeBar()
     menu->addAction(tr("&Judge a certificate…"), this, &BoardPage::judgeRequested);
     menu->addAction(tr("New signing &request…"), this, &BoardPage::requestRequested);
     menu->addAction(tr("Servers that &trust each other…"), this, &BoardPage::trustRequested);
+    menu->addSeparator();
+    menu->addAction(tr("&Add a trusted CA…"), this, &BoardPage::addAuthority);
+    QMenu* added = menu->addMenu(tr("Remo&ve a trusted CA"));
+    connect(menu, &QMenu::aboutToShow, this, [this, added] { listAuthorities(added); });
     more->setMenu(menu);
     m_exchange = new QPushButton(tr("Exchange…"), this);
     m_exchange->setObjectName(QStringLiteral("exchangeButton"));
@@ -214,11 +223,11 @@ void BoardPage::showBoard()
     }
     m_model->setRows(boardLines(board, m_context.clock.now()));
     m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());
-    const BoardSummary summary = summaryOf(board);
-    m_notice->setNotice(summary.glyph, summary.tone,
-                        board.waiting > 0
-                            ? tr("%1 Still waiting for %2.").arg(summary.text).arg(board.waiting)
-                            : summary.text);
+    const BoardSummary summary =
+        board.takenAt
+            ? summaryOf(summarize(board.rows, m_context.clock.now(), {.waiting = board.waiting}))
+            : BoardSummary{.text = tr("Certificates have not been checked yet.")};
+    m_notice->setNotice(summary.glyph, summary.tone, summary.text);
     refresh();
     showChosen();
 }
@@ -254,6 +263,59 @@ void BoardPage::editEndpoints()
         });
 }
 
+void BoardPage::addAuthority()
+{
+    const auto add = [this](const Result<certificate::Bundle>& found) {
+        if (!found) {
+            m_context.dialogs.showError(found.error(), [] {});
+            return;
+        }
+        QStringList lines{tr("Certificate checks will trust every server certificate that these "
+                             "have issued. Connections to clusters are not affected.")};
+        for (const Certificate& one : found->certificates) {
+            if (one.isAuthority || one.isSelfIssued) {
+                lines.append(wrappable(identityOf(one)));
+            }
+        }
+        for (const certificate::Problem& problem : found->problems) {
+            lines.append(problem.text);
+        }
+        m_context.dialogs.confirm(
+            {.title = tr("Add a trusted CA"),
+             .action = tr("Trust these certificates"),
+             .consequence = lines.join(QLatin1Char('\n'))},
+            [this, all = found->certificates](bool yes) {
+                if (const auto added = yes ? m_certificates.addAuthorities(all) : Result<void>();
+                    !added) {
+                    m_context.dialogs.showError(added.error(), [] {});
+                }
+            });
+    };
+    m_context.dialogs.askOpenFiles(
+        {.title = tr("Authorities to trust"), .filters = {tr("All files (*)")}},
+        [this, add](const QStringList& paths) {
+            if (!paths.isEmpty()) {
+                readChosen(m_context, this, paths, add);
+            }
+        });
+}
+
+void BoardPage::listAuthorities(QMenu* menu)
+{
+    menu->clear();
+    for (const Certificate& one : m_certificates.authorities()) {
+        QString title = tr("%1, until %2").arg(one.name, toIso(one.notAfter).left(10));
+        menu->addAction(title.replace(u'&', QLatin1String("&&")), this, [this, one] {
+            auto rest = m_certificates.authorities();
+            std::erase(rest, one);
+            if (const auto saved = m_certificates.setAuthorities(rest); !saved) {
+                m_context.dialogs.showError(saved.error(), [] {});
+            }
+        });
+    }
+    menu->setEnabled(!menu->isEmpty());
+}
+
 void BoardPage::save(bool asCalendar)
 {
     m_context.dialogs.askSaveFile(
@@ -263,11 +325,12 @@ void BoardPage::save(bool asCalendar)
          .filters = {asCalendar ? tr("Calendars (*.ics)") : tr("Tables (*.csv)")}},
         [this, asCalendar](const QString& path) {
             const TimePoint now = m_context.clock.now();
-            const auto& rows = m_certificates.board()->rows;
-            const auto saved = path.isEmpty()
-                                   ? Result<void>()
-                                   : service::writeFile(path, asCalendar ? toCalendar(rows, now)
-                                                                         : toCsv(rows, now));
+            const auto& rows = m_shown->rows;
+            const auto saved =
+                path.isEmpty()
+                    ? Result<void>()
+                    : service::writeFile(path, asCalendar ? toCalendar(rows, now, m_shown->waiting)
+                                                          : toCsv(rows, now, m_shown->waiting));
             if (!saved) {
                 m_context.dialogs.showError(saved.error(), [] {});
             }

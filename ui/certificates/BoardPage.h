@@ -8,6 +8,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QMenu;
 class QPushButton;
 
 namespace quorate::ui {
@@ -43,6 +44,8 @@ private:
     void showBoard();
     void showChosen();
     void editEndpoints();
+    void addAuthority();
+    void listAuthorities(QMenu* menu);
     void save(bool asCalendar);
 
     const UiContext& m_context;
@@ -66,6 +69,7 @@ private:
 /// Describes the certificates' problems and their chain, for the user to read and copy.
 [[nodiscard]] std::vector<KeyValueItem>
 certificateFacts(const std::vector<certificate::Problem>& problems,
-                 const std::vector<certificate::Certificate>& chain);
+                 const std::vector<certificate::Certificate>& chain,
+                 const std::optional<certificate::Certificate>& root);
 
 } // namespace quorate::ui

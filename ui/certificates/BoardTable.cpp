@@ -5,13 +5,14 @@
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
+#include <QRegularExpression>
 
 namespace quorate::ui {
 namespace {
 
 using certificate::BoardRow;
+using certificate::RowStatus;
+using certificate::Standing;
 using certificate::Urgency;
 
 constexpr int kBadDays = 7; ///< red from here on: too little time for a slow authority
@@ -23,7 +24,11 @@ QString tr(const char* text, int count = -1)
 
 QString nameOf(const BoardRow& row)
 {
-    return row.chain.empty() ? QString() : row.chain.front().name;
+    if (row.chain.empty()) {
+        return {};
+    }
+    const certificate::Certificate& own = row.chain.front();
+    return row.isSecond ? QStringLiteral("%1 (%2)").arg(own.name, own.key) : own.name;
 }
 
 /// The most important remark about the row.
@@ -49,6 +54,30 @@ Tone remarkTone(const BoardLine& line)
     return isBad ? Tone::Warn : Tone::Plain;
 }
 
+QString statusText(const BoardLine& line)
+{
+    switch (line.status) {
+    case RowStatus::Valid: return tr("Valid");
+    case RowStatus::Unchecked: return tr("Not checked");
+    case RowStatus::Expiring: return tr("Expiring");
+    case RowStatus::Untrusted: return tr("Not trusted");
+    case RowStatus::NotYetValid: return tr("Not yet valid");
+    case RowStatus::Revoked: return tr("Revoked");
+    case RowStatus::Expired: return tr("Expired");
+    }
+    return {};
+}
+
+BoardSummary lookOf(const BoardLine& line)
+{
+    switch (line.status) {
+    case RowStatus::Valid: return {Glyph::Check, Tone::Plain, {}};
+    case RowStatus::Unchecked: return {Glyph::Ring, Tone::Unknown, {}};
+    case RowStatus::Expiring: return {Glyph::Triangle, Tone::Warn, {}};
+    default: return {Glyph::Cross, Tone::Bad, {}};
+    }
+}
+
 void addPlaces(std::vector<Column<BoardLine>>& columns)
 {
     using Row = BoardLine;
@@ -70,12 +99,17 @@ void addPlaces(std::vector<Column<BoardLine>>& columns)
 
 } // namespace
 
-Tone endTone(Urgency urgency, int days)
+bool isCloseToExpiry(const BoardRow& row, TimePoint now)
+{
+    return certificate::reminderOf(row, now).value_or(kBadDays + 1) <= kBadDays;
+}
+
+Tone endTone(Urgency urgency, bool isClose)
 {
     switch (urgency) {
     case Urgency::Unknown: return Tone::Unknown;
     case Urgency::Fine: return Tone::Plain;
-    case Urgency::Soon: return days <= kBadDays ? Tone::Bad : Tone::Warn;
+    case Urgency::Soon: return isClose ? Tone::Bad : Tone::Warn;
     case Urgency::Ended: return Tone::Bad;
     }
     return Tone::Plain;
@@ -104,7 +138,9 @@ std::vector<BoardLine> boardLines(const service::Board& board, TimePoint now)
     std::vector<BoardLine> lines;
     lines.reserve(board.rows.size());
     for (const BoardRow& row : board.rows) {
-        lines.push_back({row, row.chain.empty() ? 0 : certificate::daysUntil(row.endsAt, now)});
+        lines.push_back({row, row.chain.empty() ? 0 : certificate::daysUntil(row.endsAt, now),
+                         statusOf(row, now), isCloseToExpiry(row, now)});
+        lines.back().row.urgency = urgencyOf(row, now);
     }
     return lines;
 }
@@ -113,30 +149,23 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
 {
     using Row = BoardLine;
     std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("days"), .title = tr("Ends in")},
-                       .text = [](const Row& line) { return daysText(line.row, line.days); },
-                       .sortValue =
-                           [](const Row& line) { // unknown sorts between urgent and not urgent
-                               return QVariant(line.row.chain.empty()
-                                                   ? certificate::kReminderDays.front()
-                                                   : line.days);
-                           },
-                       .tone =
-                           [](const Row& line) {
-                               return certificate::refusalOf(line.row) != nullptr
-                                          ? Tone::Bad
-                                          : endTone(line.row.urgency, line.days);
-                           },
-                       .glyph =
-                           [](const Row& line) {
-                               return certificate::refusalOf(line.row) != nullptr
-                                          ? Glyph::Cross
-                                          : endGlyph(line.row.urgency);
-                           },
-                       .toolTip =
-                           [](const Row& line) {
-                               return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
-                           }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("days"), .title = tr("Ends in")},
+         .text = [](const Row& line) { return daysText(line.row, line.days); },
+         .sortValue =
+             [](const Row& line) { // unknown sorts between urgent and not urgent
+                 return QVariant(line.row.chain.empty() ? certificate::kReminderDays.front()
+                                                        : line.days);
+             },
+         .tone = [](const Row& line) { return endTone(line.row.urgency, line.isClose); },
+         .toolTip =
+             [](const Row& line) {
+                 return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
+             }});
+    columns.push_back({.info = {.id = QStringLiteral("status"), .title = tr("Status")},
+                       .text = statusText,
+                       .tone = [](const Row& line) { return lookOf(line).tone; },
+                       .glyph = [](const Row& line) { return lookOf(line).glyph; }});
     columns.push_back({.info = {.id = QStringLiteral("certificate"), .title = tr("Certificate")},
                        .text = [](const Row& line) { return nameOf(line.row); },
                        .toolTip =
@@ -163,48 +192,21 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
         std::move(columns), [](const Row& line) { return line.row.id; }, parent);
 }
 
-BoardSummary summaryOf(const service::Board& board)
+BoardSummary summaryOf(const certificate::Summary& summary)
 {
-    if (!board.takenAt) {
-        return {Glyph::None, Tone::Muted, tr("Nobody has looked yet.")};
+    switch (summary.standing()) {
+    case Standing::Clear: return {Glyph::Check, Tone::Ok, summary.text};
+    case Standing::Unknown: return {Glyph::Ring, Tone::Unknown, summary.text};
+    case Standing::Warning: return {Glyph::Triangle, Tone::Warn, summary.text};
+    case Standing::Bad: return {Glyph::Cross, Tone::Bad, summary.text};
     }
-    const auto count = [&board](Urgency urgency) {
-        return int(std::ranges::count(board.rows, urgency, &BoardRow::urgency));
-    };
-    const int ended = count(Urgency::Ended);
-    const int soon = count(Urgency::Soon);
-    const int unknown = count(Urgency::Unknown);
-    const int refused = int(std::ranges::count_if(
-        board.rows, [](const BoardRow& row) { return certificate::refusalOf(row) != nullptr; }));
-    QStringList parts;
-    if (ended > 0) {
-        parts.append(tr("%1 ended").arg(ended));
-    }
-    if (refused > 0) {
-        parts.append(tr("%1 with a problem").arg(refused));
-    }
-    if (soon > 0) {
-        parts.append(
-            tr("%1 expiring within %2 days").arg(soon).arg(certificate::kReminderDays.front()));
-    }
-    if (unknown > 0) {
-        parts.append(tr("%1 without an answer").arg(unknown));
-    }
-    if (parts.isEmpty()) {
-        return {Glyph::Check, Tone::Ok,
-                tr("All %1 certificates are valid for more than %2 days.")
-                    .arg(board.rows.size())
-                    .arg(certificate::kReminderDays.front())};
-    }
-    const bool isBad = ended > 0 || refused > 0;
-    return {
-        isBad      ? Glyph::Cross
-        : soon > 0 ? Glyph::Triangle
-                   : Glyph::Ring,
-        isBad      ? Tone::Bad
-        : soon > 0 ? Tone::Warn
-                   : Tone::Unknown,
-        tr("Of %1 certificates: %2.").arg(board.rows.size()).arg(parts.join(QStringLiteral(", ")))};
+    return {};
+}
+
+QString wrappable(QString text)
+{
+    static const QRegularExpression half(QStringLiteral("((?:[0-9A-F]{2}:){16})"));
+    return text.replace(half, QStringLiteral("\\1 "));
 }
 
 } // namespace quorate::ui

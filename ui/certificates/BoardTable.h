@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/certificate/Summary.h"
 #include "core/service/certificate/CertificateService.h"
 #include "ui/common/table/SnapshotTableModel.h"
 
@@ -10,6 +11,8 @@ namespace quorate::ui {
 struct BoardLine {
     certificate::BoardRow row;
     int days = 0; ///< until the earliest expiry in its chain
+    certificate::RowStatus status = certificate::RowStatus::Unchecked;
+    bool isClose = false; ///< too little time is left for a slow CA
     bool operator==(const BoardLine&) const = default;
 };
 using BoardTableModel = SnapshotTableModel<BoardLine>;
@@ -17,16 +20,19 @@ using BoardTableModel = SnapshotTableModel<BoardLine>;
 [[nodiscard]] std::vector<BoardLine> boardLines(const service::Board& board, TimePoint now);
 [[nodiscard]] BoardTableModel* makeBoardTableModel(QObject* parent);
 
-[[nodiscard]] Tone endTone(certificate::Urgency urgency, int days);
+[[nodiscard]] Tone endTone(certificate::Urgency urgency, bool isClose);
+[[nodiscard]] bool isCloseToExpiry(const certificate::BoardRow& row, TimePoint now);
 [[nodiscard]] Glyph endGlyph(certificate::Urgency urgency);
 [[nodiscard]] QString daysText(const certificate::BoardRow& row, int days); ///< "19 d", "ended"
 
-/// A summary of the board, for its heading.
+/// How a verdict looks in a notice.
 struct BoardSummary {
     Glyph glyph = Glyph::None;
     Tone tone = Tone::Muted;
     QString text;
 };
-[[nodiscard]] BoardSummary summaryOf(const service::Board& board);
+[[nodiscard]] BoardSummary summaryOf(const certificate::Summary& summary);
+/// Lets a label wrap in the middle of each fingerprint.
+[[nodiscard]] QString wrappable(QString text);
 
 } // namespace quorate::ui

@@ -2,6 +2,7 @@
 #include "ui/certificates/ExchangeController.h"
 
 #include "core/certificate/Files.h"
+#include "core/certificate/Summary.h"
 #include "core/service/certificate/ByHand.h"
 #include "ui/certificates/Intake.h"
 
@@ -177,6 +178,9 @@ bool ExchangeController::canGoBack() const
     if (isByHand() || (pair != nullptr && pair->id == QLatin1String(service::kByHand))) {
         return false; // the user keeps the previous pair
     }
+    if (m_progress && m_progress->isRestore && m_progress->isComplete()) {
+        return false;
+    }
     // If the pair is only read on request (empty chainPem), we saved the previous one.
     return m_phase == Phase::Ended
            || (pair != nullptr && (pair->keepsFormer || pair->chainPem.isEmpty()));
@@ -196,9 +200,24 @@ void ExchangeController::apply()
     watch([this] { return m_exchanges.apply({m_cluster, m_pair, m_candidate, {}}); });
 }
 
-void ExchangeController::goBack()
+void ExchangeController::previewRestore(
+    const std::function<void(const service::RestorePreview&)>& use)
 {
-    watch([this] { return m_exchanges.goBack(m_cluster, m_pair, {}); });
+    deliver(m_exchanges.previewRestore(m_cluster, m_pair, {}), this,
+            [this, use](const Result<service::RestorePreview>& target) {
+                if (target) {
+                    use(*target);
+                } else {
+                    m_error = target.error();
+                    Q_EMIT changed();
+                }
+            });
+}
+
+void ExchangeController::goBack(const service::RestorePreview& confirmed)
+{
+    clear();
+    watch([&] { return m_exchanges.goBack(m_cluster, m_pair, {}, confirmed.sha256); });
 }
 
 void ExchangeController::watch(const std::function<Async<service::ExchangeProgress>()>& send)
@@ -227,7 +246,8 @@ QString ExchangeController::report() const
         return {};
     }
     const certificate::Rehearsal& rehearsal = m_preview->rehearsal;
-    QStringList lines{tr("Rehearsal of %1").arg(toIso(m_context.clock.now())), {}};
+    QStringList lines{
+        tr("Rehearsal of %1").arg(toIso(m_context.clock.now())), summarize(rehearsal).text, {}};
     for (const certificate::Certificate& certificate : rehearsal.chain) {
         lines.append(tr("%1, issued by %2, until %3, SHA-256 %4")
                          .arg(certificate.name, certificate.issuerName, toIso(certificate.notAfter),

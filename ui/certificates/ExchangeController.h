@@ -33,7 +33,9 @@ public:
     void addText(const QByteArray& text);
     void clear(); ///< forgets the candidate
     void apply();
-    void goBack();
+    /// Finds out what a rollback would install. If there is nothing, sets `error` instead.
+    void previewRestore(const std::function<void(const service::RestorePreview&)>& use);
+    void goBack(const service::RestorePreview& confirmed); ///< forgets the candidate
     void stopWatching() { m_exchanges.stopWatching(m_cluster); }
 
     [[nodiscard]] Phase phase() const { return m_phase; }

@@ -3,6 +3,7 @@
 
 #include "core/service/certificate/ByHand.h"
 #include "core/service/cluster/Environments.h"
+#include "ui/certificates/BoardTable.h"
 #include "ui/certificates/Intake.h"
 #include "ui/certificates/RequestList.h"
 #include "ui/common/Format.h"
@@ -178,7 +179,7 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
         return button;
     };
     m_save = add(tr("Save report"), "saveRehearsalButton");
-    m_restore = add(tr("Former certificate…"), "restoreCertificateButton");
+    m_restore = add(tr("Roll back…"), "restoreCertificateButton");
     m_stop = add(tr("Stop watching"), "stopWatchingButton");
     connect(m_stop, &QPushButton::clicked, &m_controller, &ExchangeController::stopWatching);
     auto* back = add(tr("Back"), "leaveExchangeButton");
@@ -188,18 +189,8 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
     connect(back, &QPushButton::clicked, this, &ExchangePage::left);
     connect(m_apply, &QPushButton::clicked, this, &ExchangePage::confirmApply);
     connect(m_restore, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.confirm(
-            {.title = tr("Go back to the former certificate"),
-             .action = tr("Go back"),
-             .quorumSentence = {},
-             .consequence = tr("Every endpoint of %1 serves the certificate from before the last "
-                               "exchange again.")
-                                .arg(m_clusterName)},
-            [this](bool yes) {
-                if (yes) {
-                    m_controller.goBack();
-                }
-            });
+        m_controller.previewRestore(
+            [this](const service::RestorePreview& target) { confirmRestore(target); });
     });
     return footer;
 }
@@ -251,8 +242,9 @@ void ExchangePage::showCandidate()
     const bool isBlocked = !rehearsal.blocking.isEmpty();
     const QStringList& lines = isBlocked ? rehearsal.blocking : rehearsal.warnings;
     m_verdict->setTone(isBlocked ? Tone::Bad : Tone::Warn);
-    m_verdict->setText(lines.isEmpty() ? QString()
-                                       : lines.join(QStringLiteral(".\n")) + QLatin1Char('.'));
+    m_verdict->setText(lines.isEmpty()
+                           ? QString()
+                           : wrappable(lines.join(QStringLiteral(".\n"))) + QLatin1Char('.'));
 }
 
 QString ExchangePage::footerText() const
@@ -267,8 +259,7 @@ QString ExchangePage::footerText() const
         for (int at = 0; at < lines.size(); ++at) {
             lines[at] = tr("%1. %2.").arg(at + 1).arg(lines[at]);
         }
-        lines.append(
-            tr("%1 of %2 endpoints serve it.").arg(progress->done()).arg(progress->sites.size()));
+        lines.append(wrappable(progress->text()));
         return lines.join(QLatin1Char('\n'));
     }
     if (!preview) {
@@ -280,6 +271,10 @@ QString ExchangePage::footerText() const
     }
     if (preview->refusal) {
         return describe(*preview->refusal);
+    }
+    if (const auto summary = summarize(preview->rehearsal);
+        summary.standing() == certificate::Standing::Bad || !summary.isComplete()) {
+        return summary.text;
     }
     return preview->isByHand
                ? tr("This product takes a certificate only by hand. Quorate writes the files, says "
@@ -332,7 +327,7 @@ void ExchangePage::chooseFiles()
          .fileName = {},
          .filters = {tr("All files (*)"),
                      tr("Certificates (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx "
-                        "*.key)")}},
+                        "*.jks *.jceks *.zip *.key)")}},
         [this](const QStringList& paths) {
             if (!paths.isEmpty()) {
                 m_controller.addFiles(paths);
@@ -347,22 +342,40 @@ void ExchangePage::confirmApply()
         m_controller.apply();
         return;
     }
-    QStringList consequence = preview.rehearsal.warnings;
+    QStringList consequence{
+        tr("It will serve %1").arg(identityOf(preview.rehearsal.chain.front()))};
+    consequence += preview.rehearsal.warnings;
+    const BoardSummary verdict = summaryOf(summarize(preview.rehearsal));
     for (const QString& user : preview.pair.usedBy) {
         consequence.append(tr("Used by %1").arg(user));
     }
     m_context.dialogs.confirm(
         {.title = tr("Give %1 another certificate").arg(m_clusterName),
          .action = m_apply->text(),
-         .quorumSentence = {},
-         .consequence = consequence.isEmpty()
-                            ? tr("Every endpoint serves it within minutes. No node restarts.")
-                            : consequence.join(QStringLiteral(". ")) + QLatin1Char('.'),
+         .quorumSentence = verdict.text,
+         .quorumTone = verdict.tone,
+         .consequence = wrappable(consequence.join(QStringLiteral(". "))) + QLatin1Char('.'),
          .whatIsSent = preview.differences.join(QLatin1Char('\n')),
          .typedName = service::countsAsProduction(m_environment) ? m_clusterName : QString()},
         [this](bool yes) {
             if (yes) {
                 m_controller.apply();
+            }
+        });
+}
+
+void ExchangePage::confirmRestore(const service::RestorePreview& target)
+{
+    const QStringList consequence =
+        QStringList(tr("Every endpoint of %1 will serve %2").arg(m_clusterName, target.identity))
+        + target.warnings;
+    m_context.dialogs.confirm(
+        {.title = tr("Restore the previous certificate"),
+         .action = tr("Restore previous certificate"),
+         .consequence = wrappable(consequence.join(QStringLiteral(". "))) + QLatin1Char('.')},
+        [this, target](bool yes) {
+            if (yes) {
+                m_controller.goBack(target);
             }
         });
 }

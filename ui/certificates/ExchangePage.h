@@ -44,6 +44,7 @@ private:
     void paste();
     void chooseFiles();
     void confirmApply();
+    void confirmRestore(const service::RestorePreview& target);
     void saveReport();
 
     const UiContext& m_context;

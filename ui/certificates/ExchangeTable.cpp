@@ -6,6 +6,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace quorate::ui {
 namespace {
 
@@ -20,6 +22,7 @@ ExchangeLine lineOf(const BoardRow& row, TimePoint now)
     ExchangeLine line;
     line.now = row;
     line.days = row.chain.empty() ? 0 : certificate::daysUntil(row.endsAt, now);
+    line.isClose = isCloseToExpiry(row, now);
     return line;
 }
 
@@ -62,11 +65,21 @@ std::vector<ExchangeLine> progressLines(const service::ExchangeProgress& progres
             line.text = site.newSince
                             ? tr("serving it since %1").arg(clockSecondsText(*site.newSince))
                             : tr("serves it");
+            if (progress.isRestore) {
+                line.text = tr("serves the previous certificate");
+            }
+            if (std::ranges::any_of(site.row.problems, &certificate::Problem::isError)) {
+                line.glyph = Glyph::Triangle;
+                line.tone = Tone::Warn;
+                line.text = progress.isRestore ? tr("rolled back, but not trusted")
+                                               : tr("serves it, but is not trusted");
+            }
             break;
         case SiteProgress::State::Former:
             line.glyph = progress.isEnded ? Glyph::Cross : Glyph::Turning;
             line.tone = progress.isEnded ? Tone::Bad : Tone::Accent;
-            line.text = tr("still serves the former one");
+            line.text =
+                progress.isRestore ? tr("not rolled back yet") : tr("still serves the former one");
             break;
         case SiteProgress::State::Silent:
             line.glyph = Glyph::Ring;
@@ -96,20 +109,20 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
                            const auto& own = line.now.chain.front();
                            return own.isSelfIssued ? tr("self-signed") : own.issuerName;
                        }});
-    columns.push_back({.info = {.id = QStringLiteral("ends"), .title = tr("Ends in")},
-                       .text = [](const Row& line) { return daysText(line.now, line.days); },
-                       .sortValue = [](const Row& line) { return QVariant(line.days); },
-                       .tone = [](const Row& line) { return endTone(line.now.urgency, line.days); },
-                       .glyph = [](const Row& line) { return endGlyph(line.now.urgency); }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("ends"), .title = tr("Ends in")},
+         .text = [](const Row& line) { return daysText(line.now, line.days); },
+         .sortValue = [](const Row& line) { return QVariant(line.days); },
+         .tone = [](const Row& line) { return endTone(line.now.urgency, line.isClose); },
+         .glyph = [](const Row& line) { return endGlyph(line.now.urgency); }});
     columns.push_back({.info = {.id = QStringLiteral("protocol"), .title = tr("Protocol")},
                        .text = [](const Row& line) { return line.now.protocol; }});
-    columns.insert(
-        columns.begin() + 1, // most important, so visible even in a narrow window
-        {.info = {.id = QStringLiteral("then"), .title = tr("With the candidate"), .stretch = true},
-         .text = [](const Row& line) { return line.text; },
-         .tone = [](const Row& line) { return line.tone; },
-         .glyph = [](const Row& line) { return line.glyph; },
-         .toolTip = [](const Row& line) { return line.text; }});
+    columns.insert(columns.begin() + 1, // most important, so visible even in a narrow window
+                   {.info = {.id = QStringLiteral("then"), .title = tr("Result"), .stretch = true},
+                    .text = [](const Row& line) { return line.text; },
+                    .tone = [](const Row& line) { return line.tone; },
+                    .glyph = [](const Row& line) { return line.glyph; },
+                    .toolTip = [](const Row& line) { return line.text; }});
     return new ExchangeTableModel(
         std::move(columns), [](const Row& line) { return line.now.id; }, parent);
 }

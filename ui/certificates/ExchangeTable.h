@@ -11,6 +11,7 @@ namespace quorate::ui {
 struct ExchangeLine {
     certificate::BoardRow now;
     int days = 0;
+    bool isClose = false;
     Glyph glyph = Glyph::None;
     Tone tone = Tone::Plain;
     QString text;

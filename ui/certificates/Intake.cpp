@@ -38,6 +38,20 @@ bool isLocked(const Bundle& bundle)
     return fail(ErrorKind::Validation, why.code, why.text, why.cure);
 }
 
+Bundle servedBy(const certificate::TrustMember& server)
+{
+    Bundle bundle{
+        .certificates = server.shown, .isServed = true, .revocations = server.revocations};
+    if (!server.second.empty()) {
+        bundle.problems.push_back({QStringLiteral("second-certificate"),
+                                   tr("The server also has a second certificate, %1")
+                                       .arg(identityOf(server.second.front())),
+                                   tr("Add the endpoint to the certificate list to check both"),
+                                   false, true});
+    }
+    return bundle;
+}
+
 void readOpened(const UiContext& context, QObject* owner, const ReadWith& read,
                 const BundleUse& use)
 {
@@ -75,7 +89,7 @@ void readPasted(const UiContext& context, QObject* owner, QByteArray text, Bundl
         deliver(context.certificates->lookAtServers({endpoint}), owner,
                 [use = std::move(use)](const Result<service::TrustMembers>& found) {
                     if (found && !found->front().error) {
-                        use(Bundle{.certificates = found->front().shown});
+                        use(servedBy(found->front()));
                     } else {
                         use(fail(found ? *found->front().error : found.error()));
                     }
@@ -92,7 +106,7 @@ void readPasted(const UiContext& context, QObject* owner, QByteArray text, Bundl
 
 bool isEndpoint(const QByteArray& text)
 {
-    constexpr qsizetype kEndpointMax = 300; // a DNS name has up to 253 characters
+    constexpr qsizetype kEndpointMax = 2000; // a long URL
     return text.size() < kEndpointMax && text.contains(':')
            && net::parseEndpoint(QString::fromUtf8(text.trimmed()));
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/JudgeController.h"
 
-#include "core/certificate/Files.h"
 #include "ui/certificates/Intake.h"
 
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace quorate::ui {
 
@@ -62,14 +63,22 @@ void JudgeController::setHost(const QString& host)
 
 void JudgeController::setAuthorities(const QStringList& paths)
 {
-    auto read = certificate::readAuthorities(paths);
-    if (!read) {
-        m_context.dialogs.showError(read.error(), [] {});
-        return;
-    }
-    m_question.authorities = *std::move(read);
-    m_authorities = paths;
-    judge();
+    const auto use = [this, paths](const Result<certificate::Bundle>& read) {
+        if (!read) {
+            m_context.dialogs.showError(read.error(), [] {});
+            return;
+        }
+        const auto gap = std::ranges::find_if(read->problems, &certificate::Problem::isGap);
+        if (gap != read->problems.end()) {
+            m_context.dialogs.showError(
+                makeError(ErrorKind::Validation, gap->code, gap->text, gap->cure), [] {});
+        }
+        m_question.authorities = read->certificates;
+        m_question.revocations = read->revocations;
+        m_authorities = paths;
+        judge();
+    };
+    paths.isEmpty() ? use(certificate::Bundle{}) : readChosen(m_context, this, paths, use);
 }
 
 void JudgeController::setTime(const QString& text)
@@ -83,10 +92,13 @@ void JudgeController::judge()
     m_verdict.reset();
     const auto at =
         m_time.isEmpty() ? Result<TimePoint>(m_context.clock.now()) : certificate::timeFrom(m_time);
+    const auto name = host().isEmpty() ? Result<QString>() : certificate::hostFrom(host());
     if (m_bundle) {
-        m_error = at ? std::nullopt : std::optional(at.error());
+        m_error = !at     ? std::optional(at.error())
+                  : !name ? std::optional(name.error())
+                          : std::nullopt;
     }
-    if (m_bundle && at) {
+    if (m_bundle && !m_error) {
         m_question.at = *at;
         m_verdict = certificate::judge(*m_bundle, m_question);
     }

@@ -164,7 +164,7 @@ void JudgeDialog::showState()
                                : tr("%1, and the system's").arg(files.join(QStringLiteral(", "))));
     m_onlySystem->setVisible(!files.isEmpty());
     const auto& verdict = m_controller.verdict();
-    m_facts->setItems(verdict ? certificateFacts(verdict->problems, verdict->chain)
+    m_facts->setItems(verdict ? certificateFacts(verdict->problems, verdict->chain, verdict->root)
                               : std::vector<KeyValueItem>());
     if (m_controller.isWorking()) {
         m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Asking the endpoint"));
@@ -174,14 +174,8 @@ void JudgeDialog::showState()
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
     } else {
         const QString& host = m_controller.host();
-        m_notice->setNotice(
-            verdict->isTrusted ? Glyph::Check : Glyph::Cross,
-            verdict->isTrusted ? Tone::Ok : Tone::Bad,
-            verdict->isTrusted ? host.isEmpty()
-                                     ? tr("Clients trust a server with it.")
-                                     : tr("Clients trust a server with it as %1.").arg(host)
-            : host.isEmpty() ? tr("Clients do not trust a server with it.")
-                               : tr("Clients do not trust a server with it as %1.").arg(host));
+        const BoardSummary summary = summaryOf(summarize(*verdict, host));
+        m_notice->setNotice(summary.glyph, summary.tone, wrappable(summary.text));
     }
 }
 

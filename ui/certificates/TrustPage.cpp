@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/TrustPage.h"
 
-#include "core/certificate/Files.h"
+#include "ui/certificates/Intake.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Lists.h"
@@ -198,6 +198,7 @@ void TrustPage::look()
                         std::ranges::find(m_members, member.name, &TrustMember::name);
                     if (before != m_members.end() && !member.trusted) {
                         member.trusted = before->trusted;
+                        member.isPartial = before->isPartial;
                     }
                 }
                 take(*std::move(members));
@@ -240,7 +241,7 @@ void TrustPage::showWork(const std::vector<TrustCell>& cells)
     std::vector<KeyValueItem> shown;
     for (const TrustMember& member : m_members) {
         shown.push_back(shownItem(member));
-        if (!member.trusted) {
+        if (!member.trusted || member.isPartial) {
             items.push_back({.id = member.name,
                              .glyph = Glyph::Ring,
                              .tone = Tone::Unknown,
@@ -295,17 +296,20 @@ void TrustPage::chooseTrusted(const QString& server)
     m_context.dialogs.askOpenFiles(
         {.title = tr("Certificates that %1 trusts").arg(server), .filters = {tr("All files (*)")}},
         [this, server](const QStringList& paths) {
-            const auto found = std::ranges::find(m_members, server, &TrustMember::name);
-            if (paths.isEmpty() || found == m_members.end()) {
+            if (paths.isEmpty()) {
                 return;
             }
-            auto list = certificate::readFiles(paths);
-            if (!list) {
-                m_context.dialogs.showError(list.error(), [] {});
-                return;
-            }
-            found->trusted = std::move(list->certificates);
-            showMembers();
+            readChosen(m_context, this, paths, [this, server](Result<certificate::Bundle> list) {
+                const auto member = std::ranges::find(m_members, server, &TrustMember::name);
+                if (!list) {
+                    m_context.dialogs.showError(list.error(), [] {});
+                } else if (member != m_members.end()) {
+                    member->trusted = std::move(list->certificates);
+                    member->isPartial =
+                        std::ranges::any_of(list->problems, &certificate::Problem::isGap);
+                    showMembers();
+                }
+            });
         });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HomeDates.h"
 
+#include "core/certificate/Summary.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -31,15 +32,22 @@ QString dayText(TimePoint at, TimePoint now)
 
 Glyph DateMark::glyph() const
 {
-    return tone == Tone::Warn ? Glyph::Triangle : tone == Tone::Bad ? Glyph::Cross : Glyph::None;
+    return tone == Tone::Warn      ? Glyph::Triangle
+           : tone == Tone::Bad     ? Glyph::Cross
+           : tone == Tone::Unknown ? Glyph::Ring
+                                   : Glyph::None;
 }
 
 DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, TimePoint now)
 {
+    std::vector<certificate::BoardRow> rows;
     const certificate::BoardRow* first = nullptr;
     for (const certificate::BoardRow& row : board.rows) {
-        if (row.place.clusterId == cluster.value && !row.chain.empty()
-            && (first == nullptr || row.endsAt < first->endsAt)) {
+        if (row.place.clusterId != cluster.value) {
+            continue;
+        }
+        rows.push_back(row);
+        if (!row.chain.empty() && (first == nullptr || row.endsAt < first->endsAt)) {
             first = &row;
         }
     }
@@ -49,16 +57,20 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
     }
     const int days = certificate::daysUntil(first->endsAt, now);
     const bool hasEnded = first->endsAt <= now;
-    const bool isSoon = certificate::reminderOf(first->endsAt, now).has_value();
+    using certificate::Standing;
+    const auto summary = summarize(rows, now, {.waiting = board.waiting});
+    const Standing standing = summary.standing();
     const QString whose = first->endsFirst.isEmpty() ? first->chain.front().name : first->endsFirst;
     return {.text = hasEnded    ? tr("ended")
                     : days == 0 ? tr("today")
                                 : tr("%1 d").arg(days),
             .at = first->endsAt,
-            .tone = hasEnded ? Tone::Bad
-                    : isSoon ? Tone::Warn
-                             : Tone::Plain,
-            .toolTip = tr("%1, %2").arg(whose, dateTimeText(first->endsAt))};
+            .tone = standing == Standing::Bad       ? Tone::Bad
+                    : standing == Standing::Warning ? Tone::Warn
+                    : standing == Standing::Unknown ? Tone::Unknown
+                                                    : Tone::Plain,
+            .toolTip = tr("%1, %2").arg(whose, dateTimeText(first->endsAt)) + QLatin1Char('\n')
+                       + summary.text};
 }
 
 DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now)

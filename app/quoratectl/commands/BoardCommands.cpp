@@ -3,11 +3,12 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/CertificateText.h"
 #include "core/base/PlainFile.h"
+#include "core/certificate/Files.h"
 #include "core/service/certificate/ByHand.h"
 
 #include <algorithm>
 
-/// `cert board`: when each known certificate expires.
+/// `cert board`: when each known certificate expires. `cert ca`: the CAs that it trusts.
 namespace quorate::ctl {
 namespace {
 
@@ -18,7 +19,7 @@ using service::BoardRequest;
 
 constexpr qint64 kListBytesMax = 1024 * 1024; ///< 1,000 endpoints take 30 KB
 
-QJsonObject rowJson(const BoardRow& row, TimePoint now)
+QJsonObject rowJson(const BoardRow& row, TimePoint now, std::optional<int> days)
 {
     QJsonObject object{{QStringLiteral("cluster"), row.place.cluster},
                        {QStringLiteral("role"), row.place.role},
@@ -26,6 +27,9 @@ QJsonObject rowJson(const BoardRow& row, TimePoint now)
                        {QStringLiteral("address"), row.address},
                        {QStringLiteral("protocol"), row.protocol},
                        {QStringLiteral("asksForCertificate"), row.asksForCertificate},
+                       {QStringLiteral("status"), toWord(statusOf(row, now, days))},
+                       {QStringLiteral("root"),
+                        row.root ? QJsonValue(certificateJson(*row.root, now)) : QJsonValue()},
                        {QStringLiteral("problems"), problemsJson(row.problems)},
                        {QStringLiteral("chain"), certificatesJson(row.chain, now)}};
     if (row.error) {
@@ -97,25 +101,10 @@ bool isPiped(const Arguments& arguments)
         });
 }
 
-/// Returns 1 if a certificate has expired or expires within `days`, or 3 if --days was given and an
-/// endpoint did not respond.
-int exitCodeOf(const Board& board, std::optional<int> days, TimePoint now)
-{
-    const TimePoint limit = now + std::chrono::days(days.value_or(0));
-    const auto ends = [limit](const BoardRow& row) {
-        return !row.chain.empty() && row.endsAt <= limit;
-    };
-    if (std::ranges::any_of(board.rows, ends)) {
-        return kRefused;
-    }
-    const bool allKnown =
-        std::ranges::none_of(board.rows, [](const BoardRow& row) { return row.error.has_value(); });
-    return days && !allKnown ? kCouldNotTell : kDone;
-}
-
 void show(Session& session, std::optional<int> days, const Board& board)
 {
     const Arguments& arguments = session.arguments();
+    const auto summary = summarize(board.rows, session.now(), {.days = days});
     if (const auto written = writeFiles(arguments, board, session.now()); !written) {
         session.endWith(written.error());
         return;
@@ -123,50 +112,65 @@ void show(Session& session, std::optional<int> days, const Board& board)
     if (arguments.json()) {
         QJsonArray rows;
         for (const BoardRow& row : board.rows) {
-            rows.append(rowJson(row, session.now()));
+            rows.append(rowJson(row, session.now(), days));
         }
-        printJson(
-            {{QStringLiteral("takenAt"), toIso(session.now())}, {QStringLiteral("rows"), rows}});
-    } else if (!isPiped(arguments)) {
+        printJson({{QStringLiteral("takenAt"), toIso(session.now())},
+                   {QStringLiteral("rows"), rows},
+                   {QStringLiteral("verdict"), summaryJson(summary)}});
+    } else if (isPiped(arguments)) {
+        printError(summary.text);
+    } else {
         printBoard(board, session.now());
+        printHead(summary.text);
     }
-    session.end(exitCodeOf(board, days, session.now()));
+    session.end(expiryExitCode(summary, days.has_value()));
 }
 
-/// Reads one endpoint per line. '#' starts a comment.
-[[nodiscard]] Result<QStringList> listedIn(const QString& path)
+/// What to scan, and a row for each line of a list that cannot be scanned.
+struct BoardWish {
+    BoardRequest request{};
+    std::vector<BoardRow> unread{};
+};
+
+void addList(const QString& path, BoardWish& wish)
 {
-    return readPlainFile(path, kListBytesMax).map([](const QByteArray& text) {
-        QStringList endpoints;
-        for (const QString& line : QString::fromUtf8(text).split(QLatin1Char('\n'))) {
-            const QString endpoint = line.section(QLatin1Char('#'), 0, 0).trimmed();
-            if (!endpoint.isEmpty()) {
-                endpoints.append(endpoint);
-            }
+    const auto bytes = readPlainFile(path, kListBytesMax);
+    if (!bytes) {
+        wish.unread.push_back(certificate::uncheckedRow({.endpoint = path}, bytes.error().message,
+                                                        bytes.error().cure));
+        return;
+    }
+    const auto listed = net::readEndpointList(*bytes);
+    if (listed.empty()) {
+        wish.unread.push_back(certificate::uncheckedRow(
+            {.endpoint = path}, QStringLiteral("The list names no endpoint"),
+            QStringLiteral("Write one HOST:PORT or URL on each line")));
+    }
+    for (const auto& [line, endpoint] : listed) {
+        if (endpoint) {
+            wish.request.endpoints.push_back(*endpoint);
+        } else {
+            wish.unread.push_back(certificate::uncheckedRow(
+                {.endpoint = QStringLiteral("%1, line %2").arg(path, QString::number(line))},
+                endpoint.error().message, endpoint.error().cure));
         }
-        return endpoints;
-    });
+    }
 }
 
-[[nodiscard]] Result<std::vector<net::TlsEndpoint>> askedEndpoints(const Arguments& arguments)
+[[nodiscard]] Result<BoardWish> askedEndpoints(const Arguments& arguments)
 {
-    QStringList texts = arguments.values("--endpoint");
-    for (const QString& path : arguments.values("--list")) {
-        const auto listed = listedIn(path);
-        if (!listed) {
-            return fail(listed.error());
-        }
-        texts += *listed;
-    }
-    std::vector<net::TlsEndpoint> endpoints;
-    for (const QString& text : texts) {
-        const auto endpoint = net::parseEndpoint(text);
+    BoardWish wish;
+    for (const QString& text : arguments.values("--endpoint")) {
+        const auto endpoint = net::parseHostOrEndpoint(text);
         if (!endpoint) {
             return fail(usage(endpoint.error().message, endpoint.error().cure));
         }
-        endpoints.push_back(*endpoint);
+        wish.request.endpoints.push_back(*endpoint);
     }
-    return endpoints;
+    for (const QString& path : arguments.values("--list")) {
+        addList(path, wish);
+    }
+    return wish;
 }
 
 void showCertificateBoard(Session& session)
@@ -184,20 +188,75 @@ void showCertificateBoard(Session& session)
         return;
     }
     service::CertificateService& certificates = session.services().certificates();
-    const auto use = [&session, days = *days](const BoardPtr& board) {
-        show(session, days, *board);
+    const auto use = [&session, days = *days, unread = endpoints->unread](const BoardPtr& found) {
+        Board board = *found;
+        board.rows.insert(board.rows.end(), unread.begin(), unread.end());
+        show(session, days, board);
     };
+    BoardRequest request = endpoints->request;
     if (arguments.has("--cluster") || arguments.access() != nullptr) {
-        session.withCluster([&session, &certificates, use,
-                             endpoints = *std::move(endpoints)](service::ClusterService& cluster) {
-            session.whenReady<BoardPtr>(
-                certificates.lookAt({{cluster.status()->identity.id}, endpoints}), use);
-        });
-    } else if (!endpoints->empty()) {
-        session.whenReady<BoardPtr>(certificates.lookAt({{}, *std::move(endpoints)}), use);
+        session.withCluster(
+            [&session, &certificates, use, request](service::ClusterService& cluster) {
+                session.whenReady<BoardPtr>(
+                    certificates.lookAt({{cluster.status()->identity.id}, request.endpoints}), use);
+            });
+    } else if (arguments.has("--endpoint") || arguments.has("--list")) {
+        session.whenReady<BoardPtr>(certificates.lookAt(std::move(request)), use);
     } else {
         session.whenReady<BoardPtr>(certificates.look(), use);
     }
+}
+
+[[nodiscard]] Result<void> changeAuthorities(const Arguments& arguments,
+                                             service::CertificateService& certificates)
+{
+    if (arguments.has("--remove")) {
+        const QString which = arguments.value("--remove");
+        auto all = certificates.authorities();
+        const auto removed = std::erase_if(all, [&which](const certificate::Certificate& one) {
+            return one.name == which
+                   || QString(which).remove(u':').toLower().toLatin1() == one.sha256.toHex();
+        });
+        if (removed != 1) {
+            return fail(ErrorKind::NotFound, QStringLiteral("unknown-ca"),
+                        QStringLiteral("\"%1\" matches %2 of your CAs")
+                            .arg(which, QString::number(removed)),
+                        QStringLiteral("Give the SHA-256 fingerprint of one of them"));
+        }
+        if (auto saved = certificates.setAuthorities(all); !saved) {
+            return saved;
+        }
+    }
+    if (arguments.positionals().isEmpty()) {
+        return {};
+    }
+    return keyPassword(arguments)
+        .and_then([&arguments](const std::shared_ptr<const Secret>& password) {
+            return certificate::readAuthorities(arguments.positionals(), *password);
+        })
+        .and_then([&certificates](const certificate::Bundle& found) {
+            return certificates.addAuthorities(found.certificates);
+        });
+}
+
+void showAuthorities(Session& session)
+{
+    service::CertificateService& certificates = session.services().certificates();
+    if (const auto changed = changeAuthorities(session.arguments(), certificates); !changed) {
+        session.endWith(changed.error());
+        return;
+    }
+    const auto all = certificates.authorities();
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("authorities"), certificatesJson(all, session.now())}});
+    } else if (all.empty()) {
+        print(QStringLiteral("No CA has been added"));
+    } else {
+        for (const certificate::Certificate& one : all) {
+            print(identityOf(one));
+        }
+    }
+    session.end(kDone);
 }
 
 } // namespace
@@ -216,6 +275,12 @@ Commands boardCommands()
           {"--table", "FILE", "write the table there as CSV; \"-\" is standard output",
            Value::OutputFile}},
          inSession(showCertificateBoard)},
+        {"cert ca",
+         "[FILE...]",
+         "Add your own CAs to those that certificate checks trust, and list them",
+         {{"--remove", "NAME", "stop trusting the CA with this name or SHA-256 fingerprint"},
+          kKeyPasswordOption},
+         inSession(showAuthorities)},
     };
 }
 

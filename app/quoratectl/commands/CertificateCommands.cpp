@@ -4,21 +4,24 @@
 #include "app/quoratectl/Session.h"
 #include "app/quoratectl/commands/CertificateText.h"
 #include "core/certificate/Files.h"
-#include "core/net/Handshake.h"
+#include "core/service/certificate/BoardLook.h"
 
 #include <QCoreApplication>
 #include <QFile>
+#include <QRegularExpression>
 
 #include <algorithm>
 
 namespace quorate::ctl {
 namespace {
 
+using certificate::BoardRow;
 using certificate::Bundle;
 using certificate::Certificate;
 using certificate::PrivateKey;
 using certificate::Problem;
 using certificate::Question;
+using certificate::Summary;
 using certificate::Verdict;
 
 void giveUp(const Arguments& arguments, const Error& error)
@@ -47,7 +50,7 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     }
     QByteArray bytes;
     while (!input.atEnd() && bytes.size() <= certificate::ReadLimits::kBytesMax) {
-        bytes += input.readLine();
+        bytes += input.read(certificate::ReadLimits::kBytesMax / 8);
     }
     Bundle bundle = certificate::readBundle(bytes, password);
     wipeBytes(bytes);
@@ -55,10 +58,10 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
 }
 
 /// Reads the files, folders or "-" given as arguments, using the --password-stdin password if any.
-[[nodiscard]] Result<Bundle> readNamed(const Arguments& arguments)
+[[nodiscard]] Result<Bundle> readNamed(const Arguments& arguments,
+                                       const Result<std::shared_ptr<Secret>>& password)
 {
     const QStringList paths = arguments.positionals();
-    const auto password = readPassword(arguments);
     if (!password) {
         return fail(password.error());
     }
@@ -85,22 +88,27 @@ QJsonObject bundleJson(const Bundle& bundle, TimePoint now)
     }
     return {{QStringLiteral("certificates"), certificatesJson(bundle.certificates, now)},
             {QStringLiteral("keys"), keys},
-            {QStringLiteral("problems"), problemsJson(bundle.problems)}};
+            {QStringLiteral("problems"), problemsJson(bundle.problems)},
+            {QStringLiteral("ignored"), QJsonArray::fromStringList(bundle.ignored)}};
 }
 
-[[nodiscard]] bool endsWithin(const Bundle& bundle, std::optional<int> days, TimePoint now)
+/// Without --days the command only lists, so it fails only if it could not list everything.
+void endShow(const Arguments& arguments, QJsonObject object, const Summary& summary)
 {
-    return days && std::ranges::any_of(bundle.certificates, [=](const Certificate& one) {
-               return one.notAfter <= now + std::chrono::days(*days);
-           });
+    object.insert(QStringLiteral("verdict"), summaryJson(summary));
+    arguments.json() ? printJson(object) : printHead(summary.text);
+    QCoreApplication::exit(arguments.has("--days")       ? expiryExitCode(summary, true)
+                           : summary.unchecked.isEmpty() ? kDone
+                                                         : kCouldNotTell);
 }
 
-void showBundle(const Arguments& arguments, const Bundle& bundle, std::optional<int> days,
-                TimePoint now)
+void showBundle(const Arguments& arguments, Bundle bundle, std::optional<int> days, TimePoint now)
 {
-    if (arguments.json()) {
-        printJson(bundleJson(bundle, now));
-    } else {
+    const std::vector<BoardRow> rows = certificate::rowsOf(bundle, now);
+    for (const BoardRow& row : rows) {
+        std::ranges::copy(row.problems, std::back_inserter(bundle.problems));
+    }
+    if (!arguments.json()) {
         for (const Certificate& certificate : bundle.certificates) {
             printCertificate(certificate, now);
         }
@@ -111,119 +119,141 @@ void showBundle(const Arguments& arguments, const Bundle& bundle, std::optional<
                            owner != nullptr ? owner->name : QStringLiteral("another certificate")));
         }
         printProblems(bundle.problems);
+        if (!bundle.ignored.isEmpty()) {
+            print(QStringLiteral("These files hold no certificate: %1")
+                      .arg(bundle.ignored.join(QStringLiteral(", "))));
+        }
     }
-    const bool isNothing = bundle.certificates.empty() && bundle.keys.empty();
-    QCoreApplication::exit(isNothing || endsWithin(bundle, days, now) ? kRefused : kDone);
+    endShow(arguments, bundleJson(bundle, now), summarize(rows, now, {.days = days}));
+    if (!days && bundle.certificates.empty() && bundle.keys.empty()) {
+        QCoreApplication::exit(kRefused);
+    }
 }
 
-/// What one address served.
+/// What one or more addresses served.
 struct Answer {
     QStringList addresses;
-    net::Served served;
-    Bundle bundle;
+    BoardRow row;
+    std::vector<Certificate> certificates;
 };
-
-/// Groups the addresses that served the same response.
-std::vector<Answer> answersOf(const std::vector<net::Visit>& visits)
-{
-    std::vector<Answer> answers;
-    for (const net::Visit& visit : visits) {
-        if (!visit.served) {
-            continue;
-        }
-        const auto same = std::ranges::find(answers, *visit.served, &Answer::served);
-        if (same != answers.end()) {
-            same->addresses.append(visit.address);
-            continue;
-        }
-        QByteArray all;
-        for (const QByteArray& der : visit.served->certificates) {
-            all += der;
-        }
-        answers.push_back({{visit.address}, *visit.served, certificate::readBundle(all)});
-    }
-    return answers;
-}
 
 QJsonObject servedJson(const std::vector<Answer>& answers, TimePoint now)
 {
-    QJsonObject object = bundleJson(answers.front().bundle, now);
+    Bundle first{.certificates = answers.front().certificates};
     QJsonArray served;
     for (const Answer& answer : answers) {
+        std::ranges::copy(answer.row.problems, std::back_inserter(first.problems));
         served.append(QJsonObject{
             {QStringLiteral("addresses"), QJsonArray::fromStringList(answer.addresses)},
-            {QStringLiteral("protocol"), answer.served.protocol},
-            {QStringLiteral("asksForCertificate"), answer.served.asksForCertificate},
-            {QStringLiteral("certificates"), certificatesJson(answer.bundle.certificates, now)}});
+            {QStringLiteral("protocol"), answer.row.protocol},
+            {QStringLiteral("asksForCertificate"), answer.row.asksForCertificate},
+            {QStringLiteral("certificates"), certificatesJson(answer.certificates, now)}});
     }
+    QJsonObject object = bundleJson(first, now);
     object.insert(QStringLiteral("served"), served);
     return object;
 }
 
-void showServed(const Arguments& arguments, const std::vector<net::Visit>& visits,
-                std::optional<int> days, TimePoint now)
+void printAnswer(const Answer& answer, TimePoint now)
 {
-    const std::vector<Answer> answers = answersOf(visits);
+    const BoardRow& row = answer.row;
+    print(QStringLiteral("%1 serves by %2%3:")
+              .arg(answer.addresses.join(QStringLiteral(", ")), row.protocol,
+                   row.asksForCertificate ? QStringLiteral(", and asks for a client certificate")
+                                          : QString()));
+    for (const Certificate& certificate : answer.certificates) {
+        printCertificate(certificate, now);
+    }
+    if (row.root && std::ranges::count(answer.certificates, *row.root) == 0) {
+        print(QStringLiteral("Its root on this computer is %1").arg(identityOf(*row.root)));
+    }
+    printProblems(row.problems);
+}
+
+void showServed(const Arguments& arguments, const net::TlsEndpoint& endpoint,
+                const std::vector<net::Visit>& visits, std::optional<int> days, TimePoint now)
+{
+    std::vector<BoardRow> rows;
+    std::vector<Answer> answers;
+    for (const auto& seen : service::sightingsOf({.endpoint = endpoint.text(), .isPublic = false},
+                                                 endpoint.host, visits)) {
+        const BoardRow& row = rows.emplace_back(certificate::boardRow(seen, {}, now));
+        const QString address = row.address.isEmpty() ? endpoint.host : row.address;
+        const auto same = std::ranges::find_if(answers, [&](const Answer& answer) {
+            return answer.certificates == seen.shown.certificates
+                   && answer.row.protocol == row.protocol && answer.row.problems == row.problems
+                   && answer.row.asksForCertificate == row.asksForCertificate;
+        });
+        if (same != answers.end()) {
+            same->addresses.append(address);
+        } else if (!row.error) {
+            answers.push_back({{address}, row, seen.shown.certificates});
+        }
+    }
     if (answers.empty()) {
-        giveUp(arguments, visits.front().served.error());
+        sayError(*rows.front().error, arguments.json());
+        QCoreApplication::exit(kCouldNotTell);
         return;
     }
-    bool ends = false;
-    for (const Answer& answer : answers) {
-        ends |= endsWithin(answer.bundle, days, now);
-        if (arguments.json()) {
-            continue;
+    if (!arguments.json()) {
+        for (const Answer& answer : answers) {
+            printAnswer(answer, now);
         }
-        print(QStringLiteral("%1 serves by %2%3:")
-                  .arg(answer.addresses.join(QStringLiteral(", ")), answer.served.protocol,
-                       answer.served.asksForCertificate
-                           ? QStringLiteral(", and asks for a client certificate")
-                           : QString()));
-        for (const Certificate& certificate : answer.bundle.certificates) {
-            printCertificate(certificate, now);
+        for (const BoardRow& row : rows) {
+            if (row.error) {
+                print(QStringLiteral("%1: %2").arg(placeText(row), describe(*row.error)));
+            }
         }
     }
-    for (const net::Visit& visit : visits) {
-        if (!visit.served && !arguments.json()) {
-            print(QStringLiteral("%1 does not: %2")
-                      .arg(visit.address, describe(visit.served.error())));
-        }
-    }
-    if (arguments.json()) {
-        printJson(servedJson(answers, now));
-    }
-    QCoreApplication::exit(ends ? kRefused : kDone);
+    endShow(arguments, servedJson(answers, now), summarize(rows, now, {.days = days}));
 }
 
 void startShow(const Arguments& arguments, TimePoint now)
 {
+    static const QRegularExpression endpointLike(
+        QStringLiteral(R"(://|\A\[.*\]\z|\A[^/\\]{2,}:\d+(/|\z))"));
     const auto days = askedDays(arguments);
     if (!days) {
         giveUp(arguments, days.error());
         return;
     }
     const QStringList words = arguments.positionals();
-    const auto endpoint = words.size() == 1 && !QFile::exists(words.first())
-                              ? net::parseEndpoint(words.first())
-                              : fail(usage({}));
-    if (!endpoint) { // includes a missing file
-        const auto bundle = readNamed(arguments);
-        bundle ? showBundle(arguments, *bundle, *days, now) : giveUp(arguments, bundle.error());
-        return;
+    const QString word =
+        words.size() == 1 && !QFile::exists(words.first()) ? words.first() : QString();
+    const auto endpoint = net::parseEndpoint(word);
+    if (endpoint) {
+        deliver(net::visitAll(*endpoint, {}), QCoreApplication::instance(),
+                [&arguments, endpoint = *endpoint, days = *days,
+                 now](const Result<std::vector<net::Visit>>& visits) {
+                    visits ? showServed(arguments, endpoint, *visits, days, now)
+                           : giveUp(arguments, visits.error());
+                });
+    } else if (endpointLike.match(word).hasMatch()) {
+        giveUp(arguments, usage(endpoint.error().message, endpoint.error().cure));
+    } else if (auto bundle = readNamed(arguments, readPassword(arguments))) {
+        showBundle(arguments, *std::move(bundle), *days, now);
+    } else {
+        giveUp(arguments, bundle.error());
+        if (*days && bundle.error().kind == ErrorKind::Storage) {
+            QCoreApplication::exit(kCouldNotTell); // 1 would mean that it expires
+        }
     }
-    deliver(net::visitAll(*endpoint, {}), QCoreApplication::instance(),
-            [&arguments, days = *days, now](const Result<std::vector<net::Visit>>& visits) {
-                visits ? showServed(arguments, *visits, days, now)
-                       : giveUp(arguments, visits.error());
-            });
 }
 
-[[nodiscard]] Result<Question> questionOf(const Arguments& arguments, TimePoint now)
+[[nodiscard]] Result<Question> questionOf(const Arguments& arguments, const Secret& password,
+                                          TimePoint now)
 {
     Question question{now, arguments.value("--host")};
     if (arguments.has("--host") && question.host.isEmpty()) {
         return fail(usage(QStringLiteral("--host is empty"),
                           QStringLiteral("Name the host, or leave --host out")));
+    }
+    if (arguments.has("--host")) {
+        const auto host = certificate::hostFrom(question.host);
+        if (!host) {
+            return fail(usage(host.error().message, host.error().cure));
+        }
+        question.host = *host;
     }
     if (arguments.has("--at")) {
         const auto at = certificate::timeFrom(arguments.value("--at"));
@@ -232,22 +262,18 @@ void startShow(const Arguments& arguments, TimePoint now)
         }
         question.at = *at;
     }
-    auto authorities = certificate::readAuthorities(arguments.values("--ca"));
+    auto authorities = certificate::readAuthorities(arguments.values("--ca"), password);
     if (!authorities) {
         return fail(std::move(authorities).error());
     }
-    question.authorities = *std::move(authorities);
+    question.authorities = std::move(authorities->certificates);
+    question.revocations = authorities->revocations;
     return question;
 }
 
-void sayVerdict(const Verdict& verdict, const Question& question)
+void sayVerdict(const Verdict& verdict, const Summary& summary)
 {
-    QString text = verdict.isTrusted ? QStringLiteral("Trusted as a TLS server")
-                                     : QStringLiteral("Not trusted as a TLS server");
-    if (!question.host.isEmpty()) {
-        text += QStringLiteral(" for ") + question.host;
-    }
-    printHead(text);
+    printHead(summary.text);
     for (const Certificate& certificate : verdict.chain) {
         print(QStringLiteral("  %1, until %2, issued by %3")
                   .arg(certificate.name, dayText(certificate.notAfter), certificate.issuerName));
@@ -257,21 +283,32 @@ void sayVerdict(const Verdict& verdict, const Question& question)
 
 void startJudge(const Arguments& arguments, TimePoint now)
 {
-    const auto question = questionOf(arguments, now);
-    const auto bundle = question ? readNamed(arguments) : Result<Bundle>(fail(question.error()));
+    const auto password = readPassword(arguments);
+    const Secret none;
+    const auto question = password ? questionOf(arguments, *password ? **password : none, now)
+                                   : Result<Question>(fail(password.error()));
+    const auto bundle =
+        question ? readNamed(arguments, password) : Result<Bundle>(fail(question.error()));
     if (!bundle) {
         giveUp(arguments, bundle.error());
+        if (!question && question.error().code == QLatin1String("no-authority")) {
+            QCoreApplication::exit(kCouldNotTell); // 1 would mean that it is not trusted
+        }
         return;
     }
     const Verdict verdict = certificate::judge(*bundle, *question);
+    const Summary summary = summarize(verdict, question->host);
     if (arguments.json()) {
         printJson({{QStringLiteral("trusted"), verdict.isTrusted},
+                   {QStringLiteral("verdict"), summaryJson(summary)},
                    {QStringLiteral("problems"), problemsJson(verdict.problems)},
                    {QStringLiteral("chain"), certificatesJson(verdict.chain, now)}});
     } else {
-        sayVerdict(verdict, *question);
+        sayVerdict(verdict, summary);
     }
-    QCoreApplication::exit(verdict.isTrusted ? kDone : kRefused);
+    QCoreApplication::exit(!verdict.isTrusted     ? kRefused
+                           : summary.isComplete() ? kDone
+                                                  : kCouldNotTell);
 }
 
 } // namespace

@@ -16,12 +16,6 @@ constexpr int kDaysMax = 100'000; ///< our own limit; anything larger is a typo
 
 QString dayText(TimePoint time) { return toIso(time).left(10); }
 
-QString placeText(const certificate::BoardRow& row)
-{
-    return row.address.isEmpty() ? row.place.endpoint
-                                 : QStringLiteral("%1 (%2)").arg(row.place.endpoint, row.address);
-}
-
 QJsonObject certificateJson(const Certificate& certificate, TimePoint now)
 {
     return {{QStringLiteral("name"), certificate.name},
@@ -86,6 +80,21 @@ void printCertificate(const Certificate& certificate, TimePoint now)
     print(QStringLiteral("  key        %1, signed with %2")
               .arg(certificate.key, certificate.signature));
     print(QStringLiteral("  SHA-256    %1").arg(net::fingerprintText(certificate.sha256)));
+}
+
+QJsonObject summaryJson(const certificate::Summary& summary)
+{
+    return {{QStringLiteral("standing"), toWord(summary.standing())},
+            {QStringLiteral("text"), summary.text},
+            {QStringLiteral("checked"), summary.checked},
+            {QStringLiteral("unchecked"), QJsonArray::fromStringList(summary.unchecked)}};
+}
+
+int expiryExitCode(const certificate::Summary& summary, bool hasDays)
+{
+    return summary.invalid > 0 || (hasDays && summary.expiring > 0) ? kRefused
+           : summary.isComplete()                                   ? kDone
+                                                                    : kCouldNotTell;
 }
 
 Result<std::optional<int>> askedDays(const Arguments& arguments)

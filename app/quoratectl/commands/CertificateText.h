@@ -3,7 +3,7 @@
 
 #include "app/quoratectl/Arguments.h"
 #include "core/base/Secret.h"
-#include "core/certificate/Board.h"
+#include "core/certificate/Summary.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -19,8 +19,7 @@ inline constexpr OptionSpec kPairOption{
 inline constexpr OptionSpec kKeyPasswordOption{
     "--key-password", "FILE", "the first line opens the key; only its owner may read it"};
 
-[[nodiscard]] QString dayText(TimePoint time);                     ///< "2026-12-31"
-[[nodiscard]] QString placeText(const certificate::BoardRow& row); ///< "name:443 (10.0.0.1)"
+[[nodiscard]] QString dayText(TimePoint time); ///< "2026-12-31"
 [[nodiscard]] QJsonObject certificateJson(const certificate::Certificate& certificate,
                                           TimePoint now);
 [[nodiscard]] QJsonArray certificatesJson(const std::vector<certificate::Certificate>& list,
@@ -28,6 +27,10 @@ inline constexpr OptionSpec kKeyPasswordOption{
 [[nodiscard]] QJsonArray problemsJson(const std::vector<certificate::Problem>& problems);
 void printCertificate(const certificate::Certificate& certificate, TimePoint now);
 void printProblems(const std::vector<certificate::Problem>& problems);
+[[nodiscard]] QJsonObject summaryJson(const certificate::Summary& summary);
+/// 1 if a certificate is invalid or, with --days, expiring; else 3 unless everything was checked.
+/// Trust does not count, since it depends on the roots of this computer.
+[[nodiscard]] int expiryExitCode(const certificate::Summary& summary, bool hasDays);
 
 /// The value of --days, or nullopt if not given.
 [[nodiscard]] Result<std::optional<int>> askedDays(const Arguments& arguments);

@@ -62,6 +62,7 @@ QJsonObject previewJson(const ExchangePreview& preview, TimePoint now)
                         {QStringLiteral("text"), forecast.text}});
     }
     return {{QStringLiteral("good"), rehearsal.isGood() && !preview.refusal},
+            {QStringLiteral("verdict"), summaryJson(summarize(rehearsal))},
             {QStringLiteral("pair"), preview.pair.id},
             {QStringLiteral("usedBy"), QJsonArray::fromStringList(preview.pair.usedBy)},
             {QStringLiteral("chain"), certificatesJson(rehearsal.chain, now)},
@@ -116,9 +117,8 @@ void printPreview(const ExchangePreview& preview, TimePoint now)
     if (preview.refusal) {
         print(QStringLiteral("refused  %1").arg(describe(*preview.refusal)));
     }
-    printHead(rehearsal.isGood() && !preview.refusal
-                  ? QStringLiteral("It can be applied. Nothing was changed")
-                  : QStringLiteral("It cannot be applied. Nothing was changed"));
+    printHead(preview.refusal ? QStringLiteral("It cannot be applied.")
+                              : summarize(rehearsal).text);
 }
 
 void sayProgress(Session& session, const ExchangeProgress& progress)
@@ -134,22 +134,18 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
             print(QStringLiteral("  %1 %2").arg(
                 placeText(site.row), site.state == SiteProgress::State::Silent
                                          ? QStringLiteral("does not answer")
-                                         : QStringLiteral("still serves the former one")));
+                                         : QStringLiteral("still serves another certificate")));
         }
     }
     if (session.arguments().json()) {
         printJson({{QStringLiteral("complete"), progress.isComplete()},
                    {QStringLiteral("pair"), progress.pair},
                    {QStringLiteral("name"), progress.name},
+                   {QStringLiteral("sha256"), QString::fromLatin1(progress.sha256.toHex())},
+                   {QStringLiteral("text"), progress.text()},
                    {QStringLiteral("endpoints"), sites}});
-    } else if (progress.sites.empty()) {
-        printHead(QStringLiteral("The cluster has the certificate of %1").arg(progress.name),
-                  QStringLiteral(". No endpoint is known that serves it"));
     } else {
-        printHead(QStringLiteral("%1 of %2 endpoints serve %3")
-                      .arg(progress.done())
-                      .arg(progress.sites.size())
-                      .arg(progress.name));
+        printHead(progress.text());
     }
     session.end(progress.isComplete() ? kDone : kRefused);
 }
@@ -177,7 +173,7 @@ void follow(Session& session, Async<ExchangeProgress> progress)
             if (now.sites.empty() && !now.steps.isEmpty() && !now.isEnded) {
                 saySteps(now.steps, isJson);
             } else if (std::exchange(last, now.done()) != now.done() && !now.isEnded && !isJson) {
-                print(QStringLiteral("  %1 of %2 endpoints serve the new one")
+                print(QStringLiteral("  %1 of %2 endpoints serve it")
                           .arg(now.done())
                           .arg(now.sites.size()));
             }
@@ -251,7 +247,12 @@ void checkCertificate(Session& session)
     rehearse(session, [&session](const ExchangeWish&, const ExchangePreview& preview) {
         session.arguments().json() ? printJson(previewJson(preview, session.now()))
                                    : printPreview(preview, session.now());
-        session.end(preview.rehearsal.isGood() && !preview.refusal ? kDone : kRefused);
+        if (!session.arguments().json()) {
+            print(QStringLiteral("Nothing was changed."));
+        }
+        session.end(!preview.rehearsal.isGood() || preview.refusal ? kRefused
+                    : summarize(preview.rehearsal).isComplete()    ? kDone
+                                                                   : kCouldNotTell);
     });
 }
 
@@ -265,11 +266,23 @@ void applyCertificate(Session& session)
 void restoreCertificate(Session& session)
 {
     session.withCluster([&session](service::ClusterService& cluster) {
-        if (hasConsent(session, QStringLiteral("Go back to the former certificate?"))) {
-            follow(session, session.services().exchanges().goBack(
-                                cluster.status()->identity.id, session.arguments().value("--pair"),
-                                session.arguments().value("--keep-pair")));
-        }
+        const ClusterId id = cluster.status()->identity.id;
+        const QString pair = session.arguments().value("--pair");
+        const QString folder = session.arguments().value("--keep-pair");
+        session.whenReady<service::RestorePreview>(
+            session.services().exchanges().previewRestore(id, pair, folder),
+            [&session, id, pair, folder](const service::RestorePreview& target) {
+                if (!session.arguments().json()) {
+                    print(QStringLiteral("The rollback installs %1.").arg(target.identity));
+                    for (const QString& line : target.warnings) {
+                        print(QStringLiteral("warning  %1").arg(line));
+                    }
+                }
+                if (hasConsent(session, QStringLiteral("Restore %1?").arg(target.identity))) {
+                    follow(session,
+                           session.services().exchanges().goBack(id, pair, folder, target.sha256));
+                }
+            });
     });
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/Session.h"
 #include "app/quoratectl/commands/CertificateText.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/certificate/Files.h"
@@ -34,15 +35,27 @@ QString word(const TrustCell& cell)
 /// Loads a server's trust list for each --trusted HOST=PATH.
 [[nodiscard]] Result<void> addTrusted(const Arguments& arguments, TrustMembers& members)
 {
+    const auto password = readPassword(arguments);
+    if (!password) {
+        return fail(password.error());
+    }
+    const Secret none;
     for (const QString& text : arguments.values("--trusted")) {
         const QString host = service::serverName(text.section(QLatin1Char('='), 0, 0));
         const auto found = std::ranges::find(members, host, &TrustMember::name);
         if (found == members.end() || !text.contains(QLatin1Char('='))) {
             return fail(usage(QStringLiteral("--trusted needs HOST=PATH with one of the servers")));
         }
-        auto list = certificate::readFiles({text.section(QLatin1Char('='), 1)});
+        auto list = certificate::readFiles({text.section(QLatin1Char('='), 1)},
+                                           *password ? **password : none);
         if (!list) {
             return fail(std::move(list).error());
+        }
+        for (const certificate::Problem& problem : list->problems) {
+            if (problem.isGap) {
+                found->isPartial = true;
+                printError(QStringLiteral("%1: %2. %3").arg(host, problem.text, problem.cure));
+            }
         }
         found->trusted = std::move(list->certificates);
     }
@@ -91,12 +104,16 @@ void printMatrix(const TrustMembers& members, const std::vector<TrustCell>& cell
                            net::fingerprintText(own.sha256)));
         }
     }
+    if (cells.empty()) {
+        print(QStringLiteral("Nothing was checked, because that takes at least two servers"));
+    }
     for (const QString& step : service::trustSteps(cells)) {
         print(step);
     }
 }
 
-/// Returns 1 if a pair is missing, misnamed or expires within --days, or 3 if any is unknown.
+/// Returns 1 if a pair is missing, misnamed or expires within --days, or 3 if any is unknown
+/// or there is none.
 int exitCodeOf(const std::vector<TrustCell>& cells, std::optional<int> days, TimePoint now)
 {
     const TimePoint limit = now + std::chrono::days(days.value_or(0));
@@ -105,8 +122,9 @@ int exitCodeOf(const std::vector<TrustCell>& cells, std::optional<int> days, Tim
                || (cell.until && *cell.until <= limit);
     };
     return std::ranges::any_of(cells, isBad) ? kRefused
-           : std::ranges::any_of(cells,
-                                 [](const auto& cell) { return cell.state == State::Unknown; })
+           : cells.empty()
+                   || std::ranges::any_of(
+                       cells, [](const auto& cell) { return cell.state == State::Unknown; })
                ? kCouldNotTell
                : kDone;
 }

@@ -6,25 +6,21 @@
 namespace quorate::service {
 namespace {
 
-/// Rejected although others with the same role are trusted, so we are not just missing the
-/// authority.
-bool isStranger(const Board& board, const certificate::BoardRow& row)
-{
-    return certificate::refusalOf(row) != nullptr
-           && std::ranges::any_of(board.rows, [&row](const certificate::BoardRow& other) {
-                  return other.isTrusted && other.place.clusterId == row.place.clusterId
-                         && other.place.role == row.place.role;
-              });
-}
-
-void addStrangers(const Board& board, const ClusterId& cluster, std::vector<Need>& needs)
+/// One for each certificate that the board shows as rejected.
+void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>& needs)
 {
     for (const certificate::BoardRow& row : board.rows) {
-        if (row.place.clusterId != cluster.value || !isStranger(board, row)) {
+        if (row.place.clusterId != cluster.value || certificate::refusalOf(row) == nullptr) {
+            continue;
+        }
+        const QString id =
+            QStringLiteral("%1/refused/%2")
+                .arg(cluster.value, QString::fromLatin1(row.chain.front().sha256.toHex()));
+        if (std::ranges::find(needs, id, &Need::id) != needs.end()) {
             continue;
         }
         Need& need = needs.emplace_back();
-        need.id = QStringLiteral("%1/refused/%2").arg(cluster.value, row.id);
+        need.id = id;
         need.kind = Need::Kind::Certificate;
         need.cluster = cluster;
         need.clusterName = row.place.cluster;
@@ -44,7 +40,7 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
     for (const certificate::BoardRow& row : board.rows) {
         const auto reached = row.chain.empty() || row.place.clusterId != cluster.value
                                  ? std::nullopt
-                                 : certificate::reminderOf(row.endsAt, now);
+                                 : certificate::reminderOf(row, now);
         if (!reached) {
             continue;
         }
@@ -72,7 +68,7 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
         need.target = QStringLiteral("certificates");
         needs.push_back(std::move(need));
     }
-    addStrangers(board, cluster, needs);
+    addRejected(board, cluster, needs);
     return needs;
 }
 

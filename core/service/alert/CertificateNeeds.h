@@ -8,7 +8,7 @@ namespace quorate::service {
 
 /// One need for each certificate of the cluster that expires soon, however many endpoints serve it.
 /// The id changes at each of kReminderDays, so the alert repeats. Also reports certificates that
-/// are untrusted while others in the cluster are trusted.
+/// the board shows as rejected.
 [[nodiscard]] std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
                                                  TimePoint now);
 

@@ -29,7 +29,63 @@ Sites nodesOf(const ClusterFile& file)
     return sites;
 }
 
+/// The fallback, and a site that says why it may be incomplete.
+Sites withGap(const ClusterFile& file, const QString& why)
+{
+    Sites sites = nodesOf(file);
+    sites.push_back(
+        {.place = {.endpoint = QStringLiteral("endpoints of %1").arg(file.name), .unlisted = why}});
+    return sites;
+}
+
+/// Never empty, so that no cluster is missing from the board.
+Sites listedOrNodes(const ClusterFile& file, Result<Sites> found)
+{
+    if (!found && found.error().code != QLatin1String("not-offered")) {
+        return withGap(file, found.error().message);
+    }
+    Sites sites = found && !found->empty() ? *std::move(found) : nodesOf(file);
+    return sites.empty() ? withGap(file, QStringLiteral("No TLS endpoint is known")) : sites;
+}
+
 } // namespace
+
+std::vector<certificate::Sighting> sightingsOf(const certificate::Place& place, const QString& host,
+                                               const std::vector<net::Visit>& visits)
+{
+    std::vector<certificate::Sighting> all;
+    const auto isForHost = [&host](const certificate::Sighting& seen) {
+        return !seen.shown.certificates.empty()
+               && certificate::covers(seen.shown.certificates.front(), host);
+    };
+    for (const net::Visit& visit : visits) {
+        certificate::Sighting seen{.place = place, .isSecond = visit.isSecond};
+        if (visit.address != host) {
+            seen.address = visit.address;
+        }
+        if (visit.served) {
+            seen.shown = certificate::readServed(visit.served->certificates, visit.served->staple);
+            seen.protocol = visit.served->protocol;
+            seen.asksForCertificate = visit.served->asksForCertificate;
+        } else {
+            seen.error = visit.served.error();
+            if (visit.isSecond) {
+                seen.error->message =
+                    QStringLiteral("It could not be asked for a second certificate (EC or RSA): %1")
+                        .arg(seen.error->message);
+            }
+        }
+        // A proxy that lacks the other kind for this name falls back to another site's certificate.
+        const bool isFallback =
+            visit.isSecond && visit.served && !all.empty() && isForHost(all.back())
+            && !isForHost(seen) && !seen.shown.certificates.empty()
+            && seen.shown.certificates.front().name != all.back().shown.certificates.front().name;
+        if (!isFallback) {
+            all.push_back(std::move(seen));
+        }
+    }
+    return all;
+}
 
 BoardLook::BoardLook(ClusterRegistry& clusters, const Clock& clock,
                      std::function<void(BoardPtr)> onPart, QObject* parent)
@@ -49,6 +105,7 @@ BoardLook::~BoardLook() { m_stop.request_stop(); }
 
 Async<BoardPtr> BoardLook::start(const BoardRequest& request)
 {
+    m_authorities = request.authorities;
     Sites typed;
     for (const net::TlsEndpoint& endpoint : request.endpoints) {
         platform::CertificateSite site;
@@ -63,8 +120,10 @@ Async<BoardPtr> BoardLook::start(const BoardRequest& request)
     return m_out.future();
 }
 
-Async<BoardPtr> BoardLook::startAt(const ClusterId& id, Sites sites)
+Async<BoardPtr> BoardLook::startAt(const ClusterId& id, Sites sites,
+                                   std::vector<certificate::Certificate> authorities)
 {
+    m_authorities = std::move(authorities);
     if (const ClusterService* service = m_registry.service(id)) {
         learn(*service);
     }
@@ -90,7 +149,10 @@ void BoardLook::askCluster(const ClusterId& id)
     const ClusterFile file = service->clusterFile();
     learn(*service);
     const Resolver<Sites> sites;
-    QTimer::singleShot(kSitesMax, this, [sites, file] { sites.resolve(nodesOf(file)); });
+    QTimer::singleShot(kSitesMax, this, [sites, file] {
+        sites.resolve(
+            withGap(file, QStringLiteral("The cluster did not list its endpoints in time")));
+    });
     deliver(service->platform().prepare(m_stop.get_token()), this,
             [this, id, sites, file](const Result<bool>&) {
                 ClusterService* ready = m_registry.service(id);
@@ -104,8 +166,7 @@ void BoardLook::askCluster(const ClusterId& id)
                                 return of.certificateSites(m_stop.get_token());
                             }),
                         this, [sites, file](Result<Sites> found) {
-                            sites.resolve(found && !found->empty() ? *std::move(found)
-                                                                   : nodesOf(file));
+                            sites.resolve(listedOrNodes(file, std::move(found)));
                         });
             });
     deliver(sites.future(), this,
@@ -135,6 +196,10 @@ void BoardLook::visitNext()
     while (!m_queue.empty() && m_visiting < kAtOnce) {
         const platform::CertificateSite site = std::move(m_queue.front());
         m_queue.pop_front();
+        if (!site.place.unlisted.isEmpty()) {
+            m_rows.push_back(certificate::uncheckedRow(site.place, site.place.unlisted));
+            continue;
+        }
         if (!site.known.isEmpty()) {
             add({.place = site.place, .shown = certificate::readBundle(site.known)});
             continue;
@@ -153,10 +218,7 @@ void BoardLook::visitNext()
         }
         net::HandshakeOptions options;
         options.address = site.address;
-        deliver(net::shakeHands(site.endpoint, options, m_stop.get_token()), this,
-                [arrived, site](const Result<net::Served>& served) {
-                    arrived(std::vector<net::Visit>{{site.address, served}});
-                });
+        deliver(net::visitOne(site.endpoint, options, m_stop.get_token()), this, arrived);
         return;
     }
     endIfDone();
@@ -164,23 +226,10 @@ void BoardLook::visitNext()
 
 void BoardLook::take(const platform::CertificateSite& site, const std::vector<net::Visit>& visits)
 {
-    for (const net::Visit& visit : visits) {
-        certificate::Sighting sighting{.place = site.place};
-        if (visit.address != site.endpoint.host) {
-            sighting.address = visit.address;
-        }
-        if (visit.served) {
-            QByteArray all;
-            for (const QByteArray& der : visit.served->certificates) {
-                all += der;
-            }
-            sighting.shown = certificate::readBundle(all);
-            sighting.protocol = visit.served->protocol;
-            sighting.asksForCertificate = visit.served->asksForCertificate;
-        } else if (site.mayBeShut) {
-            continue;
-        } else {
-            sighting.error = visit.served.error();
+    for (certificate::Sighting& sighting : sightingsOf(site.place, site.endpoint.host, visits)) {
+        if (sighting.error && site.mayBeShut) {
+            sighting.error->cure = QStringLiteral(
+                "This port is often behind a firewall; check from a computer that can reach it");
         }
         add(sighting);
     }
@@ -188,8 +237,9 @@ void BoardLook::take(const platform::CertificateSite& site, const std::vector<ne
 
 void BoardLook::add(const certificate::Sighting& sighting)
 {
-    m_rows.push_back(certificate::boardRow(
-        sighting, m_clusters[sighting.place.clusterId].authorities, m_clock.now()));
+    auto authorities = m_clusters[sighting.place.clusterId].authorities;
+    authorities.insert(authorities.end(), m_authorities.begin(), m_authorities.end());
+    m_rows.push_back(certificate::boardRow(sighting, authorities, m_clock.now()));
     if (!m_partSoon.isActive()) {
         m_partSoon.start();
     }

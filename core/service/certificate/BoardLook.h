@@ -12,6 +12,11 @@
 
 namespace quorate::service {
 
+/// What the handshakes with `host` showed.
+[[nodiscard]] std::vector<certificate::Sighting> sightingsOf(const certificate::Place& place,
+                                                             const QString& host,
+                                                             const std::vector<net::Visit>& visits);
+
 /// One scan of all certificates: asks the clusters for their endpoints, connects to each, and
 /// evaluates what it serves.
 class BoardLook final : public QObject {
@@ -25,9 +30,10 @@ public:
     ~BoardLook() override;
 
     [[nodiscard]] Async<BoardPtr> start(const BoardRequest& request);
-    /// Scans only `sites`, which all belong to one cluster.
+    /// Scans only `sites`, which all belong to one cluster, trusting `authorities` too.
     [[nodiscard]] Async<BoardPtr> startAt(const ClusterId& id,
-                                          std::vector<platform::CertificateSite> sites);
+                                          std::vector<platform::CertificateSite> sites,
+                                          std::vector<certificate::Certificate> authorities);
 
 private:
     struct Cluster {
@@ -49,6 +55,7 @@ private:
     const Clock& m_clock;
     std::function<void(BoardPtr)> m_onPart;
     std::map<QString, Cluster> m_clusters;
+    std::vector<certificate::Certificate> m_authorities; ///< trusted everywhere
     std::deque<platform::CertificateSite> m_queue;
     std::vector<certificate::BoardRow> m_rows;
     int m_asked = 0;    ///< clusters that have not reported their sites yet

@@ -97,7 +97,8 @@ platform::CertificatePair pairByHand(const ClusterFile& file,
 }
 
 Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder,
-                                  const QByteArray& chainPem, const Secret& keyPem)
+                                  const QByteArray& chainPem, const Secret& keyPem,
+                                  const QStringList& ownSteps)
 {
     auto written = writePair(folder, chainPem, keyPem);
     if (!written) {
@@ -115,7 +116,7 @@ Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder
     QStringList steps{
         QStringLiteral("Keep a copy of the current certificate and key for rollback"),
         QStringLiteral("The new ones are in %1, which only you can open").arg(folder)};
-    steps += stepsByHand(file);
+    steps += ownSteps.isEmpty() ? stepsByHand(file) : ownSteps;
     steps.append(QStringLiteral("When every endpoint serves the new certificate, delete that "
                                 "folder: the key in it is not encrypted"));
     return steps;

@@ -23,6 +23,7 @@ using BoardPtr = std::shared_ptr<const Board>;
 struct BoardRequest {
     std::vector<ClusterId> clusters{};
     std::vector<net::TlsEndpoint> endpoints{};
+    std::vector<certificate::Certificate> authorities{}; ///< the saved ones are added
 };
 
 /// What every endpoint of every cluster serves, and until when. Lives on the GUI thread.
@@ -44,7 +45,15 @@ public:
     /// Endpoints entered by the user and saved in the store, in the format of parseEndpoint.
     [[nodiscard]] virtual QStringList endpoints() const = 0;
     [[nodiscard]] virtual Result<void> setEndpoints(const QStringList& endpoints) = 0;
-    /// Starts automatic scans: one soon, then every six hours.
+    /// The operator's own CAs, saved in the store. Scans and rehearsals trust them in addition to
+    /// the system roots; connections to clusters do not.
+    [[nodiscard]] virtual std::vector<certificate::Certificate> authorities() const = 0;
+    [[nodiscard]] virtual Result<void>
+    setAuthorities(const std::vector<certificate::Certificate>& authorities) = 0;
+    /// Adds the CA and self-signed certificates among `found`. Validation "no-root" if none of
+    /// them is a root.
+    [[nodiscard]] Result<void> addAuthorities(const std::vector<certificate::Certificate>& found);
+    /// Starts automatic scans: one soon, then every six hours and when the clusters change.
     virtual void watch() = 0;
 
 Q_SIGNALS:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/certificate/CertificateServiceImpl.h"
 
+#include "core/certificate/Read.h"
+#include "core/certificate/Request.h"
 #include "core/service/certificate/BoardLook.h"
 
 #include <QJsonDocument>
@@ -10,6 +12,7 @@ namespace quorate::service {
 namespace {
 
 const QString kEndpointsKey = QStringLiteral("certificates/endpoints");
+const QString kAuthoritiesKey = QStringLiteral("certificates/authorities");
 const QString kRemindedKey = QStringLiteral("certificates/reminded");
 constexpr Millis kLookEvery = std::chrono::hours(6); ///< expiry is a matter of days
 constexpr Millis kWatchEvery = std::chrono::minutes(1);
@@ -24,6 +27,22 @@ QString endText(int days)
 }
 
 } // namespace
+
+Result<void> CertificateService::addAuthorities(const std::vector<certificate::Certificate>& found)
+{
+    if (std::ranges::none_of(found, &certificate::Certificate::isSelfIssued)) {
+        return fail(ErrorKind::Validation, QStringLiteral("no-root"),
+                    QStringLiteral("There is no root certificate in it"),
+                    QStringLiteral("Add the self-signed certificate at the top of the chain"));
+    }
+    auto all = authorities();
+    for (const certificate::Certificate& one : found) {
+        if ((one.isAuthority || one.isSelfIssued) && std::ranges::count(all, one) == 0) {
+            all.push_back(one);
+        }
+    }
+    return setAuthorities(all);
+}
 
 CertificateServiceImpl::CertificateServiceImpl(Context& context, ClusterRegistry& clusters,
                                                QObject* parent)
@@ -45,10 +64,16 @@ Async<BoardPtr> CertificateServiceImpl::look()
 {
     m_waiting.emplace_back();
     const Async<BoardPtr> answer = m_waiting.back().future();
-    if (m_waiting.size() > 1) {
-        return answer;
+    if (m_waiting.size() == 1) {
+        scan();
     }
-    BoardRequest request{.clusters = m_clusters.clusters()};
+    return answer;
+}
+
+void CertificateServiceImpl::scan()
+{
+    m_isOutdated = false;
+    BoardRequest request{.clusters = m_clusters.clusters(), .authorities = authorities()};
     for (const QString& endpoint : endpoints()) {
         if (const auto parsed = net::parseEndpoint(endpoint)) {
             request.endpoints.push_back(*parsed);
@@ -58,6 +83,10 @@ Async<BoardPtr> CertificateServiceImpl::look()
         m_clusters, *m_context.clock, [this](BoardPtr part) { publish(std::move(part)); }, this);
     deliver(look->start(request), this, [this, look](const Result<BoardPtr>& board) {
         look->deleteLater();
+        if (m_isOutdated) {
+            scan();
+            return;
+        }
         if (board) {
             publish(*board);
             remind();
@@ -66,7 +95,17 @@ Async<BoardPtr> CertificateServiceImpl::look()
             out.resolve(board);
         }
     });
-    return answer;
+}
+
+void CertificateServiceImpl::rescan()
+{
+    m_isOutdated = true;
+    if (m_board->takenAt) {
+        Board board = *m_board;
+        board.waiting = std::max(board.waiting, 1);
+        publish(std::make_shared<const Board>(std::move(board)));
+        deliver(look(), this, [](const Result<BoardPtr>&) {});
+    }
 }
 
 Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
@@ -74,6 +113,7 @@ Async<BoardPtr> CertificateServiceImpl::lookAt(BoardRequest request)
     auto* look = new BoardLook(
         m_clusters, *m_context.clock, [](const BoardPtr&) {}, this);
     const Resolver<BoardPtr> out;
+    std::ranges::move(authorities(), std::back_inserter(request.authorities));
     deliver(look->start(request), this, [look, out](Result<BoardPtr> board) {
         look->deleteLater();
         out.resolve(std::move(board));
@@ -96,16 +136,37 @@ QStringList CertificateServiceImpl::endpoints() const
 
 Result<void> CertificateServiceImpl::setEndpoints(const QStringList& endpoints)
 {
+    QStringList kept; // without paths and passwords
     for (const QString& endpoint : endpoints) {
-        if (auto parsed = net::parseEndpoint(endpoint); !parsed) {
+        auto parsed = net::parseHostOrEndpoint(endpoint);
+        if (!parsed) {
             return fail(std::move(parsed).error());
         }
+        kept.append(parsed->text());
     }
-    return m_context.store.setSetting(kEndpointsKey, endpoints.join(QLatin1Char('\n')));
+    kept.removeDuplicates();
+    return m_context.store.setSetting(kEndpointsKey, kept.join(QLatin1Char('\n'))).map([this] {
+        rescan();
+    });
+}
+
+std::vector<certificate::Certificate> CertificateServiceImpl::authorities() const
+{
+    const QString pem = m_context.store.setting(kAuthoritiesKey, {}).value_or(QString());
+    return certificate::readBundle(pem.toLatin1()).certificates;
+}
+
+Result<void>
+CertificateServiceImpl::setAuthorities(const std::vector<certificate::Certificate>& authorities)
+{
+    return m_context.store
+        .setSetting(kAuthoritiesKey, QString::fromLatin1(certificate::chainPem(authorities)))
+        .map([this] { rescan(); });
 }
 
 void CertificateServiceImpl::watch()
 {
+    connect(&m_clusters, &ClusterRegistry::clustersChanged, this, &CertificateServiceImpl::rescan);
     m_watch.start(kFirstLookAfter);
     connect(
         &m_watch, &QTimer::timeout, this, [this] { m_watch.start(kWatchEvery); },
@@ -127,7 +188,7 @@ void CertificateServiceImpl::remind()
         const bool isOfCluster = !row.place.clusterId.isEmpty(); // covered by certificateNeeds
         const auto reached = row.chain.empty() || isOfCluster
                                  ? std::nullopt
-                                 : certificate::reminderOf(row.endsAt, m_context.clock->now());
+                                 : certificate::reminderOf(row, m_context.clock->now());
         if (!reached) {
             continue;
         }
@@ -135,7 +196,8 @@ void CertificateServiceImpl::remind()
         if (!now.contains(id)
             && told.value(id).toInt(certificate::kReminderDays.front() + 1) > *reached) {
             fresh.append(row.chain.front().name);
-            most = std::min(most, *reached);
+            const int days = certificate::daysUntil(row.endsAt, m_context.clock->now()) + 1;
+            most = std::min(most, *reached == 0 ? 0 : days);
         }
         now.insert(id, *reached);
     }

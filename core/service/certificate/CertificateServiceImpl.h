@@ -26,9 +26,15 @@ public:
     }
     [[nodiscard]] QStringList endpoints() const override;
     [[nodiscard]] Result<void> setEndpoints(const QStringList& endpoints) override;
+    [[nodiscard]] std::vector<certificate::Certificate> authorities() const override;
+    [[nodiscard]] Result<void>
+    setAuthorities(const std::vector<certificate::Certificate>& authorities) override;
     void watch() override;
 
 private:
+    void scan();
+    /// The board no longer covers everything: says so at once, and scans again.
+    void rescan();
     void publish(BoardPtr board);
     void remind();
 
@@ -36,6 +42,7 @@ private:
     ClusterRegistry& m_clusters;
     BoardPtr m_board = std::make_shared<const Board>();
     std::vector<Resolver<BoardPtr>> m_waiting; ///< callers waiting for the current scan
+    bool m_isOutdated = false;                 ///< the current scan must be repeated
     QTimer m_watch;
 };
 

@@ -5,10 +5,10 @@
 
 namespace quorate::service {
 
-Change exchangeChange(const platform::CertificateExchange& exchange)
+Change exchangeChange(const platform::CertificateExchange& exchange, const QString& title)
 {
     ChangeStep step;
-    step.title = QStringLiteral("Exchange the certificate %1").arg(exchange.id);
+    step.title = title;
     step.logsTitleOnly = true;
     // A request that got no response may have been applied. Its repetition then finds a changed
     // pair, which must not be blamed on somebody else: the outcome is still unknown.

@@ -8,6 +8,7 @@ namespace quorate::service {
 
 /// The change that gives a cluster a new certificate, or its former one. Its step is not an act, so
 /// the private key stays in memory and never reaches the store.
-[[nodiscard]] Change exchangeChange(const platform::CertificateExchange& exchange);
+[[nodiscard]] Change exchangeChange(const platform::CertificateExchange& exchange,
+                                    const QString& title);
 
 } // namespace quorate::service

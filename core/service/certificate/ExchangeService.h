@@ -30,6 +30,13 @@ struct ExchangePreview {
     bool isByHand = false;
 };
 
+/// The certificate that a rollback would install.
+struct RestorePreview {
+    QByteArray sha256{};
+    QString identity{}; ///< certificate::identityOf, or only the fingerprint if no more is known
+    QStringList warnings{};
+};
+
 /// The state of one endpoint during an exchange.
 struct SiteProgress {
     enum class State { Former, New, Silent } state = State::Former;
@@ -45,7 +52,12 @@ struct ExchangeProgress {
     std::vector<SiteProgress> sites{};
     QStringList steps{};  ///< by hand: the instructions, in order
     bool isEnded = false; ///< all endpoints serve it, or the wait timed out
+    bool isRestore = false;
+    QByteArray sha256{}; ///< of the certificate being installed
+    QString identity{};  ///< as in RestorePreview
     [[nodiscard]] int done() const;
+    /// How far it has come, for the window, the command line and the activity log.
+    [[nodiscard]] QString text() const;
     [[nodiscard]] bool isComplete() const { return done() == int(sites.size()); }
     bool operator==(const ExchangeProgress&) const = default;
 };
@@ -71,9 +83,14 @@ public:
     /// hand sends nothing: it writes the files, and the first `progressed` carries the
     /// instructions.
     [[nodiscard]] virtual Async<ExchangeProgress> apply(ExchangeWish wish) = 0;
-    /// Restores the pair from before the last `apply`. Error: NotFound "no-former-pair".
-    [[nodiscard]] virtual Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
-                                                         QString keepFolder) = 0;
+    /// Says what `goBack` would install. Errors: NotFound "no-former-pair"; Precondition
+    /// "already-restored" if that would undo the last rollback.
+    [[nodiscard]] virtual Async<RestorePreview> previewRestore(ClusterId cluster, QString pair,
+                                                               QString keepFolder) = 0;
+    /// Restores the pair from before the last `apply`. Errors as above, and Conflict "pair-changed"
+    /// unless `confirmed` is empty or the SHA-256 of that certificate.
+    [[nodiscard]] virtual Async<ExchangeProgress>
+    goBack(ClusterId cluster, QString pair, QString keepFolder, QByteArray confirmed) = 0;
 
     /// Makes a pending `apply` or `goBack` resolve with its current state. Undoes nothing.
     virtual void stopWatching(const ClusterId& cluster) = 0;

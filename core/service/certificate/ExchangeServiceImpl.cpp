@@ -27,23 +27,12 @@ Error unknownCluster()
                      QStringLiteral("Connect it again"));
 }
 
-QString formerKeyOf(const ClusterId& cluster, const QString& pair)
+ExchangeProgress progressFor(const Certificate& leaf, const QStringList& steps = {})
 {
-    return QStringLiteral("certificate/%1/%2/former").arg(cluster.value, pair);
-}
-
-/// Certificate and key as they are sent: the chain in order, without the root.
-[[nodiscard]] CertificateExchange exchangeOf(const CertificatePair& pair, const Bundle& candidate,
-                                             const std::vector<Certificate>& chain)
-{
-    CertificateExchange out{.id = pair.id, .version = pair.version};
-    out.chainPem = certificate::chainPem(chain);
-    for (const certificate::PrivateKey& key : candidate.keys) {
-        if (!chain.empty() && key.belongsTo(chain.front())) {
-            out.keyPem = std::make_shared<const Secret>(certificate::openKeyPem(key));
-        }
-    }
-    return out;
+    return {.name = leaf.name,
+            .steps = steps,
+            .sha256 = leaf.sha256,
+            .identity = certificate::identityOf(leaf)};
 }
 
 /// Every endpoint that should serve the pair, to be listed even if it does not respond.
@@ -167,7 +156,7 @@ Async<ExchangePreview> ExchangeServiceImpl::visit(const ExchangeWish& wish,
     const Resolver<ExchangePreview> out;
     auto* look = new BoardLook(
         m_clusters, *m_context.clock, [](const BoardPtr&) {}, this);
-    deliver(look->startAt(wish.cluster, allOf(pair)), this,
+    deliver(look->startAt(wish.cluster, allOf(pair), m_certificates.authorities()), this,
             [this, look, wish, pair, out](const Result<BoardPtr>& board) {
                 look->deleteLater();
                 if (!board) {
@@ -211,6 +200,7 @@ void ExchangeServiceImpl::judge(const ExchangeWish& wish, const CertificatePair&
     const ClusterFile file = service == nullptr ? ClusterFile{} : service->clusterFile();
     certificate::RehearsalInput input = seen;
     input.authorities = certificate::readBundle(file.caPem).certificates;
+    std::ranges::move(m_certificates.authorities(), std::back_inserter(input.authorities));
     ExchangePreview preview{.candidate = wish.candidate, .pair = pair};
     preview.rehearsal = certificate::rehearse(*wish.candidate, input, m_context.clock->now());
     preview.isByHand = pair.id == QLatin1String(kByHand);
@@ -254,15 +244,22 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
         if (preview.isByHand) {
             return self->letDoByHand(wish, preview);
         }
-        const auto send = [self, wish, preview](bool) {
-            return self ? self->send(wish.cluster, exchangeOf(preview.pair, *preview.candidate,
-                                                              preview.rehearsal.chain))
-                        : ready<int>(fail(cancelledError()));
+        const auto send = [self, wish, preview, leaf](bool) {
+            const auto noted =
+                self ? noteReplacement(self->m_context, wish.cluster, preview.pair, leaf)
+                     : Result<void>(fail(cancelledError()));
+            if (!noted) {
+                return ready<int>(fail(noted.error()));
+            }
+            return self->send(wish.cluster,
+                              exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain),
+                              QStringLiteral("Replace certificate %1 with %2")
+                                  .arg(preview.pair.id, certificate::identityOf(leaf)));
         };
         return andThen(andThen(self->keepFormer(wish, preview.pair.id, leaf), send),
                        [self, wish, preview, leaf](int) {
-                           return self ? self->watchFor(wish.cluster, preview.pair, leaf.name,
-                                                        leaf.sha256)
+                           return self ? self->watchFor(wish.cluster, preview.pair,
+                                                        progressFor(leaf))
                                        : ready<ExchangeProgress>(fail(cancelledError()));
                        });
     });
@@ -286,8 +283,8 @@ Async<ExchangeProgress> ExchangeServiceImpl::letDoByHand(const ExchangeWish& wis
     const ClusterService* service = m_clusters.service(wish.cluster);
     const auto steps = prepareByHand(service == nullptr ? ClusterFile{} : service->clusterFile(),
                                      wish.keepFolder.isEmpty() ? own : wish.keepFolder,
-                                     pair.chainPem, *pair.keyPem);
-    return steps ? watchFor(wish.cluster, preview.pair, leaf.name, leaf.sha256, *steps)
+                                     pair.chainPem, *pair.keyPem, preview.pair.steps);
+    return steps ? watchFor(wish.cluster, preview.pair, progressFor(leaf, *steps))
                  : ready<ExchangeProgress>(fail(steps.error()));
 }
 
@@ -334,96 +331,90 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
         });
 }
 
-Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const CertificateExchange& exchange)
+Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const CertificateExchange& exchange,
+                                     const QString& title)
 {
     ClusterService* service = m_clusters.service(cluster);
     return service == nullptr ? ready<int>(fail(unknownCluster()))
-                              : service->carryOut(exchangeChange(exchange));
+                              : service->carryOut(exchangeChange(exchange, title));
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::watchFor(const ClusterId& cluster,
                                                       const CertificatePair& pair,
-                                                      const QString& name, const QByteArray& wanted,
-                                                      const QStringList& steps)
+                                                      ExchangeProgress progress)
 {
-    SiteWatch::Target target;
+    SiteWatch::Target target{.progress = std::move(progress)};
     target.progress.cluster = cluster;
     target.progress.pair = pair.id;
-    target.progress.name = name;
-    target.progress.steps = steps;
     target.sites = allOf(pair);
-    target.wanted = wanted;
+    target.authorities = m_certificates.authorities();
     target.isByHand = pair.id == QLatin1String(kByHand);
     auto* watch = new SiteWatch(m_clusters, *m_context.clock, std::move(target), this);
     connect(watch, &SiteWatch::progressed, this, &ExchangeService::progressed);
     const Resolver<ExchangeProgress> out;
-    deliver(watch->start(), this, [this, cluster, out](Result<ExchangeProgress> progress) {
-        if (progress) {
-            note(cluster, QStringLiteral("%1 of %2 places serve the certificate of %3")
-                              .arg(progress->done())
-                              .arg(progress->sites.size())
-                              .arg(progress->name));
+    deliver(watch->start(), this, [this, cluster, out](Result<ExchangeProgress> end) {
+        if (end) {
+            note(cluster, end->text());
         }
-        out.resolve(std::move(progress));
+        out.resolve(std::move(end));
     });
     return out.future();
 }
 
-Async<ExchangeServiceImpl::SecretPtr> ExchangeServiceImpl::readFormer(const ClusterId& cluster,
-                                                                      const QString& pair,
-                                                                      const QString& folder)
+Async<Restore> ExchangeServiceImpl::findRestore(const ClusterId& cluster, const QString& pair,
+                                                const QString& folder)
 {
-    if (folder.isEmpty()) {
-        const Resolver<SecretPtr> out;
-        quorate::detail::onAnswer<SecretPtr>(
-            m_context.secrets.read(formerKeyOf(cluster, pair)), [out](Result<SecretPtr> kept) {
-                out.resolve(kept || kept.error().kind != ErrorKind::NotFound ? std::move(kept)
-                                                                             : fail(noFormer()));
-            });
-        return out.future();
-    }
-    return ready<SecretPtr>(readPairFiles(folder));
+    const QPointer<ExchangeServiceImpl> self(this);
+    return andThen(findPair(cluster, pair), [self, cluster, folder](const CertificatePair& found) {
+        const auto refusal = self ? self->refusalOf(cluster) : cancelledError();
+        if (refusal) { // the user's permissions are known only now
+            return ready<Restore>(fail(*refusal));
+        }
+        return andThen(found.keepsFormer ? ready<SecretPtr>(SecretPtr())
+                                         : readFormer(self->m_context, cluster, found.id, folder),
+                       [self, cluster, found](const SecretPtr& saved) {
+                           return self ? restoreOf(self->m_context, cluster, found, saved)
+                                       : Result<Restore>(fail(cancelledError()));
+                       });
+    });
+}
+
+Async<RestorePreview> ExchangeServiceImpl::previewRestore(ClusterId cluster, QString pair,
+                                                          QString keepFolder)
+{
+    return andThen(findRestore(cluster, pair, keepFolder),
+                   [](const Restore& restore) { return Result<RestorePreview>(restore.preview); });
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString pair,
-                                                    QString keepFolder)
+                                                    QString keepFolder, QByteArray confirmed)
 {
     const QPointer<ExchangeServiceImpl> self(this);
-    return andThen(
-        findPair(cluster, pair), [self, cluster, keepFolder](const CertificatePair& found) {
-            const auto refusal = self ? self->refusalOf(cluster) : cancelledError();
-            if (refusal) { // the user's permissions are known only now
-                return ready<ExchangeProgress>(fail(*refusal));
-            }
-            auto former = found.keepsFormer ? ready<SecretPtr>(SecretPtr())
-                                            : self->readFormer(cluster, found.id, keepFolder);
-            return andThen(std::move(former), [self, cluster, found](const SecretPtr& pem) {
-                if (!self) {
-                    return ready<ExchangeProgress>(fail(cancelledError()));
-                }
-                CertificateExchange exchange{.id = found.id, .version = found.version};
-                QString name = QStringLiteral("the former certificate");
-                QByteArray wanted = found.formerSha256;
-                if (pem) {
-                    const Bundle bundle = certificate::readBundle(pem->reveal());
-                    const Certificate* leaf = certificate::findLeaf(bundle);
-                    if (leaf == nullptr || bundle.keys.empty()) {
-                        return ready<ExchangeProgress>(fail(noFormer()));
-                    }
-                    exchange = exchangeOf(found, bundle, bundle.certificates);
-                    name = leaf->name;
-                    wanted = leaf->sha256;
-                    if (!exchange.keyPem) {
-                        return ready<ExchangeProgress>(fail(noFormer()));
-                    }
-                }
-                return andThen(self->send(cluster, exchange),
-                               [self, cluster, found, name, wanted](int) {
-                                   return self ? self->watchFor(cluster, found, name, wanted)
-                                               : ready<ExchangeProgress>(fail(cancelledError()));
-                               });
-            });
+    return andThen(findRestore(cluster, pair, keepFolder), [self, cluster,
+                                                            confirmed](const Restore& restore) {
+        const RestorePreview& target = restore.preview;
+        if (!confirmed.isEmpty() && confirmed != target.sha256) {
+            return ready<ExchangeProgress>(
+                fail(ErrorKind::Conflict, QStringLiteral("pair-changed"),
+                     QStringLiteral("The previous certificate has changed since you confirmed"),
+                     QStringLiteral("Look at what is there now, and begin again")));
+        }
+        const auto noted = self ? noteRestore(self->m_context, cluster, restore)
+                                : Result<void>(fail(cancelledError()));
+        if (!noted) {
+            return ready<ExchangeProgress>(fail(noted.error()));
+        }
+        const QString title =
+            QStringLiteral("Roll certificate %1 back to %2").arg(restore.pair.id, target.identity);
+        return andThen(self->send(cluster, restore.exchange, title), [self, cluster, restore](int) {
+            return self ? self->watchFor(cluster, restore.pair,
+                                         {.name = restore.name,
+                                          .isRestore = true,
+                                          .sha256 = restore.preview.sha256,
+                                          .identity = restore.preview.identity})
+                        : ready<ExchangeProgress>(fail(cancelledError()));
         });
+    });
 }
 
 void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)

@@ -3,7 +3,7 @@
 
 #include "core/service/Context.h"
 #include "core/service/certificate/CertificateService.h"
-#include "core/service/certificate/ExchangeService.h"
+#include "core/service/certificate/ExchangeRestore.h"
 #include "core/service/certificate/SigningRequests.h"
 #include "core/service/cluster/ClusterRegistry.h"
 
@@ -19,13 +19,17 @@ public:
     [[nodiscard]] Async<std::vector<platform::CertificatePair>> pairs(ClusterId cluster) override;
     [[nodiscard]] Async<ExchangePreview> rehearse(ExchangeWish wish) override;
     [[nodiscard]] Async<ExchangeProgress> apply(ExchangeWish wish) override;
+    [[nodiscard]] Async<RestorePreview> previewRestore(ClusterId cluster, QString pair,
+                                                       QString keepFolder) override;
     [[nodiscard]] Async<ExchangeProgress> goBack(ClusterId cluster, QString pair,
-                                                 QString keepFolder) override;
+                                                 QString keepFolder, QByteArray confirmed) override;
 
     void stopWatching(const ClusterId& cluster) override;
 
 private:
     using SecretPtr = std::shared_ptr<const Secret>;
+    [[nodiscard]] Async<Restore> findRestore(const ClusterId& cluster, const QString& pair,
+                                             const QString& folder);
     template <typename T, typename Call>
     [[nodiscard]] Async<T> ask(const ClusterId& cluster, Call call);
     [[nodiscard]] Async<platform::CertificatePair> findPair(const ClusterId& cluster,
@@ -33,14 +37,12 @@ private:
     [[nodiscard]] std::optional<Error> refusalOf(const ClusterId& cluster) const;
     [[nodiscard]] Async<bool> keepFormer(const ExchangeWish& wish, const QString& pair,
                                          const certificate::Certificate& next);
-    [[nodiscard]] Async<SecretPtr> readFormer(const ClusterId& cluster, const QString& pair,
-                                              const QString& folder);
     [[nodiscard]] Async<int> send(const ClusterId& cluster,
-                                  const platform::CertificateExchange& exchange);
+                                  const platform::CertificateExchange& exchange,
+                                  const QString& title);
     [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,
                                                    const platform::CertificatePair& pair,
-                                                   const QString& name, const QByteArray& wanted,
-                                                   const QStringList& steps = {});
+                                                   ExchangeProgress progress);
     [[nodiscard]] Async<ExchangeProgress> letDoByHand(const ExchangeWish& wish,
                                                       const ExchangePreview& preview);
     [[nodiscard]] std::vector<net::TlsEndpoint> typedEndpoints() const;

@@ -2,9 +2,8 @@
 #include "core/service/certificate/ServerTrust.h"
 
 #include "core/base/PlainFile.h"
-#include "core/certificate/Read.h"
 #include "core/certificate/Request.h"
-#include "core/net/Handshake.h"
+#include "core/service/certificate/BoardLook.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -24,7 +23,7 @@ QString certificateFileOf(QString server)
 /// Parses "HOST" (HTTPS) or a full endpoint.
 [[nodiscard]] Result<net::TlsEndpoint> endpointOf(const QString& server)
 {
-    return net::parseEndpoint(
+    return net::parseHostOrEndpoint(
         server.contains(QLatin1Char(':')) ? server : QStringLiteral("https://") + server);
 }
 
@@ -44,7 +43,7 @@ QString serverName(const QString& written)
 Async<TrustMembers> lookAtServers(const QStringList& servers)
 {
     TrustMembers members;
-    std::vector<Async<net::Served>> asked;
+    std::vector<Async<std::vector<net::Visit>>> asked;
     for (const QString& server : servers) {
         const auto endpoint = endpointOf(server);
         if (!endpoint) {
@@ -53,18 +52,25 @@ Async<TrustMembers> lookAtServers(const QStringList& servers)
         const QString name = nameOf(*endpoint);
         if (std::ranges::find(members, name, &certificate::TrustMember::name) == members.end()) {
             members.push_back({.name = name, .host = endpoint->host});
-            asked.push_back(net::shakeHands(*endpoint, {}, {}));
+            asked.push_back(net::visitOne(*endpoint, {}, {}));
         }
     }
     const Resolver<TrustMembers> out;
-    all<net::Served>(std::move(asked))
-        .then([out, members](const std::vector<Result<net::Served>>& served) mutable {
-            for (std::size_t at = 0; at < served.size(); ++at) {
-                if (served[at]) {
-                    members[at].shown =
-                        certificate::readBundle(served[at]->certificates.join()).certificates;
-                } else {
-                    members[at].error = served[at].error();
+    all<std::vector<net::Visit>>(std::move(asked))
+        .then([out, members](const std::vector<Result<std::vector<net::Visit>>>& visits) mutable {
+            for (std::size_t at = 0; at < visits.size(); ++at) {
+                certificate::TrustMember& member = members[at];
+                if (!visits[at]) {
+                    member.error = visits[at].error();
+                    continue;
+                }
+                for (certificate::Sighting& seen : sightingsOf({}, member.host, *visits[at])) {
+                    (seen.isSecond ? member.second : member.shown) =
+                        std::move(seen.shown.certificates);
+                    member.revocations += seen.shown.revocations;
+                    if (!seen.isSecond) {
+                        member.error = seen.error;
+                    }
                 }
             }
             out.resolve(std::move(members));

@@ -184,19 +184,24 @@ Result<void> SigningRequests::save(const std::vector<RequestRecord>& records)
 Async<std::shared_ptr<const Bundle>> SigningRequests::complete(std::shared_ptr<const Bundle> bundle)
 {
     using Shared = std::shared_ptr<const Bundle>;
-    const certificate::Certificate* leaf = certificate::findLeaf(*bundle);
-    const auto isOwn = [leaf](const certificate::PrivateKey& key) { return key.belongsTo(*leaf); };
     const std::vector<RequestRecord> all = waiting();
-    const auto found =
-        leaf == nullptr || std::ranges::any_of(bundle->keys, isOwn)
-            ? all.end()
-            : std::ranges::find(all, printOf(leaf->publicPart), &RequestRecord::keyPrint);
+    const auto found = std::ranges::find_if(all, [&bundle](const RequestRecord& record) {
+        const auto isIt = [&record](const auto& one) {
+            return printOf(one.publicPart) == record.keyPrint;
+        };
+        return std::ranges::any_of(bundle->certificates, isIt)
+               && std::ranges::none_of(bundle->keys, isIt);
+    });
     if (found == all.end()) {
         return ready<Shared>(std::move(bundle));
     }
     const auto whole = std::make_shared<Bundle>(
         Bundle{.certificates = bundle->certificates, .problems = bundle->problems});
     whole->isOrdered = bundle->isOrdered;
+    whole->revocations = bundle->revocations;
+    for (const certificate::PrivateKey& key : bundle->keys) {
+        whole->keys.push_back({key.pkcs8.clone(), key.kind, key.publicPart});
+    }
     if (!found->keyFile.isEmpty()) {
         whole->problems.push_back(
             {QStringLiteral("key-in-file"),
@@ -207,7 +212,8 @@ Async<std::shared_ptr<const Bundle>> SigningRequests::complete(std::shared_ptr<c
     }
     return andThen(m_context.secrets.read(requestKeyOf(found->keyPrint)),
                    [whole](const secret::SecretPtr& pem) -> Result<Shared> {
-                       whole->keys = certificate::readBundle(pem->reveal()).keys;
+                       auto keys = certificate::readBundle(pem->reveal()).keys;
+                       std::ranges::move(keys, std::back_inserter(whole->keys));
                        return Shared(whole);
                    });
 }

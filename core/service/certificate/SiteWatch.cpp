@@ -21,6 +21,33 @@ int ExchangeProgress::done() const
     return int(std::ranges::count(sites, SiteProgress::State::New, &SiteProgress::state));
 }
 
+QString ExchangeProgress::text() const
+{
+    if (sites.empty()) {
+        return isEnded
+                   ? QStringLiteral("The cluster has accepted %1. No endpoint is known, so none "
+                                    "was checked.")
+                         .arg(identity)
+                   : QStringLiteral("No endpoint has answered yet.");
+    }
+    const QString count = QString::number(done());
+    const QString all = QString::number(sites.size());
+    QStringList sentences{
+        isRestore ? QStringLiteral("%1 of %2 endpoints serve the previous certificate, %3.")
+                        .arg(count, all, identity)
+                  : QStringLiteral("%1 of %2 endpoints serve %3.").arg(count, all, identity)};
+    if (isRestore && isComplete()) {
+        sentences.prepend(QStringLiteral("Rolled back."));
+    }
+    if (std::ranges::any_of(sites, [](const SiteProgress& site) {
+            return site.state == SiteProgress::State::New
+                   && std::ranges::any_of(site.row.problems, &certificate::Problem::isError);
+        })) {
+        sentences.append(QStringLiteral("This computer does not trust it."));
+    }
+    return sentences.join(QLatin1Char(' '));
+}
+
 SiteWatch::SiteWatch(ClusterRegistry& clusters, const Clock& clock, Target target, QObject* parent)
     : QObject(parent)
     , m_clusters(clusters)
@@ -43,7 +70,7 @@ void SiteWatch::look()
 {
     auto* look = new BoardLook(
         m_clusters, m_clock, [this](const BoardPtr& part) { take(*part); }, this);
-    deliver(look->startAt(m_target.progress.cluster, m_target.sites), this,
+    deliver(look->startAt(m_target.progress.cluster, m_target.sites, m_target.authorities), this,
             [this, look](const Result<BoardPtr>& board) {
                 look->deleteLater();
                 if (board) {
@@ -87,16 +114,26 @@ void SiteWatch::take(const Board& board)
     std::vector<SiteProgress>& sites = m_target.progress.sites;
     const std::vector<SiteProgress> before = sites;
     for (const certificate::BoardRow& row : board.rows) {
-        auto found = std::ranges::find_if(
-            sites, [&row](const SiteProgress& site) { return site.row.id == row.id; });
+        // An endpoint with an EC and an RSA certificate is done when either is the wanted one.
+        const auto isSame = [&row](const certificate::BoardRow& other) {
+            return other.place == row.place && other.address == row.address;
+        };
+        const auto isWanted = [&](const certificate::BoardRow& other) {
+            return isSame(other) && !other.chain.empty()
+                   && other.chain.front().sha256 == m_target.progress.sha256;
+        };
+        if (!isWanted(row) && (row.isSecond || std::ranges::any_of(board.rows, isWanted))) {
+            continue;
+        }
+        auto found = std::ranges::find_if(sites, isSame, &SiteProgress::row);
         if (found == sites.end()) {
             found = sites.insert(sites.end(), SiteProgress{});
         }
         found->row = row;
         const QByteArray shown = row.chain.empty() ? QByteArray() : row.chain.front().sha256;
-        found->state = shown.isEmpty()            ? State::Silent
-                       : shown == m_target.wanted ? State::New
-                                                  : State::Former;
+        found->state = shown.isEmpty()                     ? State::Silent
+                       : shown == m_target.progress.sha256 ? State::New
+                                                           : State::Former;
         if (found->state == State::New && !found->newSince) {
             found->newSince = m_clock.now();
         }

@@ -17,8 +17,8 @@ public:
     struct Target {
         ExchangeProgress progress{};
         std::vector<platform::CertificateSite> sites{};
-        QByteArray wanted{};   ///< SHA-256
         bool isByHand = false; ///< a person installs it, which takes longer
+        std::vector<certificate::Certificate> authorities{};
     };
     SiteWatch(ClusterRegistry& clusters, const Clock& clock, Target target, QObject* parent);
 

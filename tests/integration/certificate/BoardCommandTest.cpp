@@ -21,6 +21,7 @@ TEST(BoardCommand, ShowsWhatEndsFirstAndWaitsForNobodyWhoHangs)
     longer.toDays = 3000;
     const test::Forged later = test::forge(longer, &shelf.middle);
     auto spent = test::serverWish();
+    spent.fromDays = -100;
     spent.toDays = -5;
     const test::Forged ended = test::forge(spent, &shelf.middle);
     const quint16 good = test::freePort();
@@ -63,13 +64,51 @@ TEST(BoardCommand, ShowsWhatEndsFirstAndWaitsForNobodyWhoHangs)
     EXPECT_EQ(rows[2][text("error")][text("code")], text("connect-timeout"));
 
     const QByteArray calendar = shelf.folder().read(text("ends.ics"));
-    EXPECT_EQ(calendar.count("BEGIN:VEVENT\r\n"), 3) << "two servers' and their authority's";
+    EXPECT_EQ(calendar.count("BEGIN:VEVENT\r\n"), 4) << "two servers, their CA, and the gap";
     EXPECT_EQ(calendar.count("TRIGGER:-P7D\r\n"), 3);
     for (const QByteArray& line : calendar.split('\n')) {
         EXPECT_LE(line.size(), 76) << line.toStdString();
     }
     EXPECT_EQ(shelf.folder().read(text("ends.csv")).count("\r\n"), 4);
     EXPECT_EQ(run({text("--endpoint"), text("nowhere")}).exitCode, 2);
+}
+
+TEST(BoardCommand, NamesWhatItCouldNotCheckAndTrustsAnAddedCa)
+{
+    test::Shelf shelf;
+    auto lasting = test::serverWish();
+    lasting.toDays = 3000;
+    lasting.extensions.back().value = "IP:127.0.0.1";
+    const test::Forged server = test::forge(lasting, &shelf.middle);
+    const quint16 port = test::freePort();
+    const QByteArray endpoint = "127.0.0.1:" + QByteArray::number(port);
+    test::ChildProcess haproxy;
+    ASSERT_TRUE(test::startHaproxy(haproxy, shelf,
+                                   "frontend f\n bind " + endpoint + " ssl crt "
+                                       + shelf.put("s.pem", {&server, &shelf.middle}).toLocal8Bit()
+                                       + "\n"));
+    ASSERT_TRUE(test::isListening(port)) << haproxy.errors().toStdString();
+    const auto run = [&shelf](const QStringList& words) {
+        return test::runProgram(
+            test::buildPath(text("bin/quoratectl")),
+            QStringList{text("cert")} + words
+                + QStringList{text("--home"), shelf.folder().path(text("home"))});
+    };
+    const auto board = [&](const QByteArray& list) {
+        return run({text("board"), text("--list"), shelf.folder().write(text("list"), list)});
+    };
+    EXPECT_EQ(run({text("board")}).exitCode, 3) << "there is nothing to check";
+    EXPECT_EQ(board({}).exitCode, 3);
+    const auto typo = board(endpoint + "\rnowhere\r");
+    EXPECT_EQ(typo.exitCode, 3);
+    EXPECT_TRUE(typo.output.contains("list, line 2)")) << typo.output.toStdString();
+    EXPECT_TRUE(typo.output.contains("Not trusted: 1."));
+
+    EXPECT_EQ(run({text("ca"), shelf.put("middle.pem", {&shelf.middle})}).exitCode, 1) << "no root";
+    EXPECT_EQ(run({text("ca"), shelf.put("root.pem", {&shelf.root})}).exitCode, 0);
+    EXPECT_TRUE(board(endpoint).output.contains("None expires soon."));
+    EXPECT_EQ(run({text("ca"), text("--remove"), text("Root")}).exitCode, 0);
+    EXPECT_TRUE(board(endpoint).output.contains("Not trusted: 1."));
 }
 
 TEST(TrustCommand, NamesTheMissingPairWithItsFileAndItsSteps)

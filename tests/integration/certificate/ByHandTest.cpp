@@ -2,6 +2,7 @@
 #include "tests/support/Test.h"
 
 #include "core/certificate/Files.h"
+#include "core/certificate/Summary.h"
 #include "core/service/certificate/CertificateServiceImpl.h"
 #include "core/service/certificate/ExchangeServiceImpl.h"
 #include "tests/fixtures/FixtureServices.h"
@@ -23,9 +24,10 @@ protected:
     {
         context.home = home.path();
         context.userName = text("ops1");
-        clusters.at(0).fileNodes = {{.id = NodeId{text("n1")},
-                                     .name = text("n1"),
-                                     .address = QUrl(text("https://127.0.0.1:9443"))}};
+        clusters.at(0).fileNodes = {
+            {.id = NodeId{text("n1")},
+             .name = text("n1"),
+             .address = QUrl(text("https://127.0.0.1:%1").arg(test::freePort()))}};
         EXPECT_TRUE(certificates.setEndpoints({text("127.0.0.1:%1").arg(port)}));
     }
     /// What the product does when a person has given it a pair.
@@ -119,6 +121,22 @@ TEST_F(ByHand, TheFilesAreReadyAndTheEndpointsWatchedUntilTheyServeIt)
     EXPECT_TRUE(test::waitFor(requests.forget(made->keyPrint)));
     const auto bare = test::waitFor(requests.complete(answer));
     EXPECT_TRUE((*bare)->keys.empty()) << "nobody has it any more";
+}
+
+TEST_F(ByHand, AChangeDuringAScanIsNotMissed)
+{
+    const auto scanning = certificates.look();
+    const QString late = text("127.0.0.1:%1").arg(test::freePort());
+    ASSERT_TRUE(certificates.setEndpoints({text("https://me:pw@%1/path").arg(late)}));
+    EXPECT_EQ(certificates.endpoints(), QStringList(late)) << "without the password";
+    const auto board = test::waitFor(scanning);
+    ASSERT_TRUE(board);
+    EXPECT_TRUE(summarize((*board)->rows, clock->now()).unchecked.contains(late));
+
+    certificates.watch();
+    Q_EMIT clusters.clustersChanged();
+    EXPECT_GT(certificates.board()->waiting, 0) << "a new cluster has not been checked";
+    EXPECT_TRUE(test::waitUntil([this] { return certificates.board()->waiting == 0; }));
 }
 
 } // namespace

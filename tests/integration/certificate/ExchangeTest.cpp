@@ -39,15 +39,21 @@ protected:
         ASSERT_GT(lines.size(), 12) << open.errors.toStdString();
         canary.watch(text("the private key"), lines[12]); // past the public modulus
     }
-    void changeStore(const char* statement)
+    /// Returns whether the statement gave a row.
+    bool runInStore(const QByteArray& statement)
     {
+        bool hasRow = false;
         const QString name = text("exchange-test");
         {
             QSqlDatabase store = QSqlDatabase::addDatabase(text("QSQLITE"), name);
             store.setDatabaseName(ctl.home() + text("/quorate.db"));
-            EXPECT_TRUE(store.open() && QSqlQuery(store).exec(text(statement))) << statement;
+            EXPECT_TRUE(store.open());
+            QSqlQuery query(store);
+            EXPECT_TRUE(query.exec(QString::fromUtf8(statement))) << statement.toStdString();
+            hasRow = query.next();
         }
         QSqlDatabase::removeDatabase(name);
+        return hasRow;
     }
     [[nodiscard]] bool isLeaseFree()
     {
@@ -141,13 +147,13 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
 
     order("good", {}); // for those that the cluster needs
     watchKey("good.key");
-    changeStore("CREATE TRIGGER is_full BEFORE INSERT ON activity WHEN NEW.text LIKE 'Exchange %' "
-                "BEGIN SELECT RAISE(ABORT, 'the disk is full'); END");
+    runInStore("CREATE TRIGGER is_full BEFORE INSERT ON activity WHEN NEW.text LIKE 'Replace %' "
+               "BEGIN SELECT RAISE(ABORT, 'the disk is full'); END");
     const auto unrecorded = with("apply", "good", {text("--yes")});
     EXPECT_NE(unrecorded.exitCode, 0);
     EXPECT_TRUE(unrecorded.output.contains("the disk is full")) << unrecorded.output.toStdString();
     EXPECT_TRUE(isLeaseFree());
-    changeStore("DROP TRIGGER is_full");
+    runInStore("DROP TRIGGER is_full");
 
     const auto alone = ctl.run({text("cert"), text("check"), path("good.pem")});
     EXPECT_EQ(alone.exitCode, 1) << "without its key";
@@ -167,6 +173,14 @@ TEST_F(CertificateExchange, RehearsesAppliesWatchesAndGoesBack)
     const auto back = ctl.run({text("cert"), text("restore"), text("--yes")});
     EXPECT_EQ(back.exitCode, 0) << back.output.toStdString();
     EXPECT_TRUE(isLeaseFree());
+    EXPECT_EQ(back.last()[text("sha256")], before.first());
+    const QByteArray print = QByteArray::fromHex(before.first().toLatin1()).toHex(':').toUpper();
+    EXPECT_TRUE(back.output.contains("(self-signed, expires ")) << back.output.toStdString();
+    EXPECT_TRUE(
+        runInStore("SELECT 1 FROM activity WHERE text LIKE 'Roll certificate%" + print + "%'"));
+    const auto twice = ctl.run({text("cert"), text("restore"), text("--yes")});
+    EXPECT_EQ(twice.exitCode, 1);
+    EXPECT_TRUE(twice.output.contains("already-restored")) << twice.output.toStdString();
     QStringList after;
     for (const QJsonValue row :
          ctl.run({text("cert"), text("board")}).last()[text("rows")].toArray()) {

@@ -83,26 +83,14 @@ TEST(OtherPrograms, WhatKeytoolWritesIsRead)
     expectPair(keytoolStore(folder, "PKCS12"), "secret1");
 }
 
-TEST(OtherPrograms, OfAStoreThatOnlyJavaReadsTheWayOutIsSaid)
+TEST(OtherPrograms, JavaKeyStoresAreRead)
 {
     if (!isThere("keytool")) {
         GTEST_SKIP() << "there is no Java here";
     }
     for (const char* type : {"JKS", "JCEKS"}) {
         const test::TempDir folder;
-        const QString store = keytoolStore(folder, type);
-        for (const QString& path : {store, folder.path()}) {
-            const auto bundle = readFiles({path}, Secret(QByteArray("secret1")));
-            ASSERT_TRUE(bundle);
-            ASSERT_EQ(bundle->problems.size(), 1U) << type;
-            EXPECT_EQ(bundle->problems[0].code, text("java-store"));
-            EXPECT_TRUE(bundle->problems[0].cure.contains(text("-deststoretype PKCS12")));
-        }
-        const QString made = folder.path(text("new.p12"));
-        keytool({text("-importkeystore"), text("-srckeystore"), store, text("-srcstorepass"),
-                 text("secret1"), text("-destkeystore"), made, text("-deststoretype"),
-                 text("PKCS12"), text("-deststorepass"), text("secret2")});
-        expectPair(made, "secret2");
+        expectPair(keytoolStore(folder, type), "secret1");
     }
 }
 

@@ -178,8 +178,22 @@ TEST(RealServers, AnEndpointIsReadAsPeopleWriteIt)
     EXPECT_EQ(said("postgresql://db:6000"), text("postgresql://db:6000"));
     EXPECT_EQ(said("tls://db:5432"), text("tls://db:5432"));
     EXPECT_EQ(parseEndpoint(text("mail:587"))->opening, Opening::Smtp);
-    for (const char* bad :
-         {"a.example.org", "ftp://a:21", "https://a/path", "a:0", ":443", "a b:1"}) {
+    EXPECT_EQ(said(" <HTTPS://me:pw@A.example.org:8443/a b?c#d> "), text("a.example.org:8443"));
+    EXPECT_EQ(said("https://b\u00fccher.example/"), text("xn--bcher-kva.example:443"));
+    EXPECT_EQ(said("xn--bcher-kva.example.:443"), text("xn--bcher-kva.example.:443"));
+    EXPECT_EQ(said("imaps://mail"), text("mail:993"));
+    EXPECT_EQ(said("jdbc:postgresql://db/usage"), text("db:5432"));
+    EXPECT_EQ(said("[::1]"), text("[::1]:443"));
+    EXPECT_FALSE(parseEndpoint(text("ftp://me:pw@a")).error().message.contains(text("pw")));
+    const auto listed = readEndpointList("# ours\ra.example.org\r\n\nnowhere\n::1");
+    ASSERT_EQ(listed.size(), 3U);
+    EXPECT_EQ(listed[0].endpoint->text(), text("a.example.org:443"));
+    EXPECT_EQ(listed[1].line, 4);
+    EXPECT_FALSE(listed[1].endpoint);
+    EXPECT_EQ(listed[2].endpoint->text(), text("[::1]:443"));
+    EXPECT_EQ(readEndpointList(QByteArray::fromHex("fffe61003a003100")).at(0).endpoint->text(),
+              text("a:1"));
+    for (const char* bad : {"a.example.org", "ftp://a:21", "http://a/", "a:0", ":443", "a b:1"}) {
         EXPECT_EQ(said(bad), text("bad-endpoint")) << bad;
     }
 }

@@ -93,7 +93,9 @@ TEST_F(LabCertificates, TheBoardHasTheControlPlaneAndOurOwn)
     const auto said = ctl.call({text("cert"), text("board"), text("--json")});
     QStringList roles;
     for (const QJsonValue row : documentOf(said)[text("rows")].toArray()) {
-        EXPECT_FALSE(row[text("chain")].toArray().isEmpty()) << said.output.toStdString();
+        EXPECT_EQ(row[text("status")] == text("not-checked"), row[text("role")] == text("kubelet"))
+            << "simulated kubelets do not listen\n"
+            << said.output.toStdString();
         roles.append(row[text("role")].toString());
     }
     EXPECT_EQ(roles.count(text("API server")), 3) << said.output.toStdString();

@@ -91,9 +91,10 @@ TEST_F(CertificatesPaneTest, TheBoardSaysWhatEndsFirst)
     ASSERT_EQ(table->proxy()->rowCount(), 10);
     EXPECT_EQ(table->proxy()->index(0, 0).data().toString(), text("ended"));
     EXPECT_EQ(table->proxy()->index(1, 0).data().toString(), text("6 d"));
-    EXPECT_TRUE(find<NoticeBar>("boardNotice")
-                    ->text()
-                    .contains(text("1 ended, 2 expiring within 30 days")));
+    EXPECT_TRUE(
+        find<NoticeBar>("boardNotice")
+            ->text()
+            .contains(text("Expired: 1. Expiring soon: 2. Not checked: 1 (10.30.0.7:6443).")));
     find<QAbstractButton>("onlyThisClusterCheck")->click();
     EXPECT_EQ(table->proxy()->rowCount(), 5);
 }
@@ -103,7 +104,46 @@ TEST_F(CertificatesPaneTest, TheBoardIsNotGreenWhileOneIsNotTrusted)
     auto board = fixtures::goodBoard();
     board.rows.front().problems = {{.code = text("unknown-authority"), .isError = true}};
     certificates.show(board);
-    EXPECT_EQ(find<NoticeBar>("boardNotice")->text(), text("Of 5 certificates: 1 with a problem."));
+    EXPECT_EQ(find<NoticeBar>("boardNotice")->text(),
+              text("Certificates checked: 5. Not trusted: 1."));
+}
+
+TEST_F(CertificatesPaneTest, AnEmptyBoardIsNoAllClear)
+{
+    certificates.show({.takenAt = clock.now()});
+    EXPECT_EQ(find<NoticeBar>("boardNotice")->text(), text("No certificate was checked."));
+}
+
+TEST_F(CertificatesPaneTest, AnOwnCaIsAddedAfterConfirmation)
+{
+    const test::TempDir folder;
+    dialogs.fileAnswers = {folder.write(text("ca"), fixtures::serverPem() + fixtures::rootPem())};
+    dialogs.confirmAnswers = {true};
+    find<QToolButton>("boardMenuButton")->menu()->actions().at(8)->trigger();
+    EXPECT_TRUE(
+        dialogs.confirmations.at(0).consequence.contains(text("Example Root CA (self-signed")));
+    EXPECT_EQ(certificates.trusted.size(), 2U) << "the CAs, but not the server";
+}
+
+TEST_F(CertificatesPaneTest, ARollbackNamesItsCertificateAndForgetsTheWithdrawnOne)
+{
+    choose(false);
+    exchanges.nextProgress = fixtures::gatewayProgress();
+    pane->exchange().controller().apply();
+    test::drainEvents();
+    exchanges.nextRestore.identity = exchanges.nextProgress.identity = text("old (SHA-256 AB)");
+    exchanges.nextProgress.isRestore = true;
+    exchanges.nextProgress.sites.resize(2);
+    dialogs.confirmAnswers = {true};
+    auto* restore = find<QPushButton>("restoreCertificateButton");
+    restore->click();
+    ASSERT_TRUE(test::waitUntil([&] { return exchanges.restored == 1 && !restore->isVisible(); }));
+    EXPECT_EQ(dialogs.confirmations.at(0).action, text("Restore previous certificate"));
+    EXPECT_TRUE(dialogs.confirmations.at(0).consequence.contains(text("old (SHA-256 AB)")));
+    EXPECT_FALSE(pane->exchange().controller().preview());
+    EXPECT_EQ(
+        find<TextLabel>("exchangeHint")->text(),
+        text("Rolled back. 2 of 2 endpoints serve the previous certificate, old (SHA-256 AB)."));
 }
 
 TEST_F(CertificatesPaneTest, NothingIsSentBeforeARehearsalIsGoodAndConfirmed)
@@ -125,7 +165,8 @@ TEST_F(CertificatesPaneTest, NothingIsSentBeforeARehearsalIsGoodAndConfirmed)
     apply->click();
     EXPECT_EQ(exchanges.applied, 1);
     EXPECT_FALSE(apply->isEnabled()) << "while it is under way";
-    EXPECT_EQ(find<TextLabel>("exchangeHint")->text(), text("2 of 4 endpoints serve it."));
+    EXPECT_TRUE(
+        find<TextLabel>("exchangeHint")->text().startsWith(text("2 of 4 endpoints serve gateway")));
     find<QPushButton>("stopWatchingButton")->click();
     const auto* back = find<QPushButton>("restoreCertificateButton");
     EXPECT_TRUE(test::waitUntil([&] { return back->isVisible() && back->isEnabled(); }));
@@ -169,7 +210,7 @@ TEST_F(CertificatesPaneTest, ByHandNothingIsAskedAndTheStepsStay)
     EXPECT_TRUE(dialogs.confirmations.empty()) << "nothing is sent";
     const QString hint = find<TextLabel>("exchangeHint")->text();
     EXPECT_TRUE(hint.startsWith(text("1. Keep a copy"))) << hint.toStdString();
-    EXPECT_TRUE(hint.endsWith(text("0 of 4 endpoints serve it."))) << hint.toStdString();
+    EXPECT_TRUE(hint.contains(text("0 of 4 endpoints serve"))) << hint.toStdString();
     EXPECT_FALSE(find<QPushButton>("restoreCertificateButton")->isVisible());
 }
 
@@ -229,27 +270,27 @@ TEST_F(CertificatesPaneTest, AnyFileIsJudgedForAHostAnAuthorityAndATime)
     dialogs.fileAnswers = {folder.write(text("some"), fixtures::serverPem()),
                            folder.write(text("other"), fixtures::rootPem())};
     find<QPushButton>("judgeFilesButton")->click();
-    EXPECT_EQ(notice->text(), text("Clients do not trust a server with it."));
+    EXPECT_EQ(notice->text(), text("Not trusted as a TLS server"));
     find<QPushButton>("judgeAuthorityButton")->click();
-    EXPECT_EQ(notice->text(), text("Clients trust a server with it."));
+    EXPECT_EQ(notice->text(), text("Trusted as a TLS server"));
 
     auto* host = find<QLineEdit>("judgeHostEdit");
     host->setText(text("node-3.example.com"));
-    EXPECT_TRUE(notice->text().startsWith(text("Clients do not trust"))) << "another name";
+    EXPECT_TRUE(notice->text().startsWith(text("Not trusted"))) << "another name";
     host->setText(text("node-2.example.com"));
-    EXPECT_EQ(notice->text(), text("Clients trust a server with it as node-2.example.com."));
+    EXPECT_EQ(notice->text(), text("Trusted as a TLS server for node-2.example.com"));
     auto* time = find<QLineEdit>("judgeTimeEdit");
     time->setText(text("2027-02-01"));
-    EXPECT_TRUE(notice->text().startsWith(text("Clients do not trust"))) << "expired by then";
+    EXPECT_TRUE(notice->text().startsWith(text("Not trusted"))) << "expired by then";
     const auto& facts = find<KeyValueList>("judgeFacts")->items();
     ASSERT_FALSE(facts.empty());
     EXPECT_EQ(facts.front().key, text("Problem"));
     time->setText(text("2027-02-3"));
-    EXPECT_FALSE(notice->text().startsWith(text("Clients"))) << "no time yet";
+    EXPECT_FALSE(notice->text().contains(text("TLS server"))) << "no time yet";
     time->clear();
-    EXPECT_TRUE(notice->text().startsWith(text("Clients trust")));
+    EXPECT_TRUE(notice->text().startsWith(text("Trusted")));
     find<QPushButton>("judgeSystemButton")->click();
-    EXPECT_TRUE(notice->text().startsWith(text("Clients do not trust")));
+    EXPECT_TRUE(notice->text().startsWith(text("Not trusted")));
     EXPECT_EQ(dialogs.unexpected, 0);
 }
 

@@ -20,6 +20,7 @@ using test::text;
 Forged serverUntil(int toDays, const Forged* issuer, const char* names = "DNS:a.example.org")
 {
     auto wish = test::serverWish();
+    wish.fromDays = -100;
     wish.toDays = toDays;
     wish.extensions.back().value = names;
     return forge(wish, issuer);
@@ -117,7 +118,7 @@ TEST_F(Boards, FilesOfOthersAreNoFormulasAndNoNewLines)
     bad.place.cluster = text("a,b\nBEGIN:VEVENT");
     EXPECT_TRUE(toCsv({bad}, kForged).contains("\"a,b\nBEGIN:VEVENT\""));
     EXPECT_TRUE(toCsv({bad}, kForged).contains("\"'=HYPERLINK(\"\"x\"\")\""));
-    EXPECT_EQ(toCalendar({bad}, kForged).count("\r\nBEGIN:VEVENT"), 1);
+    EXPECT_EQ(toCalendar({bad}, kForged).count("\r\nBEGIN:VEVENT"), 2) << "with the root";
 }
 
 TEST_F(Boards, CsvQuotesCarriageReturnsAndKeepsNegativeDaysANumber)

@@ -7,6 +7,8 @@
 #include "tests/support/TempDir.h"
 #include "tests/unit/certificate/Forge.h"
 
+#include <openssl/rsa.h>
+
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -94,6 +96,48 @@ TEST_F(CertificateCommand, ShowsAndTellsWhatEndsSoon)
     EXPECT_EQ(run("cert show nowhere").exitCode, 1);
 }
 
+TEST_F(CertificateCommand, WhatWasNotCheckedIsNoAllClear)
+{
+    folder.write(text("cut.pem"), root.pem().left(200));
+    folder.write(text("key.pem"), server.keyPem());
+    EXPECT_EQ(run("cert show root.pem --days 0").exitCode, 0);
+    for (const char* words : {"cert show root.pem cut.pem", "cert show root.pem cut.pem --days 0",
+                              "cert show key.pem --days 0", "cert show nowhere.pem --days 0",
+                              "cert judge server.pem cut.pem --ca root.pem --at 2026-12-01",
+                              "cert judge server.pem --ca cut.pem"}) {
+        EXPECT_EQ(run(words).exitCode, 3) << words;
+    }
+    EXPECT_EQ(run("cert show gopher://127.0.0.1:1").exitCode, 2);
+    EXPECT_EQ(run("cert judge server.pem --host a:b").exitCode, 2);
+}
+
+TEST_F(CertificateCommand, BothCertificatesOfAServerAndItsStapleCount)
+{
+    auto wish = test::serverWish();
+    wish.toDays = -1;
+    const Forged rsa = forge(wish, &root, {EVP_RSA_gen(2048), EVP_PKEY_free});
+    wish.toDays = 3000;
+    const Forged ec = forge(wish, &root);
+    const QString chain = folder.path(text("root.pem"));
+    for (const char* protocol : {"-tls1_2", "-tls1_3"}) {
+        const quint16 port = test::freePort();
+        test::ChildProcess endpoint;
+        ASSERT_TRUE(endpoint.start(
+            text("openssl"),
+            {text("s_server"), text("-accept"), text("127.0.0.1:%1").arg(port), text("-www"),
+             text(protocol), text("-cert"), folder.write(text("ec"), ec.pem() + ec.keyPem()),
+             text("-dcert"), folder.write(text("rsa"), rsa.pem() + rsa.keyPem()),
+             text("-cert_chain"), chain, text("-dcert_chain"), chain, text("-status_file"),
+             folder.write(text("staple"), forgeOcsp(root, ec, root))}));
+        ASSERT_TRUE(endpoint.waitForOutput(QRegularExpression(text("ACCEPT"))));
+        const auto shown =
+            run(qPrintable(text("cert show https://127.0.0.1:%1/admin --days 0 --json").arg(port)));
+        EXPECT_EQ(shown.exitCode, 1) << protocol;
+        EXPECT_EQ(json(shown)[text("verdict")][text("text")],
+                  text("Certificates checked: 2. Expired: 1. Revoked: 1."));
+    }
+}
+
 TEST_F(CertificateCommand, ShowsWhatAnEndpointServes)
 {
     const quint16 port = test::freePort();
@@ -102,7 +146,7 @@ TEST_F(CertificateCommand, ShowsWhatAnEndpointServes)
         endpoint.start(text("openssl"),
                        {text("s_server"), text("-accept"), text("127.0.0.1:%1").arg(port),
                         text("-cert"), folder.path(text("server.pem")), text("-cert_chain"),
-                        folder.path(text("root.pem")), text("-www"), text("-naccept"), text("1")}));
+                        folder.path(text("root.pem")), text("-www"), text("-naccept"), text("2")}));
     ASSERT_TRUE(endpoint.waitForOutput(QRegularExpression(text("ACCEPT"))));
     const auto shown = run(qPrintable(text("cert show 127.0.0.1:%1 --json").arg(port)));
     EXPECT_EQ(shown.exitCode, 0) << shown.errors.toStdString();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/unit/certificate/Forge.h"
 
+#include <openssl/ocsp.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
@@ -88,6 +89,41 @@ Forged forge(const CertificateWish& wish, const Forged* issuer, std::shared_ptr<
         qFatal("openssl does not sign %s", name.constData());
     }
     return out;
+}
+
+QByteArray forgeCrl(const Forged& issuer, const Forged& revoked, int days)
+{
+    const Owned<X509_CRL, X509_CRL_free> list(X509_CRL_new());
+    const Owned<ASN1_TIME, ASN1_TIME_free> since(ASN1_TIME_set(nullptr, dayAt(-1)));
+    const Owned<ASN1_TIME, ASN1_TIME_free> until(ASN1_TIME_set(nullptr, dayAt(days)));
+    X509_CRL_set_issuer_name(list.get(), X509_get_subject_name(issuer.x509.get()));
+    X509_CRL_set1_lastUpdate(list.get(), since.get());
+    X509_CRL_set1_nextUpdate(list.get(), until.get());
+    X509_REVOKED* entry = X509_REVOKED_new();
+    X509_REVOKED_set_serialNumber(entry, X509_get_serialNumber(revoked.x509.get()));
+    X509_REVOKED_set_revocationDate(entry, since.get());
+    X509_CRL_add0_revoked(list.get(), entry);
+    X509_CRL_sign(list.get(), issuer.key.get(), EVP_sha256());
+    const BioPtr out(BIO_new(BIO_s_mem()));
+    i2d_X509_CRL_bio(out.get(), list.get());
+    return bytesOf(out.get());
+}
+
+QByteArray forgeOcsp(const Forged& issuer, const Forged& revoked, const Forged& signer)
+{
+    const Owned<OCSP_BASICRESP, OCSP_BASICRESP_free> basic(OCSP_BASICRESP_new());
+    const Owned<OCSP_CERTID, OCSP_CERTID_free> id(
+        OCSP_cert_to_id(nullptr, revoked.x509.get(), issuer.x509.get()));
+    const Owned<ASN1_TIME, ASN1_TIME_free> since(ASN1_TIME_set(nullptr, dayAt(-1)));
+    OCSP_basic_add1_status(basic.get(), id.get(), V_OCSP_CERTSTATUS_REVOKED,
+                           OCSP_REVOKED_STATUS_NOSTATUS, since.get(), since.get(), nullptr);
+    OCSP_basic_sign(basic.get(), signer.x509.get(), signer.key.get(), EVP_sha256(), nullptr, 0);
+    const Owned<OCSP_RESPONSE, OCSP_RESPONSE_free> response(
+        OCSP_response_create(OCSP_RESPONSE_STATUS_SUCCESSFUL, basic.get()));
+    QByteArray der(i2d_OCSP_RESPONSE(response.get(), nullptr), '\0');
+    auto* at = reinterpret_cast<unsigned char*>(der.data());
+    i2d_OCSP_RESPONSE(response.get(), &at);
+    return der;
 }
 
 CertificateWish authorityWish(const QString& name)

@@ -38,6 +38,11 @@ struct Forged {
 /// Signed by `issuer`, or by itself. Without `key`: with a new one on P-256.
 [[nodiscard]] Forged forge(const CertificateWish& wish, const Forged* issuer = nullptr,
                            std::shared_ptr<EVP_PKEY> key = nullptr);
+/// A CRL of `issuer` that lists `revoked` since yesterday and is good for `days`; DER.
+[[nodiscard]] QByteArray forgeCrl(const Forged& issuer, const Forged& revoked, int days = 30);
+/// An OCSP response that says the same, signed by `signer`; DER.
+[[nodiscard]] QByteArray forgeOcsp(const Forged& issuer, const Forged& revoked,
+                                   const Forged& signer);
 /// "CA:TRUE" and what else an authority has.
 [[nodiscard]] CertificateWish authorityWish(const QString& name);
 /// For "a.example.org".

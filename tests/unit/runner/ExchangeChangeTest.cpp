@@ -60,8 +60,9 @@ protected:
             notes.append(line);
             return noted;
         };
-        run =
-            std::make_unique<ChangeRun>(environment, exchangeChange({.id = text("web")}), nullptr);
+        run = std::make_unique<ChangeRun>(
+            environment, exchangeChange({.id = text("web")}, text("Replace certificate web")),
+            nullptr);
         return run->start();
     }
 
@@ -91,7 +92,7 @@ TEST_F(ExchangeChange, RenewsTheLeaseWhileItWaitsAndReleasesItAfterwards)
     cluster.answer.resolve(true);
     EXPECT_TRUE(test::waitFor(ended));
     EXPECT_EQ(cluster.released, 1);
-    EXPECT_EQ(notes, QStringList(text("Exchange the certificate web")));
+    EXPECT_EQ(notes, QStringList(text("Replace certificate web")));
 }
 
 TEST_F(ExchangeChange, ReportsAPairThatSomebodyElseChanged)

@@ -64,15 +64,13 @@ TEST(CertificateNeeds, IsOneForAllEndpointsAndAnotherAtEachReminder)
     EXPECT_EQ(needsAt(24 * 20).front().id, ids.front()) << "but not each day";
 }
 
-TEST(CertificateNeeds, TellOfOneThatIsNotTrustedWhereOthersAre)
+TEST(CertificateNeeds, TellOnceOfEachThatIsNotTrusted)
 {
     auto fine = endingRow("a", "node-1", 24 * 100);
     auto stranger = endingRow("a", "node-2", 24 * 100);
     stranger.problems = {{.code = text("unknown-issuer"), .isError = true}};
-    EXPECT_TRUE(certificateNeeds({.rows = {fine, stranger}}, ClusterId{text("a")}, kToday).empty())
-        << "none is trusted: its authority is not known here";
-    fine.isTrusted = true;
-    const auto needs = certificateNeeds({.rows = {fine, stranger}}, ClusterId{text("a")}, kToday);
+    const auto needs =
+        certificateNeeds({.rows = {fine, stranger, stranger}}, ClusterId{text("a")}, kToday);
     ASSERT_EQ(needs.size(), 1U);
     EXPECT_EQ(needs.front().title, text("A certificate is not trusted"));
     EXPECT_EQ(needs.front().text, text("node-2, served by node-2:443."));

@@ -43,8 +43,11 @@ std::vector<CertificateSite> controlPlane(const KubernetesOptions& options)
 {
     std::vector<CertificateSite> sites;
     for (const ClusterFileNode& node : options.nodes) {
-        sites.push_back(siteOf(node.address.host(), node.address.port(443), "API server", true));
-        if (node.address.path().size() <= 1) { // not through a gateway
+        if (!isEtcdOnly(node.address)) {
+            sites.push_back(
+                siteOf(node.address.host(), node.address.port(443), "API server", true));
+        }
+        if (!isGateway(node.address) && node.id.value != kManagedNode) {
             sites.push_back(innerSite(node.address.host(), kEtcdPort, "etcd"));
         }
     }
@@ -170,8 +173,16 @@ Async<std::vector<CertificateSite>> KubeCertificates::certificateSites(std::stop
     const auto credential = m_servers.options().credentials->current(stop);
     all(std::move(lists))
         .then([out, sites, credential](const std::vector<Result<QJsonArray>>& answers) {
+            const auto addGap = [&sites](const QString& what, const Error& error) {
+                sites->push_back({.place = {.endpoint = what, .unlisted = error.message}});
+            };
             if (answers[0]) {
                 addKubelets(*answers[0], *sites);
+            } else {
+                addGap(QStringLiteral("kubelets"), answers[0].error());
+            }
+            if (!answers[1] && answers[1].error().kind != ErrorKind::NotFound) {
+                addGap(QStringLiteral("ingresses"), answers[1].error());
             }
             for (const auto& [secret, use] : ingressUses(answers[1] ? *answers[1] : QJsonArray())) {
                 for (const QString& host : use.hosts) {

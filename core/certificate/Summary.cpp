@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/certificate/Summary.h"
+
+#include <QSet>
+
+#include <algorithm>
+#include <map>
+
+namespace quorate::certificate {
+namespace {
+
+constexpr qsizetype kGapsNamed = 5; ///< in the sentence; `unchecked` has them all
+
+bool isExpiring(const BoardRow& row, TimePoint now, std::optional<int> days)
+{
+    return days ? row.endsAt <= now + std::chrono::days(*days) : reminderOf(row, now).has_value();
+}
+
+void addGaps(const std::vector<Problem>& problems, Summary& out)
+{
+    for (const Problem& problem : problems) {
+        if (problem.isGap && !out.unchecked.contains(problem.text)) {
+            out.unchecked.append(problem.text);
+        }
+    }
+}
+
+/// Every summary ends here, so none can leave out what was not checked.
+Summary concluded(Summary summary, QStringList sentences)
+{
+    if (!summary.unchecked.isEmpty()) {
+        QStringList named = summary.unchecked.mid(0, kGapsNamed);
+        if (summary.unchecked.size() > kGapsNamed) {
+            named.append(QStringLiteral("%1 more").arg(summary.unchecked.size() - kGapsNamed));
+        }
+        sentences.append(
+            QStringLiteral("Not checked: %1 (%2).")
+                .arg(QString::number(summary.unchecked.size()), named.join(QStringLiteral("; "))));
+    }
+    summary.text = sentences.join(QLatin1Char(' '));
+    return summary;
+}
+
+} // namespace
+
+Standing Summary::standing() const
+{
+    return invalid + untrusted > 0 ? Standing::Bad
+           : expiring > 0          ? Standing::Warning
+           : isComplete()          ? Standing::Clear
+                                   : Standing::Unknown;
+}
+
+RowStatus statusOf(const BoardRow& row, TimePoint now, std::optional<int> days)
+{
+    if (row.chain.empty()) {
+        return RowStatus::Unchecked;
+    }
+    if (row.endsAt <= now) {
+        return RowStatus::Expired;
+    }
+    if (std::ranges::count(row.problems, QStringLiteral("revoked"), &Problem::code) > 0) {
+        return RowStatus::Revoked;
+    }
+    if (std::ranges::any_of(pathOf(row), [now](const auto* one) { return one->notBefore > now; })) {
+        return RowStatus::NotYetValid;
+    }
+    return refusalOf(row) != nullptr                            ? RowStatus::Untrusted
+           : isExpiring(row, now, days)                         ? RowStatus::Expiring
+           : std::ranges::any_of(row.problems, &Problem::isGap) ? RowStatus::Unchecked
+                                                                : RowStatus::Valid;
+}
+
+QString toWord(RowStatus status)
+{
+    switch (status) {
+    case RowStatus::Valid: return QStringLiteral("valid");
+    case RowStatus::Unchecked: return QStringLiteral("not-checked");
+    case RowStatus::Expiring: return QStringLiteral("expiring");
+    case RowStatus::Untrusted: return QStringLiteral("not-trusted");
+    case RowStatus::NotYetValid: return QStringLiteral("not-yet-valid");
+    case RowStatus::Revoked: return QStringLiteral("revoked");
+    case RowStatus::Expired: return QStringLiteral("expired");
+    }
+    return {};
+}
+
+QString toWord(Standing standing)
+{
+    switch (standing) {
+    case Standing::Clear: return QStringLiteral("clear");
+    case Standing::Unknown: return QStringLiteral("unknown");
+    case Standing::Warning: return QStringLiteral("warning");
+    case Standing::Bad: return QStringLiteral("bad");
+    }
+    return {};
+}
+
+Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const SummaryScope& scope)
+{
+    Summary out;
+    QSet<QByteArray> all;
+    std::map<RowStatus, QSet<QByteArray>> groups;
+    for (const BoardRow& row : rows) {
+        addGaps(row.problems, out);
+        if (row.chain.empty()) {
+            out.unchecked.append(placeText(row));
+            continue;
+        }
+        const QByteArray& id = row.chain.front().sha256;
+        const RowStatus status = statusOf(row, now, scope.days);
+        all.insert(id);
+        groups[status].insert(id);
+        if (status == RowStatus::Untrusted && isExpiring(row, now, scope.days)) {
+            groups[RowStatus::Expiring].insert(id);
+        }
+    }
+    if (scope.waiting > 0) {
+        out.unchecked.append(QStringLiteral("still waiting for %1").arg(scope.waiting));
+    }
+    out.checked = int(all.size());
+    QStringList sentences{all.isEmpty()
+                              ? QStringLiteral("No certificate was checked.")
+                              : QStringLiteral("Certificates checked: %1.").arg(all.size())};
+    const auto count = [&](RowStatus status, const QString& sentence) {
+        const int size = int(groups[status].size());
+        if (size > 0) {
+            sentences.append(sentence.arg(size));
+        }
+        return size;
+    };
+    out.invalid += count(RowStatus::Expired, QStringLiteral("Expired: %1."));
+    out.invalid += count(RowStatus::Revoked, QStringLiteral("Revoked: %1."));
+    out.invalid += count(RowStatus::NotYetValid, QStringLiteral("Not yet valid: %1."));
+    out.untrusted = count(RowStatus::Untrusted, QStringLiteral("Not trusted: %1."));
+    out.expiring = count(RowStatus::Expiring, QStringLiteral("Expiring soon: %1."));
+    if (out.standing() == Standing::Clear) {
+        sentences.append(scope.days
+                             ? QStringLiteral("None expires within %1 days.").arg(*scope.days)
+                             : QStringLiteral("None expires soon."));
+    }
+    return concluded(std::move(out), std::move(sentences));
+}
+
+Summary summarize(const Verdict& verdict, const QString& host)
+{
+    Summary out{.checked = verdict.chain.empty() ? 0 : 1, .untrusted = verdict.isTrusted ? 0 : 1};
+    addGaps(verdict.problems, out);
+    const QString text =
+        verdict.isTrusted
+            ? (host.isEmpty() ? QStringLiteral("Trusted as a TLS server")
+                              : QStringLiteral("Trusted as a TLS server for %1").arg(host))
+            : (host.isEmpty() ? QStringLiteral("Not trusted as a TLS server")
+                              : QStringLiteral("Not trusted as a TLS server for %1").arg(host));
+    const QString sentence = out.unchecked.isEmpty() ? text : text + QLatin1Char('.');
+    return concluded(std::move(out), {sentence});
+}
+
+Summary summarize(const Rehearsal& rehearsal)
+{
+    Summary out{.checked = rehearsal.chain.empty() ? 0 : 1,
+                .invalid = int(rehearsal.blocking.size()),
+                .expiring = int(rehearsal.warnings.size())};
+    addGaps(rehearsal.problems, out);
+    for (const Forecast& forecast : rehearsal.places) {
+        out.untrusted += forecast.outlook == Outlook::Bad ? 1 : 0;
+        if (forecast.now.chain.empty()) {
+            out.unchecked.append(placeText(forecast.now));
+        }
+    }
+    const QString sentence =
+        !rehearsal.isGood() ? QStringLiteral("It cannot be applied.")
+        : out.untrusted > 0
+            ? QStringLiteral("It can be applied, but clients of %1 of %2 endpoints will reject it.")
+                  .arg(out.untrusted)
+                  .arg(rehearsal.places.size())
+        : out.expiring > 0 ? QStringLiteral("It can be applied, but read the warnings first.")
+                           : QStringLiteral("It can be applied.");
+    return concluded(std::move(out), {sentence});
+}
+
+} // namespace quorate::certificate
