@@ -367,6 +367,7 @@ std::vector<Scene> catalogue()
         wizardScene("wizard-5-staging", Page::Staging),
         runScene("run", fixtures::runAtNodeTwo, fixtures::gatewayProdUpgrading),
         runScene("run-paused", fixtures::runPausedWrongVersion, gatewayProd),
+        runScene("run-guided", fixtures::runAtGuidedStep, gatewayProd),
         runScene("run-report", fixtures::runSucceeded, gatewayProd),
     };
     scenes.push_back(

@@ -68,11 +68,17 @@ void NodeDoorActions::open(Kind kind)
     case Kind::Shell: openShell(door->url); return;
     case Kind::Console: break;
     }
-    if (!QDesktopServices::openUrl(door->url)) {
-        m_context.dialogs.showMessage(
+    openInBrowser(m_context.dialogs, door->url);
+}
+
+void openInBrowser(Dialogs& dialogs, const QUrl& url)
+{
+    if (!QDesktopServices::openUrl(url)) {
+        dialogs.showMessage(
             {.tone = Tone::Warn,
-             .title = tr("No web browser was found"),
-             .text = tr("Open this address by hand: %1").arg(door->url.toDisplayString()),
+             .title = NodeDoorActions::tr("No web browser was found"),
+             .text =
+                 NodeDoorActions::tr("Open this address by hand: %1").arg(url.toDisplayString()),
              .details = {}},
             [] {});
     }

@@ -39,4 +39,7 @@ private:
     std::vector<service::Door> m_doors;
 };
 
+/// Shows the address instead if there is no web browser.
+void openInBrowser(Dialogs& dialogs, const QUrl& url);
+
 } // namespace quorate::ui

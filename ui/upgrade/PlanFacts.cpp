@@ -95,6 +95,12 @@ QString commandsOf(const procedure::Plan& plan, const StepId& step)
     for (const procedure::PlanStep& each : plan.steps) {
         const QString position = QString::number(++number);
         const act::Command* command = commandIn(each.act);
+        if (const auto* manual = each.act ? std::get_if<act::Manual>(&*each.act) : nullptr;
+            manual != nullptr && each.id == step) {
+            return QStringList{manual->instructions, each.guide.link, each.guide.lookFor}
+                .join(u'\n')
+                .trimmed();
+        }
         if (command == nullptr) {
             continue;
         }
@@ -152,6 +158,9 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
                 ? StateMark{Glyph::Triangle, Tone::Warn,
                             countsVoters(plan.cluster.rules) ? tr("voter out") : tr("node out")}
                 : StateMark{Glyph::None, Tone::Muted, {}};
+        if (step.span == procedure::Span::Outage) {
+            row.state = {Glyph::Triangle, Tone::Warn, tr("outage")};
+        }
         if (step.when == procedure::When::Leader) {
             row.state.word = tr("only on the leader");
         }

@@ -7,7 +7,6 @@
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/CodeView.h"
 #include "ui/common/widget/Labels.h"
-#include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/WizardPages.h"
 
 #include <QCheckBox>
@@ -23,7 +22,6 @@ namespace {
 
 constexpr int kRowsShown = 10; ///< rows of the plan; the page scrolls
 constexpr int kCommandLines = 12;
-constexpr int kBesideTable = 900; ///< any narrower and step names would be clipped
 
 /// A wrapping label for a check box. Clicking it toggles the box, like the built-in label.
 class TickLabel final : public TextLabel {
@@ -47,19 +45,49 @@ private:
     QCheckBox* m_box;
 };
 
+/// What the operator needs to know before agreeing to a plan.
+QString planSummary(const procedure::Plan& plan, TimePoint now)
+{
+    const QString duration = durationText(plan.expectedDuration());
+    QStringList parts;
+    if (plan.installs()) {
+        parts.append((plan.isDowngrade() ? PlanPage::tr("This plan downgrades to %1.")
+                                         : PlanPage::tr("This plan upgrades to %1."))
+                         .arg(plan.targetVersion.toString()));
+    }
+    parts.append((plan.estimates.empty()
+                      ? PlanPage::tr("It takes about %1.")
+                      : PlanPage::tr("Based on earlier runs on this cluster, it takes about %1."))
+                     .arg(duration));
+    if (plan.hasOutage()) {
+        parts.append(PlanPage::tr("It includes a planned outage."));
+    }
+    if (const auto& start = plan.window.earliestStart) {
+        parts.append(PlanPage::tr("The earliest start is %1.").arg(sensibleTimeText(*start, now)));
+    }
+    if (const auto& end = plan.window.latestEnd) {
+        parts.append(PlanPage::tr("The latest end is %1.").arg(sensibleTimeText(*end, now)));
+    }
+    return parts.join(u' ');
+}
+
 } // namespace
 
 PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
     : WizardPage(context, controller, parent)
 {
     setObjectName(QStringLiteral("planPage"));
-    m_column->addWidget(makeDecisions()); // the user's decisions come first
+    m_summary = new TextLabel(theme(), TextStyle::Sentence, {}, this);
+    m_summary->setObjectName(QStringLiteral("planSummary"));
+    m_summary->setWordWrap(true);
+    m_column->addWidget(m_summary);
+    m_column->addWidget(makeDecisions());
+    m_column->addWidget(makeFacts());
     auto* lanesCard = new Card(theme(), tr("Forecast"), this);
     m_lanes = new LaneChart(theme(), lanesCard);
     m_lanes->setObjectName(QStringLiteral("planLanes"));
     lanesCard->add(m_lanes, 1);
     m_column->addWidget(lanesCard, 4);
-    auto* row = new AdaptiveRow(theme(), kBesideTable, this);
     auto* tableCard = new Card(theme(), {}, this, Card::Padding::Flush);
     m_model = makePlanTableModel(this);
     m_table = new TableView(theme(), tableCard);
@@ -71,9 +99,7 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     m_table->setEmptyText(tr("There is no plan yet."),
                           tr("It is made from what the nodes say now."));
     tableCard->add(m_table, 1);
-    row->add(tableCard, 2);
-    row->add(makeSide(), 1);
-    m_column->addWidget(row, 5);
+    m_column->addWidget(tableCard, 5);
     m_commandsCard = new Card(theme(), tr("Commands"), this);
     m_commandsCard->setCaption(tr("Select a step to see only its commands"));
     m_commands = new CodeView(theme(), CodeView::Mode::Text, kCommandLines, m_commandsCard);
@@ -112,22 +138,20 @@ QWidget* PlanPage::toDo()
     return m_controller.hasConsent() ? static_cast<QWidget*>(m_table) : m_consent;
 }
 
-QWidget* PlanPage::makeSide()
+QWidget* PlanPage::makeFacts()
 {
-    auto* card = new Card(theme(), tr("Simulation"), this, Card::Padding::Bare);
+    auto* card = new Card(theme(), tr("The plan"), this);
+    m_facts = new KeyValueList(theme(), card);
+    card->add(m_facts);
     m_simulation = new TextLabel(theme(), TextStyle::Body, {}, card);
     m_simulation->setObjectName(QStringLiteral("simulationLabel"));
     m_simulation->setWordWrap(true);
     card->add(m_simulation);
-    card->add(new TextLabel(theme(), TextStyle::CardTitle, tr("The plan"), card, Tone::Muted));
-    m_facts = new KeyValueList(theme(), card);
-    card->add(m_facts);
     auto* save = new QPushButton(tr("Save the plan…"), card);
     save->setObjectName(QStringLiteral("savePlanButton"));
-    card->add(save);
-    card->content()->addStretch(1);
+    card->content()->addWidget(save, 0, Qt::AlignLeft);
     connect(save, &QPushButton::clicked, this, &PlanPage::exportPlan);
-    return makeScrollingCard(theme(), card, this);
+    return card;
 }
 
 void PlanPage::exportPlan()
@@ -162,6 +186,7 @@ void PlanPage::refresh()
 {
     refreshCommands();
     const auto& plan = m_controller.plan();
+    m_summary->setText(plan ? planSummary(*plan, m_context.clock.now()) : QString());
     if (!plan) {
         m_model->setRows({});
         m_lanes->setData({});
@@ -181,18 +206,11 @@ void PlanPage::refresh()
         order.append(node == leader ? tr("%1 (%2)").arg(node.value, leaderWord(plan->cluster.rules))
                                     : node.value);
     }
-    std::vector<KeyValueItem> facts;
-    if (plan->installs()) {
-        facts.push_back({tr("Target"), plan->targetVersion.toString(), TextStyle::Strong});
-    }
-    facts.insert(facts.end(),
-                 {
-                     {tr("Order"), order.join(QStringLiteral(" → "))},
-                     {tr("Takes about"), durationText(plan->expectedDuration())},
-                     {tr("Users"), plan->userImpact, TextStyle::Body,
-                      plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
-                     {tr("Plan"), procedure::planHash(*plan).left(16), TextStyle::Fixed},
-                 });
+    std::vector<KeyValueItem> facts{
+        {tr("Order"), order.join(QStringLiteral(" → "))},
+        {tr("Users"), plan->userImpact, TextStyle::Body,
+         plan->cutsUsersOff ? Tone::Warn : Tone::Plain},
+        {tr("Plan"), procedure::planHash(*plan).left(16), TextStyle::Fixed}};
     if (const QByteArray& sha256 = plan->cluster.definitionSha256; !sha256.isEmpty()) {
         facts.push_back(
             {tr("Definition"), QString::fromLatin1(sha256.toHex().left(16)), TextStyle::Fixed});

@@ -11,6 +11,7 @@
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
+#include "ui/upgrade/GuidedStep.h"
 #include "ui/upgrade/StepOutput.h"
 
 #include <QApplication>
@@ -75,6 +76,8 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     m_attention = new NoticeBar(theme, this);
     m_attention->setObjectName(QStringLiteral("runAttention"));
     column->addWidget(m_attention);
+    m_guided = new GuidedStep(context, this);
+    column->addWidget(m_guided);
     auto* lanesCard = new Card(theme, {}, this);
     m_lanes = new LaneChart(theme, lanesCard);
     m_lanes->setObjectName(QStringLiteral("runLanes"));
@@ -157,6 +160,9 @@ QWidget* RunPage::makeSide()
     m_now->setObjectName(QStringLiteral("runNow"));
     m_now->setWordWrap(true);
     m_nowCard->add(m_now);
+    m_values = new KeyValueList(theme, m_nowCard);
+    m_values->setObjectName(QStringLiteral("runValues"));
+    m_nowCard->add(m_values);
     m_nowCard->add(
         new TextLabel(theme, TextStyle::CardTitle, tr("To be undone"), m_nowCard, Tone::Muted));
     m_obligations = new KeyValueList(theme, m_nowCard);
@@ -208,14 +214,20 @@ void RunPage::refresh()
     }
     const StateMark mark = markOf(view->phase);
     m_title->setText(view->title);
+    const TimePoint now = m_context.clock.now();
     QStringList meta{mark.word};
     if (view->startedAt) {
-        meta.append(tr("started %1 by %2").arg(clockText(*view->startedAt), view->startedBy));
+        meta.append(
+            tr("started %1 by %2").arg(sensibleTimeText(*view->startedAt, now), view->startedBy));
     }
     if (view->endedAt) {
         meta.append(tr("ended %1").arg(clockText(*view->endedAt)));
     } else if (view->expectedEnd) {
-        meta.append(tr("ends about %1").arg(clockText(*view->expectedEnd)));
+        meta.append(tr("ends about %1").arg(sensibleTimeText(*view->expectedEnd, now)));
+    }
+    if (view->window.latestEnd && !view->endedAt) {
+        meta.append(
+            tr("maintenance window until %1").arg(sensibleTimeText(*view->window.latestEnd, now)));
     }
     meta.append(tr("run %1").arg(view->id.value.left(8)));
     m_meta->setText(dotted(meta));
@@ -223,9 +235,10 @@ void RunPage::refresh()
     m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
     auto* cluster = m_context.clusters.service(view->cluster.id);
     const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
-    m_lanes->setData(lanesOf(*view, leader, m_context.clock.now()));
+    m_lanes->setData(lanesOf(*view, leader, now));
     refreshOffers(*view);
     refreshAttention(*view);
+    m_guided->showRun(*view);
     refreshSteps(*view);
     refreshSide(*view);
 }
@@ -289,7 +302,14 @@ void RunPage::refreshOffers(const run::RunView& view)
 void RunPage::refreshAttention(const run::RunView& view)
 {
     if (!view.attention) {
-        m_attention->setNotice(Glyph::None, Tone::Plain, {});
+        const QString wait =
+            view.waitsUntil ? tr("The run starts when the maintenance window opens at %1. Keep "
+                                 "Quorate running until then.")
+                                  .arg(sensibleTimeText(*view.waitsUntil, m_context.clock.now()))
+                            : QString();
+        view.advice.isEmpty()
+            ? m_attention->setNotice(Glyph::Info, Tone::Accent, wait)
+            : m_attention->setNotice(Glyph::Triangle, Tone::Warn, sentences({view.advice}));
         return;
     }
     const auto& attention = *view.attention;
@@ -301,9 +321,10 @@ void RunPage::refreshAttention(const run::RunView& view)
 
 void RunPage::refreshSide(const run::RunView& view)
 {
-    m_nowCard->setTitle(run::isEnded(view.phase) ? tr("When it ended")
-                        : view.nodeOut           ? tr("Working on %1").arg(view.nodeOut->value)
-                                                 : tr("Now"));
+    m_nowCard->setTitle(run::isEnded(view.phase)  ? tr("When it ended")
+                        : !view.nodesDown.empty() ? tr("Planned outage")
+                        : view.nodeOut            ? tr("Working on %1").arg(view.nodeOut->value)
+                                                  : tr("Now"));
     QString now = sentences({view.sentence});
     auto* cluster = m_context.clusters.service(view.cluster.id);
     if (cluster != nullptr && !run::isEnded(view.phase)) {
@@ -311,6 +332,14 @@ void RunPage::refreshSide(const run::RunView& view)
     }
     m_now->setText(localTimes(now, m_context.clock.now()));
     std::vector<KeyValueItem> items;
+    for (const run::CapturedValue& each : view.values) {
+        items.push_back({dotted({each.title, each.node.value_or(NodeId{}).value}), each.value});
+    }
+    if (items != m_values->items()) {
+        m_values->setItems(items);
+    }
+    m_values->setVisible(!items.empty());
+    items.clear();
     for (const auto& obligation : view.obligations) {
         if (!obligation.openedAt) {
             continue;
@@ -338,20 +367,47 @@ void RunPage::offer(const run::CommandOffer& chosen)
     if (!m_run) {
         return;
     }
+    if (chosen.asks) {
+        askValue(chosen);
+        return;
+    }
     if (harmless) {
         send(*m_run, chosen.command);
         return;
     }
-    m_context.dialogs.confirm({.title = chosen.title,
-                               .action = QString(chosen.title).remove(QStringLiteral("…")),
-                               .decline = tr("Go back"),
-                               .quorumSentence = {},
-                               .consequence = sentences({chosen.consequence})},
-                              [this, command = chosen.command, id = *m_run](bool yes) {
-                                  if (yes) {
-                                      send(id, command);
-                                  }
-                              });
+    m_context.dialogs.confirm(
+        {.title = chosen.title,
+         .action = QString(chosen.title).remove(QStringLiteral("…")),
+         .decline = chosen.command == run::RunCommand::Cancel ? tr("Keep the run") : QString(),
+         .quorumSentence = {},
+         .consequence = sentences({chosen.consequence})},
+        [this, command = chosen.command, id = *m_run](bool yes) {
+            if (yes) {
+                send(id, command);
+            }
+        });
+}
+
+void RunPage::askValue(const run::CommandOffer& offer)
+{
+    const StepId step = run::currentStepId(*m_context.runs.view(*m_run));
+    m_context.dialogs.askText(
+        {.title = offer.title,
+         .label = offer.asks->title,
+         .action = tr("Save and continue"),
+         .problem =
+             [spec = *offer.asks](const QString& text) {
+                 return procedure::valueProblem(spec, text.trimmed());
+             }},
+        [this, id = *m_run, step](const QString& text) {
+            const auto view = m_context.runs.view(id);
+            if (text.isNull() || view == nullptr || run::currentStepId(*view) != step) {
+                return; // cancelled, or somebody else has answered in the meantime
+            }
+            if (const auto done = m_context.runs.answer(id, text.trimmed()); !done) {
+                m_context.dialogs.showError(done.error(), [] {});
+            }
+        });
 }
 
 void RunPage::send(const RunId& id, run::RunCommand command)

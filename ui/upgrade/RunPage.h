@@ -14,6 +14,7 @@ namespace quorate::ui {
 
 class Card;
 class FlowLayout;
+class GuidedStep;
 class KeyValueList;
 class NoticeBar;
 class StepOutput;
@@ -46,6 +47,7 @@ private:
     void refreshSteps(const run::RunView& view);
     void refreshOutput();
     void offer(const run::CommandOffer& offer);
+    void askValue(const run::CommandOffer& offer);
     void send(const RunId& id, run::RunCommand command);
     void confirmRestored();
     void exportReport();
@@ -58,6 +60,7 @@ private:
     FlowLayout* m_offerRow = nullptr;
     std::vector<run::CommandOffer> m_offers;
     NoticeBar* m_attention = nullptr;
+    GuidedStep* m_guided = nullptr;
     LaneChart* m_lanes = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;
@@ -65,6 +68,7 @@ private:
     Card* m_nowCard = nullptr;
     TextLabel* m_now = nullptr;
     KeyValueList* m_obligations = nullptr;
+    KeyValueList* m_values = nullptr;
     QPushButton* m_restored = nullptr;
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;

@@ -58,6 +58,7 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     }
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_page = firstPage();
+    compareMethods();
 }
 
 UpgradeController::~UpgradeController()
@@ -112,6 +113,7 @@ service::PlanRequest UpgradeController::request() const
         request.package = m_package;
     }
     request.parameters = m_parameters;
+    request.window = m_window;
     return request;
 }
 
@@ -145,26 +147,6 @@ std::optional<UpgradeController::Page> UpgradeController::nextPage() const
     return all.end() - found > 1 ? std::optional(*(found + 1)) : std::nullopt;
 }
 
-QString UpgradeController::parameter(const procedure::ParameterSpec& spec) const
-{
-    const auto found = m_parameters.find(spec.id);
-    return found == m_parameters.end() ? spec.defaultValue : found->second;
-}
-
-void UpgradeController::setParameter(const QString& id, const QString& value)
-{
-    m_parameters[id] = value;
-    dropFrom(Page::Checks);
-    Q_EMIT changed();
-}
-
-const procedure::Procedure* UpgradeController::method() const
-{
-    const auto found = std::ranges::find_if(
-        m_methods, [this](const procedure::Procedure& each) { return each.id == m_method; });
-    return found == m_methods.end() ? nullptr : &*found;
-}
-
 bool UpgradeController::isSettledByStaging(const CheckResult& result)
 {
     return result.id == QLatin1String("package-staged-everywhere");
@@ -184,17 +166,7 @@ QString UpgradeController::whyNot() const
     }
     switch (m_page) {
     case Page::Package: return m_package ? QString() : tr("Choose a package first.");
-    case Page::Method:
-        if (method() == nullptr) {
-            return tr("Choose a method first.");
-        }
-        return std::ranges::any_of(method()->parameters,
-                                   [this](const procedure::ParameterSpec& spec) {
-                                       return spec.id == method()->targetFrom
-                                              && parameter(spec).trimmed().isEmpty();
-                                   })
-                   ? tr("Enter the version to install first.")
-                   : QString();
+    case Page::Method: return whyNotMethod();
     case Page::Checks:
         if (!m_checked) {
             return tr("Run the checks first.");
@@ -298,6 +270,7 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
                     return;
                 }
                 m_package = *std::move(package);
+                compareMethods();
                 setBusy(false);
             });
 }
@@ -318,16 +291,6 @@ void UpgradeController::beginWith(const QString& path)
     }
     m_page = takesVendorFiles() ? Page::Package : firstPage();
     choosePackage(path);
-}
-
-void UpgradeController::chooseMethod(const ProcedureId& id)
-{
-    if (m_method != id) {
-        m_method = id;
-        m_parameters.clear();
-        dropFrom(Page::Checks);
-        Q_EMIT changed();
-    }
 }
 
 void UpgradeController::runChecks()

@@ -57,6 +57,11 @@ public:
     [[nodiscard]] QString
     parameter(const procedure::ParameterSpec& spec) const; ///< its default until it is set
     void setParameter(const QString& id, const QString& value);
+    /// Null until the methods have been compared.
+    [[nodiscard]] const procedure::Method* comparisonOf(const ProcedureId& id) const;
+    void compareMethods();
+    [[nodiscard]] const procedure::Window& window() const { return m_window; }
+    void setWindow(const procedure::Window& window);
     // Checks
     void runChecks();
     [[nodiscard]] const std::vector<procedure::CheckResult>& checks() const { return m_checks; }
@@ -98,6 +103,7 @@ private:
     void setProblem(const Error& error);
     void setBusy(bool busy);
     void dropFrom(Page page);
+    [[nodiscard]] QString whyNotMethod() const;
     void makePlan();
     void simulate();
     void onStaged(Result<std::vector<StagedPackage>> outcome);
@@ -116,6 +122,9 @@ private:
     std::vector<procedure::Procedure> m_methods;
     std::optional<ProcedureId> m_method;
     std::map<QString, QString> m_parameters; ///< where they differ from the defaults
+    std::vector<procedure::Method> m_comparison;
+    int m_comparisons = 0; ///< only the latest one counts
+    procedure::Window m_window;
     std::vector<procedure::CheckResult> m_checks;
     bool m_checked = false;
     std::optional<procedure::Plan> m_plan;

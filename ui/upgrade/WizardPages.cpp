@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/WizardPages.h"
 
-#include "core/language/ShownText.h"
-#include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -10,36 +8,19 @@
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 
-#include <QButtonGroup>
-#include <QCheckBox>
 #include <QDragEnterEvent>
-#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QVBoxLayout>
 
 namespace quorate::ui {
-namespace {
-
 QString rangeText(const VersionRange& range)
 {
     return QStringLiteral("≥ %1 < %2").arg(range.from.toString(), range.below.toString());
 }
-
-QString pathsText(const procedure::Procedure& method)
-{
-    QStringList paths;
-    for (const auto& path : method.paths) {
-        paths.append(rangeText(path.from) + QStringLiteral("  →  ") + rangeText(path.to));
-    }
-    return paths.join(u'\n');
-}
-
-} // namespace
 
 WizardPage::WizardPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
     : QWidget(parent)
@@ -150,126 +131,6 @@ void PackagePage::dropEvent(QDropEvent* event)
 {
     m_path->setText(event->mimeData()->urls().front().toLocalFile());
     m_controller.choosePackage(m_path->text());
-}
-
-MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
-    : WizardPage(context, controller, parent)
-{
-    setObjectName(QStringLiteral("methodPage"));
-    m_group = new QButtonGroup(this);
-    auto* card = new Card(theme(), tr("Methods for this system"), this);
-    for (const auto& method : controller.methods()) {
-        auto* button = new QRadioButton(captionOf(method.title), card);
-        button->setObjectName(QStringLiteral("method-%1").arg(method.id.value));
-        m_group->addButton(button);
-        card->add(button);
-        connect(button, &QRadioButton::clicked, this,
-                [this, id = method.id] { m_controller.chooseMethod(id); });
-    }
-    if (controller.methods().empty()) {
-        auto* empty = new EmptyState(theme(), card);
-        empty->setText(tr("There is no procedure for this system."),
-                       tr("Put a procedure into the procedures folder of Quorate's home, and start "
-                          "Quorate again."));
-        card->add(empty);
-    }
-    m_column->addWidget(card);
-    for (const Error& error : context.upgrades.procedureErrors()) {
-        const ErrorText text = errorText(error);
-        auto* leftOut = new NoticeBar(theme(), this);
-        leftOut->setObjectName(QStringLiteral("procedureLeftOut"));
-        leftOut->setNotice(
-            Glyph::Triangle, Tone::Warn,
-            tr("One of your own procedures can't be used. %1 %2").arg(text.happened, text.next));
-        m_column->addWidget(leftOut);
-    }
-    auto* factsCard = new Card(theme(), tr("What it means"), this);
-    m_facts = new KeyValueList(theme(), factsCard);
-    factsCard->add(m_facts);
-    m_column->addWidget(factsCard);
-    m_parametersCard = new Card(theme(), tr("Choices"), this);
-    m_parametersCard->hide();
-    m_column->addWidget(m_parametersCard);
-    m_column->addStretch(1);
-}
-
-/// Shows one field per parameter of the method. Rebuilt when the method changes.
-void MethodPage::showParameters(const procedure::Procedure* method)
-{
-    const ProcedureId shown = method != nullptr ? method->id : ProcedureId{};
-    if (shown == m_shownMethod) {
-        return;
-    }
-    m_shownMethod = shown;
-    delete m_parameters;
-    m_parameters = nullptr;
-    m_parametersCard->setVisible(method != nullptr && !method->parameters.empty());
-    if (method == nullptr) {
-        return;
-    }
-    m_parameters = new QWidget(m_parametersCard);
-    auto* form = new QFormLayout(m_parameters);
-    form->setContentsMargins(0, 0, 0, 0);
-    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
-    for (const auto& spec : method->parameters) {
-        const QString value = m_controller.parameter(spec);
-        if (spec.type == procedure::ParameterType::Flag) {
-            auto* check = new QCheckBox(captionOf(spec.title), m_parameters);
-            check->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
-            check->setChecked(value == QLatin1String("true"));
-            connect(check, &QCheckBox::toggled, this, [this, id = spec.id](bool on) {
-                m_controller.setParameter(id,
-                                          on ? QStringLiteral("true") : QStringLiteral("false"));
-            });
-            form->addRow(QString(), check);
-            continue;
-        }
-        auto* edit = new QLineEdit(value, m_parameters);
-        edit->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
-        edit->setAccessibleName(shownText(spec.title));
-        connect(edit, &QLineEdit::textEdited, this,
-                [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
-        form->addRow(captionOf(spec.title), edit);
-    }
-    m_parametersCard->add(m_parameters);
-}
-
-void MethodPage::refresh()
-{
-    const procedure::Procedure* method = m_controller.method();
-    showParameters(method);
-    if (method == nullptr) {
-        m_facts->setItems(
-            {{tr("Choose"), tr("one of the methods above"), TextStyle::Body, Tone::Muted}});
-        return;
-    }
-    for (QAbstractButton* button : m_group->buttons()) {
-        if (button->objectName() == QStringLiteral("method-%1").arg(method->id.value)) {
-            button->setChecked(true);
-        }
-    }
-    std::vector<KeyValueItem> facts{
-        {tr("Users"), method->userImpact, TextStyle::Body,
-         method->cutsUsersOff ? Tone::Warn : Tone::Plain,
-         method->cutsUsersOff ? Glyph::Triangle : Glyph::None},
-        {tr("For versions"), pathsText(*method)},
-        {tr("Steady for"), method->stabilisationFrom.isEmpty()
-                               ? tr("%1 after each node").arg(durationText(method->stabilisation))
-                               : QString()},
-        {tr("Way back"), method->undo},
-        {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},
-    };
-    std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });
-    m_facts->setItems(facts);
-}
-
-QWidget* MethodPage::toDo()
-{
-    QAbstractButton* chosen = m_group->checkedButton();
-    const auto buttons = m_group->buttons();
-    return chosen != nullptr   ? chosen
-           : buttons.isEmpty() ? static_cast<QWidget*>(this)
-                               : buttons.front();
 }
 
 ChecksPage::ChecksPage(const UiContext& context, UpgradeController& controller, QWidget* parent)

@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QAbstractButton;
 class QButtonGroup;
 class QLineEdit;
 class QProgressBar;
@@ -21,6 +22,8 @@ class KeyValueList;
 class ProgressRow;
 class TableView;
 class TextLabel;
+
+[[nodiscard]] QString rangeText(const VersionRange& range);
 
 /// One page of the wizard. Shows the controller's state and has none of its own.
 class WizardPage : public QWidget {
@@ -67,8 +70,15 @@ public:
     [[nodiscard]] QWidget* toDo() override;
 
 private:
+    struct Row {
+        QAbstractButton* button = nullptr;
+        TextLabel* traits = nullptr;
+    };
     void showParameters(const procedure::Procedure* method);
+    void addWindowEnd(Card& card, const QString& title, const QString& name,
+                      std::optional<TimePoint> procedure::Window::*end);
 
+    std::map<ProcedureId, Row> m_rows;
     QButtonGroup* m_group = nullptr;
     KeyValueList* m_facts = nullptr;
     Card* m_parametersCard = nullptr;
@@ -105,13 +115,14 @@ public:
 
 private:
     QWidget* makeDecisions();
-    QWidget* makeSide();
+    QWidget* makeFacts();
     void refreshWarnings();
     void forgetAnswers();
     void forgetWarnings();
     void refreshConsent();
     void exportPlan();
     void refreshCommands();
+    TextLabel* m_summary = nullptr;
     LaneChart* m_lanes = nullptr;
     TableView* m_table = nullptr;
     SnapshotTableModel<StepRow>* m_model = nullptr;

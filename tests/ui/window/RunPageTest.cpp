@@ -90,6 +90,45 @@ TEST_F(RunPageTest, AWaitingRunOffersItsReportAndTabReachesItsChoicesFirst)
     EXPECT_TRUE(window->focusWidget()->objectName().startsWith(QLatin1String("offer-")));
 }
 
+TEST_F(RunPageTest, AGuidedStepShowsItsInstructionsAndAsksForItsValue)
+{
+    auto view = fixtures::runAtGuidedStep();
+    openRun(view);
+    const run::StepView& step = *run::currentStep(view);
+    QStringList shown;
+    for (const KeyValueItem& item : find<KeyValueList>("guidedStepText")->items()) {
+        shown.append(item.value);
+    }
+    EXPECT_EQ(shown,
+              QStringList({step.title, step.instructions, step.link, step.lookFor, step.question}));
+    EXPECT_TRUE(find<QWidget>("guidedStepLinkButton")->isVisible());
+    EXPECT_EQ(find<KeyValueList>("runValues")->items().at(0).value, QStringLiteral("12"));
+
+    dialogs.textAnswers = {QStringLiteral(" 8 ")};
+    ASSERT_TRUE(press("offer-confirm-done"));
+    ASSERT_TRUE(test::waitUntil([&] { return !runs.answers.isEmpty(); }));
+    EXPECT_EQ(runs.answers, QStringList(QStringLiteral("8")));
+    EXPECT_FALSE(dialogs.textQuestions.at(0).problem(QStringLiteral("eight")).isEmpty());
+    EXPECT_TRUE(runs.commands.empty());
+
+    view.steps[size_t(view.stepNumber - 1)].link = QStringLiteral("file:///etc/passwd");
+    runs.update(view);
+    EXPECT_FALSE(find<QWidget>("guidedStepLinkButton")->isVisible());
+    runs.update(fixtures::runAtNodeTwo());
+    EXPECT_FALSE(find<QWidget>("guidedStep")->isVisible());
+}
+
+TEST_F(RunPageTest, TheWaitForTheWindowAndTheAdviceForALostConnectionAreShown)
+{
+    auto view = fixtures::runAtNodeTwo();
+    view.waitsUntil = fixtures::sceneTime() + std::chrono::hours(2);
+    openRun(view);
+    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().contains(QStringLiteral("window opens")));
+    view.advice = QStringLiteral("Start the SSH server on the console.");
+    runs.update(view);
+    EXPECT_EQ(find<NoticeBar>("runAttention")->text(), view.advice);
+}
+
 TEST_F(RunPageTest, AnEndedRunOffersItsReportAndNothingElse)
 {
     openRun(fixtures::runSucceeded());

@@ -8,6 +8,7 @@
 #include "ui/upgrade/UpgradeWizard.h"
 
 #include <QCheckBox>
+#include <QDateTimeEdit>
 #include <QTest>
 
 namespace quorate::ui {
@@ -83,6 +84,47 @@ TEST_F(WizardStart, SaysWhichProcedureOfOnesOwnIsLeftOutAndWhy)
 TEST_F(Wizard, NoProcedureIsLeftOutWhenAllAreGood)
 {
     EXPECT_EQ(window->findChild<NoticeBar*>(QStringLiteral("procedureLeftOut")), nullptr);
+}
+
+TEST_F(Wizard, TheMethodsAreComparedAndOneThatDoesNotFitSaysWhy)
+{
+    const ProcedureId id = controller().methods().front().id;
+    const auto traits = [&] {
+        return window->findChild<QLabel*>(QStringLiteral("traits-") + id.value)->text();
+    };
+    upgrades.comparison = {{.id = id,
+                            .keepsCluster = false,
+                            .skipsVersions = true,
+                            .duration = std::chrono::minutes(40)}};
+    choose();
+    ASSERT_TRUE(next());
+    EXPECT_TRUE(test::waitUntil([&] { return !traits().isEmpty(); }));
+    EXPECT_EQ(traits(),
+              QStringLiteral(
+                  "Users are cut off · Rebuilds the cluster · Can skip versions · About 40 min"));
+    upgrades.comparison[0].refusal =
+        makeError(ErrorKind::Validation, QStringLiteral("wrong-cluster"),
+                  QStringLiteral("It is for a single node"));
+    controller().compareMethods();
+    EXPECT_TRUE(test::waitUntil([&] {
+        return traits().startsWith(QLatin1String("Does not fit: It is for a single node"));
+    }));
+}
+
+TEST_F(Wizard, TheMaintenanceWindowGoesIntoThePlanUnlessItEndsBeforeItStarts)
+{
+    choose();
+    ASSERT_TRUE(next());
+    find<QCheckBox>("windowStartCheck")->setChecked(true);
+    find<QCheckBox>("windowEndCheck")->setChecked(true);
+    const QDateTime start = find<QDateTimeEdit>("windowStartEdit")->dateTime();
+    find<QDateTimeEdit>("windowEndEdit")->setDateTime(start.addSecs(-60));
+    EXPECT_FALSE(controller().canGoOn());
+    find<QDateTimeEdit>("windowEndEdit")->setDateTime(start.addSecs(3600));
+    ASSERT_TRUE(next());
+    const TimePoint expected{Millis(start.toMSecsSinceEpoch())};
+    EXPECT_EQ(upgrades.asked.back().window,
+              (procedure::Window{expected, expected + std::chrono::hours(1)}));
 }
 
 TEST_F(Wizard, NothingGoesOnWithoutAPackage)

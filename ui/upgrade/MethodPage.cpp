@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/language/ShownText.h"
+#include "ui/common/ErrorText.h"
+#include "ui/common/Format.h"
+#include "ui/common/widget/Card.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/upgrade/WizardPages.h"
+
+#include <QButtonGroup>
+#include <QCheckBox>
+#include <QDateTimeEdit>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QRadioButton>
+#include <QVBoxLayout>
+
+namespace quorate::ui {
+namespace {
+
+QString pathsText(const procedure::Procedure& method)
+{
+    QStringList paths;
+    for (const auto& path : method.paths) {
+        paths.append(rangeText(path.from) + QStringLiteral("  →  ") + rangeText(path.to));
+    }
+    return paths.join(u'\n');
+}
+
+bool isRuledOut(const procedure::Method& method) { return !method.fits() && !method.needsInput; }
+
+/// The traits of a method, always in the same order, or the reason why it does not fit.
+QString comparisonText(const procedure::Method& method)
+{
+    if (isRuledOut(method)) {
+        const ErrorText text = errorText(*method.refusal);
+        return MethodPage::tr("Does not fit: %1 %2").arg(text.happened, text.next).trimmed();
+    }
+    QStringList traits{method.servesUsers ? MethodPage::tr("Users are served")
+                                          : MethodPage::tr("Users are cut off")};
+    if (method.keepsCluster) {
+        traits.append(*method.keepsCluster ? MethodPage::tr("Keeps the cluster")
+                                           : MethodPage::tr("Rebuilds the cluster"));
+    }
+    if (method.skipsVersions) {
+        traits.append(*method.skipsVersions ? MethodPage::tr("Can skip versions")
+                                            : MethodPage::tr("One version at a time"));
+    }
+    if (method.duration) {
+        traits.append((method.isMeasured ? MethodPage::tr("About %1, based on earlier runs")
+                                         : MethodPage::tr("About %1"))
+                          .arg(durationText(*method.duration)));
+    }
+    return dotted(traits);
+}
+
+} // namespace
+
+MethodPage::MethodPage(const UiContext& context, UpgradeController& controller, QWidget* parent)
+    : WizardPage(context, controller, parent)
+{
+    setObjectName(QStringLiteral("methodPage"));
+    m_group = new QButtonGroup(this);
+    auto* card = new Card(theme(), tr("Methods for this system"), this);
+    for (const auto& method : controller.methods()) {
+        auto* button = new QRadioButton(captionOf(method.title), card);
+        button->setObjectName(QStringLiteral("method-%1").arg(method.id.value));
+        m_group->addButton(button);
+        card->add(button);
+        auto* traits = new TextLabel(theme(), TextStyle::Body, {}, card, Tone::Muted);
+        traits->setObjectName(QStringLiteral("traits-%1").arg(method.id.value));
+        traits->setWordWrap(true);
+        traits->setContentsMargins(theme().px(24), 0, 0, theme().px(4));
+        card->add(traits);
+        m_rows[method.id] = {button, traits};
+        connect(button, &QRadioButton::clicked, this,
+                [this, id = method.id] { m_controller.chooseMethod(id); });
+    }
+    if (controller.methods().empty()) {
+        auto* empty = new EmptyState(theme(), card);
+        empty->setText(tr("There is no procedure for this system."),
+                       tr("Put a procedure into the procedures folder of Quorate's home, and start "
+                          "Quorate again."));
+        card->add(empty);
+    }
+    m_column->addWidget(card);
+    for (const Error& error : context.upgrades.procedureErrors()) {
+        const ErrorText text = errorText(error);
+        auto* leftOut = new NoticeBar(theme(), this);
+        leftOut->setObjectName(QStringLiteral("procedureLeftOut"));
+        leftOut->setNotice(
+            Glyph::Triangle, Tone::Warn,
+            tr("One of your own procedures can't be used. %1 %2").arg(text.happened, text.next));
+        m_column->addWidget(leftOut);
+    }
+    auto* factsCard = new Card(theme(), tr("What it means"), this);
+    m_facts = new KeyValueList(theme(), factsCard);
+    factsCard->add(m_facts);
+    m_column->addWidget(factsCard);
+    m_parametersCard = new Card(theme(), tr("Choices"), this);
+    m_parametersCard->hide();
+    m_column->addWidget(m_parametersCard);
+    auto* windowCard = new Card(theme(), tr("Maintenance window"), this);
+    auto* note = new TextLabel(theme(), TextStyle::Body,
+                               tr("Optional, in this computer's local time. The run pauses instead "
+                                  "of starting a node that would not finish in time."),
+                               windowCard, Tone::Muted);
+    note->setWordWrap(true);
+    windowCard->add(note);
+    addWindowEnd(*windowCard, tr("Earliest start"), QStringLiteral("windowStart"),
+                 &procedure::Window::earliestStart);
+    addWindowEnd(*windowCard, tr("Latest end"), QStringLiteral("windowEnd"),
+                 &procedure::Window::latestEnd);
+    m_column->addWidget(windowCard);
+    m_column->addStretch(1);
+}
+
+void MethodPage::addWindowEnd(Card& card, const QString& title, const QString& name,
+                              std::optional<TimePoint> procedure::Window::*end)
+{
+    auto* check = new QCheckBox(title, &card);
+    check->setObjectName(name + QLatin1String("Check"));
+    const TimePoint suggested = std::chrono::ceil<std::chrono::hours>(m_context.clock.now())
+                                + std::chrono::hours(end == &procedure::Window::latestEnd ? 4 : 0);
+    auto* edit = new QDateTimeEdit(
+        QDateTime::fromMSecsSinceEpoch(suggested.time_since_epoch().count()), &card);
+    edit->setObjectName(name + QLatin1String("Edit"));
+    edit->setAccessibleName(title);
+    edit->setDisplayFormat(QStringLiteral("yyyy-MM-dd HH:mm"));
+    edit->setButtonSymbols(QAbstractSpinBox::NoButtons);
+    edit->hide();
+    auto* row = new FlowLayout(theme().px(12));
+    row->addWidget(check);
+    row->addWidget(edit);
+    card.content()->addLayout(row);
+    const auto apply = [this, check, edit, end] {
+        edit->setVisible(check->isChecked());
+        procedure::Window chosen = m_controller.window();
+        chosen.*end = check->isChecked()
+                          ? std::optional(TimePoint(Millis(edit->dateTime().toMSecsSinceEpoch())))
+                          : std::nullopt;
+        m_controller.setWindow(chosen);
+    };
+    connect(check, &QCheckBox::toggled, this, apply);
+    connect(edit, &QDateTimeEdit::dateTimeChanged, this, apply);
+}
+
+/// Shows one field per parameter of the method. Rebuilt when the method changes.
+void MethodPage::showParameters(const procedure::Procedure* method)
+{
+    const ProcedureId shown = method != nullptr ? method->id : ProcedureId{};
+    if (shown == m_shownMethod) {
+        return;
+    }
+    m_shownMethod = shown;
+    delete m_parameters;
+    m_parameters = nullptr;
+    m_parametersCard->setVisible(method != nullptr && !method->parameters.empty());
+    if (method == nullptr) {
+        return;
+    }
+    m_parameters = new QWidget(m_parametersCard);
+    auto* form = new QFormLayout(m_parameters);
+    form->setContentsMargins(0, 0, 0, 0);
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    for (const auto& spec : method->parameters) {
+        const QString value = m_controller.parameter(spec);
+        if (spec.type == procedure::ParameterType::Flag) {
+            auto* check = new QCheckBox(captionOf(spec.title), m_parameters);
+            check->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
+            check->setChecked(value == QLatin1String("true"));
+            connect(check, &QCheckBox::toggled, this, [this, id = spec.id](bool on) {
+                m_controller.setParameter(id,
+                                          on ? QStringLiteral("true") : QStringLiteral("false"));
+            });
+            form->addRow(QString(), check);
+            continue;
+        }
+        auto* edit = new QLineEdit(value, m_parameters);
+        edit->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
+        edit->setAccessibleName(shownText(spec.title));
+        connect(edit, &QLineEdit::textEdited, this,
+                [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
+        connect(edit, &QLineEdit::editingFinished, &m_controller,
+                &UpgradeController::compareMethods);
+        form->addRow(captionOf(spec.title), edit);
+    }
+    m_parametersCard->add(m_parameters);
+}
+
+void MethodPage::refresh()
+{
+    const procedure::Procedure* method = m_controller.method();
+    showParameters(method);
+    for (const auto& [id, row] : m_rows) {
+        const procedure::Method* compared = m_controller.comparisonOf(id);
+        const QString text = compared != nullptr ? comparisonText(*compared) : QString();
+        row.traits->setText(text);
+        row.traits->setTone(compared != nullptr && isRuledOut(*compared) ? Tone::Warn
+                                                                         : Tone::Muted);
+        row.traits->setVisible(!text.isEmpty());
+        row.button->setAccessibleDescription(row.traits->text());
+    }
+    if (method == nullptr) {
+        m_facts->setItems(
+            {{tr("Choose"), tr("one of the methods above"), TextStyle::Body, Tone::Muted}});
+        return;
+    }
+    m_rows.at(method->id).button->setChecked(true);
+    std::vector<KeyValueItem> facts{
+        {tr("Users"), method->userImpact, TextStyle::Body,
+         method->cutsUsersOff ? Tone::Warn : Tone::Plain,
+         method->cutsUsersOff ? Glyph::Triangle : Glyph::None},
+        {tr("For versions"), pathsText(*method)},
+        {tr("Steady for"), method->stabilisationFrom.isEmpty()
+                               ? tr("%1 after each node").arg(durationText(method->stabilisation))
+                               : QString()},
+        {tr("Way back"), method->undo},
+        {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},
+    };
+    std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });
+    m_facts->setItems(facts);
+}
+
+QWidget* MethodPage::toDo()
+{
+    QAbstractButton* chosen = m_group->checkedButton();
+    const auto buttons = m_group->buttons();
+    return chosen != nullptr   ? chosen
+           : buttons.isEmpty() ? static_cast<QWidget*>(this)
+                               : buttons.front();
+}
+
+} // namespace quorate::ui
