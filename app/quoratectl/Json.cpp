@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Json.h"
 
+#include "core/domain/ControlPlane.h"
+
 namespace quorate::ctl {
 namespace {
 
@@ -63,6 +65,10 @@ QJsonObject stepJson(const run::StepView& step)
             {QStringLiteral("attempts"), step.attempts},
             {QStringLiteral("command"), step.command},
             {QStringLiteral("output"), step.output},
+            {QStringLiteral("instructions"), step.instructions},
+            {QStringLiteral("link"), step.link},
+            {QStringLiteral("lookFor"), step.lookFor},
+            {QStringLiteral("question"), step.question},
             {QStringLiteral("startedAt"), timeOrNull(step.startedAt)},
             {QStringLiteral("endedAt"), timeOrNull(step.endedAt)}};
 }
@@ -115,6 +121,7 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
                                  {QStringLiteral("needed"), count.needed},
                                  {QStringLiteral("margin"), count.margin}});
     }
+    const bool isConfirmed = anyNodeReports(*status.snapshot, kVotersConfirmed);
     const QJsonObject quorum{
         {QStringLiteral("rules"), rules},
         {QStringLiteral("voters"), assessment.voters},
@@ -124,7 +131,8 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
         {QStringLiteral("majority"), assessment.majority},
         {QStringLiteral("margin"), assessment.margin},
         {QStringLiteral("votersProved"),
-         assessment.oldestInput && assessment.proofMissing.isEmpty()},
+         assessment.oldestInput && assessment.proofMissing.isEmpty() && !isConfirmed},
+        {QStringLiteral("votersConfirmed"), isConfirmed},
         {QStringLiteral("state"), quorum::toString(assessment.state)},
         {QStringLiteral("sentence"), assessment.sentence.text()},
         {QStringLiteral("reasons"), QJsonArray::fromStringList(assessment.reasons)}};
@@ -209,9 +217,11 @@ QJsonObject toJson(const run::RunView& view)
     }
     QJsonArray offers;
     for (const run::CommandOffer& offer : view.offers) {
-        offers.append(QJsonObject{{QStringLiteral("command"), run::toString(offer.command)},
-                                  {QStringLiteral("title"), offer.title},
-                                  {QStringLiteral("consequence"), offer.consequence}});
+        offers.append(QJsonObject{
+            {QStringLiteral("command"), run::toString(offer.command)},
+            {QStringLiteral("title"), offer.title},
+            {QStringLiteral("consequence"), offer.consequence},
+            {QStringLiteral("asks"), offer.asks ? QJsonValue(offer.asks->id) : QJsonValue()}});
     }
     QJsonArray obligations;
     for (const run::ObligationView& obligation : view.obligations) {
@@ -223,6 +233,18 @@ QJsonObject toJson(const run::RunView& view)
                         {QStringLiteral("openedAt"), timeOrNull(obligation.openedAt)},
                         {QStringLiteral("closedAt"), timeOrNull(obligation.closedAt)}});
     }
+    QJsonArray values;
+    for (const run::CapturedValue& each : view.values) {
+        values.append(QJsonObject{
+            {QStringLiteral("id"), each.id},
+            {QStringLiteral("title"), each.title},
+            {QStringLiteral("node"), each.node ? QJsonValue(each.node->value) : QJsonValue()},
+            {QStringLiteral("value"), each.value}});
+    }
+    object[QStringLiteral("values")] = values;
+    object[QStringLiteral("advice")] = view.advice;
+    object[QStringLiteral("earliestStart")] = timeOrNull(view.window.earliestStart);
+    object[QStringLiteral("latestEnd")] = timeOrNull(view.window.latestEnd);
     object[QStringLiteral("stepList")] = steps;
     object[QStringLiteral("offers")] = offers;
     object[QStringLiteral("obligations")] = obligations;

@@ -4,6 +4,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/Signals.h"
 #include "app/quoratectl/commands/JobLog.h"
+#include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
 #include "core/language/ShownText.h"
 
@@ -105,6 +106,10 @@ private:
         } else if (shown != m_shown) {
             m_shown = shown;
             sayLine(*view);
+        }
+        if (const QStringList guidance = guidanceOf(*view);
+            !json() && m_underWay && guidance != std::exchange(m_guidance, guidance)) {
+            std::ranges::for_each(guidance, printLines);
         }
         if (run::isEnded(view->phase)) {
             // For `run cancel`, a cancelled run counts as success.
@@ -239,7 +244,10 @@ private:
                 line[QStringLiteral("result")] = QStringLiteral("interrupted");
                 printJson(line);
             }
-            m_session.end(kRefused);
+            m_done = true;
+            // A run that waits at a guided step can release its lease.
+            view && !guidanceOf(*view).isEmpty() ? leave([this] { m_session.end(kRefused); })
+                                                 : m_session.end(kRefused);
             return;
         }
         m_interrupted = true;
@@ -255,6 +263,7 @@ private:
     Session& m_session;
     RunId m_id;
     Shown m_shown;
+    QStringList m_guidance;
     JobLog m_log;
     bool m_underWay = false; ///< Paused is reported only after another phase was seen
     bool m_cancels = false;

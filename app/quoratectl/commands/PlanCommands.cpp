@@ -7,6 +7,7 @@
 #include "core/procedure/Words.h"
 #include "core/service/cluster/Systems.h"
 
+#include <QDateTime>
 #include <QJsonArray>
 
 namespace quorate::ctl {
@@ -82,25 +83,121 @@ void writePlan(Session& session, const procedure::Plan& plan)
     session.end(kDone);
 }
 
-void planWith(Session& session, const ClusterId& cluster, std::optional<Package> package)
+/// A time without a zone is local time.
+Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const char* option)
 {
-    auto parameters = parametersOf(session.arguments());
-    const auto reserve = reserveOf(session.arguments());
+    if (!arguments.has(option)) {
+        return std::nullopt;
+    }
+    const QString text = arguments.value(option).trimmed();
+    const QDateTime at = QDateTime::fromString(text, Qt::ISODate);
+    if (!at.isValid() || !text.contains(u':')) {
+        return fail(usage(QStringLiteral("%1 needs a date and a time, not \"%2\"")
+                              .arg(QLatin1String(option), text),
+                          QStringLiteral("Write it like \"2027-03-31 22:00\" for local time, or "
+                                         "2027-03-31T22:00Z for UTC")));
+    }
+    return TimePoint(Millis(at.toMSecsSinceEpoch()));
+}
+
+Result<service::PlanRequest> planRequestOf(const Arguments& arguments)
+{
+    auto parameters = parametersOf(arguments);
+    const auto reserve = reserveOf(arguments);
     if (!parameters || !reserve) {
-        session.endWith(parameters ? reserve.error() : parameters.error());
-        return;
+        return fail(parameters ? reserve.error() : parameters.error());
+    }
+    const auto start = windowEndOf(arguments, "--earliest-start");
+    const auto end = windowEndOf(arguments, "--latest-end");
+    if (!start || !end) {
+        return fail(start ? end.error() : start.error());
     }
     service::PlanRequest request;
-    request.cluster = cluster;
-    request.procedure = ProcedureId{session.arguments().value("--procedure")};
-    request.package = std::move(package);
-    request.backupFolder = session.arguments().value("--backup-folder");
+    request.procedure = ProcedureId{arguments.value("--procedure")};
+    request.backupFolder = arguments.value("--backup-folder");
     request.reserve = *reserve;
     request.parameters = *std::move(parameters);
-    request.nodes = nodesOf(session.arguments());
-    session.whenReady<procedure::Plan>(
-        session.services().upgrades().plan(std::move(request)),
-        [&session](const procedure::Plan& plan) { writePlan(session, plan); });
+    request.nodes = nodesOf(arguments);
+    request.window = {*start, *end};
+    return request;
+}
+
+/// Connects, verifies the package if one is given, and reads the other options.
+void withPlanRequest(Session& session, const std::function<void(const service::PlanRequest&)>& next)
+{
+    session.withCluster([&session, next](service::ClusterService& cluster) {
+        const ClusterId id = cluster.status()->identity.id;
+        const auto finish = [&session, next, id](std::optional<Package> package) {
+            auto request = planRequestOf(session.arguments());
+            if (!request) {
+                session.endWith(request.error());
+                return;
+            }
+            request->cluster = id;
+            request->package = std::move(package);
+            next(*request);
+        };
+        if (session.arguments().has("--package")) {
+            session.whenReady<Package>(
+                inspectGiven(session, session.arguments().values("--package"), id), finish);
+        } else {
+            finish(std::nullopt);
+        }
+    });
+}
+
+void showMethods(Session& session, const std::vector<procedure::Method>& methods)
+{
+    const auto word = [](const std::optional<bool>& trait) {
+        return !trait ? QStringLiteral("-") : *trait ? QStringLiteral("yes") : QStringLiteral("no");
+    };
+    const auto flag = [](const std::optional<bool>& trait) {
+        return trait ? QJsonValue(*trait) : QJsonValue();
+    };
+    QJsonArray list;
+    std::vector<QStringList> rows;
+    QStringList reasons;
+    for (const procedure::Method& each : methods) {
+        const std::optional<bool> fits =
+            each.needsInput ? std::nullopt : std::optional(each.fits());
+        const QString reason = each.refusal ? describe(*each.refusal) : QString();
+        list.append(
+            QJsonObject{{QStringLiteral("id"), each.id.value},
+                        {QStringLiteral("title"), each.title},
+                        {QStringLiteral("fits"), flag(fits)},
+                        {QStringLiteral("reason"), reason},
+                        {QStringLiteral("servesUsers"), each.servesUsers},
+                        {QStringLiteral("keepsCluster"), flag(each.keepsCluster)},
+                        {QStringLiteral("skipsVersions"), flag(each.skipsVersions)},
+                        {QStringLiteral("durationMs"),
+                         each.duration ? QJsonValue(double(each.duration->count())) : QJsonValue()},
+                        {QStringLiteral("durationMeasured"), each.isMeasured}});
+        rows.push_back({each.id.value, word(fits), word(each.servesUsers), word(each.keepsCluster),
+                        word(each.skipsVersions),
+                        each.duration ? toDurationText(*each.duration) : QStringLiteral("-")});
+        if (each.refusal) {
+            reasons.append(each.id.value + QLatin1String(": ") + reason);
+        }
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("methods"), list}});
+    } else {
+        printTable({QStringLiteral("ID"), QStringLiteral("FITS"), QStringLiteral("USERS SERVED"),
+                    QStringLiteral("CLUSTER KEPT"), QStringLiteral("SKIPS VERSIONS"),
+                    QStringLiteral("DURATION")},
+                   rows);
+        std::ranges::for_each(reasons, print);
+    }
+    session.end(kDone);
+}
+
+void compareMethods(Session& session)
+{
+    withPlanRequest(session, [&session](const service::PlanRequest& request) {
+        session.whenReady<std::vector<procedure::Method>>(
+            session.services().upgrades().compare(request),
+            [&session](const auto& methods) { showMethods(session, methods); });
+    });
 }
 
 QJsonArray parametersJson(const procedure::Procedure& procedure)
@@ -216,15 +313,10 @@ void makePlan(Session& session)
         session.endWith(usage(QStringLiteral("plan needs --procedure ID")));
         return;
     }
-    session.withCluster([&session](service::ClusterService& cluster) {
-        const ClusterId id = cluster.status()->identity.id;
-        if (!session.arguments().has("--package")) {
-            planWith(session, id, std::nullopt);
-            return;
-        }
-        session.whenReady<Package>(
-            inspectGiven(session, session.arguments().values("--package"), id),
-            [&session, id](Package package) { planWith(session, id, std::move(package)); });
+    withPlanRequest(session, [&session](const service::PlanRequest& request) {
+        session.whenReady<procedure::Plan>(
+            session.services().upgrades().plan(request),
+            [&session](const procedure::Plan& plan) { writePlan(session, plan); });
     });
 }
 
@@ -256,12 +348,19 @@ void simulatePlan(Session& session)
 
 Commands planCommands()
 {
+    constexpr OptionSpec parameterOption{"--param", "NAME=VALUE",
+                                         "of the procedure (may be repeated)"};
     return {
         {"procedures",
          "",
          "List the procedures of the cluster's system, or all",
          {},
          inSession(listProcedures)},
+        {"methods",
+         "",
+         "Compare the cluster's procedures, and say why one does not fit",
+         {kPackageOption, parameterOption, kSha256Option, kKeyringOption, kPackageVersionOption},
+         inSession(compareMethods)},
         {"plan",
          "",
          "Make a plan",
@@ -270,7 +369,9 @@ Commands planCommands()
           kOutputOption,
           {"--reserve", "N", "voters that must stay ready beyond the majority (default 0)"},
           {"--backup-folder", "DIR", "where backups are downloaded to"},
-          {"--param", "NAME=VALUE", "of the procedure (may be repeated)"},
+          parameterOption,
+          {"--earliest-start", "TIME", "start of the maintenance window; the run waits until then"},
+          {"--latest-end", "TIME", "end of the window; no node is started that would finish later"},
           {"--nodes", "A,B", "only these nodes; for procedures that install nothing"},
           kSha256Option,
           kKeyringOption,

@@ -108,11 +108,25 @@ service::RunViewPtr chosenRunOrEnd(Session& session)
     return view.value_or(nullptr);
 }
 
-bool isOffered(const run::RunView& view, run::RunCommand command)
+const run::CommandOffer* offerOf(const run::RunView& view, run::RunCommand command)
 {
-    return std::ranges::any_of(view.offers, [command](const run::CommandOffer& offer) {
-        return offer.command == command;
-    });
+    const auto found = std::ranges::find(view.offers, command, &run::CommandOffer::command);
+    return found == view.offers.end() ? nullptr : &*found;
+}
+
+[[nodiscard]] Result<void> sendOffer(Session& session, const RunId& id,
+                                     const run::CommandOffer& offer)
+{
+    if (session.arguments().has("--value") != offer.asks.has_value()) {
+        return fail(
+            offer.asks ? usage(QStringLiteral("This step needs a value: %1").arg(offer.asks->title),
+                               QStringLiteral("Give it with --value"))
+                       : usage(QStringLiteral("This step takes no value"),
+                               QStringLiteral("Leave out --value")));
+    }
+    service::RunService& runs = session.services().runs();
+    return offer.asks ? runs.answer(id, session.arguments().value("--value").trimmed())
+                      : runs.command(id, offer.command);
 }
 
 /// Returns an error if --step is not the run's current step: the answer was meant for another one.
@@ -252,6 +266,12 @@ void sayRun(Session& session)
         step != nullptr && !step->output.isEmpty()) {
         JobLog().print(*view);
     }
+    for (const run::CapturedValue& each : view->values) {
+        printLines(QStringLiteral("%1: %2").arg(
+            each.node ? each.title + u' ' + u'(' + each.node->value + u')' : each.title,
+            each.value));
+    }
+    std::ranges::for_each(guidanceOf(*view), printLines);
     for (const run::CommandOffer& offer : view->offers) {
         print(QStringLiteral("possible: %1: %2").arg(verbOf(offer.command), offer.consequence));
     }
@@ -282,9 +302,9 @@ void giveCommand(Session& session, run::RunCommand command)
     if (!view) {
         return;
     }
-    service::RunService& runs = session.services().runs();
     const RunId id = view->id;
-    if (!isOffered(*view, command)) {
+    const run::CommandOffer* offer = offerOf(*view, command);
+    if (offer == nullptr) {
         session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
                                   QStringLiteral("\"%1\" is not possible now: %2")
                                       .arg(run::toString(command), view->sentence),
@@ -295,7 +315,7 @@ void giveCommand(Session& session, run::RunCommand command)
         session.endWith(*other);
         return;
     }
-    if (auto done = runs.command(id, command); !done) {
+    if (auto done = sendOffer(session, id, *offer); !done) {
         session.endWith(done.error());
         return;
     }
@@ -378,6 +398,31 @@ QString verbOf(run::RunCommand command)
     }
 }
 
+QStringList guidanceOf(const run::RunView& view)
+{
+    QStringList lines{view.advice};
+    if (view.waitsUntil) {
+        lines.append(QStringLiteral("The run starts when the maintenance window opens at %1.")
+                         .arg(toIso(*view.waitsUntil)));
+    }
+    const run::StepView* step = run::currentStep(view);
+    const run::CommandOffer* confirm = offerOf(view, run::RunCommand::ConfirmDone);
+    if (step != nullptr && confirm != nullptr && (confirm->asks || !step->instructions.isEmpty())) {
+        lines += {step->instructions.trimmed(), step->link};
+        if (!step->lookFor.isEmpty()) {
+            lines.append(QStringLiteral("What to look for: %1").arg(step->lookFor.trimmed()));
+        }
+        lines.append(step->question.trimmed());
+        const QString command = QStringLiteral("quoratectl run confirm %1 --step %2")
+                                    .arg(view.id.value, step->id.value);
+        lines.append(confirm->asks ? QStringLiteral("To enter \"%1\": %2 --value TEXT")
+                                         .arg(confirm->asks->title, command)
+                                   : QStringLiteral("To confirm: %1").arg(command));
+    }
+    lines.removeAll(QString());
+    return lines;
+}
+
 Commands runCommands()
 {
     using run::RunCommand;
@@ -410,7 +455,7 @@ Commands runCommands()
         {"run confirm",
          "[RUN]",
          "Mark the manual step as done",
-         {stepOption, kReportOption},
+         {stepOption, {"--value", "TEXT", "the value that the step asks for"}, kReportOption},
          giving(RunCommand::ConfirmDone)},
         {"run deny",
          "[RUN]",
