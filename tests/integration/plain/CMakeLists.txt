@@ -5,7 +5,7 @@ get_property(core GLOBAL PROPERTY QUORATE_CORE)
 quorate_plain_library(NAME plain
   OF ${core} quoratectl
   LINKS Qt6::Network Qt6::Sql tl::expected yaml-cpp CURL::libcurl OpenSSL::SSL OpenSSL::Crypto
-    LibArchive::LibArchive ZLIB::ZLIB Qt6Keychain::Qt6Keychain Threads::Threads spdlog::spdlog CLI11::CLI11 haru::haru)
+    LibArchive::LibArchive ZLIB::ZLIB protozero::protozero Qt6Keychain::Qt6Keychain Threads::Threads spdlog::spdlog CLI11::CLI11 haru::haru)
 quorate_add_procedures(quorate_plain)
 quorate_add_translations(quorate_plain)
 quorate_add_fonts(quorate_plain)
