@@ -64,8 +64,9 @@ Scene tabScene(const char* name, int tab, bool isDialog)
                     return window;
                 }
                 auto* pane = stage->window->findChild<ui::MeteringPane*>();
-                auto* dialog = new ui::PoolDialog(stage->context, pane->controller(),
-                                                  pane->controller().board().pools.back(), window);
+                auto* dialog =
+                    new ui::PoolDialog(stage->context, pane->controller(),
+                                       pane->controller().board().facts.pools.back(), window);
                 dialog->setAttribute(Qt::WA_DontShowOnScreen);
                 dialog->show();
                 const auto* meaning = dialog->findChild<QLabel*>(QStringLiteral("poolMeaning"));

@@ -109,6 +109,13 @@ TurnedAway turnedAway(const Usage& denials, const Usage& usage, const Selection&
         all.sessions += of.sessions;
         all.usedMs += of.usedMs;
     }
+    const Sessions& sessions = usage.sessions();
+    for (std::size_t at = 0; sessions.hasCounts() && at < sessions.size(); ++at) {
+        const bool isIn = groups->ofSession[at] != 0
+                          && sessions.end(at) > selection.from.value_or(0)
+                          && sessions.start(at) < selection.until.value_or(kNever);
+        all.sessions += isIn ? sessions.count(at) - 1 : 0; // `usedMs` counts each licence
+    }
     away.stayMs = all.usedMs / std::max<qint64>(all.sessions, 1);
     return away;
 }
@@ -121,9 +128,9 @@ WhatIf whatIf(const Usage& usage, const Groups& groups, const Selection& selecti
     std::set<qint64> days;
     WhatIf result;
     quint32 level = 0;
-    const auto getsIn = [&](qint64 time) {
-        if (level < licences) {
-            ++level;
+    const auto getsIn = [&](qint64 time, quint32 count) {
+        if (count <= licences - level) {
+            level += count;
             return true;
         }
         if (time >= selection.from.value_or(time) && time < selection.until.value_or(kNever)) {
@@ -142,7 +149,7 @@ WhatIf whatIf(const Usage& usage, const Groups& groups, const Selection& selecti
                 --level;
             } else if (comes <= time && comes != kNever) {
                 ++next;
-                if (getsIn(comes)) {
+                if (getsIn(comes, 1)) {
                     leaving.push(comes + others.stayMs);
                 }
             } else {
@@ -157,9 +164,9 @@ WhatIf whatIf(const Usage& usage, const Groups& groups, const Selection& selecti
         }
         moveTo(change.isStart() ? sessions.start(at) : sessions.end(at) - 1); // ends come first
         if (change.isStart()) {
-            isOut[at] = !getsIn(sessions.start(at));
+            isOut[at] = !getsIn(sessions.start(at), sessions.count(at));
         } else {
-            --level;
+            level -= sessions.count(at);
         }
     }
     moveTo(kNever);
@@ -189,7 +196,8 @@ std::vector<Activity> activity(const Usage& usage, const Groups& groups, const S
         if (groups.ofSession[at] != 0 && (end > from || start >= from)) {
             Activity& of = all[groups.ofSession[at]];
             ++of.sessions;
-            of.usedMs += std::max<qint64>(end - std::max(start, usedFrom), 0);
+            addUsed(of.usedMs, std::max<qint64>(end - std::max(start, usedFrom), 0),
+                    sessions.count(at));
         }
     }
     return all;

@@ -39,7 +39,7 @@ struct WhatIf {
 /// How much each group used.
 struct Activity {
     qint64 sessions = 0;
-    qint64 usedMs = 0; ///< within the selection; all sessions together
+    qint64 usedMs = 0; ///< within the selection; all licences together
     bool operator==(const Activity&) const = default;
 };
 [[nodiscard]] std::vector<Activity> activity(const Usage& usage, const Groups& groups,

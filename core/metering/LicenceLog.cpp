@@ -1,242 +1,466 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/metering/Reading.h"
+#include "core/metering/Checkouts.h"
+#include "core/metering/Settle.h"
 #include "core/metering/TextSource.h"
 
 #include <QDate>
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <list>
+#include <set>
 
 // The debug log of a FlexNet licence server:
 //   9:00:01 (mlm) OUT: "MATLAB" jdoe@ws12  (2 licenses)
 //   9:40:00 (mlm) DENIED: "MATLAB" pete@ws13  (Licensed number of users already reached. (-4,342))
-// Lines have no date, except for an occasional (lmgrd) TIMESTAMP 3/15/2024.
+// Lines usually have no date, except for an occasional (lmgrd) TIMESTAMP 3/15/2024.
 
 namespace quorate::metering::detail {
 namespace {
 
-constexpr int kLicencesMax = 10'000; ///< per line; more means that the line is corrupt
-
 /// Daemons may write their lines slightly out of order. Our own limit.
 constexpr qint64 kDisorderMs = 60'000;
+constexpr qint64 kStartingMs = 600'000; ///< a vendor daemon starts this soon after lmgrd
+constexpr std::size_t kDaemonsMax = 100;
 
-/// Matches a check-in to its check-out.
-using Key = std::array<quint32, 3>; // user, machine, product
+/// Captures the time stamp, the daemon and the message.
+QRegularExpressionMatch partsOf(const QString& line)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"(^\[?([^()]{4,120}?)\]?\s+\(([\w.-]+)\)\s*(.*)$)"));
+    return form.match(line);
+}
 
-/// Parses one log line by line. Times are local, and relative to the first day until the log gives
-/// a date. Until `finish`, a session's start and end are indices into `m_times`.
+QString lineOf(const RowReader& lines)
+{
+    // Truncating a log that is open leaves zero bytes.
+    return decoded(lines.cells().front()).remove(QChar::Null).trimmed().left(kMessageMax);
+}
+
+/// The time of day at the end of a stamp, which syslog may have prefixed.
+std::optional<qint64> clockIn(const QString& stamp)
+{
+    static const QRegularExpression form(
+        QStringLiteral(R"((?:^|[^\d\s]\s+|:\d\d\s+)([01]?\d|2[0-3]):([0-5]\d):([0-5]\d)$)"));
+    const auto match = form.match(stamp);
+    if (!match.hasMatch()) {
+        return std::nullopt;
+    }
+    const auto number = [&match](int at) { return qint64(match.capturedView(at).toInt()); };
+    return ((number(1) * 60 + number(2)) * 60 + number(3)) * 1000;
+}
+
+/// Finds the order of the dates in time stamps, if they have any.
+Result<quint8> stampOrder(RowReader lines, quint8 orders)
+{
+    std::optional<Trouble> ambiguous;
+    while ((orders & (orders - 1)) != 0 && lines.nextLine()) {
+        const QString stamp = partsOf(lineOf(lines)).captured(1);
+        const auto time = parseTime(stamp.toStdString());
+        if (!ambiguous && (time ? time->isSure : clockIn(stamp).has_value())) {
+            break;
+        }
+        if (time && !time->isSure && (time->orders & orders) != 0) {
+            orders &= time->orders;
+            if (!ambiguous && !time->isSame) {
+                ambiguous = Trouble{lines.line(), excerpt(stamp)};
+            }
+        }
+    }
+    if (ambiguous && (orders & (orders - 1)) != 0) {
+        return fail(ambiguousDates(*ambiguous));
+    }
+    return orders;
+}
+
+/// The time of a line: UTC, or local and counted from the log's first day.
+struct LogTime {
+    qint64 time = 0;
+    bool isUtc = false;
+};
+
+/// Parses one log line by line. Until `finish`, times are indices into `m_times`, because the date
+/// may be given only later.
 class LogReader {
 public:
-    LogReader(const ReadOptions& options, Collector& into)
+    LogReader(const ReadOptions& options, quint8 order, Collector& into)
         : m_options(options)
         , m_into(into)
+        , m_stamps(options.zone, order)
     {}
 
-    void read(std::string_view raw, qint64 line)
+    void read(const QString& text, qint64 line)
     {
-        static const QRegularExpression form(QStringLiteral(
-            R"re(^\s*(\d{1,2}):(\d{2}):(\d{2}) \([^)]*\) (?:(OUT|IN|DENIED): "([^"]*)" (?:\([^)]*\) )?(.*)|(.*))$)re"));
-        const QString text = decoded(raw);
-        const auto match = form.match(text);
-        if (!match.hasMatch()) {
-            return; // banners and explanations
-        }
-        const qint64 clock = match.capturedView(1).toInt() * kHourMs
-                             + match.capturedView(2).toInt() * qint64(60'000)
-                             + match.capturedView(3).toInt() * qint64(1000);
-        if (clock + kHourMs < m_clock) { // past midnight; a smaller jump is a clock change
-            ++m_day;
-        }
-        if (m_clock < 0
-            || clock - m_clock < kDayMs - kDisorderMs) { // else a late line from the previous day
-            m_clock = clock;
-        }
-        if (match.capturedView(4).isEmpty()) {
-            readDate(match.captured(7));
+        static const QRegularExpression event(
+            QStringLiteral(R"re(^([A-Z][A-Z_ ]*):\s*(?:"([^"]*)"|([^\s"]+))\s+(.*@.*)$)re"));
+        static const QRegularExpression usage(
+            QStringLiteral(R"(^(?i:OUT|IN|DENIED|UPGRADE)\b(?::|$|.*@)|\b(?:OUT|IN|DENIED): )"));
+        m_line = line;
+        const auto parts = partsOf(text);
+        if (std::ranges::none_of(text, [](QChar c) { return c.isLetterOrNumber(); })) {
             return;
         }
-        ++m_into.reading().rows;
-        readUse(match, line);
+        if (!parts.hasMatch() || !readTime(parts.captured(1))) {
+            refuse(QStringLiteral("%1 is not a line of a FlexNet log").arg(excerpt(text)));
+            return;
+        }
+        m_isOfManager = parts.capturedView(2).startsWith(QLatin1String("lmgrd"))
+                        || parts.capturedView(2).startsWith(QLatin1String("lmadmin"));
+        m_daemon = m_isOfManager ? 0 : daemonCalled(parts.captured(2));
+        const QString message = parts.captured(3);
+        if (const auto match = event.match(message); match.hasMatch() && readEvent(match)) {
+            return;
+        }
+        if (usage.match(message).hasMatch()) {
+            refuse(QStringLiteral("%1 does not name a feature and a user@machine")
+                       .arg(excerpt(message)));
+        } else if (!readStatus(message) && m_others++ == 0) {
+            m_firstOther = {line, excerpt(message)};
+        }
     }
 
     [[nodiscard]] Result<void> finish()
     {
-        if (m_into.reading().rows > 0 && !m_firstDay) {
+        markAlive();
+        const bool isDated = m_firstDay || std::ranges::all_of(m_times, &LogTime::isUtc);
+        if (!isDated && m_into.reading().rows > m_into.reading().unreadable) {
             return fail(ErrorKind::Validation, QStringLiteral("no-date"),
                         QStringLiteral("The log names no date, only times of day"),
                         QStringLiteral("Give the date of its first line: --date 2024-03-15"));
         }
-        const Zone& zone = m_options.zone;
-        qint64 before = 0;
-        for (qint64& time :
-             m_times) { // in a repeated hour, line order decides which occurrence is meant
-            const Zone::Utc utc = zone.toUtc(time + *m_firstDay * kDayMs);
-            time = utc.seen == Zone::Seen::Twice && utc.time + kDisorderMs < before ? utc.second
-                                                                                    : utc.time;
-            before = time;
+        if (isDated) {
+            addAll();
         }
-        const auto toUtc = [this](qint64 place) { return m_times[std::size_t(place)]; };
-        for (Session& stray : m_strays) {
-            stray.start = stray.end = std::max<qint64>(toUtc(stray.start), 0);
-            m_into.reading().returns.append(stray);
+        if (m_queued > 0) {
+            m_into.addNote(QStringLiteral("Requests that waited in the queue, which count as "
+                                          "neither use nor denials: %1")
+                               .arg(m_queued));
         }
-        for (auto* list : {&m_ended, &m_denied}) {
-            for (Session& session : *list) {
-                session.start = toUtc(session.start);
-                session.end = std::max(toUtc(session.end), session.start);
-                list == &m_ended ? m_into.add(session) : m_into.addDenial(session);
-            }
-        }
-        for (auto& [key, sessions] : m_open) {
-            for (Session& session : sessions) {
-                session.start = toUtc(session.start);
-                m_into.add(session);
-            }
-        }
-        if (!m_strays.empty()) {
+        if (m_others > 0) {
             m_into.addNote(
-                QStringLiteral(
-                    "%1 licences were returned that were checked out before the log starts")
-                    .arg(m_strays.size()));
+                QStringLiteral("Unknown server messages that were ignored: %1. The first is in "
+                               "line %2: %3")
+                    .arg(QString::number(m_others), QString::number(m_firstOther.line),
+                         m_firstOther.text));
         }
-        if (m_cut > 0) {
-            m_into.addNote(
-                QStringLiteral(
-                    "%1 sessions were cut off when the licence server restarted; they end there")
-                    .arg(m_cut));
+        m_into.noteTimes(m_stamps, m_options.zone);
+        if (m_clock >= 0) {
+            m_into.noteZone(m_options.zone);
         }
-        m_into.addNote(
-            QStringLiteral("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
         return {};
     }
 
 private:
-    [[nodiscard]] qint64 now() const { return qint64(m_times.size()) - 1; }
-
-    /// "TIMESTAMP 3/15/2024", "FlexNet Licensing (…) started on lic1 (linux) (3/15/2024)"
-    void readDate(const QString& text)
+    void addAll()
     {
-        static const QRegularExpression form(
-            QStringLiteral(R"((?:TIMESTAMP |started on .*\()(\d{1,2})/(\d{1,2})/(\d{4}))"));
-        const auto match = form.match(text);
-        if (!match.hasMatch()) {
-            return;
+        qint64 before = 0;
+        for (LogTime& each : m_times) { // in a repeated hour, line order decides which is meant
+            if (!each.isUtc) {
+                const Zone::Utc utc = m_options.zone.toUtc(each.time + *m_firstDay * kDayMs);
+                const bool isSecond =
+                    utc.seen == Zone::Seen::Twice && utc.time + kDisorderMs < before;
+                each.time = std::max<qint64>(isSecond ? utc.second : utc.time, 0);
+            }
+            before = each.time;
         }
-        const QDate date(match.capturedView(3).toInt(), match.capturedView(1).toInt(),
-                         match.capturedView(2).toInt());
+        const auto toUtc = [this](qint64 place) { return m_times[std::size_t(place)].time; };
+        m_checkouts.finish(m_into, toUtc);
+        for (Session& denial : m_denied) {
+            denial.start = toUtc(denial.start);
+            m_into.addDenial(denial);
+        }
+        for (const auto& [place, origin] : m_marks) {
+            for (const quint32 daemon : origin.tag == 0 ? m_daemons : std::set{origin.tag}) {
+                m_into.addMark({.start = toUtc(place),
+                                .end = toUtc(place),
+                                .origin = {origin.kind, false, daemon, origin.server}});
+            }
+        }
+    }
+
+    void refuse(const QString& why)
+    {
+        ++m_into.reading().rows;
+        m_into.addTrouble(m_line, why);
+    }
+
+    [[nodiscard]] qint64 placeOf(LogTime time)
+    {
+        m_times.push_back(time);
+        return qint64(m_times.size()) - 1;
+    }
+
+    quint32 daemonCalled(const QString& name)
+    {
+        const quint32 tag = tagOf(name.toLower().toStdString());
+        if (m_daemons.size() < kDaemonsMax) {
+            m_daemons.insert(tag);
+        }
+        return tag;
+    }
+
+    [[nodiscard]] bool readTime(const QString& stamp)
+    {
+        constexpr qsizetype kClockSize = 8;
+        const auto utc = stamp.size() <= kClockSize
+                             ? std::nullopt
+                             : m_stamps.read(stamp.toStdString(), m_now.time - kDisorderMs);
+        if (utc) {
+            m_now = {*utc, true};
+            return *utc >= kTimeFirst && *utc < kTimeEnd;
+        }
+        const auto clock = clockIn(stamp);
+        if (!clock) {
+            return false;
+        }
+        if (*clock + kHourMs < m_clock) { // past midnight; a smaller jump is a clock change
+            ++m_day;
+        }
+        m_isLate = m_clock >= 0 && *clock - m_clock >= kDayMs - kDisorderMs; // of the day before
+        m_clock = m_isLate ? m_clock : *clock;
+        m_now = {m_day * kDayMs + m_clock, false};
+        return true;
+    }
+
+    void setDate(QDate date, bool isStart)
+    {
         const qint64 day = QDate(1970, 1, 1).daysTo(date);
-        if (!date.isValid()) {
+        if (m_now.isUtc || m_isLate || day * kDayMs < kTimeFirst || day * kDayMs >= kTimeEnd) {
             return;
         }
         if (!m_firstDay) {
             m_firstDay = day - m_day;
         }
-        m_day = day - *m_firstDay; // days may have passed without a line
-        if (text.contains(QLatin1String("started on"))) {
-            cutAll();
+        const qint64 skipped = day - *m_firstDay - m_day; // days may have passed without a line
+        if (skipped < 0) {                                // logs were joined in the wrong order
+            markAlive();
+            m_checkouts.leaveOpen();
+        } else if (m_undatedRun) { // they passed while the daemon was down
+            for (std::size_t at = *m_undatedRun; at < m_times.size(); ++at) {
+                m_times[at].time += m_times[at].isUtc ? 0 : skipped * kDayMs;
+            }
+            if (m_alive) {
+                m_alive->time += skipped * kDayMs;
+            }
+        } else if (skipped > 0 && m_hasUndatedEvents && !isStart) {
+            m_into.addNote(QStringLiteral("The date jumps ahead in line %1, so events just before "
+                                          "it may be dated too early")
+                               .arg(m_line));
+        }
+        m_day += skipped;
+        m_now.time += skipped * kDayMs;
+        m_datedAt = m_now.time;
+        m_undatedRun.reset();
+        m_hasUndatedEvents = false;
+    }
+
+    /// Takes the date from "Start-Date: Mon May 20 2024 07:30:00 UTC". The line is repeated later
+    /// with the same text, so it counts only if its time is that of the line.
+    void readLongDate(const QString& message)
+    {
+        static const QRegularExpression form(
+            QStringLiteral(R"(\b(?:Start-Date|Time): \w+ (\w+ +\d+ \d{4} \d+:\d\d:\d\d))"));
+        const auto time =
+            TimeReader(m_utc, AnyOrder).read(form.match(message).captured(1).toStdString());
+        if (time && std::abs(*time % kDayMs - m_clock) <= kDisorderMs
+            && (!m_firstDay || *time / kDayMs >= *m_firstDay + m_day)) {
+            setDate(QDate(1970, 1, 1).addDays(*time / kDayMs), true);
         }
     }
 
-    /// Ends all open sessions: a server that has just started has no licences checked out.
-    void cutAll()
+    void markAlive()
     {
-        for (auto& [key, sessions] : m_open) {
-            for (Session& session : sessions) {
-                session.end = std::max(m_lastUse, session.start);
-                m_ended.push_back(session);
-                ++m_cut;
+        if (m_alive) {
+            m_marks.emplace_back(placeOf(*m_alive),
+                                 Origin{.kind = Origin::Kind::Alive, .server = m_server});
+        }
+    }
+
+    /// A daemon has stopped or started, so it has no licences checked out; 0: every daemon.
+    void restart(quint32 daemon, const QString& server)
+    {
+        markAlive();
+        m_checkouts.cut(daemon, placeOf(m_alive.value_or(m_now)));
+        if (!server.isEmpty()) {
+            m_server = serverTag(server);
+            const bool isDated = m_datedAt && m_now.time - *m_datedAt < kStartingMs;
+            if (!isDated && !m_undatedRun) {
+                m_undatedRun = m_times.size();
+                m_alive = m_now;
             }
         }
-        m_open.clear();
+        m_marks.emplace_back(placeOf(m_now),
+                             Origin{Origin::Kind::Restart, false, daemon, m_server});
     }
 
-    void readUse(const QRegularExpressionMatch& match, qint64 line)
+    /// Reads a message that is not about one user. Returns false if it is unknown.
+    bool readStatus(const QString& message)
     {
-        static const QRegularExpression who(QStringLiteral(
-            R"(^(.*?)@(\S+)(?:\s+\[[^\]]*\])*\s*(?:\((\d+) licenses\))?\s*(?:\((.*)\))?\s*$)"));
-        const auto by = who.match(match.captured(6));
-        const int count = by.captured(3).isEmpty() ? 1 : by.capturedView(3).toInt();
-        if (!by.hasMatch() || count < 1 || count > kLicencesMax) {
-            m_into.addTrouble(line, QStringLiteral("It names no user@machine"));
-            return;
+        static const QRegularExpression dated(
+            QStringLiteral(R"((?:^TIMESTAMP |started on (\S+) .*\()(\d{1,2})/(\d{1,2})/(\d{4}))"));
+        static const QRegularExpression started(QStringLiteral(R"(\bServer started on (\S+))"));
+        static const QRegularExpression stopped(QStringLiteral(
+            R"(^EXITING |^(?i:(?:REStarted|Shut(?:ting)? down) (?!FLEX)([\w.-]+) |([\w.-]+) exited\b))"));
+        static const QRegularExpression harmless(QStringLiteral(
+            R"(^\W*$|SLOG|^(?i:flex(?:net|lm)|please note|this log is|in order to capture|usage data|)"
+            R"(please enable|flexera|macrovision|acresso|revenera|software licen|usage reporting|)"
+            R"(copyright|us patents|world wide|license file|lmgrd |start(?:ing|ed) |pid |report log|)"
+            R"(the license server|external filters|ssl |listener thread|tcp_nodelay|serving features|)"
+            R"(server's system date|updating feature|support (?:added|removed)|done rereading|)"
+            R"(\.*finished rereading|shutdown request|daemon shutdown|connected|switching (?:debug|output)|)"
+            R"(reserving|exclude|include|timeout)|\busing (?i:tcp|options file)|^\S+(?:\s*\t\s*\S+)+$)"));
+        if (const auto match = dated.match(message); match.hasMatch()) {
+            const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
+            const bool isStart = !match.capturedView(1).isEmpty();
+            const qint64 day = m_day;
+            setDate(QDate(number(4), number(2), number(3)), isStart);
+            m_alive = m_day < day ? std::nullopt : m_alive;
+            if (isStart) {
+                restart(0, match.captured(1));
+            }
+            m_alive = m_now;
+        } else if (const auto server = started.match(message); server.hasMatch()) {
+            if (m_rereading.erase(m_daemon) == 0) { // check-outs survive a reread
+                restart(m_daemon, server.captured(1));
+            }
+        } else if (const auto stop = stopped.match(message); stop.hasMatch()) {
+            const QString name = stop.captured(1) + stop.captured(2);
+            if (name.isEmpty() || m_isOfManager) {
+                m_alive = m_now;
+                restart(name.isEmpty() ? m_daemon : daemonCalled(name), {});
+            }
+        } else if (message.startsWith(QLatin1String("Rereading"))) {
+            m_rereading.insert(m_daemon);
+        } else {
+            if (message.contains(QLatin1String("Finished"))) {
+                m_rereading.erase(m_daemon);
+            }
+            readLongDate(message);
+            return harmless.match(message).hasMatch();
         }
-        m_times.push_back(m_day * kDayMs + m_clock);
-        Session session{.start = now(), .end = now()};
-        const auto put = [this, &session](int field, const QString& text) {
-            session.names[std::size_t(field)] = m_into.idOf(field, text.toStdString());
+        return true;
+    }
+
+    /// Reads KIND: "feature" user@machine and what follows. Returns false if it names no user.
+    bool readEvent(const QRegularExpressionMatch& match)
+    {
+        static const QRegularExpression verbose(QStringLiteral(R"(\^\^\^.*)"));
+        static const QRegularExpression who(QStringLiteral(
+            R"(^(?:\([^)]*\)\s*)?(?:by )?([^@]*(?:@[^\s@]*)*)@([^\s@]+)((?:\s+\[[^\]]*\])*)(.*)$)"));
+        const auto by = who.match(match.captured(4).remove(verbose));
+        const QString kind = match.captured(1);
+        if (!by.hasMatch()) {
+            return false;
+        }
+        if (kind == QLatin1String("QUEUED") || kind == QLatin1String("DEQUEUED")
+            || kind == QLatin1String("UNSUPPORTED")) {
+            m_queued += kind == QLatin1String("QUEUED") ? 1 : 0;
+            return true;
+        }
+        Session event{.origin = {.tag = m_daemon, .server = m_server}};
+        const auto put = [this, &event](int field, const QString& text) {
+            event.names[std::size_t(field)] = m_into.idOf(field, text.toStdString());
         };
         put(field::User, by.captured(1));
         put(field::Machine, by.captured(2));
-        put(field::Product, match.captured(5));
-        m_lastUse = now();
-        if (match.capturedView(4) == QLatin1String("DENIED")) {
-            put(field::Reason, by.captured(4));
-            m_denied.push_back(session);
-            return;
+        put(field::Product, match.captured(2) + match.captured(3));
+        if (const QString wrong = readUse(kind, by.captured(4).trimmed(), event);
+            !wrong.isEmpty()) {
+            refuse(wrong);
+        } else {
+            ++m_into.reading().rows;
         }
-        auto& open = m_open[{session.names[field::User], session.names[field::Machine],
-                             session.names[field::Product]}];
-        for (int each = 0; each < count; ++each) {
-            if (match.capturedView(4) == QLatin1String("IN")) {
-                giveBack(open, session);
-            } else {
-                take(open, session);
-            }
-        }
+        return true;
     }
 
-    /// Licences that one user takes in the same second are told apart by a number.
-    void take(std::list<Session>& open, Session session)
+    /// Returns what is wrong, if anything.
+    [[nodiscard]] QString readUse(const QString& kind, const QString& rest, Session event)
     {
-        session.end = kNever;
-        const auto same = std::ranges::count(open, m_times.back(), [this](const Session& each) {
-            return m_times[std::size_t(each.start)];
-        });
-        session.names[field::Nth] =
-            same == 0 ? 0 : m_into.idOf(field::Nth, std::to_string(same + 1));
-        open.push_back(session);
-    }
-
-    void giveBack(std::list<Session>& open, const Session& line)
-    {
-        if (open.empty()) {
-            m_strays.push_back(line);
-            return;
+        static const QRegularExpression details(QStringLiteral(
+            R"(^(?:\((?:(\d+) ?-> ?)?(\d+) licen[sc]es?\))?\s*(?:\[[^\]]*\]\s*)*(?:\((.*)\))?$)"));
+        static const QRegularExpression counted(QStringLiteral(R"(\d licen[sc]e)"));
+        const auto match = details.match(rest);
+        const bool isDenial = kind == QLatin1String("DENIED");
+        const bool isChange = !match.capturedView(1).isEmpty();
+        const bool isKnown =
+            isChange || kind == QLatin1String("OUT") || kind == QLatin1String("IN");
+        if (!isDenial && (!isKnown || !match.hasMatch() || match.captured(3).contains(counted))) {
+            return QStringLiteral("%1 is not a known kind of event")
+                .arg(excerpt(kind + u':' + u' ' + rest));
         }
-        open.front().end = std::max(now(), open.front().start);
-        m_ended.push_back(open.front());
-        open.pop_front();
+        const auto count = match.capturedView(2).isEmpty() ? 1U : parseCount(match.capturedView(2));
+        const auto former = isChange ? parseCount(match.capturedView(1)) : 0U;
+        if (!isDenial && (!count || !former)) {
+            return countTrouble(match.captured(count ? 1 : 2));
+        }
+        event.start = placeOf(m_now);
+        m_alive = m_now;
+        m_hasUndatedEvents = true;
+        if (isDenial) {
+            event.names[field::Reason] = m_into.idOf(
+                field::Reason, (match.hasMatch() ? match.captured(3) : rest).toStdString());
+            m_denied.push_back({.start = event.start,
+                                .names = event.names,
+                                .origin = {.kind = Origin::Kind::Log}});
+            return {};
+        }
+        event.count = std::max(*count, *former) - std::min(*count, *former);
+        if (kind == QLatin1String("IN") || *count < *former) {
+            // A daemon may report check-ins after the line that says that it is shutting down.
+            m_checkouts.giveBack(event, match.capturedView(3) == QLatin1String("SHUTDOWN"));
+        } else if (event.count > 0) {
+            m_checkouts.take(event);
+            ++m_alive->time; // if the log breaks off here, this check-out still counts
+        }
+        return {};
     }
 
     const ReadOptions& m_options;
     Collector& m_into;
-    std::map<Key, std::list<Session>> m_open;
-    std::vector<Session> m_ended;
+    const Zone m_utc;
+    TimeReader m_stamps;
+    Checkouts m_checkouts;
     std::vector<Session> m_denied;
+    std::vector<std::pair<qint64, Origin>> m_marks; ///< a tag of 0 stands for every daemon
+    std::vector<LogTime> m_times;
+
+    qint64 m_line = 0;
+    LogTime m_now;
+    bool m_isLate = false;
+    bool m_isOfManager = false;
+    quint32 m_daemon = 0; ///< 0: lmgrd
+
     std::optional<qint64> m_firstDay = m_options.firstDay;
-    qint64 m_day = 0;            ///< days since the first line
-    qint64 m_clock = -1;         ///< -1 before the first line
-    std::vector<qint64> m_times; ///< timestamps of the usage lines
-    qint64 m_lastUse = 0;
-    std::vector<Session> m_strays;
-    qint64 m_cut = 0;
+    qint64 m_day = 0;                        ///< days since the first line
+    qint64 m_clock = -1;                     ///< -1 before the first line
+    std::optional<qint64> m_datedAt;         ///< the time of the last line with a date
+    std::optional<std::size_t> m_undatedRun; ///< the first time after a start that had no date
+    bool m_hasUndatedEvents = false;
+
+    std::optional<LogTime> m_alive; ///< the last sign that the server was running
+    quint32 m_server = 0;
+    std::set<quint32> m_daemons;
+    std::set<quint32> m_rereading;
+    qint64 m_queued = 0;
+    qint64 m_others = 0;
+    Trouble m_firstOther;
 };
 
 } // namespace
 
 Result<void> readLicenceLog(QIODevice& device, const ReadOptions& options, Collector& collector)
 {
-    auto source = TextSource::open(device, options.encoding);
-    if (!source) {
-        return fail(std::move(source).error());
+    const auto order = RowReader::open(device, options.encoding).and_then([&](RowReader lines) {
+        return stampOrder(std::move(lines), options.dates);
+    });
+    auto lines = order ? RowReader::open(device, options.encoding) : fail(order.error());
+    if (!lines) {
+        return fail(std::move(lines).error());
     }
-    RowReader lines(*std::move(source), '\0');
-    LogReader log(options, collector);
-    while (lines.nextLine()) {
-        log.read(lines.cells().front(), lines.line());
+    LogReader log(options, *order, collector);
+    while (lines->nextLine()) {
+        log.read(lineOf(*lines), lines->line());
     }
-    return log.finish();
+    return lines->outcome().and_then([&log] { return log.finish(); });
 }
 
 } // namespace quorate::metering::detail

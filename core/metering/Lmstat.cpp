@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/metering/Reading.h"
+#include "core/metering/Checkouts.h"
+#include "core/metering/Settle.h"
 #include "core/metering/TextSource.h"
 
 #include <QDate>
 #include <QRegularExpression>
+#include <QSet>
 
-// The current status as printed by `lmstat -a`:
+#include <algorithm>
+
+// The status as printed by `lmstat -a`; a file may hold any number of these:
 //   Flexible License Manager status on Fri 3/15/2024 10:33
 //   Users of MATLAB:  (Total of 100 licenses issued;  Total of 2 licenses in use)
 //       jdoe ws12 /dev/pts/3 (v39) (lic1/27000 1101), start Fri 3/15 9:12, 2 licenses
@@ -13,8 +17,33 @@
 namespace quorate::metering::detail {
 namespace {
 
-constexpr int kLicencesOfOneMax = 10'000;
-constexpr qint64 kMinute = 60'000;
+/// Finds the machine among "user machine display" and more words. The user may have several words
+/// and the display is optional. Returns 0 if the words do not show it.
+qsizetype machineAmong(const QStringList& words)
+{
+    static const QRegularExpression display(QStringLiteral(R"(^/|^(?:pts|tty)|:\d+(?:\.\d+)?$)"));
+    for (qsizetype at = 2; at < words.size(); ++at) {
+        if (words[at].contains(display)
+            || shortHostName(words[at]) == shortHostName(words[at - 1])) {
+            return at - 1;
+        }
+    }
+    return words.size() <= 3 ? 1 : 0;
+}
+
+/// The lines about one feature in one list.
+struct FeatureBlock {
+    QString name{};
+    qint64 line = 0;
+    quint32 issued = 0;            ///< 0: uncounted
+    std::optional<qint64> inUse{}; ///< as lmstat states it
+    qint64 listed = 0;
+    qint64 reserved = 0;
+    qint64 queued = 0;
+    bool hasTrouble = false;
+    std::vector<Session> sessions{};
+    QString text{}; ///< recognises a block that is printed twice
+};
 
 class StatusReader {
 public:
@@ -25,104 +54,303 @@ public:
 
     void read(const QString& text, qint64 line)
     {
-        static const QRegularExpression moment(
-            QStringLiteral(R"(status on \w+ (\d+)/(\d+)/(\d{4}) (\d+):(\d+))"));
-        static const QRegularExpression pool(
-            QStringLiteral(R"(^Users of (.+?):\s+\(Total of (\d+) licenses? issued)"));
-        static const QRegularExpression use(QStringLiteral(
-            R"(^\s+(\S.*?) (\S+) \S+ \(v([^)]*)\) \(\S+ \d+\), start \w+ (\d+)/(\d+) (\d+):(\d+)(?:, (\d+) licenses)?)"));
-        if (const auto match = moment.match(text); match.hasMatch()) {
-            const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
-            m_today = QDate(number(3), number(1), number(2));
-            m_into.reading().seenAt = utc(m_today, number(4), number(5));
-        } else if (text.startsWith(QLatin1String("License server status:"))) {
-            m_server = text.section(u':', 1).trimmed();
-            m_into.reading().server += m_server;
-            static_cast<void>(m_into.idOf(field::Host, m_server.toStdString()));
-        } else if (const auto found = pool.match(text); found.hasMatch()) {
-            m_product = found.captured(1);
-            // Register the product even if it is unused, so that its open sessions get closed.
-            static_cast<void>(m_into.idOf(field::Product, m_product.toStdString()));
-            m_into.reading().pools.push_back(
-                {m_product, m_into.reading().seenAt.value_or(0), found.capturedView(2).toInt()});
-        } else if (const auto session = use.match(text); session.hasMatch()) {
-            ++m_into.reading().rows;
-            add(session, line);
-        } else if (text.contains(QLatin1String(", start "))) {
-            ++m_into.reading().rows;
-            m_into.addTrouble(line, QStringLiteral("It is not a readable lmstat line"));
+        static const QRegularExpression failure(QStringLiteral(
+            R"(\(-\d+,\d+|^Error\b|\b(?:Cannot|not running|is down|not responding|DOWN)\b)"));
+        static const QRegularExpression harmless(QStringLiteral(
+            R"(^\W*$|Copyright|^\[Detecting|^License file\(s\)|license server UP|)"
+            R"(^Vendor daemon status|^Feature usage info|^"[^"]*" v|^vendor_string|)"
+            R"(^(?:floating|node-?locked|uncounted)[\w -]* licen[sc]e\b(?!.*start)|^expiry\b|^platforms?\b|)"
+            R"(^NOTE: lmstat|^but only reads|^recommended to use|^\w{3} \w{3} +\d+ [\d:]+ (?:\S+ )?\d{4}$)"));
+        m_line = line;
+        if (readHeading(text) || readUser(text)
+            || (!text.contains(failure) && text.contains(harmless))) {
+            return;
         }
+        refuse(text.contains(failure)
+                   ? QStringLiteral("lmstat reported an error: %1").arg(excerpt(text))
+                   : QStringLiteral("%1 is not a readable lmstat line").arg(excerpt(text)));
+    }
+
+    [[nodiscard]] Result<void> finish()
+    {
+        endList();
+        if (!m_hasDate && (m_hasFeature || m_into.reading().unreadable == 0)) {
+            return fail(
+                ErrorKind::Validation, QStringLiteral("no-date"),
+                QStringLiteral("The output of lmstat has no line \"status on\" with its date"),
+                QStringLiteral("Keep all that lmstat -a prints, from its first line on"));
+        }
+        for (const auto& [key, lastSeen] : m_seen) {
+            m_into.addMark({key.first.first,
+                            lastSeen,
+                            key.first.second,
+                            key.second,
+                            {.kind = Origin::Kind::Seen}});
+        }
+        for (const auto& [pool, most] : m_waiting) {
+            m_into.addNote(
+                QStringLiteral("%1: lmstat also lists %2 reserved licences and %3 queued "
+                               "requests, which do not count as use")
+                    .arg(pool, QString::number(most.first), QString::number(most.second)));
+        }
+        for (const auto& [pool, caveat] : m_crowded) {
+            m_into.reading().caveats.push_back(caveat);
+        }
+        if (m_firstGuess != 0) {
+            m_into.addNote(QStringLiteral("Some lines do not show where the user name ends, so the "
+                                          "machine was guessed; the first is line %1")
+                               .arg(m_firstGuess));
+        }
+        m_into.noteZone(m_zone);
+        return {};
     }
 
 private:
-    [[nodiscard]] qint64 utc(const QDate& date, int hour, int minute) const
+    using Checkout = std::pair<qint64, std::array<quint32, kFieldsMax>>; ///< start and names
+
+    void refuse(const QString& why)
     {
-        return m_zone
-            .toUtc(QDate(1970, 1, 1).daysTo(date) * kDayMs + hour * kHourMs + minute * kMinute)
-            .time;
+        ++m_into.reading().rows;
+        m_into.addTrouble(m_line, why);
+        m_feature.hasTrouble = true;
     }
 
-    void add(const QRegularExpressionMatch& match, qint64 line)
+    [[nodiscard]] std::optional<Zone::Utc> utc(QDate date, int hour, int minute) const
     {
-        const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
-        // No year is given, so use the most recent occurrence of this date.
-        QDate day(m_today.year(), number(4), number(5));
-        if (!day.isValid() || day > m_today) {
-            day = QDate(m_today.year() - 1, number(4), number(5));
+        const qint64 local =
+            QDate(1970, 1, 1).daysTo(date) * kDayMs + (qint64(hour) * 60 + minute) * 60'000;
+        return local >= kTimeFirst && local < kTimeEnd && hour < 24 && minute < 60
+                   ? std::optional(m_zone.toUtc(local))
+                   : std::nullopt;
+    }
+
+    bool readHeading(const QString& text)
+    {
+        static const QRegularExpression moment(
+            QStringLiteral(R"(Manager status on (?:\S+ (\d+)/(\d+)/(\d{4}) (\d+):(\d+))?)"));
+        static const QRegularExpression server(QStringLiteral(R"(^License server status: *(.*))"));
+        static const QRegularExpression daemon(QStringLiteral(R"(^(\S+): UP\b)"));
+        static const QRegularExpression feature(QStringLiteral(R"(^Users of (.+?): +(.*))"));
+        if (const auto match = moment.match(text); match.hasMatch()) {
+            endList();
+            const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
+            m_today = QDate(number(3), number(1), number(2));
+            const auto now = utc(m_today, number(4), number(5));
+            const bool isSecond =
+                now && now->seen == Zone::Seen::Twice && now->time < m_now.value_or(0);
+            m_now = now ? std::optional(isSecond ? now->second : now->time) : std::nullopt;
+            m_hasDate = m_hasDate || now;
+            return now.has_value();
         }
-        const int count = match.captured(8).isEmpty() ? 1 : number(8);
-        if (!day.isValid() || m_product.isEmpty() || count < 1 || count > kLicencesOfOneMax) {
-            m_into.addTrouble(line, QStringLiteral("Its date or its number of licences is wrong"));
+        if (const auto match = server.match(text); match.hasMatch()) {
+            endFeature();
+            m_server = match.captured(1);
+            return true;
+        }
+        if (const auto match = daemon.match(text); match.hasMatch()) {
+            endFeature();
+            m_vendor = match.captured(1);
+            return true;
+        }
+        const auto match = feature.match(text);
+        if (match.hasMatch()) {
+            endFeature();
+        }
+        return match.hasMatch() && beginFeature(match.captured(1), match.captured(2));
+    }
+
+    bool beginFeature(const QString& name, const QString& totals)
+    {
+        static const QRegularExpression counted(QStringLiteral(
+            R"(Total of (\d+) licen[sc]es? issued;\s+Total of (\d+) (?:[\w-]+ )*licen[sc]es? in use)"));
+        m_hasFeature = true;
+        if (totals.contains(QLatin1String("unsupported"))) {
+            m_into.addNote(QStringLiteral("The server does not serve some features of its licence "
+                                          "file; they were ignored"));
+            return true;
+        }
+        const auto match = counted.match(totals);
+        if (!m_now || !(match.hasMatch() || totals.contains(QLatin1String("Uncounted")))) {
+            return false;
+        }
+        m_feature = {.name = name, .line = m_line, .text = totals};
+        if (match.hasMatch()) {
+            m_feature.issued = parseCount(match.capturedView(1)).value_or(0);
+            m_feature.inUse = match.capturedView(2).toLongLong();
+        }
+        return true;
+    }
+
+    bool readUser(const QString& text)
+    {
+        static const QRegularExpression reserved(
+            QStringLiteral(R"(^(\d{1,9}) (?:\w+ )?RESERVATIONs? for )"));
+        static const QRegularExpression queued(QStringLiteral(R"(\bqueued for \d+ licen)"));
+        static const QRegularExpression use(QStringLiteral(
+            R"(^(\S+ .+?)(?: \(v([^)]*)\))? \([^()\s]+ \d+\), start \S+ (\d+)/(\d+)(?:/(\d{4}))? )"
+            R"((\d+):(\d+)(?::\d\d)?(?:.*?, (\d+) licen[sc]es?\b)?)"));
+        if (m_feature.name.isEmpty()) {
+            return false;
+        }
+        m_feature.text += text;
+        if (const auto match = use.match(text); match.hasMatch()) {
+            addUser(match);
+        } else if (const auto held = reserved.match(text); held.hasMatch()) {
+            m_feature.reserved += held.capturedView(1).toInt();
+        } else if (text.contains(queued)) {
+            ++m_feature.queued;
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    void addUser(const QRegularExpressionMatch& match)
+    {
+        static const QRegularExpression hostLike(QStringLiteral(R"(.*[\d-].*)"));
+        const auto number = [&match](int at) { return match.capturedView(at).toInt(); };
+        // Without a year, use the latest such date. The server's clock may be a day ahead.
+        QDate day;
+        for (int year = m_today.year() + 1; year >= m_today.year() - 1; --year) {
+            const QDate meant(number(5) != 0 ? number(5) : year, number(3), number(4));
+            day = !day.isValid() && meant <= m_today.addDays(1) ? meant : day;
+        }
+        const auto start = utc(day, number(6), number(7));
+        const auto count = match.capturedView(8).isEmpty() ? 1U : parseCount(match.capturedView(8));
+        if (!start || !count) {
+            refuse(count
+                       ? QStringLiteral("%1 has no valid start time").arg(excerpt(match.captured()))
+                       : countTrouble(match.captured(8)));
             return;
         }
-        Session session{.start = utc(day, number(6), number(7))};
+        const QStringList words = match.captured(1).split(u' ');
+        qsizetype machine = machineAmong(words);
+        if (machine == 0) {
+            machine = std::max<qsizetype>(words.indexOf(hostLike, 1), 1);
+            m_firstGuess = m_firstGuess == 0 ? m_line : m_firstGuess;
+        }
+        Session session = sessionOf(start->time);
         const auto put = [this, &session](int field, const QString& text) {
             session.names[std::size_t(field)] = m_into.idOf(field, text.toStdString());
         };
-        put(field::User, match.captured(1));
-        put(field::Machine, match.captured(2));
-        put(field::Product, m_product);
-        put(field::Host, m_server);
-        put(field::Version, match.captured(3));
-        int& same = m_same[{session.start, session.names[field::User],
-                            session.names[field::Machine], session.names[field::Product]}];
-        for (int each = 0; each < count; ++each) {
-            if (++same > 1) { // taken in the same minute
-                put(field::Nth, QString::number(same));
-            }
-            m_into.add(session);
+        put(field::User, words.first(machine).join(u' '));
+        put(field::Machine, words[machine]);
+        put(field::Version, match.captured(2));
+        session.count = *count;
+        m_feature.listed += *count;
+        m_feature.sessions.push_back(session);
+    }
+
+    [[nodiscard]] Session sessionOf(qint64 start)
+    {
+        Session session{.start = start, .end = start};
+        session.names[field::Product] = m_into.idOf(field::Product, m_feature.name.toStdString());
+        session.names[field::Host] = m_into.idOf(field::Host, m_server.toStdString());
+        return session;
+    }
+
+    /// Checks our count against the total that lmstat states.
+    void checkTotal(const FeatureBlock& block)
+    {
+        const qint64 stated = block.inUse.value_or(block.listed);
+        if (stated != block.listed && stated != block.listed + block.reserved
+            && !block.hasTrouble) {
+            ++m_into.reading().rows;
+            m_into.addTrouble(
+                block.line,
+                QStringLiteral("lmstat counts %1 licences of %2 in use, but lists users for %3")
+                    .arg(QString::number(stated), block.name, QString::number(block.listed)));
         }
+        if (block.reserved > 0 || block.queued > 0) {
+            auto& [reserved, queued] = m_waiting[block.name];
+            reserved = std::max(reserved, block.reserved);
+            queued = std::max(queued, block.queued);
+        }
+        if (block.queued > 0
+            || (block.reserved > 0 && block.listed + block.reserved >= block.issued)) {
+            Caveat& caveat =
+                m_crowded.try_emplace(block.name, Caveat{.from = *m_now, .pool = block.name})
+                    .first->second;
+            caveat.from = std::min(caveat.from, *m_now);
+            caveat.until = std::max(caveat.until, *m_now);
+        }
+    }
+
+    void endFeature()
+    {
+        const QString key =
+            QStringList{m_server, m_vendor, m_feature.name, m_feature.text}.join(u'\n');
+        if (!m_feature.name.isEmpty() && !m_blocks.contains(key)) {
+            m_blocks.insert(key);
+            m_into.reading().rows += std::max<qint64>(qint64(m_feature.sessions.size()), 1);
+            checkTotal(m_feature);
+            for (const Session& session : m_feature.sessions) {
+                quint32& count = m_inUse[{session.start, session.names}];
+                count = std::min(count + session.count, kCountMax);
+            }
+            // Several vendor daemons may serve a feature of the same name.
+            Session listing = sessionOf(*m_now);
+            listing.count = 0;
+            listing.origin = {.kind = Origin::Kind::Listing,
+                              .server = serverTag(m_server.section(u',', 0, 0).section(u'@', -1))};
+            quint32& issued = m_listings.try_emplace(listing.names, listing).first->second.count;
+            issued = std::min(issued + m_feature.issued, kCountMax);
+        }
+        m_feature = {};
+    }
+
+    void endList()
+    {
+        endFeature();
+        for (const auto& [checkout, count] : m_inUse) {
+            qint64& lastSeen = m_seen[{checkout, count}];
+            lastSeen = std::max({lastSeen, *m_now, checkout.first});
+        }
+        for (const auto& [names, listing] : m_listings) {
+            m_into.addMark(listing);
+        }
+        m_inUse.clear();
+        m_listings.clear();
+        m_blocks.clear();
+        m_server.clear();
     }
 
     const Zone& m_zone;
     Collector& m_into;
+    qint64 m_line = 0;
+    FeatureBlock m_feature;
+
+    // The current list.
     QDate m_today;
-    QString m_product;
+    std::optional<qint64> m_now;
     QString m_server;
-    std::map<std::array<qint64, 4>, int> m_same;
+    QString m_vendor;
+    QSet<QString> m_blocks;
+    std::map<Checkout, quint32> m_inUse;
+    std::map<std::array<quint32, kFieldsMax>, Session> m_listings;
+
+    // The whole file.
+    std::map<std::pair<Checkout, quint32>, qint64> m_seen;  ///< when last seen with this count
+    std::map<QString, std::pair<qint64, qint64>> m_waiting; ///< most reserved and queued, by pool
+    std::map<QString, Caveat> m_crowded;
+    qint64 m_firstGuess = 0;
+    bool m_hasDate = false;
+    bool m_hasFeature = false;
 };
 
 } // namespace
 
 Result<void> readLmstat(QIODevice& device, const ReadOptions& options, Collector& collector)
 {
-    auto source = TextSource::open(device, options.encoding);
-    if (!source) {
-        return fail(std::move(source).error());
+    auto lines = RowReader::open(device, options.encoding);
+    if (!lines) {
+        return fail(std::move(lines).error());
     }
-    RowReader lines(*std::move(source), '\0');
     StatusReader status(options.zone, collector);
-    while (lines.nextLine()) {
-        status.read(decoded(lines.cells().front()), lines.line());
+    while (lines->nextLine()) {
+        status.read(decoded(lines->cells().front()).simplified().left(kMessageMax), lines->line());
     }
-    if (!collector.reading().seenAt) {
-        return fail(ErrorKind::Validation, QStringLiteral("no-date"),
-                    QStringLiteral("The output of lmstat has no line \"status on\" with its date"),
-                    QStringLiteral("Keep all that lmstat -a prints, from its first line on"));
-    }
-    collector.addNote(QStringLiteral("Times name no zone; they were read as %1 (--zone)")
-                          .arg(options.zone.name()));
-    return {};
+    return lines->outcome().and_then([&status] { return status.finish(); });
 }
 
 } // namespace quorate::metering::detail

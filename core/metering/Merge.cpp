@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <numeric>
 #include <set>
+#include <tuple>
 
 namespace quorate::metering {
 namespace {
@@ -17,7 +18,9 @@ std::strong_ordering byIdentity(const Session& a, const Session& b)
 bool isBefore(const Session& a, const Session& b)
 {
     const auto order = byIdentity(a, b);
-    return order != 0 ? order < 0 : a.end < b.end;
+    return order != 0 ? order < 0
+                      : std::tuple(a.end, a.count, a.origin.bits())
+                            < std::tuple(b.end, b.count, b.origin.bits());
 }
 
 using Identity = std::array<quint32, kFieldsMax + 2>; ///< with the start in two halves
@@ -38,7 +41,9 @@ std::set<Identity> identitiesOf(const Sessions& sessions)
     return all;
 }
 
-/// Iterates over sorted sessions in groups that differ only in their end.
+using Twins = std::vector<Session>; ///< sessions with the same identity, sorted
+
+/// Iterates over sorted sessions in groups with the same identity.
 class EndGroups {
 public:
     explicit EndGroups(const Sessions& sessions)
@@ -46,29 +51,25 @@ public:
     {
         next();
     }
-    [[nodiscard]] bool atEnd() const { return m_ends.empty(); }
-    [[nodiscard]] const Session& first() const { return m_first; }
-    [[nodiscard]] std::vector<qint64>& ends() { return m_ends; } ///< sorted
+    [[nodiscard]] bool atEnd() const { return m_twins.empty(); }
+    [[nodiscard]] const Session& first() const { return m_twins.front(); }
+    [[nodiscard]] const Twins& twins() const { return m_twins; }
     void next()
     {
-        m_ends.clear();
-        while (m_at < m_sessions.size()) {
+        m_twins.clear();
+        for (; m_at < m_sessions.size(); ++m_at) {
             const Session session = m_sessions.at(m_at);
-            if (m_ends.empty()) {
-                m_first = session;
-            } else if (byIdentity(m_first, session) != 0) {
+            if (!m_twins.empty() && byIdentity(first(), session) != 0) {
                 break;
             }
-            m_ends.push_back(session.end);
-            ++m_at;
+            m_twins.push_back(session);
         }
     }
 
 private:
     const Sessions& m_sessions;
     std::size_t m_at = 0;
-    Session m_first{};
-    std::vector<qint64> m_ends;
+    Twins m_twins;
 };
 
 bool hasTwins(const Sessions& sorted)
@@ -82,31 +83,77 @@ bool hasTwins(const Sessions& sorted)
     return false;
 }
 
-/// The ends of one session, or of several that began in the same moment.
-std::vector<qint64> mergedEnds(const std::vector<qint64>& stored, std::vector<qint64> incoming,
-                               MergeCounts& counts)
+bool hasFirmEnd(const Session& session)
+{
+    return session.end != kNever && !session.origin.isEndAssumed;
+}
+
+/// Takes up to `wanted` licences from `supply`, and returns how many it got.
+quint32 takeFrom(qint64& supply, quint32 wanted)
+{
+    const auto taken = quint32(std::min<qint64>(supply, wanted));
+    supply -= taken;
+    return taken;
+}
+
+/// Rows of a table describe the same licences as stored sessions with the same end. Of the rest,
+/// those with an end replace those without.
+Twins mergedRows(Twins stored, Twins incoming, MergeCounts& counts)
 {
     const auto given = qint64(incoming.size());
     incoming.erase(std::unique(incoming.begin(), incoming.end()), incoming.end());
-    std::vector<qint64> news;
-    std::ranges::set_difference(incoming, stored, std::back_inserter(news));
-    std::vector<qint64> before; // stored ends that are not in the file
-    std::ranges::set_difference(stored, incoming, std::back_inserter(before));
-    std::vector<qint64> ends = stored;
-    const bool opensAgain = !news.empty() && news.back() == kNever && !before.empty();
-    if (opensAgain) { // an older file: the session has ended since
-        news.pop_back();
+    counts.repeated += given - qint64(incoming.size());
+    std::map<qint64, qint64> before; // stored licences that are not in the file, by their end
+    for (const Session& each : stored) {
+        before[each.end] += each.count;
     }
-    if (!news.empty() && !before.empty() && before.back() == kNever) {
-        ends.pop_back();
-        ++counts.ended;
-        --counts.added;
+    qint64 newlyEnded = 0;
+    for (Session& each : incoming) {
+        each.count -= takeFrom(before[each.end], each.count);
+        newlyEnded += each.end == kNever ? 0 : each.count;
     }
-    counts.added += qint64(news.size());
-    counts.known += given - qint64(news.size());
-    ends.insert(ends.end(), news.begin(), news.end());
-    std::ranges::sort(ends);
-    return ends;
+    qint64 endedSince = 0; // an older file still has them open
+    qint64 ended = 0;
+    for (Session& each : stored) {
+        const quint32 missing = takeFrom(before[each.end], each.count);
+        const quint32 replaced = hasFirmEnd(each) ? 0 : takeFrom(newlyEnded, missing);
+        each.count -= replaced;
+        ended += replaced > 0 ? 1 : 0;
+        endedSince += each.end == kNever ? 0 : missing - replaced;
+    }
+    qint64 news = 0;
+    for (Session& each : incoming) {
+        each.count -= each.end == kNever ? takeFrom(endedSince, each.count) : 0;
+        news += each.count > 0 ? 1 : 0;
+        stored.push_back(each);
+    }
+    counts.ended += std::min(ended, news);
+    counts.added += news - std::min(ended, news);
+    counts.known += given - news;
+    std::erase_if(stored, [](const Session& each) { return each.count == 0; });
+    std::ranges::sort(stored, isBefore);
+    return stored;
+}
+
+/// A log has every check-out of its moment, so the account that knows more replaces the other.
+Twins mergedCheckouts(const Twins& stored, const Twins& incoming, MergeCounts& counts)
+{
+    const auto knowledge = [](const Twins& twins) {
+        std::array<qint64, 3> licences{}; // all, those with a firm end, those with a daemon
+        for (const Session& each : twins) {
+            licences[0] += each.count;
+            licences[1] += hasFirmEnd(each) ? each.count : 0;
+            licences[2] += each.origin.kind == Origin::Kind::Log ? each.count : 0;
+        }
+        return licences;
+    };
+    const auto was = knowledge(stored);
+    const auto now = knowledge(incoming);
+    const auto given = qint64(incoming.size());
+    const qint64 added = now[0] > was[0] ? std::max<qint64>(given - qint64(stored.size()), 1) : 0;
+    const qint64 ended = now > was && now[1] > was[1] && !stored.empty() && added < given ? 1 : 0;
+    counts += {.added = added, .known = given - added - ended, .ended = ended};
+    return now > was ? incoming : stored;
 }
 
 } // namespace
@@ -116,6 +163,7 @@ MergeCounts& MergeCounts::operator+=(const MergeCounts& other)
     added += other.added;
     known += other.known;
     ended += other.ended;
+    repeated += other.repeated;
     return *this;
 }
 
@@ -158,26 +206,28 @@ Sessions merged(const Sessions& stored, const Sessions& incoming, MergeCounts& c
         return fresh;
     }
     Sessions result(stored.base());
-    const auto put = [&result](Session session, const std::vector<qint64>& ends) {
-        for (const qint64 end : ends) {
-            session.end = end;
+    const auto put = [&result](const Twins& twins) {
+        for (const Session& session : twins) {
             result.append(session);
         }
     };
-    EndGroups old(stored);
+    const Sessions before = sorted(stored); // an older version ordered twins by their number
+    EndGroups old(before);
     EndGroups now(fresh);
     while (!old.atEnd() || !now.atEnd()) {
         const auto order = old.atEnd()   ? std::strong_ordering::greater
                            : now.atEnd() ? std::strong_ordering::less
                                          : byIdentity(old.first(), now.first());
         if (order < 0) {
-            put(old.first(), old.ends());
+            put(old.twins());
             old.next();
             continue;
         }
         const bool isKnown = order == 0;
-        put(now.first(),
-            mergedEnds(isKnown ? old.ends() : std::vector<qint64>(), now.ends(), counts));
+        const Twins known = isKnown ? old.twins() : Twins();
+        put(now.first().origin.kind == Origin::Kind::Table
+                ? mergedRows(known, now.twins(), counts)
+                : mergedCheckouts(known, now.twins(), counts));
         now.next();
         if (isKnown) {
             old.next();
@@ -211,41 +261,22 @@ std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
     return isAny ? std::optional(sorted(result)) : std::nullopt;
 }
 
-std::map<qint64, Sessions> returned(const std::map<qint64, Sessions>& days, const Sessions& returns,
-                                    MergeCounts& counts)
+Sessions mergedMarks(const Sessions& stored, const Sessions& incoming)
 {
-    const auto holderOf = [](const Sessions& of, std::size_t at) {
-        return std::array{of.name(field::User, at), of.name(field::Machine, at),
-                          of.name(field::Product, at)};
-    };
-    std::map<std::array<quint32, 3>, std::multiset<qint64>> left;
-    for (std::size_t at = 0; at < returns.size(); ++at) {
-        left[holderOf(returns, at)].insert(returns.start(at));
-    }
-    for (const auto& [number, day] : days) {
-        for (std::size_t at = 0; at < day.size(); ++at) {
-            left[holderOf(day, at)].extract(day.end(at));
+    Sessions all = stored;
+    all.append(incoming);
+    all = sorted(all);
+    Sessions result(stored.base());
+    for (EndGroups group(all); !group.atEnd(); group.next()) {
+        std::map<std::pair<quint64, quint32>, Session> latest;
+        for (const Session& mark : group.twins()) {
+            latest.insert_or_assign({mark.origin.bits(), mark.count}, mark);
+        }
+        for (const auto& [key, mark] : latest) {
+            result.append(mark);
         }
     }
-    std::map<qint64, Sessions> changed;
-    for (const auto& [number, day] : days) {
-        const qint64 before = counts.ended;
-        Sessions result(day.base());
-        for (std::size_t at = 0; at < day.size(); ++at) {
-            Session session = day.at(at);
-            auto& times = left[holderOf(day, at)];
-            if (const auto next = times.upper_bound(session.start);
-                session.end == kNever && next != times.end()) {
-                session.end = times.extract(next).value();
-                ++counts.ended;
-            }
-            result.append(session);
-        }
-        if (counts.ended > before) {
-            changed.emplace(number, sorted(result));
-        }
-    }
-    return changed;
+    return sorted(result);
 }
 
 Sessions closed(const Sessions& stored, const Sessions& incoming, const UseList& list,
@@ -256,11 +287,8 @@ Sessions closed(const Sessions& stored, const Sessions& incoming, const UseList&
     for (std::size_t at = 0; at < stored.size(); ++at) {
         Session session = stored.at(at);
         const quint32 name = session.names[std::size_t(list.field)];
-        const bool isListed =
-            list.hosts.empty() || std::ranges::count(list.hosts, session.names[field::Host]) > 0;
-        if (isListed && session.end == kNever && session.start <= list.seenAt
-            && name < list.names.size() && list.names[name]
-            && !open.contains(identityOf(session))) {
+        if (session.end == kNever && session.start <= list.seenAt && name < list.names.size()
+            && list.names[name] && !open.contains(identityOf(session))) {
             session.end = list.seenAt;
             ++counts.ended;
             if (result.size() > 0 && byIdentity(result.at(result.size() - 1), session) == 0) {

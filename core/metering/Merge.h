@@ -10,8 +10,9 @@ namespace quorate::metering {
 
 struct MergeCounts {
     qint64 added = 0;
-    qint64 known = 0; ///< already stored, or duplicated in the file
-    qint64 ended = 0; ///< stored as open and now ended
+    qint64 known = 0;    ///< already stored, or duplicated in the file
+    qint64 ended = 0;    ///< stored as open and now ended
+    qint64 repeated = 0; ///< the part of `known` that is duplicated in the file
     MergeCounts& operator+=(const MergeCounts& other);
     bool operator==(const MergeCounts&) const = default;
 };
@@ -23,9 +24,9 @@ struct MergeCounts {
 [[nodiscard]] Sessions endingAfter(const Sessions& sessions, qint64 time);
 
 /// Merges `incoming` into `stored`. Both must cover the same day and share their name tables.
-/// `stored` must be sorted; so is the result. A session is identified by its start and all its
-/// names. Duplicates count once. An open session takes the incoming end, but an older file never
-/// reopens a session.
+/// The result is sorted. A session is identified by its start and all its
+/// names. Identical rows of a table count once; those of a log do not. An open session takes the
+/// incoming end, but an older file never reopens a session.
 [[nodiscard]] Sessions merged(const Sessions& stored, const Sessions& incoming,
                               MergeCounts& counts);
 
@@ -34,18 +35,14 @@ struct MergeCounts {
 [[nodiscard]] std::optional<Sessions> moved(const Sessions& stored, const Sessions& incoming,
                                             const std::map<quint32, quint32>& pools);
 
-/// Each entry in `returns` ends the oldest open session of its user, machine and product, unless
-/// one already ends at that time. `days` is keyed by day number. Returns the days that changed.
-[[nodiscard]] std::map<qint64, Sessions> returned(const std::map<qint64, Sessions>& days,
-                                                  const Sessions& returns, MergeCounts& counts);
+/// Like `merged`, for marks. Of the marks that saw one check-out, only the latest is kept.
+[[nodiscard]] Sessions mergedMarks(const Sessions& stored, const Sessions& incoming);
 
 /// The scope of a complete list of what was in use at one moment: certain products or pools.
 struct UseList {
     qint64 seenAt = 0;
     int field = metering::field::Product;
     std::vector<bool> names{}; ///< by name id in `field`: whether the list covers it
-    /// Sessions of other hosts stay open, because another server granted them. Empty: all hosts.
-    std::vector<quint32> hosts{};
 };
 /// Ends, at `list.seenAt`, the sessions that are open in `stored` but missing from `incoming`.
 [[nodiscard]] Sessions closed(const Sessions& stored, const Sessions& incoming, const UseList& list,

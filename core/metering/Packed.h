@@ -16,6 +16,7 @@ static_assert(Q_BYTE_ORDER == Q_LITTLE_ENDIAN, "columns are kept as bytes, the l
 class Packed {
 public:
     [[nodiscard]] std::size_t size() const { return m_size; }
+    [[nodiscard]] bool isAllZero() const { return m_width == 0; }
     [[nodiscard]] quint64 operator[](std::size_t at) const
     {
         quint64 word = 0;

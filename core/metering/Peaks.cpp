@@ -11,6 +11,7 @@ namespace {
 constexpr std::size_t kGroupsMax = 65'535;
 constexpr std::size_t kPartPeriods = 1000;    ///< per thread
 constexpr std::size_t kPartChanges = 100'000; ///< minimum per thread
+constexpr qint64 kPeakMax = std::numeric_limits<int>::max();
 
 /// The selected name ids of one field.
 struct Chosen {
@@ -103,16 +104,16 @@ void groupSums(Groups& groups, GroupNumbers& numbers, const Usage& usage,
 
 using Changes = std::span<const Usage::Change>;
 /// Applies the changes to each group's `level` and updates its `peak`.
-using Follow = std::function<void(Changes changes, qint32* level, qint32* peak)>;
+using Follow = std::function<void(Changes changes, qint64* level, qint64* peak)>;
 
 /// Fast path for a single group, as in a chart: the counters stay in registers. `step(change)`
-/// returns 1, 0 or -1.
+/// returns the change in the level.
 template <typename Step>
 Follow followOne(Step step)
 {
-    return [step](Changes changes, qint32* level, qint32* peak) {
-        qint32 now = level[1];
-        qint32 most = peak[1];
+    return [step](Changes changes, qint64* level, qint64* peak) {
+        qint64 now = level[1];
+        qint64 most = peak[1];
 
 #pragma GCC unroll 4
         for (const Usage::Change change : changes) {
@@ -179,29 +180,29 @@ PeakTable peaksBy(const Follow& follow, const Usage& usage, const Groups& groups
     // afterwards. Part 0 covers the time before the first period.
     const std::size_t parts =
         std::clamp<std::size_t>((from.back() - from.front()) / kPartChanges, 1, periods);
-    std::vector<std::vector<qint32>> level(parts + 1, std::vector<qint32>(width));
-    std::vector<qint32> most(periods * width);
+    std::vector<std::vector<qint64>> level(parts + 1, std::vector<qint64>(width));
+    std::vector<qint64> most(periods * width);
     const auto followPart = [&](std::size_t part) {
         if (part == 0) {
-            std::vector<qint32> unused(width);
+            std::vector<qint64> unused(width);
             follow(changes(0, from.front()), level[0].data(), unused.data());
             return;
         }
         for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
              ++period) {
-            qint32* peak = most.data() + period * width;
+            qint64* peak = most.data() + period * width;
             std::ranges::copy(level[part], peak);
             follow(changes(from[period], from[period + 1]), level[part].data(), peak);
         }
     };
     eachInParallel(parts + 1, followPart);
-    std::vector<qint32> before = level[0];
+    std::vector<qint64> before = level[0];
     for (std::size_t part = 1; part <= parts; ++part) {
         for (std::size_t period = periods * (part - 1) / parts; period < periods * part / parts;
              ++period) {
             for (std::size_t group = 1; group < width; ++group) {
                 table.peaks[period * width + group] =
-                    quint32(before[group] + most[period * width + group]);
+                    quint32(std::min(before[group] + most[period * width + group], kPeakMax));
             }
         }
         std::ranges::transform(before, level[part], before.begin(), std::plus());
@@ -278,7 +279,7 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
 
 PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bounds)
 {
-    const Follow several = [&groups](Changes changes, qint32* level, qint32* peak) {
+    const Follow several = [&groups](Changes changes, qint64* level, qint64* peak) {
         for (const Usage::Change change : changes) {
             const std::size_t group = groups.ofSession[change.session()];
             level[group] += change.isStart() ? 1 : -1;
@@ -288,6 +289,17 @@ PeakTable peaks(const Usage& usage, const Groups& groups, std::vector<qint64> bo
     const Follow one = followOne([&groups](Usage::Change change) {
         return groups.ofSession[change.session()] * (2 * int(change.isStart()) - 1);
     });
+    const Follow counted = [&](Changes changes, qint64* level, qint64* peak) {
+        for (const Usage::Change change : changes) {
+            const std::size_t group = groups.ofSession[change.session()];
+            const qint64 count = usage.sessions().count(change.session());
+            level[group] += change.isStart() ? count : -count;
+            peak[group] = std::max(peak[group], level[group]);
+        }
+    };
+    if (usage.sessions().hasCounts()) {
+        return peaksBy(counted, usage, groups, std::move(bounds));
+    }
     return peaksBy(groups.size() == 2 ? one : several, usage, groups, std::move(bounds));
 }
 
@@ -323,7 +335,11 @@ PeakTable totalPeaks(const Usage& usage, const Selection& selection, std::vector
     const auto step = [words = steps.data()](Usage::Change change) {
         return qint32(words[change.bits / 16] << (change.bits * 2 % 32)) >> 30;
     };
-    return peaksBy(followOne(step), usage, groups, std::move(bounds));
+    const auto counted = [step, &sessions](Usage::Change change) {
+        return step(change) * qint64(sessions.count(change.session()));
+    };
+    return peaksBy(sessions.hasCounts() ? followOne(counted) : followOne(step), usage, groups,
+                   std::move(bounds));
 }
 
 std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection, Period period,

@@ -53,6 +53,15 @@ struct PeakTable {
 [[nodiscard]] std::vector<qint64> boundsOf(const Usage& usage, const Selection& selection,
                                            Period period, const Zone& zone);
 
+/// Adds `count` licences held for `ms` to `usedMs`. Saturates instead of overflowing.
+inline void addUsed(qint64& usedMs, qint64 ms, quint32 count)
+{
+    constexpr double kMost = 4e18;
+    usedMs += count == 1 || double(usedMs) + double(ms) * count < kMost
+                  ? ms * count
+                  : std::max<qint64>(qint64(kMost) - usedMs, 0);
+}
+
 /// The selected range as a single period, which is empty if it is outside the data.
 [[nodiscard]] std::vector<qint64> wholeOf(const Usage& usage, const Selection& selection);
 

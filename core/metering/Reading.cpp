@@ -2,54 +2,158 @@
 #include "core/metering/Reading.h"
 
 #include "core/metering/TextSource.h"
+#include "core/metering/Workbook.h"
 
+#include <QBuffer>
 #include <QRegularExpression>
 
 namespace quorate::metering {
 namespace {
 
-constexpr qint64 kSniffBytes = 64 * 1024;
+constexpr std::size_t kSniffBytes = 256 * 1024;
+
+struct Foreign {
+    const char* name;
+    const char* pattern;
+};
+/// The logs and status output of other licence servers.
+constexpr Foreign kOtherServers[] = {
+    {"RLM",
+     R"(\bRLM (License|Report|Server)|\brlm(stat|util)? (status|software|v\d)|)"
+     R"(license (pool|usage) status on|\) (OUT|IN): \S+ v\S+ |^\d\d/\d\d \d\d:\d\d(:\d\d)? \(\S+\) )"},
+    {"LM-X", R"(\bLM-X\b|X-Formation|lmxendutil|^\[[^\]]+\] CHECK(OUT|IN) by )"},
+    {"DSLS",
+     R"(\bDSLS\b|DSLicSrv|Dassault Syst|maxReleaseNumber|\b[IWE] (LICENSESERV|USGTRACING)\b)"},
+    {"LS-DYNA", R"(\bLSTC|lstc_qrun|LS-DYNA|LICENSE GROUP )"},
+    {"OLicense", R"(\b(?i:olicense|olixtool)\b)"},
+    {"Sentinel RMS", R"(\bSentinel (RMS|LM)\b)"},
+};
+
+bool hasLine(const QString& head, const char* pattern)
+{
+    return head.contains(
+        QRegularExpression(QString::fromLatin1(pattern), QRegularExpression::MultilineOption));
+}
+
+Error unsupported(const QString& what)
+{
+    return makeError(ErrorKind::Validation, QStringLiteral("unsupported-format"), what,
+                     QStringLiteral("Import a table (CSV, TSV or .xlsx), a FlexNet debug log or "
+                                    "lmstat output; text files may be compressed with gzip"));
+}
+
+/// What a file is that has no header of a table, if that can be told.
+std::optional<Error> otherFormat(const std::string& bytes, const QString& head)
+{
+    if (bytes.starts_with("\xd0\xcf\x11\xe0")) {
+        return unsupported(QStringLiteral("The file is an .xls workbook or an encrypted workbook, "
+                                          "which is not supported"));
+    }
+    if (bytes.starts_with("%PDF") || bytes.starts_with("BZh") || head.contains(QChar::Null)) {
+        return unsupported(QStringLiteral("The file is binary, in a format that is not supported"));
+    }
+    for (const Foreign& each : kOtherServers) {
+        if (hasLine(head, each.pattern)) {
+            return unsupported(
+                QStringLiteral(
+                    "The file is output of the %1 licence server, which is not supported")
+                    .arg(QLatin1String(each.name)));
+        }
+    }
+    if (hasLine(head, R"(\A\s*(\{\s*"|\[\s*\{|<[?!\w]))")) {
+        return unsupported(QStringLiteral("The file is JSON, XML or HTML, which is not supported"));
+    }
+    if (!hasLine(head, R"([,;\t|])")) {
+        return unsupported(QStringLiteral("The format of the file is not recognised"));
+    }
+    return std::nullopt;
+}
+
+Error emptyFile()
+{
+    return makeError(ErrorKind::Validation, QStringLiteral("empty-file"),
+                     QStringLiteral("The file is empty"),
+                     QStringLiteral("Export it again; the last export may have failed"));
+}
+
+/// Reads every sheet that has a table of usage, and reports the others.
+Result<void> readSheets(QIODevice& device, const ReadOptions& options, detail::Collector& into)
+{
+    auto sheets = readWorkbook(device);
+    if (!sheets) {
+        return fail(std::move(sheets).error());
+    }
+    Reading& reading = into.reading();
+    Result<void> first = fail(emptyFile());
+    for (Worksheet& sheet : *sheets) {
+        QBuffer buffer(&sheet.csv);
+        buffer.open(QIODevice::ReadWrite);
+        const std::size_t before = reading.troubles.size();
+        ReadOptions own = options;
+        own.encoding.clear();
+        auto done = detail::readTable(buffer, own, into);
+        if (!done && done.error().code != QLatin1String("no-columns")) {
+            return done;
+        }
+        if (!done) {
+            ++reading.rows;
+            into.addTrouble(1, QStringLiteral("No columns with the times of sessions were found"));
+        }
+        for (std::size_t at = before; sheets->size() > 1 && at < reading.troubles.size(); ++at) {
+            QString& text = reading.troubles[at].text;
+            text = QStringLiteral("Sheet %1: %2").arg(sheet.name, text);
+        }
+        if (done || &sheet == &sheets->front()) {
+            first = std::move(done);
+        }
+    }
+    return first;
+}
 
 /// Picks the reader by looking for lines unique to each format.
-auto readerFor(const QString& head, QString& kind)
+Result<void> readTextFile(QIODevice& device, const ReadOptions& options, detail::Collector& into)
 {
-    static const QRegularExpression log(QStringLiteral(
-        R"((?m)^\s*\d{1,2}:\d{2}:\d{2} \([\w.-]+\) ((OUT|IN|DENIED): "|TIMESTAMP |\(@|.*\(\d+/\d+/\d{4}\)))"));
-    static const QRegularExpression status(
-        QStringLiteral(R"((?m)^Users of \S+:\s+\(|^Flexible License Manager status on )"));
-    if (log.match(head).hasMatch()) {
-        kind = QStringLiteral("licence log");
-        return &detail::readLicenceLog;
+    auto source = TextSource::open(device, options.encoding);
+    if (!source) {
+        return fail(std::move(source).error());
     }
-    if (status.match(head).hasMatch()) {
-        kind = QStringLiteral("lmstat");
-        return &detail::readLmstat;
+    std::string bytes;
+    source->read(bytes);
+    if (bytes.find_first_not_of(" \t\r\n") == std::string::npos) {
+        return fail(source->error().value_or(emptyFile()));
     }
-    kind = QStringLiteral("table");
-    return &detail::readTable;
+    bytes.resize(std::min(bytes.size(), kSniffBytes));
+    const QString head = decoded(bytes).replace(u'\r', u'\n');
+    const bool isRlm = hasLine(head, R"(\) (OUT|IN): \S+ v\S+ (\(\w+\) )?by |\(\S+\) RLM )");
+    if (!isRlm
+        && hasLine(
+            head,
+            R"(\d:\d\d:\d\d[^\s,;"]*( [A-Z]{2,3})?[ \t]+\(((lmgrd|lmadmin)\)|[\w.-]+\) )"
+            R"(+((OUT|IN|DENIED|UPGRADE|QUEUED|UNSUPPORTED): |TIMESTAMP |\(@|Server started on )))")
+        && !hasLine(head, R"(^\d\d/\d\d \d\d:\d\d:\d\d \()")) {
+        into.reading().kind = QStringLiteral("licence log");
+        return detail::readLicenceLog(device, options, into);
+    }
+    if (hasLine(head, R"(^[ \t]*(Users of .{1,200}:\s+\(|Flexible License Manager status on |)"
+                      R"(lm(stat|util) - Copyright|Error getting status:))")) {
+        into.reading().kind = QStringLiteral("lmstat");
+        return detail::readLmstat(device, options, into);
+    }
+    auto done = detail::readTable(device, options, into);
+    if (!done && done.error().code == QLatin1String("no-columns")) {
+        return fail(otherFormat(bytes, head).value_or(done.error()));
+    }
+    return done;
 }
 
 } // namespace
 
 Result<Reading> readUsage(QIODevice& device, const ReadOptions& options)
 {
-    auto source = TextSource::open(device, options.encoding);
-    if (!source) {
-        return fail(std::move(source).error());
-    }
-    std::string head;
-    source->read(head);
-    device.seek(0);
-    if (head.find_first_not_of(" \t\r\n") == std::string::npos) {
-        return fail(ErrorKind::Validation, QStringLiteral("empty-file"),
-                    QStringLiteral("The file is empty"),
-                    QStringLiteral("Export it again; the last export may have failed"));
-    }
     Reading reading;
     detail::Collector collector(reading);
-    const auto read = readerFor(decoded(std::string_view(head).substr(0, std::size_t(kSniffBytes))),
-                                reading.kind);
-    if (auto done = read(device, options, collector); !done) {
+    if (auto done = (isZip(device) ? readSheets : readTextFile)(device, options, collector);
+        !done) {
         return fail(std::move(done).error());
     }
     return reading;
@@ -93,6 +197,20 @@ void Collector::addDenial(Session denial)
     addTo(m_reading.denials, denial);
 }
 
+void Collector::addMark(Session mark) { addTo(m_reading.marks, mark); }
+
+void Collector::addNote(const QString& text)
+{
+    if (!m_reading.notes.contains(text)) {
+        m_reading.notes.append(text);
+    }
+}
+
+void Collector::noteZone(const Zone& zone)
+{
+    addNote(QStringLiteral("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
+}
+
 void Collector::addTrouble(qint64 line, const QString& text)
 {
     ++m_reading.unreadable;
@@ -104,8 +222,7 @@ void Collector::addTrouble(qint64 line, const QString& text)
 void Collector::noteTimes(const TimeReader& times, const Zone& zone)
 {
     if (times.zoneless() > 0) {
-        addNote(
-            QStringLiteral("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
+        noteZone(zone);
     }
     if (times.twice() > 0) {
         addNote(QStringLiteral("%1 times fall in the hour that repeats when clocks go back in %2; "

@@ -4,13 +4,36 @@
 namespace quorate::metering {
 namespace {
 
-constexpr char kForm = 1; ///< serialisation format version
+constexpr char kForm = 2; ///< serialisation format version; 1 had no counts and no origins
+constexpr quint32 kTagMask = 0xfff'ffff;
 
 } // namespace
 
+quint64 Origin::bits() const
+{
+    return quint64(kind) | quint64(isEndAssumed) << 3 | quint64(tag) << 4 | quint64(server) << 32;
+}
+
+Origin Origin::fromBits(quint64 bits)
+{
+    return {Kind(bits & 7), (bits & 8) != 0, quint32(bits >> 4) & kTagMask, quint32(bits >> 32)};
+}
+
+quint32 tagOf(std::string_view text, quint32 before)
+{
+    quint32 hash = 2'166'136'261U ^ before; // FNV-1a
+    for (const char c : text) {
+        hash = (hash ^ uchar(c)) * 16'777'619U;
+    }
+    return std::max(hash & kTagMask, 1U);
+}
+
 Session Sessions::at(std::size_t at) const
 {
-    Session session{.start = start(at), .end = end(at)};
+    Session session{.start = start(at),
+                    .end = end(at),
+                    .count = count(at),
+                    .origin = Origin::fromBits(m_origin[at])};
     for (std::size_t field = 0; field < m_names.size(); ++field) {
         session.names[field] = quint32(m_names[field][at]);
     }
@@ -21,6 +44,8 @@ void Sessions::append(const Session& session)
 {
     m_start.append(quint64(session.start - m_base));
     m_length.append(session.end == kNever ? 0 : quint64(session.end - session.start) + 1);
+    m_count.append(session.count ^ 1);
+    m_origin.append(session.origin.bits());
     for (std::size_t field = 0; field < m_names.size(); ++field) {
         m_names[field].append(session.names[field]);
     }
@@ -33,6 +58,8 @@ void Sessions::append(const Sessions& other)
         m_start.append(other.m_start[at] + later);
     }
     m_length.append(other.m_length);
+    m_count.append(other.m_count);
+    m_origin.append(other.m_origin);
     for (std::size_t field = 0; field < m_names.size(); ++field) {
         m_names[field].append(other.m_names[field]);
     }
@@ -57,15 +84,18 @@ QByteArray Sessions::toBytes() const
     for (const Packed& names : m_names) {
         names.writeTo(bytes);
     }
+    m_count.writeTo(bytes);
+    m_origin.writeTo(bytes);
     return bytes;
 }
 
 std::optional<Sessions> Sessions::fromBytes(qint64 base, QByteArrayView bytes)
 {
     quint32 count = 0;
-    if (bytes.size() < qsizetype(1 + sizeof count) || bytes.front() != kForm) {
+    if (bytes.size() < qsizetype(1 + sizeof count) || bytes.front() < 1 || bytes.front() > kForm) {
         return std::nullopt;
     }
+    const bool isFirstForm = bytes.front() == 1;
     std::memcpy(&count, bytes.data() + 1, sizeof count);
     bytes = bytes.sliced(1 + sizeof count);
     Sessions sessions(base);
@@ -74,6 +104,15 @@ std::optional<Sessions> Sessions::fromBytes(qint64 base, QByteArrayView bytes)
     for (Packed& names : sessions.m_names) {
         isWhole = isWhole && names.readFrom(bytes, count);
     }
+    const auto clear = [count](Packed& column) {
+        QByteArrayView zeros("\0", 1);
+        return column.readFrom(zeros, count);
+    };
+    for (Packed* column : {&sessions.m_count, &sessions.m_origin}) {
+        isWhole = isWhole && (isFirstForm ? clear(*column) : column->readFrom(bytes, count));
+    }
+    // The first form numbered the licences of one check-out. Now equal rows may be stored.
+    isWhole = isWhole && (!isFirstForm || clear(sessions.m_names[field::Nth]));
     return isWhole && bytes.isEmpty() ? std::optional(std::move(sessions)) : std::nullopt;
 }
 

@@ -6,6 +6,7 @@
 #include <array>
 #include <limits>
 #include <optional>
+#include <string_view>
 
 namespace quorate::metering {
 
@@ -20,12 +21,40 @@ constexpr qint64 kNever = std::numeric_limits<qint64>::max();
 constexpr qint64 kDayMs = 86'400'000;
 constexpr qint64 kHourMs = 3'600'000;
 
+constexpr quint32 kCountMax = 100'000'000; ///< licences in one session (docs/limits.md)
+
+/// Where a session comes from, or what a mark says (Settle.h). It is not part of a session's
+/// identity. The numbers are persisted: never change them.
+struct Origin {
+    enum class Kind : quint8 {
+        Table,   ///< a session from a table, a cluster or an older version
+        Log,     ///< a session from check-outs and check-ins
+        List,    ///< a session derived from `Seen` marks
+        Listing, ///< mark: the host listed all users of the product; `count` is its size or 0
+        Seen,    ///< mark: a list had this check-out; `end` is the last time that one did
+        Return,  ///< mark: `count` licences were checked in, some of them taken in an earlier log
+        Alive,   ///< mark: the daemon was running
+        Restart, ///< mark: the daemon had no licences checked out
+    };
+    Kind kind = Kind::Table;
+    bool isEndAssumed = false; ///< the end was derived from marks, so more marks can change it
+    quint32 tag = 0;           ///< `tagOf` the vendor daemon, or of a row's unimported cells
+    quint32 server = 0;        ///< `serverTag`; 0: unknown
+    bool operator==(const Origin&) const = default;
+    [[nodiscard]] quint64 bits() const;
+    [[nodiscard]] static Origin fromBits(quint64 bits);
+};
+/// A stable 28-bit hash that is never 0. `before` chains several texts.
+[[nodiscard]] quint32 tagOf(std::string_view text, quint32 before = 0);
+
 /// One use of a product from `start` (inclusive) to `end` (exclusive). Times are milliseconds since
 /// 1970, UTC; texts are NameTable ids. For a denial, `start` and `end` are equal.
 struct Session {
     qint64 start = 0;
     qint64 end = kNever; ///< kNever: no end reported yet
     std::array<quint32, kFieldsMax> names{};
+    quint32 count = 1; ///< licences or tokens held
+    Origin origin{};
     bool operator==(const Session&) const = default;
 };
 
@@ -48,6 +77,8 @@ public:
     {
         return quint32(m_names[std::size_t(field)][at]);
     }
+    [[nodiscard]] quint32 count(std::size_t at) const { return quint32(m_count[at]) ^ 1; }
+    [[nodiscard]] bool hasCounts() const { return !m_count.isAllZero(); } ///< other than 1
     [[nodiscard]] Session at(std::size_t at) const;
     void append(const Session& session);
     /// `other` must use the same name tables and must not start before our base.
@@ -63,6 +94,8 @@ private:
     Packed m_start;  ///< offset from the base
     Packed m_length; ///< length + 1; 0: still open
     std::array<Packed, kFieldsMax> m_names;
+    Packed m_count; ///< with the lowest bit flipped, so that a column of ones takes no space
+    Packed m_origin;
 };
 
 } // namespace quorate::metering

@@ -28,7 +28,8 @@ void addUse(Found& found, const Usage& usage, const Groups& groups, const Span& 
             std::size_t((start - span.from) / kHourMs) * table.groups + groups.ofSession[at];
         sums[place].sessions += sessions.end(at) <= span.until ? 1 : 0;
         for (qint64 hour = hourOf(start); hour < end; hour += kHourMs, place += table.groups) {
-            sums[place].usedMs += std::min(end, hour + kHourMs) - std::max(start, hour);
+            addUsed(sums[place].usedMs, std::min(end, hour + kHourMs) - std::max(start, hour),
+                    sessions.count(at));
         }
     }
     for (std::size_t at = 0; at < sums.size(); ++at) {

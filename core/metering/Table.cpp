@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/TableHead.h"
 
+#include "core/metering/Checkouts.h"
 #include "core/metering/TextSource.h"
+#include "core/metering/Workbook.h"
+
+#include <QBuffer>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cmath>
 
 namespace quorate::metering::detail {
 namespace {
-
-/// The range of plausible times; our own choice. It starts before any licence server wrote logs. A
-/// time outside it is a typo or means "none", and reports would count every hour up to it.
-constexpr qint64 kTimeFirst = 315'532'800'000; ///< 1980-01-01
-constexpr qint64 kTimeEnd = 4'102'444'800'000; ///< 2100-01-01
 
 bool isEmpty(std::string_view cell)
 {
@@ -81,11 +81,20 @@ std::optional<qint64> parseDuration(std::string_view cell, const TableHead& head
                : std::nullopt;
 }
 
+/// Undoes the apostrophe that our exports put before text that looks like a formula.
+std::string_view unescaped(std::string_view cell)
+{
+    const bool isEscaped = cell.size() > 2 && cell[0] == '\''
+                           && std::string_view("=+-@").find(cell[1]) != std::string_view::npos;
+    return isEscaped ? cell.substr(1) : cell;
+}
+
 /// Reads the rows of a table whose header is known.
 class TableRows {
 public:
     TableRows(const TableHead& head, const Zone& zone, quint8 order, Collector& into)
         : m_head(head)
+        , m_zone(zone)
         , m_times(zone, order)
         , m_into(into)
     {
@@ -118,17 +127,101 @@ public:
             return;
         }
         for (const auto& [field, column] : m_fields) {
-            session.names[std::size_t(field)] = m_into.idOf(field, cells[column]);
+            session.names[std::size_t(field)] = m_into.idOf(field, unescaped(cells[column]));
         }
-        if (m_head.isOfSessions()) {
-            m_into.add(session);
-        } else {
-            m_into.addDenial(session);
+        // Rows that differ only in a column such as a session id are different sessions.
+        for (const int column : m_head.unused) {
+            session.origin.tag = tagOf(cells[std::size_t(column)], session.origin.tag);
+        }
+        if (const QString wrong = add(cells, session); !wrong.isEmpty()) {
+            m_into.addTrouble(row.line(), wrong);
+        }
+    }
+
+    /// Pairs the rows of a table of events.
+    void finish()
+    {
+        if (m_events.size() > 1 && m_events.front().start > m_events.back().start) {
+            std::ranges::reverse(m_events); // newest first, also within a second
+        }
+        std::ranges::stable_sort(m_events, {}, &Session::start);
+        Checkouts checkouts;
+        for (const Session& event : m_events) {
+            if (event.end == kNever) {
+                checkouts.take(event);
+            } else {
+                checkouts.giveBack(event);
+            }
+        }
+        checkouts.finish(m_into, std::identity());
+        if (m_ignored > 0) {
+            m_into.addNote(
+                QStringLiteral("Events that are neither use nor denials were ignored: %1")
+                    .arg(m_ignored));
         }
     }
     [[nodiscard]] const TimeReader& times() const { return m_times; }
 
 private:
+    /// Returns what is wrong, if anything.
+    [[nodiscard]] QString add(const std::vector<std::string_view>& cells, Session& session)
+    {
+        const TableEvent event =
+            m_head.event < 0 ? TableEvent::Unknown : eventIn(cells[std::size_t(m_head.event)]);
+        if (event == TableEvent::Denied || m_head.isOfDenials()) {
+            m_into.addDenial(session);
+            return {};
+        }
+        if (m_head.count >= 0 && !isEmpty(cells[std::size_t(m_head.count)])) {
+            static const QRegularExpression padding(
+                QStringLiteral(R"([\s\x{a0}\x{202f}']|[.,]00?$)"));
+            const QString text = decoded(cells[std::size_t(m_head.count)]);
+            auto count = parseCount(text);
+            count = count ? count : parseCount(QString(text).remove(padding));
+            if (!count) {
+                return countTrouble(text);
+            }
+            session.count = *count;
+        }
+        if (m_head.isOfSessions()) {
+            m_into.add(session);
+        } else if (event == TableEvent::Unknown) {
+            return QStringLiteral("%1 is not a known kind of event")
+                .arg(quoted(cells[std::size_t(m_head.event)]));
+        } else if (event == TableEvent::Harmless) {
+            ++m_ignored;
+        } else {
+            session.origin = {};
+            session.names[field::Reason] = 0;
+            session.end = event == TableEvent::Out ? kNever : session.start;
+            m_events.push_back(session);
+        }
+        return {};
+    }
+
+    [[nodiscard]] TableEvent eventIn(std::string_view cell)
+    {
+        const auto known = m_eventOf.find(cell);
+        return known != m_eventOf.end()
+                   ? known->second
+                   : m_eventOf.emplace(cell, eventCalled(decoded(cell))).first->second;
+    }
+
+    /// A cell, joined with its time of day if that has a column of its own. `text` holds the
+    /// result.
+    [[nodiscard]] static std::string_view timeIn(const std::vector<std::string_view>& cells,
+                                                 int column, int clock, std::string& text)
+    {
+        std::string_view date = cells[std::size_t(column)];
+        if (clock < 0 || meansNothing(date) || meansNothing(cells[std::size_t(clock)])) {
+            return date;
+        }
+        if (const auto colon = date.find(':'); colon != std::string_view::npos) {
+            date = date.substr(0, date.find_last_of(" T", colon)); // databases add midnight
+        }
+        return text.assign(date).append(1, ' ').append(cells[std::size_t(clock)]);
+    }
+
     [[nodiscard]] bool isHeadAgain(const std::vector<std::string_view>& cells) const
     {
         const auto at = std::size_t(m_head.startColumn());
@@ -152,7 +245,8 @@ private:
 
     [[nodiscard]] QString readTimes(const std::vector<std::string_view>& cells, Session& session)
     {
-        const std::string_view start = cells[std::size_t(m_head.startColumn())];
+        const std::string_view start =
+            timeIn(cells, m_head.startColumn(), m_head.startClock, m_startText);
         const auto from = m_times.read(start);
         if (!from) {
             return QStringLiteral("%1 is not a readable time").arg(quoted(start));
@@ -164,14 +258,18 @@ private:
         if (!m_head.isOfSessions()) {
             return {};
         }
-        const std::string_view end =
-            cells[std::size_t(m_head.end >= 0 ? m_head.end : m_head.duration)];
-        if (meansNothing(end)) {
+        const std::string_view end = timeIn(cells, m_head.end >= 0 ? m_head.end : m_head.duration,
+                                            m_head.endClock, m_endText);
+        const bool hasOneDate = m_head.end == m_head.start && m_head.endClock >= 0;
+        if (meansNothing(hasOneDate ? cells[std::size_t(m_head.endClock)] : end)) {
             return {};
         }
         std::optional<qint64> until;
         if (m_head.end >= 0) {
             until = m_times.read(end, *from);
+            if (hasOneDate && until && *until < *from) { // past midnight
+                until = m_zone.toUtc(m_zone.toLocal(*until) + kDayMs).time;
+            }
         } else if (const auto length = parseDuration(end, m_head)) {
             until = *from + *length;
         }
@@ -190,21 +288,22 @@ private:
     }
 
     const TableHead& m_head;
+    const Zone& m_zone;
     TimeReader m_times;
     Collector& m_into;
     std::vector<std::pair<int, std::size_t>> m_fields;
+    std::string m_startText;
+    std::string m_endText;
+    std::map<std::string, TableEvent, std::less<>> m_eventOf;
+    std::vector<Session> m_events; ///< check-outs have no end
+    qint64 m_ignored = 0;
 };
 
 /// Returns a reader positioned after the header.
 Result<RowReader> openRows(QIODevice& device, const ReadOptions& options, const TableHead& head)
 {
-    device.seek(0);
-    auto source = TextSource::open(device, options.encoding);
-    if (!source) {
-        return fail(std::move(source).error());
-    }
-    RowReader rows(*std::move(source), head.separator);
-    while (rows.line() < head.line && rows.nextRow()) {
+    auto rows = RowReader::open(device, options.encoding, head.separator);
+    while (rows && rows->line() < head.line && rows->nextRow()) {
     }
     return rows;
 }
@@ -250,13 +349,25 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
     if (!open) {
         return left;
     }
-    return fail(
-        ErrorKind::Validation, QStringLiteral("ambiguous-dates"),
-        QStringLiteral("The date %1 in line %2 can be read in more than one way, and no other "
-                       "date of the file shows which")
-            .arg(open->text)
-            .arg(open->line),
-        QStringLiteral("Use --dates dmy (day first), mdy (month first) or ymd (year first)"));
+    return fail(ambiguousDates(*open));
+}
+
+void noteColumns(const TableHead& head, Collector& into)
+{
+    QStringList unused;
+    for (const int column : head.unused) {
+        unused.append(head.cells.at(column));
+    }
+    if (!unused.isEmpty()) {
+        into.addNote(QStringLiteral("These columns were not imported: %1 (--column)")
+                         .arg(unused.join(QStringLiteral(", "))));
+    }
+    if (head.count >= 0) {
+        into.addNote(
+            QStringLiteral("The column \"%1\" was read as the number of licences that each "
+                           "row holds (--column)")
+                .arg(head.cells.at(head.count)));
+    }
 }
 
 } // namespace
@@ -275,6 +386,8 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
     if (!rows) {
         return fail(std::move(rows).error());
     }
+    collector.reading().kind =
+        head->isOfEvents() ? QStringLiteral("table of events") : QStringLiteral("table");
     collector.reading().names.attributes = head->attributes;
     collector.reading().head = headText(head->cells);
     collector.reading().columns = options.columns;
@@ -296,12 +409,10 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
            && rows->nextRow()) {
         table.read(*rows);
     }
+    table.finish();
     collector.noteTimes(table.times(), zone);
-    if (!head->unused.isEmpty()) {
-        collector.addNote(QStringLiteral("Not kept: %1. Keep a column with --column NAME=COLUMN")
-                              .arg(head->unused.join(QStringLiteral(", "))));
-    }
-    return {};
+    noteColumns(*head, collector);
+    return rows->outcome();
 }
 
 } // namespace quorate::metering::detail
@@ -313,6 +424,17 @@ Result<Preview> previewTable(QIODevice& device, ReadOptions options)
     constexpr qint64 kRows = 200; ///< rows read for the preview
     constexpr std::size_t kSamples = 3;
     options.rowsMax = kRows;
+    if (isZip(device)) {
+        auto sheets = readWorkbook(device);
+        if (!sheets || sheets->empty()) {
+            return sheets ? Result<Preview>(Preview()) : fail(std::move(sheets).error());
+        }
+        QBuffer largest(&std::ranges::max_element(*sheets, {}, [](const Worksheet& sheet) {
+                             return sheet.csv.size();
+                         })->csv);
+        largest.open(QIODevice::ReadWrite);
+        return previewTable(largest, options);
+    }
     const auto head = detail::guessHead(device, options);
     auto rows = head ? detail::openRows(device, options, *head) : fail(head.error());
     if (!rows) {
@@ -326,7 +448,6 @@ Result<Preview> previewTable(QIODevice& device, ReadOptions options)
         }
         preview.samples.push_back(cells);
     }
-    device.seek(0);
     auto reading = readUsage(device, options);
     if (reading) {
         preview.reading = *std::move(reading);

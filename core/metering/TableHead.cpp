@@ -3,15 +3,24 @@
 
 #include "core/metering/TextSource.h"
 
-#include <QHash>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <span>
 
 namespace quorate::metering::detail {
 namespace {
 
-const QStringList kSpecial{QStringLiteral("start"), QStringLiteral("end"),
-                           QStringLiteral("duration"), QStringLiteral("time")}; ///< as in Special
-constexpr int kHeadRowsMax = 50; ///< titles and export details may precede the header
-enum Special : int { Start = 100, End, Duration, Time };
+const QStringList kSpecial{
+    QStringLiteral("start"), QStringLiteral("end"),        QStringLiteral("duration"),
+    QStringLiteral("time"),  QStringLiteral("start-time"), QStringLiteral("end-time"),
+    QStringLiteral("count"), QStringLiteral("event")}; ///< as in Special
+constexpr std::size_t kHeadRowsMax = 50;  ///< titles and export details may precede the header
+constexpr std::size_t kSampleRows = 50;   ///< show what a column holds
+constexpr std::size_t kColumnsMax = 1000; ///< docs/limits.md
+constexpr qsizetype kWordMax = 100;
+enum Special : int { Start = 100, End, Duration, Time, StartClock, EndClock, Count, Event };
+using Samples = std::span<const QStringList>;
 
 struct Words {
     int meaning;
@@ -39,15 +48,34 @@ constexpr Words kWords[] = {
     {Start,
      "start started starttime startdate startedat startdatetime begin began begintime from "
      "checkout checkouttime checkedout out outtime logintime logon logontime sessionstart opened "
-     "since beginn startzeit anfang von debut inicio inizio"},
+     "since beginn startzeit anfang von debut inicio inizio startdatum startday checkoutdate "
+     "outdate "
+     "logindate begindate fromdate datefrom timefrom datedebut heuredebut"},
     {End,
      "end ended endtime enddate endedat enddatetime finish finished stop stopped stoptime until to "
      "checkin checkintime checkedin in intime logout logouttime logoff logofftime sessionend "
      "closed "
-     "ende endzeit bis fin fine"},
+     "ende endzeit bis fin fine enddatum endday checkindate indate logoutdate stopdate todate "
+     "dateto "
+     "timeto datefin heurefin"},
     {Duration, "duration length lasted dauer duree duracion durata minutes seconds hours minuten "
                "sekunden stunden"},
-    {Time, "time timestamp at when date datetime deniedat zeit zeitpunkt datum"},
+    {Time, "time timestamp at when date datetime deniedat zeit zeitpunkt datum uhrzeit day "
+           "eventtime eventdate"},
+    {Count, "count licenses licences tokens seats quantity qty units numlicenses numlicences "
+            "numberoflicenses numberoflicences nooflicenses nooflicences licensecount licencecount "
+            "licensesused licencesused tokencount tokensused anzahl lizenzen menge"},
+    {Event, "event eventtype action operation direction inout ereignis aktion"},
+};
+/// Columns with these names may mark some rows of a table of sessions as denials.
+constexpr auto kOutcomeWords = "status state result outcome type ergebnis";
+constexpr Words kEventWords[] = {
+    {int(TableEvent::Out), "out checkout checkedout start started begin login logon granted grant "
+                           "open acquire acquired connect connected"},
+    {int(TableEvent::In), "in checkin checkedin end ended stop stopped logout logoff release "
+                          "released close return returned disconnect disconnected timeout"},
+    {int(TableEvent::Denied), "denied deny denial refused rejected reject abgelehnt verweigert"},
+    {int(TableEvent::Harmless), "queued dequeued unsupported timestamp heartbeat"},
 };
 
 struct Unit {
@@ -63,7 +91,7 @@ constexpr Unit kUnits[] = {{"ms millis milliseconds", 1},
 QString plain(const QString& text)
 {
     QString word;
-    for (const QChar c : text.normalized(QString::NormalizationForm_KD).toLower()) {
+    for (const QChar c : text.left(kWordMax).normalized(QString::NormalizationForm_KD).toLower()) {
         if (c.isLetterOrNumber()) {
             word += c;
         }
@@ -73,7 +101,8 @@ QString plain(const QString& text)
 
 bool isAmong(const char* words, const QString& word)
 {
-    return !word.isEmpty() && QString::fromLatin1(words).split(QLatin1Char(' ')).contains(word);
+    return !word.isEmpty()
+           && (u' ' + QString::fromLatin1(words) + u' ').contains(u' ' + word + u' ');
 }
 
 double unitCalled(const QString& word)
@@ -124,6 +153,10 @@ int* placeOf(TableHead& head, int meaning)
     case End: return &head.end;
     case Duration: return &head.duration;
     case Time: return &head.time;
+    case StartClock: return &head.startClock;
+    case EndClock: return &head.endClock;
+    case Count: return &head.count;
+    case Event: return &head.event;
     default: return meaning < 0 ? nullptr : &head.names[std::size_t(meaning)];
     }
 }
@@ -150,21 +183,177 @@ QStringList textsOf(const std::vector<std::string_view>& cells)
     return texts;
 }
 
+/// Whether most of the column's filled cells pass the test.
+template <typename Test>
+bool holds(Samples samples, int column, Test test)
+{
+    int balance = 0;
+    for (const QStringList& row : samples) {
+        if (const QString cell = row.value(column); cell.size() > 1) {
+            balance += test(cell) ? 1 : -1;
+        }
+    }
+    return balance > 0;
+}
+
+bool holdsClocks(Samples samples, int column)
+{
+    static const QRegularExpression clock(QStringLiteral(
+        R"(^\d\d?:\d\d(:\d\d([.,]\d+)?)?\s*(?i:[ap]\.?m\.?|z|utc|uhr|[+-]\d\d:?\d\d)?$)"));
+    return holds(samples, column, [](const QString& cell) { return cell.contains(clock); });
+}
+
+bool holdsDays(Samples samples, int column)
+{
+    return holds(samples, column, [](const QString& cell) {
+        const auto time = parseTime(cell.toStdString());
+        return time && time->clock <= 0 && !time->utc && !time->local;
+    });
+}
+
+/// Assigns meanings to the columns of a header.
+class HeadReader {
+public:
+    HeadReader(const QStringList& cells, Samples samples)
+        : m_head{.cells = cells}
+        , m_samples(samples)
+    {
+        m_head.names.fill(-1);
+    }
+
+    /// Ignores columns that `given` names but the header lacks.
+    [[nodiscard]] TableHead read(const Columns& given)
+    {
+        const QStringList& cells = m_head.cells;
+        std::vector<bool> isGiven(std::size_t(cells.size()));
+        for (const auto& [name, column] : given) {
+            const auto at = int(cells.indexOf(column.trimmed(), 0));
+            if (at >= 0 && name.isEmpty()) {
+                isGiven[std::size_t(at)] = true;
+                m_head.unused.push_back(at);
+            } else if (at >= 0 && m_head.attributes.size() + field::Own < kFieldsMax) {
+                place(fieldNamed(name, m_head), at);
+                isGiven[std::size_t(at)] = true;
+                static_cast<void>(meaningOf(cells.at(at), m_head)); // for its unit
+            }
+        }
+        for (int at = 0; at < int(cells.size()); ++at) {
+            if (!isGiven[std::size_t(at)]) {
+                place(meaningOf(cells.at(at), m_head), at);
+            }
+        }
+        if (m_head.startColumn() >= 0) {
+            findClocks();
+            findEvents();
+        }
+        for (const auto& [column, meaning] : m_spare) {
+            if (!cells.at(column).isEmpty()) {
+                m_head.unused.push_back(column);
+            }
+        }
+        return m_head;
+    }
+
+private:
+    void place(int meaning, int column)
+    {
+        int* own = placeOf(m_head, meaning);
+        if (own != nullptr && *own < 0) {
+            *own = column;
+        } else {
+            m_spare.emplace(column, meaning);
+        }
+    }
+
+    /// Pairs the column with a spare one of the same meaning, or with the next one, if one of the
+    /// two has dates and the other times of day.
+    void pairUp(int meaning, int& date, int& clock)
+    {
+        for (auto at = m_spare.begin(); date >= 0 && clock < 0 && at != m_spare.end(); ++at) {
+            const auto [other, otherMeaning] = *at;
+            if ((otherMeaning == meaning || other == date + 1) && holdsClocks(m_samples, other)
+                && holdsDays(m_samples, date)) {
+                clock = other;
+            } else if ((otherMeaning == meaning || other == date - 1) && holdsDays(m_samples, other)
+                       && holdsClocks(m_samples, date)) {
+                clock = std::exchange(date, other);
+            }
+            if (clock >= 0) {
+                m_spare.erase(at);
+                return;
+            }
+        }
+    }
+
+    void findClocks()
+    {
+        TableHead& head = m_head;
+        if (head.start >= 0 && head.time >= 0) { // "Date, Start, End" or "Start, Time, End, Time"
+            m_spare.emplace(std::exchange(head.time, -1), Start);
+        }
+        const bool isOfStart = head.start >= 0;
+        pairUp(isOfStart ? Start : Time, isOfStart ? head.start : head.time, head.startClock);
+        pairUp(End, head.end, head.endClock);
+        if (head.startClock >= 0 && head.endClock < 0 && holdsClocks(m_samples, head.end)) {
+            head.endClock = std::exchange(head.end, -1);
+        }
+        if (head.endClock >= 0 && head.end < 0) {
+            head.end = head.start;
+        }
+    }
+
+    void findEvents()
+    {
+        TableHead& head = m_head;
+        const auto holdsEvents = [this](int column) {
+            return holds(m_samples, column, [](const QString& cell) {
+                return eventCalled(cell) != TableEvent::Unknown;
+            });
+        };
+        const bool isHeader = head.names[field::User] >= 0 || head.names[field::Product] >= 0;
+        const auto found = std::ranges::find_if(m_spare, [&](const auto& spare) {
+            return head.isOfSessions() ? isAmong(kOutcomeWords, plain(head.cells.at(spare.first)))
+                                       : isHeader && holdsEvents(spare.first);
+        });
+        if (head.event < 0 && found != m_spare.end()) {
+            head.event = found->first;
+            m_spare.erase(found);
+        }
+        if (head.isOfDenials() && head.count >= 0) {
+            m_spare.emplace(std::exchange(head.count, -1), Count);
+        }
+    }
+
+    TableHead m_head;
+    Samples m_samples;
+    std::map<int, int> m_spare; ///< columns without a place, and the meaning of their name
+};
+
 /// Returns the header with the most recognised columns when using this separator.
 Result<TableHead> bestHead(QIODevice& device, const ReadOptions& options, char separator)
 {
-    device.seek(0);
-    auto source = TextSource::open(device, options.encoding);
-    if (!source) {
-        return fail(std::move(source).error());
+    auto rows = RowReader::open(device, options.encoding, separator);
+    if (!rows) {
+        return fail(std::move(rows).error());
     }
-    RowReader rows(*std::move(source), separator);
+    std::vector<QStringList> first;
+    std::vector<qint64> lines;
+    while (first.size() < kHeadRowsMax + kSampleRows && rows->nextRow()) {
+        first.push_back(rows->cells().size() > kColumnsMax ? QStringList()
+                                                           : textsOf(rows->cells()));
+        lines.push_back(rows->line());
+    }
+    if (auto read = rows->outcome(); !read) {
+        return fail(std::move(read).error());
+    }
     TableHead best;
-    for (int count = 0; count < kHeadRowsMax && rows.nextRow(); ++count) {
-        TableHead head = readHead(textsOf(rows.cells()), options);
-        head.line = rows.line();
+    best.names.fill(-1);
+    for (std::size_t at = 0; at < std::min(first.size(), kHeadRowsMax); ++at) {
+        TableHead head = HeadReader(first[at], Samples(first).subspan(at + 1))
+                             .read(columnsFor(first[at], options));
+        head.line = lines[at];
         head.separator = separator;
-        if (head.isOfSessions() || head.isOfDenials()) {
+        if (head.isUsable()) {
             return head;
         }
         if (head.cells.size() > best.cells.size()) {
@@ -185,32 +374,15 @@ const Columns& columnsFor(const QStringList& cells, const ReadOptions& options)
     return known == options.columnsOf.end() ? options.columns : known->second;
 }
 
-TableHead readHead(const QStringList& cells, const ReadOptions& options)
+TableEvent eventCalled(const QString& cell)
 {
-    TableHead head{.cells = cells};
-    head.names.fill(-1);
-    std::vector<bool> isUsed(std::size_t(cells.size()));
-    for (const auto& [name, column] : columnsFor(cells, options)) {
-        const auto at = cells.indexOf(column.trimmed(), 0);
-        if (at >= 0 && name.isEmpty()) {
-            isUsed[std::size_t(at)] = true;
-            head.unused.append(cells.at(at));
-        } else if (at >= 0 && head.attributes.size() + field::Own < kFieldsMax) {
-            *placeOf(head, fieldNamed(name, head)) = int(at);
-            isUsed[std::size_t(at)] = true;
-            static_cast<void>(meaningOf(cells.at(at), head)); // for its unit
+    const QString word = plain(cell);
+    for (const Words& each : kEventWords) {
+        if (isAmong(each.words, word)) {
+            return TableEvent(each.meaning);
         }
     }
-    for (int at = 0; at < int(cells.size()); ++at) {
-        int* place =
-            isUsed[std::size_t(at)] ? nullptr : placeOf(head, meaningOf(cells.at(at), head));
-        if (place != nullptr && *place < 0) {
-            *place = at;
-        } else if (!isUsed[std::size_t(at)] && !cells.at(at).isEmpty()) {
-            head.unused.append(cells.at(at));
-        }
-    }
-    return head;
+    return TableEvent::Unknown;
 }
 
 QStringList meaningsOf(const TableHead& head)
@@ -225,23 +397,28 @@ QStringList meaningsOf(const TableHead& head)
     for (int field = 0; field < names.fieldCount(); ++field) {
         put(head.names[std::size_t(field)], names.nameOf(field));
     }
+    put(head.end, kSpecial.at(1)); // first, because it may share the start's column
     put(head.start, kSpecial.at(0));
-    put(head.end, kSpecial.at(1));
     put(head.duration, kSpecial.at(2));
     put(head.time, kSpecial.at(3));
+    put(head.startClock, kSpecial.at(4));
+    put(head.endClock, kSpecial.at(5));
+    put(head.count, kSpecial.at(6));
+    put(head.event, kSpecial.at(7));
     return meanings;
 }
 
 Result<TableHead> guessHead(QIODevice& device, const ReadOptions& options)
 {
     TableHead best;
+    best.names.fill(-1);
     for (const char separator : {',', ';', '\t', '|'}) {
         auto head = bestHead(device, options, separator);
         if (!head) {
             return head;
         }
-        const bool isFound = head->isOfSessions() || head->isOfDenials();
-        const bool wasFound = best.isOfSessions() || best.isOfDenials();
+        const bool isFound = head->isUsable();
+        const bool wasFound = best.isUsable();
         if (isFound > wasFound || (isFound == wasFound && head->cells.size() > best.cells.size())) {
             best = *std::move(head);
         }
@@ -256,7 +433,7 @@ Result<TableHead> findHead(QIODevice& device, const ReadOptions& options)
         return fail(guess.error());
     }
     const TableHead& best = *guess;
-    if (best.isOfSessions() || best.isOfDenials()) {
+    if (best.isUsable()) {
         for (const auto& [name, column] : options.columns) {
             if (!best.cells.contains(column.trimmed())) {
                 return fail(ErrorKind::Validation, QStringLiteral("no-columns"),

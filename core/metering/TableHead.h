@@ -14,27 +14,35 @@ struct TableHead {
     int start = -1;
     int end = -1;
     int duration = -1;
-    int time = -1;      ///< for an instantaneous event: a denial
-    double unitMs = 0;  ///< unit of a duration given as a bare number; 0: unknown
-    bool isUtc = false; ///< the header marks times as UTC
+    int time = -1;       ///< for an instantaneous event: a denial
+    int startClock = -1; ///< the time of day, if `startColumn` has only the date
+    int endClock = -1;   ///< likewise; `end` may then be the start's column
+    int count = -1;      ///< the number of licences
+    int event = -1;      ///< says OUT, IN or DENIED
+    double unitMs = 0;   ///< unit of a duration given as a bare number; 0: unknown
+    bool isUtc = false;  ///< the header marks times as UTC
     QStringList attributes{};
-    QStringList unused{};
+    std::vector<int> unused{}; ///< named columns that are not imported
 
     [[nodiscard]] bool isOfSessions() const { return start >= 0 && (end >= 0 || duration >= 0); }
     [[nodiscard]] bool isOfDenials() const
     {
-        return !isOfSessions() && (time >= 0 || start >= 0) && names[field::Reason] >= 0;
+        return !isOfSessions() && event < 0 && startColumn() >= 0 && names[field::Reason] >= 0;
     }
+    [[nodiscard]] bool isOfEvents() const
+    {
+        return !isOfSessions() && event >= 0 && startColumn() >= 0;
+    }
+    [[nodiscard]] bool isUsable() const { return isOfSessions() || isOfDenials() || isOfEvents(); }
     [[nodiscard]] int startColumn() const { return start >= 0 ? start : time; }
-    [[nodiscard]] int known() const { return int(cells.size() - unused.size()); }
 };
 
 /// Joins the cells in the format of Reading::head.
 [[nodiscard]] QString headText(const QStringList& cells);
 /// The column mapping for this file, or else an earlier one for a file with the same header.
 [[nodiscard]] const Columns& columnsFor(const QStringList& cells, const ReadOptions& options);
-/// Interprets the cells as a header. Ignores columns that `options` names but `cells` lacks.
-[[nodiscard]] TableHead readHead(const QStringList& cells, const ReadOptions& options);
+enum class TableEvent { Unknown, Out, In, Denied, Harmless };
+[[nodiscard]] TableEvent eventCalled(const QString& cell);
 /// The meaning of each cell, named as in ReadOptions::columns; empty: unused.
 [[nodiscard]] QStringList meaningsOf(const TableHead& head);
 /// Returns the row that looks most like a header, even if it lacks required columns.

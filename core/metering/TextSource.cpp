@@ -35,7 +35,12 @@ bool isBlank(std::string_view text)
 Result<TextSource> TextSource::open(QIODevice& device, const QString& encoding)
 {
     TextSource source(device);
-    const QByteArray head = device.peek(4096);
+    device.seek(0);
+    if (device.peek(2) == "\x1f\x8b") {
+        source.m_gunzip = std::make_unique<Gunzip>(device);
+    }
+    QByteArray& head = source.m_head;
+    head = source.nextBytes(4096);
     if (!encoding.isEmpty()) {
         source.m_decoder = QStringDecoder(encoding.toLatin1().constData());
         if (!source.m_decoder.isValid()) {
@@ -45,7 +50,7 @@ Result<TextSource> TextSource::open(QIODevice& device, const QString& encoding)
         }
     } else if (const auto marked = QStringConverter::encodingForData(head)) {
         if (*marked == QStringConverter::Utf8) {
-            device.skip(3);
+            head.remove(0, 3);
         } else {
             source.m_decoder = QStringDecoder(*marked);
         }
@@ -55,20 +60,55 @@ Result<TextSource> TextSource::open(QIODevice& device, const QString& encoding)
     return source;
 }
 
+QByteArray TextSource::nextBytes(qint64 size)
+{
+    if (m_error) {
+        return {};
+    }
+    if (m_gunzip) {
+        auto piece = m_gunzip->next(size);
+        m_error = piece ? std::nullopt : std::optional(piece.error());
+        return piece.value_or(QByteArray());
+    }
+    QByteArray piece = m_device.read(size);
+    if (piece.isEmpty() && !m_device.atEnd()) {
+        m_error = makeError(
+            ErrorKind::Storage, QStringLiteral("unreadable-file"),
+            QStringLiteral("The file cannot be read to its end: %1").arg(m_device.errorString()),
+            QStringLiteral("Copy it again from its source"));
+    }
+    return piece;
+}
+
 bool TextSource::read(std::string& text)
 {
-    const std::size_t before = text.size();
-    if (!m_decoder.isValid()) {
-        const qint64 wanted = std::clamp<qint64>(m_device.bytesAvailable(), 1, kPieceBytes);
-        text.resize(before + std::size_t(wanted));
-        const qint64 count = m_device.read(text.data() + before, wanted);
-        text.resize(before + std::size_t(std::max<qint64>(count, 0)));
-        return count > 0;
+    const QByteArray piece = std::exchange(m_head, {}) + nextBytes(kPieceBytes);
+    if (m_decoder.isValid()) {
+        text += QString(m_decoder(piece)).toStdString();
+    } else {
+        text.append(piece.constData(), std::size_t(piece.size()));
     }
-    const QByteArray piece = m_device.read(kPieceBytes);
-    const QString decoded = m_decoder(piece);
-    text += decoded.toStdString();
     return !piece.isEmpty();
+}
+
+Result<RowReader> RowReader::open(QIODevice& device, const QString& encoding, char separator)
+{
+    auto source = TextSource::open(device, encoding);
+    if (!source) {
+        return fail(std::move(source).error());
+    }
+    return RowReader(*std::move(source), separator);
+}
+
+Result<void> RowReader::outcome() const
+{
+    if (m_isTooLong) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("line-too-long"),
+            QStringLiteral("Line %1 is too long: the limit is 1 MiB").arg(m_line),
+            QStringLiteral("Check that this is the right file and that it has line breaks"));
+    }
+    return m_source.error() ? Result<void>(fail(*m_source.error())) : Result<void>();
 }
 
 bool RowReader::fill()
@@ -159,11 +199,15 @@ RowReader::End RowReader::takeQuoted(std::size_t& at)
 
 bool RowReader::nextRow()
 {
-    if (!startRow()) {
+    if (m_isTooLong || !startRow()) {
         return false;
     }
     for (std::size_t at = m_from;;) {
         const End end = takeCell(at);
+        m_isTooLong = at - m_from > kLineBytesMax;
+        if (m_isTooLong) {
+            return false;
+        }
         if (end == End::Cell) {
             continue;
         }

@@ -1,42 +1,51 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/Result.h"
+#include "core/metering/Gunzip.h"
 
 #include <QIODevice>
 #include <QStringDecoder>
 
 #include <deque>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace quorate::metering {
 
-/// Reads a file in chunks and converts it to UTF-8. The encoding comes from a byte-order mark, from
-/// zero bytes (UTF-16) or from `encoding`. Otherwise the bytes pass through unchanged, for
-/// `decoded` to handle later.
+/// Reads a file from its start in chunks, decompresses gzip, and converts it to UTF-8. The encoding
+/// comes from a byte-order mark, from zero bytes (UTF-16) or from `encoding`. Otherwise the bytes
+/// pass through unchanged, for `decoded` to handle later.
 class TextSource {
 public:
     [[nodiscard]] static Result<TextSource> open(QIODevice& device, const QString& encoding);
-    /// Appends the next chunk. Returns false at the end of the file.
+    /// Appends the next chunk. Returns false at the end of the file or after an error.
     bool read(std::string& text);
+    [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
 
 private:
     explicit TextSource(QIODevice& device)
         : m_device(device)
     {}
+    [[nodiscard]] QByteArray nextBytes(qint64 size);
+
     QIODevice& m_device;
+    std::unique_ptr<Gunzip> m_gunzip;
+    QByteArray m_head; ///< read to detect the encoding, and not yet passed on
+    std::optional<Error> m_error;
     QStringDecoder m_decoder; ///< invalid if no conversion is needed
 };
 
 /// Reads a file line by line, or a table row by row.
 class RowReader {
 public:
-    RowReader(TextSource source, char separator)
-        : m_source(std::move(source))
-        , m_separator(separator)
-    {}
+    static constexpr std::size_t kLineBytesMax = 1 << 20; ///< docs/limits.md
+
+    [[nodiscard]] static Result<RowReader> open(QIODevice& device, const QString& encoding,
+                                                char separator = '\0');
+    /// Why reading stopped before the end of the file, if it did. Check it after the last row.
+    [[nodiscard]] Result<void> outcome() const;
     /// Reads a line as one cell, whatever is in it; false at the end.
     bool nextLine();
     /// Reads a row. Quoted cells may contain separators and line breaks. False at the end.
@@ -48,6 +57,10 @@ public:
     [[nodiscard]] bool isTorn() const { return m_isTorn; }
 
 private:
+    RowReader(TextSource source, char separator)
+        : m_source(std::move(source))
+        , m_separator(separator)
+    {}
     enum class End { Cell, Row, Short, Torn };
     End takeCell(std::size_t& at);
     End takeQuoted(std::size_t& at);
@@ -65,6 +78,7 @@ private:
     qint64 m_line = 0;
     qint64 m_nextLine = 1;
     bool m_isTorn = false;
+    bool m_isTooLong = false;
 };
 
 } // namespace quorate::metering

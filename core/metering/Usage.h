@@ -39,6 +39,7 @@ struct PoolsAndSpans {
     std::vector<Span> spans{};   ///< ranges with data; empty: first to last session
     std::vector<HourSum> sums{}; ///< by hour
     qint64 sumsUntil = 0;        ///< before this time, usage comes from `sums` only; 0: never
+    std::vector<Caveat> caveats{};
 };
 
 /// All sessions available to reports, sorted by start, plus every start and end in time order. Ten
@@ -57,6 +58,8 @@ public:
     [[nodiscard]] PoolTerms termsOf(const QString& pool) const;
     [[nodiscard]] const std::vector<HourSum>& sums() const { return m_known.sums; }
     [[nodiscard]] qint64 sumsUntil() const { return m_known.sumsUntil; }
+    [[nodiscard]] const std::vector<Span>& spans() const { return m_known.spans; }
+    [[nodiscard]] const std::vector<Caveat>& caveats() const { return m_known.caveats; }
     [[nodiscard]] bool isEmpty() const { return m_sessions.size() == 0 && sums().empty(); }
     /// The first and last moment covered by the data. An open session counts as in use up to the
     /// last.

@@ -37,13 +37,16 @@ struct Sheet {
 [[nodiscard]] QString csvHead(const Sheet& sheet);
 [[nodiscard]] QString csvRow(const Sheet& sheet, std::size_t row, const metering::Zone& zone);
 
-/// The opening content of a PDF, in this order.
+/// The opening content of a PDF.
 struct Cover {
     QString title{};
     QStringList lines{};
     std::vector<double> curve{}; ///< drawn as steps; negative: a gap
     double limit = 0;            ///< a line across the curve; 0: none
     QString curveText{};         ///< the curve's caption
+    QString headline{};          ///< in bold, before the lines
+    QString curveFrom{};         ///< labels for the two ends of the time axis
+    QString curveUntil{};
 };
 /// An A4 document with all rows of all sheets. Characters that it cannot display are marked,
 /// and explained in the footer of their page.

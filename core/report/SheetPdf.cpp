@@ -145,7 +145,7 @@ void drawCurve(Document& document, const Cover& cover)
 {
     constexpr double kHeight = 150;
     constexpr double kScale = 30; ///< space for the labels on the left
-    document.makeRoom(kHeight + 2 * kRowHeight);
+    document.makeRoom(kHeight + 3 * kRowHeight);
     PdfWriter& pdf = document.pdf();
     const double most = std::max({cover.limit, *std::ranges::max_element(cover.curve), 1.0});
     const double bottom = document.y() + kHeight;
@@ -173,7 +173,10 @@ void drawCurve(Document& document, const Cover& cover)
         pdf.drawLine({{left, yOf(cover.limit)}, {right, yOf(cover.limit)}}, kLimitPen);
         figure(cover.limit);
     }
-    document.advance(kHeight + kRowHeight);
+    pdf.drawText({left, bottom + 10}, cover.curveFrom, kCellFont);
+    pdf.drawText({right - pdf.widthOf(cover.curveUntil, kCellFont), bottom + 10}, cover.curveUntil,
+                 kCellFont);
+    document.advance(kHeight + 2 * kRowHeight);
     document.paragraph(cover.curveText, kCellFont);
 }
 
@@ -224,6 +227,10 @@ void putSheet(Document& document, const Sheet& sheet, const metering::Zone& zone
     document.advance(kRowHeight);
     document.makeRoom(4 * kRowHeight);
     document.paragraph(sheet.title, kSectionFont);
+    if (sheet.count == 0) {
+        document.paragraph(QStringLiteral("None"), kCellFont);
+        return;
+    }
     putHead();
     for (std::size_t at = 0; at < sheet.count; ++at) {
         if (document.makeRoom(kRowHeight)) {
@@ -242,6 +249,9 @@ Result<QByteArray> toPdf(const Cover& cover, const std::vector<Sheet>& sheets,
         sheets, [](const Sheet& sheet) { return sheet.heads.size() > kPortraitColumns; });
     Document document(isWide ? kA4.transposed() : kA4, cover.title);
     document.paragraph(cover.title, kTitleFont);
+    if (!cover.headline.isEmpty()) {
+        document.paragraph(cover.headline, kSectionFont);
+    }
     for (const QString& line : cover.lines) {
         document.paragraph(line, kCoverFont);
     }

@@ -65,8 +65,7 @@ void addSteps(UsageBoard& board, const Usage& usage, const Zone& zone)
     }
 }
 
-void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& names,
-                 const Zone& zone)
+void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& names)
 {
     const Usage& denials = data.denials;
     const auto groups = group(denials, board.selection, {});
@@ -98,43 +97,17 @@ void addRefusals(UsageBoard& board, const UsageData& data, const Pseudonyms& nam
                        : wish.waitedMs <= kAtOnceMs ? Refusal::Outcome::AtOnce
                                                     : Refusal::Outcome::Later;
     }
-    const qint64 day = zone.toLocal(board.facts.peakAt) / kDayMs;
     for (auto& [number, wish] : wishes) {
-        const bool isTurnedAway = wish.outcome == Refusal::Outcome::NotIn;
-        board.turnedAway += isTurnedAway ? 1 : 0;
-        board.turnedAwayThatDay += isTurnedAway && zone.toLocal(wish.at) / kDayMs == day ? 1 : 0;
         board.refusals.push_back(std::move(wish));
     }
     std::ranges::sort(board.refusals, std::greater(), &Refusal::at);
     board.refusals.resize(std::min(board.refusals.size(), kRefusalsMax));
 }
 
-/// Adds all pools, whatever the selection, because the user chooses from this list.
-void addPools(UsageBoard& board, const Usage& usage)
+UsageReport reportOn(const UsageData& data, const UsageQuestion& question, const Zone& zone)
 {
-    Selection all = board.selection;
-    all.only.clear(); // how full a pool is does not depend on the filter
-    const auto groups = group(usage, all, {field::Pool});
-    if (!groups) {
-        return;
-    }
-    const PeakTable table = peaks(usage, *groups, wholeOf(usage, all));
-    const qint64 end = all.until.value_or(kNever) - 1;
-    for (std::size_t at = 1; at < groups->size(); ++at) {
-        const QString pool = usage.names().text(field::Pool, groups->names[at][0]);
-        board.pools.push_back({pool, usage.names().shownPool(pool), licencesAt(usage, pool, end),
-                               int(table.at(0, at))});
-    }
-    for (const PoolSize& size : usage.pools()) {
-        if (std::ranges::find(board.pools, size.pool, &PoolUse::pool) == board.pools.end()) {
-            board.pools.push_back({size.pool, usage.names().shownPool(size.pool),
-                                   licencesAt(usage, size.pool, end), 0});
-        }
-    }
-    for (PoolUse& use : board.pools) {
-        use.terms = usage.termsOf(use.pool);
-    }
-    std::ranges::sort(board.pools, {}, &PoolUse::name);
+    return {data.sessions, selectionOf(data.sessions, question, zone), zone,
+            namesFor(data, question), question.unreached};
 }
 
 } // namespace
@@ -157,22 +130,25 @@ Result<UsageBoard> curveOf(const UsageData& data, const UsageQuestion& question,
 Result<UsageBoard> boardOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
 {
     UsageBoard board{.selection = selectionOf(data.sessions, question, zone)};
-    auto facts = usageFacts({data.sessions, board.selection, zone, {}});
+    auto facts = usageFacts(reportOn(data, question, zone), data.denials);
     if (!facts) {
         return fail(std::move(facts).error());
     }
     board.facts = *std::move(facts);
     addSteps(board, data.sessions, zone);
-    addRefusals(board, data, namesFor(data, question), zone);
-    addPools(board, data.sessions);
+    addRefusals(board, data, namesFor(data, question));
     return board;
+}
+
+Coverage coverageOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
+{
+    return coverageOf(reportOn(data, question, zone));
 }
 
 Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question, const Zone& zone,
                       UsageTable table)
 {
-    const UsageReport asked{data.sessions, selectionOf(data.sessions, question, zone), zone,
-                            namesFor(data, question)};
+    const UsageReport asked = reportOn(data, question, zone);
     switch (table) {
     case UsageTable::Peaks: return peaksSheet(asked, question.period);
     case UsageTable::Denials: return denialsSheet(asked, data.denials, kWithinMs);
@@ -185,7 +161,12 @@ Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question, cons
 
 Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, const Zone& zone)
 {
-    std::vector<Sheet> sheets;
+    const UsageReport asked = reportOn(data, question, zone);
+    const auto facts = usageFacts(asked, data.denials);
+    if (!facts) {
+        return fail(facts.error());
+    }
+    std::vector<Sheet> sheets{verdictSheet(facts->verdict)};
     for (const UsageTable table :
          {UsageTable::Peaks, UsageTable::Denials, UsageTable::Hosts, UsageTable::Use}) {
         auto sheet = sheetOf(data, question, zone, table);
@@ -194,10 +175,9 @@ Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question, c
         }
         sheets.push_back(*std::move(sheet));
     }
-    return summary({data.sessions, selectionOf(data.sessions, question, zone), zone,
-                    namesFor(data, question)},
-                   data.denials, 0)
-        .and_then([&](const Cover& cover) { return toPdf(cover, sheets, zone); });
+    return summary(asked, *facts, data.denials, 0).and_then([&](const Cover& cover) {
+        return toPdf(cover, sheets, zone);
+    });
 }
 
 } // namespace quorate::report

@@ -27,6 +27,7 @@ struct UsageQuestion {
     bool isNameless = false;           ///< show pseudonyms instead of names
     metering::Period period = metering::Period::Day; ///< for the table of peaks
     int field = metering::field::User;               ///< the field to group usage by
+    QStringList unreached{};                         ///< as in UsageReport
     bool operator==(const UsageQuestion&) const = default;
 };
 
@@ -52,16 +53,6 @@ struct Refusal {
     bool operator==(const Refusal&) const = default;
 };
 
-/// One pool in the selected time.
-struct PoolUse {
-    QString pool{};   ///< its metering::PoolKey
-    QString name{};   ///< display name
-    int licences = 0; ///< 0: unknown
-    int peak = 0;
-    metering::PoolTerms terms{};
-    bool operator==(const PoolUse&) const = default;
-};
-
 /// The answer to a question, ready to be shown.
 struct UsageBoard {
     metering::Selection selection{};
@@ -69,9 +60,6 @@ struct UsageBoard {
     std::vector<UsageStep> steps{};
     int stepHours = 1;
     std::vector<Refusal> refusals{}; ///< newest first, at most kRefusalsMax
-    qint64 turnedAway = 0;           ///< total refusals where the user did not get in
-    qint64 turnedAwayThatDay = 0;    ///< on the day of the peak
-    std::vector<PoolUse> pools{};
 };
 constexpr std::size_t kRefusalsMax = 5000;
 
@@ -85,14 +73,13 @@ constexpr std::size_t kRefusalsMax = 5000;
                                          const metering::Zone& zone);
 
 enum class UsageTable { Peaks, Denials, Sessions, Use, Hosts };
+[[nodiscard]] Coverage coverageOf(const UsageData& data, const UsageQuestion& question,
+                                  const metering::Zone& zone);
 /// One table of the answer. `data` must outlive the sheet.
 [[nodiscard]] Result<Sheet> sheetOf(const UsageData& data, const UsageQuestion& question,
                                     const metering::Zone& zone, UsageTable table);
 /// A PDF with the summary, its curve and every table except the sessions.
 [[nodiscard]] Result<QByteArray> pdfOf(const UsageData& data, const UsageQuestion& question,
                                        const metering::Zone& zone);
-
-/// A pool is nearly full once this fraction of its licences is in use.
-constexpr double kNearlyFull = 0.8;
 
 } // namespace quorate::report

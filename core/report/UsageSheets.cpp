@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/UsageSheets.h"
 
+#include "core/report/UsageVerdict.h"
+
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>
 #include <QRegularExpression>
@@ -82,6 +84,35 @@ Result<std::vector<quint32>> chosenRows(const Usage& usage, const Selection& sel
     return rows;
 }
 
+struct PeakRow {
+    qint64 start = 0;
+    std::size_t group = 0;
+    quint32 peak = 0;
+    int licences = 0;
+    [[nodiscard]] PoolState state() const { return poolState(int(peak), licences); }
+};
+
+/// Removes rows that repeat the one before, which an import would count once. Returns the licences
+/// of each remaining row, or nothing if each has one.
+std::vector<qint64> foldTwins(const Sessions& sessions, std::vector<quint32>& rows)
+{
+    std::vector<qint64> counts;
+    std::size_t kept = 0;
+    for (const quint32 at : rows) {
+        const quint32 last = kept > 0 ? rows[kept - 1] : at;
+        if (last != at && sessions.start(last) == sessions.start(at)
+            && sessions.end(last) == sessions.end(at)
+            && sessions.at(last).names == sessions.at(at).names) {
+            counts.back() += sessions.count(at);
+        } else {
+            rows[kept++] = at;
+            counts.push_back(sessions.count(at));
+        }
+    }
+    rows.resize(kept);
+    return std::ranges::count(counts, 1) == qint64(kept) ? std::vector<qint64>() : counts;
+}
+
 QRegularExpressionMatchIterator wordsIn(const QString& text)
 {
     static const QRegularExpression word(QStringLiteral(R"([\p{L}\p{N}]+(?:[-_][\p{L}\p{N}]+)*)"));
@@ -147,6 +178,7 @@ Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly)
     }
     const Names& names = report.usage.names();
     const std::vector<int> fields = sessionFields(names);
+    std::vector<qint64> counts = foldTwins(report.usage.sessions(), *rows);
     Sheet sheet{.name = QStringLiteral("sessions"),
                 .title = QStringLiteral("Sessions"),
                 .count = rows->size()};
@@ -155,7 +187,10 @@ Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly)
     }
     addColumn(sheet, QStringLiteral("start"), QStringLiteral("Start"));
     addColumn(sheet, QStringLiteral("end"), QStringLiteral("End"));
-    sheet.row = [&usage = report.usage, shown = report.names, fields,
+    if (!counts.empty()) {
+        addColumn(sheet, QStringLiteral("licences"), QStringLiteral("Licences"));
+    }
+    sheet.row = [&usage = report.usage, shown = report.names, fields, counts = std::move(counts),
                  rows = *std::move(rows)](std::size_t row) {
         const std::size_t at = rows[row];
         QVariantList cells;
@@ -165,6 +200,9 @@ Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly)
                 shown.shown(field, usage.names().text(field, usage.sessions().name(field, at))));
         }
         cells << moment(usage.sessions().start(at)) << moment(usage.sessions().end(at));
+        if (!counts.empty()) {
+            cells << counts[row];
+        }
         return cells;
     };
     return sheet;
@@ -190,13 +228,7 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
         order.push_back(at);
     }
     std::ranges::sort(order, {}, [&texts](std::size_t at) { return texts[at]; });
-    struct Peak {
-        qint64 start = 0;
-        std::size_t group = 0;
-        quint32 peak = 0;
-        int licences = 0;
-    };
-    std::vector<Peak> found;
+    std::vector<PeakRow> found;
     for (std::size_t at = 0; at < table.periods(); ++at) {
         const qint64 start = report.zone.bounds(period, table.bounds[at], table.bounds[at]).front();
         for (const std::size_t each : order) {
@@ -223,11 +255,19 @@ Result<Sheet> peaksSheet(const UsageReport& report, Period period)
     if (hasSizes) {
         addColumn(sheet, QStringLiteral("licences"), QStringLiteral("Licences"));
     }
-    sheet.row = [heads = std::move(heads), found = std::move(found), hasSizes](std::size_t row) {
-        const Peak& peak = found[row];
+    const bool isExceeded = std::ranges::count(found, PoolState::Exceeded, &PeakRow::state) > 0;
+    if (isExceeded) {
+        addColumn(sheet, QStringLiteral("state"), QStringLiteral("State"));
+    }
+    sheet.row = [heads = std::move(heads), found = std::move(found), hasSizes,
+                 isExceeded](std::size_t row) {
+        const PeakRow& peak = found[row];
         QVariantList cells = heads[peak.group] + QVariantList{moment(peak.start), peak.peak};
         if (hasSizes) {
             cells.append(peak.licences > 0 ? QVariant(peak.licences) : QVariant());
+        }
+        if (isExceeded) { // one product below the limit does not show that its pool had enough
+            cells.append(peak.state() > PoolState::Unknown ? toString(peak.state()) : QString());
         }
         return cells;
     };

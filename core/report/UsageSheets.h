@@ -30,12 +30,14 @@ struct UsageReport {
     metering::Selection selection{};
     metering::Zone zone{};
     Pseudonyms names{};
+    QStringList unreached{}; ///< clusters whose recent usage could not be read
 };
 
-/// Every session in use during the selected range, sorted by start.
+/// Every session in use during the selected range, sorted by start. Identical sessions share a
+/// row. If any row holds more than one licence, a last column says how many.
 [[nodiscard]] Result<Sheet> sessionsSheet(const UsageReport& report, bool openOnly);
 /// The peak for each period, pool and product, omitting zeros. If any pool's size is known, also
-/// shows the licences at the end of each period.
+/// shows the licences at the end of each period, and if any peak exceeds them, each row's state.
 [[nodiscard]] Result<Sheet> peaksSheet(const UsageReport& report, metering::Period period);
 /// The size history of each pool, with its licence terms if known.
 [[nodiscard]] Sheet poolsSheet(const metering::Names& names, std::vector<metering::PoolSize> sizes,

@@ -14,46 +14,41 @@ constexpr qint64 kMinuteMs = 60'000;
 
 QString dayIn(qint64 utc, const Zone& zone) { return cellText(moment(utc), zone).left(10); }
 
-/// The licences that all pools of the selection had at a moment.
-int availableAt(const Usage& usage, const Groups& byPool, qint64 at)
+QString headlineFor(UsageVerdict::Level level)
 {
-    int all = 0;
-    for (std::size_t group = 1; group < byPool.size(); ++group) {
-        const int licences =
-            licencesAt(usage, usage.names().text(field::Pool, byPool.names[group][0]), at);
-        if (licences == 0) {
-            return 0; // one unknown pool size makes the total unknown
-        }
-        all += licences;
+    switch (level) {
+    case UsageVerdict::Level::Good: return QStringLiteral("There were enough licences");
+    case UsageVerdict::Level::Unknown:
+        return QStringLiteral("This data cannot show whether there were enough licences");
+    case UsageVerdict::Level::Warning: return QStringLiteral("Warning: licences were scarce");
+    case UsageVerdict::Level::Critical: break;
     }
-    return all;
+    return QStringLiteral("Critical: licences ran out");
 }
 
-QString forecastText(const UsageFacts& facts, const Zone& zone)
+/// What another size would have meant, for each pool in turn.
+Result<QStringList> whatIfLines(const UsageReport& report, const UsageFacts& facts,
+                                const Usage& denials, quint32 licences)
 {
-    if (facts.isPart) {
-        return QStringLiteral("Only what the filter lets through is counted");
+    QStringList lines;
+    for (const PoolUse& use : facts.verdict.pools) {
+        UsageReport own = report;
+        own.selection.only = {{field::Pool, {use.pool}}};
+        const auto asked = whatIf(own, denials, licences);
+        if (!asked) {
+            return fail(asked.error());
+        }
+        lines.append(
+            (facts.verdict.pools.size() > 1 ? use.name + u':' + u' ' : QString())
+            + QStringLiteral("With %1 licences: %2 denials on %3 days")
+                  .arg(licences)
+                  .arg(asked->refused)
+                  .arg(asked->days)
+            + (facts.deleted.until == 0
+                   ? QString()
+                   : QStringLiteral(", from %1 on").arg(dayIn(facts.deleted.until, report.zone))));
     }
-    switch (facts.forecast.kind) {
-    case Forecast::Kind::TooShort:
-        return QStringLiteral("The data covers %1 full weeks; a forecast needs eight")
-            .arg(facts.forecast.weeks);
-    case Forecast::Kind::Reached:
-        return QStringLiteral("All licences are in use at peak times already");
-    case Forecast::Kind::Uncertain:
-        return QStringLiteral("The weekly peaks show no steady growth to make a forecast from");
-    case Forecast::Kind::Far:
-        return QStringLiteral("At current growth, %1 licences will last longer than the period the "
-                              "data covers")
-            .arg(facts.availableNow);
-    case Forecast::Kind::At:
-        return QStringLiteral(
-                   "At current growth, %1 licences will fall short around %2 (between %3 and %4)")
-            .arg(facts.availableNow)
-            .arg(dayIn(facts.forecast.at, zone), dayIn(facts.forecast.earliest, zone),
-                 dayIn(facts.forecast.latest, zone));
-    }
-    return {};
+    return lines;
 }
 
 /// Describes the active filters for a printed report.
@@ -109,15 +104,16 @@ QString deletedText(const Deleted& deleted, const Zone& zone)
                      .arg(deleted.denials);
 }
 
-Result<UsageFacts> usageFacts(const UsageReport& report)
+Result<UsageFacts> usageFacts(const UsageReport& report, const Usage& denials)
 {
     const Usage& usage = report.usage;
     const auto all = group(usage, report.selection, {});
-    const auto byPool = all ? group(usage, report.selection, {field::Pool}) : all;
-    if (!byPool) {
-        return fail(byPool.error());
+    auto pools = all ? poolUses(report) : fail(all.error());
+    auto verdict = pools ? verdictOf(report, denials, *pools) : fail(pools.error());
+    if (!verdict) {
+        return fail(verdict.error());
     }
-    UsageFacts facts;
+    UsageFacts facts{.pools = *std::move(pools), .verdict = *std::move(verdict)};
     const auto bounds = [&](Period period) {
         return boundsOf(usage, report.selection, period, report.zone);
     };
@@ -141,15 +137,8 @@ Result<UsageFacts> usageFacts(const UsageReport& report)
         }
         facts.peakAt = hour.bounds[minute];
     }
-    facts.available = availableAt(usage, *byPool, facts.peakAt);
-    facts.availableNow = availableAt(usage, *byPool, kNever);
-    facts.isPart = report.selection.only.size() > report.selection.only.count(field::Pool);
-    if (facts.availableNow > 0 && !facts.isPart) {
-        // The forecast uses all data, however short the selected range.
-        const Selection ever{.only = report.selection.only};
-        facts.forecast =
-            forecast(peaks(usage, *all, boundsOf(usage, ever, Period::Week, report.zone)), usage,
-                     quint32(facts.availableNow));
+    if (facts.verdict.pools.size() == 1) {
+        facts.available = licencesAt(usage, facts.verdict.pools.front().pool, facts.peakAt);
     }
     for (const Activity& of : activity(usage, *all, report.selection)) {
         facts.sessions += of.sessions;
@@ -168,67 +157,62 @@ Result<WhatIf> whatIf(const UsageReport& report, const Usage& denials, quint32 l
         pool != report.selection.only.end()) {
         selection.only.insert(*pool);
     }
-    const auto all = group(report.usage, selection, {});
+    const auto all = group(report.usage, selection, {field::Pool});
+    if (all && all->size() > 2) {
+        return fail(ErrorKind::Validation, QStringLiteral("several-pools"),
+                    QStringLiteral("Licences of different pools cannot be added up"),
+                    QStringLiteral("Choose one pool first"));
+    }
     return all ? Result<WhatIf>(metering::whatIf(report.usage, *all, selection, licences,
                                                  report.zone,
                                                  turnedAway(denials, report.usage, selection)))
                : fail(all.error());
 }
 
-Result<Cover> summary(const UsageReport& report, const Usage& denials, quint32 licences)
+Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const Usage& denials,
+                      quint32 licences)
 {
-    const auto facts = usageFacts(report);
-    if (!facts) {
-        return fail(facts.error());
-    }
+    const bool isOfSeveral = facts.verdict.pools.size() > 1;
     Cover cover{.title = QStringLiteral("Use of licences"),
-                .curve = coverCurve(facts->hourly, report.usage),
-                .limit = double(facts->available),
+                .lines = facts.verdict.findings + filterLines(report),
+                .curve = coverCurve(facts.hourly, report.usage),
+                .limit = double(facts.available),
                 .curveText =
-                    QStringLiteral("Most in use at once, from the first to the last hour")};
-    cover.lines = filterLines(report);
-    if (facts->sessions == 0 || facts->hourly.periods() == 0) {
+                    isOfSeveral
+                        ? QStringLiteral("Most in use at once in all pools together; each "
+                                         "pool has its own limit")
+                        : QStringLiteral("Most in use at once, from the first to the last hour"),
+                .headline = headlineFor(facts.verdict.level)};
+    if (facts.sessions == 0 || facts.hourly.periods() == 0) {
         cover.lines.append(QStringLiteral("No session is known for this selection"));
         return cover;
     }
+    cover.curveFrom = dayIn(facts.hourly.bounds.front(), report.zone);
+    cover.curveUntil = dayIn(facts.hourly.bounds.back() - 1, report.zone);
     cover.lines.append(QStringLiteral("%1 to %2, %3; %4 sessions")
-                           .arg(dayIn(facts->hourly.bounds.front(), report.zone),
-                                dayIn(facts->hourly.bounds.back() - 1, report.zone),
-                                report.zone.name())
-                           .arg(facts->sessions));
-    cover.lines.append((facts->available > 0 ? QStringLiteral("Peak %1 of %2 licences, on %3")
-                                                   .arg(facts->peak)
-                                                   .arg(facts->available)
-                                             : QStringLiteral("Peak %1, on %2").arg(facts->peak))
-                           .arg(cellText(moment(facts->peakAt), report.zone)));
-    cover.lines.append(
-        facts->available > 0
-            ? forecastText(*facts, report.zone)
-            : QStringLiteral(
-                "The number of licences is unknown: quoratectl meter pools POOL --licences N"));
-    if (facts->deleted.until != 0) {
-        cover.lines.append(deletedText(facts->deleted, report.zone));
+                           .arg(cover.curveFrom, cover.curveUntil, report.zone.name())
+                           .arg(facts.sessions));
+    if (!isOfSeveral) {
+        cover.lines.append((facts.available > 0 ? QStringLiteral("Peak %1 of %2 licences, on %3")
+                                                      .arg(facts.peak)
+                                                      .arg(facts.available)
+                                                : QStringLiteral("Peak %1, on %2").arg(facts.peak))
+                               .arg(cellText(moment(facts.peakAt), report.zone)));
     }
-    if (facts->open > 0) {
+    if (facts.deleted.until != 0) {
+        cover.lines.append(deletedText(facts.deleted, report.zone));
+    }
+    if (facts.open > 0) {
         cover.lines.append(
             QStringLiteral("%1 sessions have no end; they count as in use up to the end of "
                            "the data")
-                .arg(facts->open));
+                .arg(facts.open));
     }
-    if (licences > 0) {
-        const auto asked = whatIf(report, denials, licences);
-        if (!asked) {
-            return fail(asked.error());
-        }
-        cover.lines.append(
-            QStringLiteral("With %1 licences: %2 denials on %3 days")
-                .arg(licences)
-                .arg(asked->refused)
-                .arg(asked->days)
-            + (facts->deleted.until == 0
-                   ? QString()
-                   : QStringLiteral(", from %1 on").arg(dayIn(facts->deleted.until, report.zone))));
+    const auto asked = licences > 0 ? whatIfLines(report, facts, denials, licences) : QStringList();
+    if (!asked) {
+        return fail(asked.error());
     }
+    cover.lines += *asked;
     return cover;
 }
 

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/report/UsageSheets.h"
+#include "core/report/UsageVerdict.h"
 
 namespace quorate::report {
 
-/// Key figures for a selection, treated as one pool.
+/// Key figures for a selection.
 struct UsageFacts {
-    quint32 peak = 0;
-    qint64 peakAt = 0;    ///< the minute when the peak was reached
-    int available = 0;    ///< licences in the selected pools at the peak; 0: unknown
-    int availableNow = 0; ///< licences in those pools today
-    /// Covers only part of the usage, such as one user's, so it cannot show if the pools suffice.
-    bool isPart = false;
+    quint32 peak = 0;  ///< of all selected pools together
+    qint64 peakAt = 0; ///< the minute when the peak was reached
+    /// The licences at the peak. 0: unknown, or several pools, whose licences are never added up.
+    int available = 0;
+    std::vector<PoolUse> pools{}; ///< all pools, whatever the selection
+    UsageVerdict verdict{};
     metering::PeakTable hourly{};
     metering::HeatMap week{};
-    metering::Forecast forecast{}; ///< based on `availableNow`
     qint64 sessions = 0;
     qint64 open = 0;             ///< sessions that have not ended
     metering::Deleted deleted{}; ///< set if the selection overlaps a range with only sums
 };
-[[nodiscard]] Result<UsageFacts> usageFacts(const UsageReport& report);
+[[nodiscard]] Result<UsageFacts> usageFacts(const UsageReport& report,
+                                            const metering::Usage& denials);
 
 /// Totals of deleted data if `selection` overlaps the deleted range; otherwise empty.
 [[nodiscard]] metering::Deleted deletedIn(const metering::Usage& usage,
@@ -28,12 +28,12 @@ struct UsageFacts {
 /// "Before 2024-06-01 …"; empty when nothing was deleted.
 [[nodiscard]] QString deletedText(const metering::Deleted& deleted, const metering::Zone& zone);
 
-/// Simulates the selected pools as a single pool with this many licences.
+/// Simulates the selected pool with this many licences. Validation error "several-pools".
 [[nodiscard]] Result<metering::WhatIf> whatIf(const UsageReport& report,
                                               const metering::Usage& denials, quint32 licences);
 
 /// The facts as sentences, with their curve. `licences` is a what-if pool size; 0: none.
-[[nodiscard]] Result<Cover> summary(const UsageReport& report, const metering::Usage& denials,
-                                    quint32 licences);
+[[nodiscard]] Result<Cover> summary(const UsageReport& report, const UsageFacts& facts,
+                                    const metering::Usage& denials, quint32 licences);
 
 } // namespace quorate::report

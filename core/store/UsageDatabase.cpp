@@ -15,7 +15,11 @@ namespace quorate::store {
 
 namespace {
 
-constexpr int kForm = 3; ///< schema version; 3: pools are separated by cluster
+/// The schema version. 3: pools are separated by cluster. 4: sessions have counts and origins, and
+/// there are marks. Version 4 has the same tables and reads the days of version 3, so it is
+/// recorded only with the first import, and reading needs no right to write.
+constexpr int kForm = 4;
+constexpr int kTablesForm = 3;
 constexpr int kPostgresPort = 5432;
 constexpr int kConnectSeconds = 10; ///< our own choice; libpq would wait forever
 
@@ -148,6 +152,31 @@ Result<qint64> UsageDatabase::number(const QString& statement, const QVariantLis
 
 Result<void> UsageDatabase::prepare()
 {
+    const auto quiet =
+        m_isShared ? run(QStringLiteral("SET client_min_messages = warning")) : Result<void>();
+    const auto exists = quiet.and_then([this] {
+        return number(
+            m_isShared
+                ? QStringLiteral("SELECT count(to_regclass('meter_facts'))")
+                : QStringLiteral("SELECT count(*) FROM sqlite_master WHERE name = 'meter_facts'"));
+    });
+    const auto form =
+        exists && *exists != 0
+            ? number(QStringLiteral("SELECT value FROM meter_facts WHERE name = 'form'"))
+            : exists;
+    if (!form) {
+        return fail(form.error());
+    }
+    if (*form > kForm) {
+        return fail(ErrorKind::Storage, QStringLiteral("usage-newer"),
+                    QStringLiteral("The usage data were written by a newer Quorate"),
+                    QStringLiteral("Use that version"));
+    }
+    return *form < kTablesForm ? createTables() : Result<void>();
+}
+
+Result<void> UsageDatabase::createTables()
+{
     QStringList statements;
     if (!m_isShared) {
         statements << QStringLiteral("PRAGMA page_size = 16384")
@@ -194,20 +223,11 @@ Result<void> UsageDatabase::prepare()
         << QStringLiteral( // older versions do not know about sums or clusters
                "INSERT INTO meter_facts (name, value) VALUES ('form', %1) ON CONFLICT (name) "
                "DO UPDATE SET value = excluded.value WHERE meter_facts.value < excluded.value")
-               .arg(kForm);
+               .arg(kTablesForm);
     for (const QString& statement : statements) {
         if (auto done = run(statement); !done) {
             return done;
         }
-    }
-    const auto form = number(QStringLiteral("SELECT value FROM meter_facts WHERE name = 'form'"));
-    if (!form) {
-        return fail(form.error());
-    }
-    if (*form != kForm) {
-        return fail(ErrorKind::Storage, QStringLiteral("usage-newer"),
-                    QStringLiteral("The usage data were written by a newer Quorate"),
-                    QStringLiteral("Use that version"));
     }
     return {};
 }
@@ -222,6 +242,11 @@ Result<void> UsageDatabase::inTransaction(const std::function<Result<void>()>& w
     auto worked = m_isShared
                       ? run(QStringLiteral("LOCK TABLE meter_days IN SHARE ROW EXCLUSIVE MODE"))
                       : Result<void>();
+    if (worked) {
+        worked = run(
+            QStringLiteral("UPDATE meter_facts SET value = %1 WHERE name = 'form' AND value < %1")
+                .arg(kForm));
+    }
     if (worked) {
         worked = work();
     }

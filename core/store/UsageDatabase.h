@@ -29,6 +29,7 @@ public:
 
 private:
     [[nodiscard]] Result<void> prepare();
+    [[nodiscard]] Result<void> createTables();
 
     QString m_connection;
     bool m_isShared = false;

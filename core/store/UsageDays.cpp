@@ -39,12 +39,12 @@ Result<void> UsageDays::writeDay(UsageKind kind, qint64 day, const Sessions& ses
         {int(kind), day, last, qint64(sessions.size()), sessions.toBytes()});
 }
 
-Result<metering::Days> UsageDays::daysInUse(qint64 from, qint64 until)
+Result<metering::Days> UsageDays::daysInUse(qint64 from, qint64 until, UsageKind kind)
 {
     auto query = m_database.query(
         QStringLiteral(
-            "SELECT day FROM meter_days WHERE kind = 0 AND last >= ? AND day * 86400000 < ?"),
-        {from, until});
+            "SELECT day FROM meter_days WHERE kind = ? AND last >= ? AND day * 86400000 < ?"),
+        {int(kind), from, until});
     if (!query) {
         return fail(std::move(query).error());
     }
@@ -53,13 +53,34 @@ Result<metering::Days> UsageDays::daysInUse(qint64 from, qint64 until)
         days.try_emplace(query->value(0).toLongLong());
     }
     for (auto& [number, sessions] : days) {
-        auto stored = day(UsageKind::Sessions, number);
+        auto stored = day(kind, number);
         if (!stored) {
             return fail(std::move(stored).error());
         }
         sessions = *std::move(stored);
     }
     return days;
+}
+
+Result<std::optional<qint64>> UsageDays::firstUnsettled(qint64 from)
+{
+    const auto marks = m_database.number(
+        QStringLiteral("SELECT count(*) FROM meter_days WHERE kind = 2 AND last >= ?"),
+        {from * kDayMs});
+    if (!marks || *marks == 0) {
+        return marks.map([](qint64) { return std::optional<qint64>(); });
+    }
+    // The marks before `from` may have ended sessions for want of better knowledge.
+    const auto before = m_database.number(
+        QStringLiteral("SELECT coalesce(max(day), ?) FROM meter_days WHERE kind = 2 AND day < ?"),
+        {from, from});
+    const auto first = before.and_then([this](qint64 day) {
+        return m_database.number(
+            QStringLiteral(
+                "SELECT coalesce(min(day), ?) FROM meter_days WHERE kind = 0 AND last >= ?"),
+            {day, day * kDayMs});
+    });
+    return first.map([&before](qint64 day) { return std::optional(std::min(day, *before)); });
 }
 
 } // namespace quorate::store

@@ -6,9 +6,9 @@
 
 namespace quorate::store {
 
-enum class UsageKind { Sessions = 0, Denials = 1 };
+enum class UsageKind { Sessions = 0, Denials = 1, Marks = 2 };
 
-/// Sessions and denials, one row for each day.
+/// Sessions, denials and marks (core/metering/Settle.h), one row for each day.
 class UsageDays {
 public:
     explicit UsageDays(UsageDatabase& database)
@@ -19,7 +19,11 @@ public:
     [[nodiscard]] Result<void> writeDay(UsageKind kind, qint64 day,
                                         const metering::Sessions& sessions);
     /// The days before `until` with a session that ended at `from` or later, or is open.
-    [[nodiscard]] Result<metering::Days> daysInUse(qint64 from, qint64 until);
+    [[nodiscard]] Result<metering::Days> daysInUse(qint64 from, qint64 until,
+                                                   UsageKind kind = UsageKind::Sessions);
+    /// The first day whose sessions can change when something from day `from` on is imported;
+    /// nullopt if there are no marks that could change any.
+    [[nodiscard]] Result<std::optional<qint64>> firstUnsettled(qint64 from);
 
 private:
     UsageDatabase& m_database;

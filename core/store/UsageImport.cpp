@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/UsageImport.h"
 
+#include "core/metering/Settle.h"
+
 namespace quorate::store {
 
 using metering::kDayMs;
 using metering::kNever;
 using metering::Names;
 using metering::Sessions;
-using metering::Span;
 
 namespace {
 
@@ -25,6 +26,24 @@ std::vector<quint32> numbersIn(metering::NameTable& table, const metering::NameT
                 : finder.idOf(from.utf8(id));
     }
     return numbers;
+}
+
+/// Counts the rows that pass the test.
+template <typename Test>
+qint64 rowsThat(const metering::Days& days, Test test)
+{
+    qint64 count = 0;
+    for (const auto& [number, day] : days) {
+        for (std::size_t at = 0; at < day.size(); ++at) {
+            count += test(day.at(at)) ? 1 : 0;
+        }
+    }
+    return count;
+}
+
+bool isSighting(const metering::Session& mark)
+{
+    return mark.origin.kind == metering::Origin::Kind::Seen;
 }
 
 } // namespace
@@ -48,7 +67,8 @@ struct UsageImport::Import {
         Sessions result(sessions.base());
         for (std::size_t at = 0; at < sessions.size(); ++at) {
             const metering::Session from = sessions.at(at);
-            metering::Session to{.start = from.start, .end = from.end};
+            metering::Session to{
+                .start = from.start, .end = from.end, .count = from.count, .origin = from.origin};
             for (std::size_t field = 0; field < fields.size(); ++field) {
                 if (from.names[field] != 0) {
                     to.names[std::size_t(fields[field])] = numbers[field][from.names[field]];
@@ -108,9 +128,7 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading)
         if (const auto admitted = m_sources.admit(reading); !admitted || !*admitted) {
             return admitted.map([](bool) {});
         }
-        const auto openBefore =
-            reading.seenAt ? m_days.daysInUse(kNever, kNever) : metering::Days();
-        auto known = openBefore ? m_names.names() : fail(openBefore.error());
+        auto known = m_names.names();
         if (!known) {
             return fail(std::move(known).error());
         }
@@ -138,12 +156,12 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading)
                         QStringLiteral("Leave a --column out"));
         }
         written = m_names.addNames(import.names, before);
-        written =
-            written ? takeReturns(import.translated(reading.returns), added.sessions) : written;
+        written = written ? addMarks(import, added) : written;
         written = written ? addDays(import, UsageKind::Sessions, added) : written;
         written = written && (reading.seenAt || reading.isPoolList)
-                      ? closeGone(import, *openBefore, added.sessions)
+                      ? closeGone(import, added.sessions)
                       : written;
+        written = written && reading.cluster.isEmpty() ? settle(import, added.sessions) : written;
         written = written ? addDays(import, UsageKind::Denials, added) : written;
         for (metering::PoolSize size : reading.pools) {
             size.pool = metering::PoolKey{size.pool, reading.cluster}.text();
@@ -160,23 +178,68 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading)
     return done ? Result<UsageAdded>(added) : fail(std::move(done).error());
 }
 
-/// After log rotation, a log may return licences that were checked out in the previous one.
-Result<void> UsageImport::takeReturns(const Sessions& returns, metering::MergeCounts& counts)
+Result<void> UsageImport::addMarks(const Import& import, UsageAdded& added)
 {
-    if (returns.size() == 0) {
-        return {};
+    for (const auto& [number, incoming] : import.reading.marks) {
+        const auto stored = m_days.day(UsageKind::Marks, number);
+        if (!stored) {
+            return fail(stored.error());
+        }
+        const Sessions fresh = import.translated(metering::endingAfter(incoming, import.sumsUntil));
+        auto written = fresh.size() == 0 ? Result<void>()
+                                         : m_days.writeDay(UsageKind::Marks, number,
+                                                           metering::mergedMarks(*stored, fresh));
+        if (!written) {
+            return written;
+        }
     }
-    Span all{kNever, 0};
-    for (std::size_t at = 0; at < returns.size(); ++at) {
-        all = {std::min(all.from, returns.start(at)), std::max(all.until, returns.start(at))};
+    added.late += rowsThat(import.reading.marks, [&import](const metering::Session& mark) {
+        return isSighting(mark) && mark.end <= import.sumsUntil;
+    });
+    return {};
+}
+
+/// Derives sessions, ends and pool sizes again from the marks of all files.
+Result<void> UsageImport::settle(const Import& import, metering::MergeCounts& counts)
+{
+    qint64 from = kNever / kDayMs;
+    for (const auto* days : {&import.reading.sessions, &import.reading.marks}) {
+        from = days->empty() ? from : std::min(from, days->begin()->first);
     }
-    const auto days = m_days.daysInUse(all.from, all.until);
-    if (!days) {
-        return fail(days.error());
+    const auto first = m_days.firstUnsettled(from);
+    if (!first || !*first) {
+        return first.map([](auto) {});
+    }
+    const auto marks = m_days.daysInUse(**first * kDayMs, kNever, UsageKind::Marks);
+    auto days = marks ? m_days.daysInUse(**first * kDayMs, kNever) : marks;
+    const auto sizes = days ? m_pools.pools() : fail(days.error());
+    if (!sizes) {
+        return fail(sizes.error());
     }
     Result<void> written;
-    for (const auto& [number, sessions] : metering::returned(*days, returns, counts)) {
-        written = written ? m_days.writeDay(UsageKind::Sessions, number, sessions) : written;
+    qint64 more = 0;
+    qint64 moreEnded = 0;
+    for (const auto& [number, day] : metering::settled(*days, *marks, import.names, **first)) {
+        const Sessions kept = metering::endingAfter(day, import.sumsUntil);
+        const auto tally = [&](const Sessions& sessions, int sign) {
+            for (std::size_t at = 0; at < sessions.size(); ++at) {
+                more += sign;
+                moreEnded += sessions.end(at) == kNever ? 0 : sign;
+            }
+        };
+        tally(kept, 1);
+        tally((*days)[number], -1);
+        written = written ? m_days.writeDay(UsageKind::Sessions, number, kept) : written;
+    }
+    const qint64 seen = rowsThat(import.reading.marks, [&import](const metering::Session& mark) {
+        return isSighting(mark) && mark.end > import.sumsUntil;
+    });
+    // Fewer sessions: this file has some that were known from a list.
+    const qint64 added = std::clamp(more, -counts.added, seen);
+    counts += {.added = added, .known = seen - added, .ended = std::max<qint64>(moreEnded, 0)};
+    for (const auto& size :
+         metering::listedSizes(*marks, import.names, *sizes, (from - 1) * kDayMs)) {
+        written = written ? m_pools.setPool(size) : written;
     }
     return written;
 }
@@ -206,7 +269,7 @@ Result<void> UsageImport::addDays(const Import& import, UsageKind kind, UsageAdd
         }
         added.late += qint64(incoming.size() - fresh.size());
         counts += of;
-        if (!moved && of.added == 0 && of.ended == 0) {
+        if (of.added == 0 && all.toBytes() == stored->toBytes()) {
             continue;
         }
         if (auto written = m_days.writeDay(kind, dayNumber, all); !written) {
@@ -217,14 +280,13 @@ Result<void> UsageImport::addDays(const Import& import, UsageKind kind, UsageAdd
 }
 
 /// Ends the open sessions that are missing from a complete list of current use.
-Result<void> UsageImport::closeGone(const Import& import, const metering::Days& openBefore,
-                                    metering::MergeCounts& counts)
+Result<void> UsageImport::closeGone(const Import& import, metering::MergeCounts& counts)
 {
     // A cluster is not always watched, so missing sessions end at the cluster's last report.
     const bool isOfPools = import.reading.isPoolList;
     const int field = isOfPools ? metering::field::Pool : metering::field::Product;
     const auto seenAt = isOfPools ? m_sources.toldUntil(import.reading.cluster)
-                                  : m_sources.newestList(import.reading);
+                                  : Result<qint64>(*import.reading.seenAt);
     if (!seenAt) {
         return fail(seenAt.error());
     }
@@ -237,22 +299,15 @@ Result<void> UsageImport::closeGone(const Import& import, const metering::Days& 
     if (!open) {
         return fail(open.error());
     }
-    // An out-of-order list ends no stored session. Sessions that only it has end at the time of the
-    // newer list.
-    const bool isLate = !isOfPools && *seenAt > *import.reading.seenAt;
-    const metering::Days& staying = isLate ? openBefore : import.reading.sessions;
-    const metering::UseList list{*seenAt, field, listed,
-                                 import.reading.server.isEmpty()
-                                     ? std::vector<quint32>()
-                                     : import.numbers[metering::field::Host]};
+    const metering::Days& staying = import.reading.sessions;
+    const metering::UseList list{*seenAt, field, listed};
     for (const auto& [dayNumber, stored] : *open) {
         const auto now = staying.find(dayNumber);
         metering::MergeCounts of;
-        const Sessions left = metering::closed(stored,
-                                               now == staying.end() ? Sessions(dayNumber * kDayMs)
-                                               : isLate             ? now->second
-                                                        : import.translated(now->second),
-                                               list, of);
+        const Sessions left = metering::closed(
+            stored,
+            now == staying.end() ? Sessions(dayNumber * kDayMs) : import.translated(now->second),
+            list, of);
         counts += of;
         auto written =
             of.ended > 0 ? m_days.writeDay(UsageKind::Sessions, dayNumber, left) : Result<void>();

@@ -34,11 +34,10 @@ public:
 
 private:
     struct Import; ///< state of one file's import
-    [[nodiscard]] Result<void> takeReturns(const metering::Sessions& returns,
-                                           metering::MergeCounts& counts);
+    [[nodiscard]] Result<void> addMarks(const Import& import, UsageAdded& added);
+    [[nodiscard]] Result<void> settle(const Import& import, metering::MergeCounts& counts);
     [[nodiscard]] Result<void> addDays(const Import& import, UsageKind kind, UsageAdded& added);
-    [[nodiscard]] Result<void> closeGone(const Import& import, const metering::Days& openBefore,
-                                         metering::MergeCounts& counts);
+    [[nodiscard]] Result<void> closeGone(const Import& import, metering::MergeCounts& counts);
 
     UsageDatabase& m_database;
     UsageDays& m_days;

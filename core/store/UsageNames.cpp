@@ -136,13 +136,18 @@ Result<QByteArray> UsageNames::pseudonymKey()
     QRandomGenerator::system()->fillRange(chance.data(), qsizetype(chance.size()));
     const QByteArray fresh =
         QByteArray(reinterpret_cast<const char*>(chance.data()), sizeof chance).toHex();
+    if (auto stored = m_database.query(question, {kKeyField}); stored && stored->next()) {
+        return stored->value(0).toByteArray();
+    }
     // Another process may be doing the same; the first key stored wins.
     if (auto written = m_database.run(
             QStringLiteral("INSERT INTO meter_names (field, first, texts) VALUES (?, 0, ?) "
                            "ON CONFLICT (field, first) DO NOTHING"),
             {kKeyField, fresh});
         !written) {
-        return fail(std::move(written).error());
+        // Until the next import stores a key, a user who may only read gets one for this report.
+        return written.error().kind == ErrorKind::Forbidden ? Result<QByteArray>(fresh)
+                                                            : fail(std::move(written).error());
     }
     auto query = m_database.query(question, {kKeyField});
     if (!query) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/UsageSources.h"
 
-#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
 
 namespace quorate::store {
 
@@ -22,6 +23,15 @@ const QString kFactOf = QStringLiteral("SELECT value FROM meter_facts WHERE name
 QString apartFact(const QString& cluster) { return QStringLiteral("apart/") + cluster; }
 /// The time up to which a cluster has reported its sessions.
 QString toldFact(const QString& cluster) { return QStringLiteral("told/") + cluster; }
+
+/// Caveats are facts, not a table, which every user of a shared database would need rights on.
+const QString kCaveatPrefix = QStringLiteral("caveat/");
+
+QString caveatFact(const metering::Caveat& caveat)
+{
+    const QJsonArray parts{caveat.source, caveat.from, caveat.until, caveat.pool};
+    return kCaveatPrefix + QString::fromUtf8(QJsonDocument(parts).toJson(QJsonDocument::Compact));
+}
 
 } // namespace
 
@@ -107,7 +117,7 @@ Result<bool> UsageSources::admit(const metering::Reading& reading)
         done = m_database.run(
             QStringLiteral("INSERT INTO meter_facts (name, value) VALUES ('practice', 1)"));
     } else if (!reading.isPractice && *holdsPractice != 0
-               && !(reading.sessions.empty() && reading.denials.empty())) {
+               && !(reading.sessions.empty() && reading.denials.empty() && reading.marks.empty())) {
         for (const char* table : {"meter_days", "meter_sums", "meter_spans"}) {
             done = done ? m_database.run(QStringLiteral("DELETE FROM %1").arg(QLatin1String(table)))
                         : done;
@@ -127,18 +137,48 @@ Result<bool> UsageSources::admit(const metering::Reading& reading)
     return done.map([] { return true; });
 }
 
-/// The time of the newest list of this server and these products, this one included.
-Result<qint64> UsageSources::newestList(const metering::Reading& reading)
+Result<std::vector<metering::Caveat>> UsageSources::caveats()
 {
-    QByteArray about = reading.server.toUtf8();
-    for (const metering::PoolSize& size : reading.pools) {
-        about += '\n' + size.pool.toUtf8();
+    auto query =
+        m_database.query(QStringLiteral("SELECT name, value FROM meter_facts WHERE name LIKE ?"),
+                         {QString(kCaveatPrefix + u'%')});
+    if (!query) {
+        return fail(std::move(query).error());
     }
-    const QString fact = QString::fromLatin1(
-        "list/" + QCryptographicHash::hash(about, QCryptographicHash::Sha256).toHex());
-    return m_database.run(kRaiseFact, {fact, *reading.seenAt}).and_then([&] {
-        return m_database.number(kFactOf, {fact});
-    });
+    std::vector<metering::Caveat> all;
+    while (query->next()) {
+        const QString fact = query->value(0).toString().mid(kCaveatPrefix.size());
+        const QJsonArray parts = QJsonDocument::fromJson(fact.toUtf8()).array();
+        all.push_back({parts.at(0).toString(), parts.at(1).toInteger(), parts.at(2).toInteger(),
+                       query->value(1).toLongLong(), parts.at(3).toString()});
+    }
+    return all;
+}
+
+/// A corrected or longer version of a file replaces what its earlier version left out.
+Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span span)
+{
+    const auto known = caveats();
+    if (!known) {
+        return fail(known.error());
+    }
+    Result<void> done;
+    for (const metering::Caveat& old : *known) {
+        if (done && old.source == reading.source && old.from >= span.from
+            && old.until <= span.until) {
+            done = m_database.run(QStringLiteral("DELETE FROM meter_facts WHERE name = ?"),
+                                  {caveatFact(old)});
+        }
+    }
+    std::vector<metering::Caveat> news = reading.caveats;
+    if (reading.unreadable > 0) {
+        news.push_back({.from = span.from, .until = span.until, .lines = reading.unreadable});
+    }
+    for (metering::Caveat& caveat : news) {
+        caveat.source = reading.source;
+        done = done ? m_database.run(kRaiseFact, {caveatFact(caveat), caveat.lines}) : done;
+    }
+    return done;
 }
 
 Result<qint64> UsageSources::toldUntil(const QString& cluster)
@@ -188,9 +228,14 @@ Result<void> UsageSources::addSpan(const metering::Reading& reading)
             }
         }
     }
-    for (std::size_t at = 0; at < reading.returns.size(); ++at) {
-        span = {std::min(span.from, reading.returns.start(at)),
-                std::max(span.until, reading.returns.start(at))};
+    for (const auto& [number, marks] : reading.marks) {
+        for (std::size_t at = 0; at < marks.size(); ++at) {
+            using Kind = metering::Origin::Kind;
+            const metering::Session mark = marks.at(at);
+            if (mark.origin.kind != Kind::Alive && mark.origin.kind != Kind::Restart) {
+                span = {std::min(span.from, mark.start), std::max(span.until, mark.end)};
+            }
+        }
     }
     span.from = std::min(span.from, reading.seenAt.value_or(kNever));
     if (auto told = setTold(reading, span.until); !told) {
@@ -199,6 +244,9 @@ Result<void> UsageSources::addSpan(const metering::Reading& reading)
     auto before = spans();
     if (!before || span.from == kNever) {
         return before ? Result<void>() : fail(std::move(before).error());
+    }
+    if (auto set = reading.cluster.isEmpty() ? setCaveats(reading, span) : Result<void>(); !set) {
+        return set;
     }
     const std::vector<Span> all = metering::joined(*before, span);
     if (all == *before) {

@@ -25,15 +25,16 @@ public:
     [[nodiscard]] Result<void> keepCluster(metering::Names& names,
                                            const metering::Reading& reading);
     [[nodiscard]] Result<bool> admit(const metering::Reading& reading);
-    [[nodiscard]] Result<qint64> newestList(const metering::Reading& reading);
     [[nodiscard]] Result<qint64> toldUntil(const QString& cluster);
     [[nodiscard]] Result<std::vector<metering::Span>> spans();
     [[nodiscard]] Result<void> addSpan(const metering::Reading& reading);
+    [[nodiscard]] Result<std::vector<metering::Caveat>> caveats();
     [[nodiscard]] Result<std::map<QString, metering::Columns>> columnsOf();
     [[nodiscard]] Result<void> keepColumns(const metering::Reading& reading);
 
 private:
     [[nodiscard]] Result<void> takePools(metering::Names& names, const metering::Reading& reading);
+    [[nodiscard]] Result<void> setCaveats(const metering::Reading& reading, metering::Span span);
     [[nodiscard]] Result<void> setTold(const metering::Reading& reading, qint64 until);
 
     UsageDatabase& m_database;

@@ -34,8 +34,9 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
     auto told = said ? m_sources.spans() : Result<std::vector<Span>>(fail(said.error()));
     auto kept = told ? m_sums.sums() : Result<std::vector<metering::HourSum>>(fail(told.error()));
     const auto before = kept ? m_sums.sumsUntil() : Result<qint64>(fail(kept.error()));
-    if (!before) {
-        return fail(before.error());
+    auto caveats = before ? m_sources.caveats() : fail(before.error());
+    if (!caveats) {
+        return fail(caveats.error());
     }
     const QString wanted =
         QStringLiteral("FROM meter_days WHERE kind = ? AND last >= ? AND day * 86400000 < ?");
@@ -65,9 +66,9 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
             all->append(*read);
         }
     }
-    return metering::Usage(
-        *std::move(known), all ? *std::move(all) : Sessions(),
-        {*std::move(sizes), *std::move(said), *std::move(told), *std::move(kept), *before});
+    return metering::Usage(*std::move(known), all ? *std::move(all) : Sessions(),
+                           {*std::move(sizes), *std::move(said), *std::move(told), *std::move(kept),
+                            *before, *std::move(caveats)});
 }
 
 Result<qint64> UsageStore::keptDays()
@@ -90,15 +91,16 @@ Result<void> UsageStore::deleteUntil(qint64 until)
         !deleted) {
         return deleted;
     }
-    const auto left = m_days.daysInUse(until, until);
-    if (!left) {
-        return fail(left.error());
-    }
-    for (const auto& [number, stored] : *left) {
-        auto written =
-            m_days.writeDay(UsageKind::Sessions, number, metering::endingAfter(stored, until));
-        if (!written) {
-            return written;
+    for (const UsageKind kind : {UsageKind::Sessions, UsageKind::Marks}) {
+        const auto left = m_days.daysInUse(until, until, kind);
+        if (!left) {
+            return fail(left.error());
+        }
+        for (const auto& [number, stored] : *left) {
+            auto written = m_days.writeDay(kind, number, metering::endingAfter(stored, until));
+            if (!written) {
+                return written;
+            }
         }
     }
     return {};
@@ -118,6 +120,9 @@ Result<metering::Deleted> UsageStore::reduce(qint64 now)
         done = m_database.isShared() ? done
                                      : m_database.run(QStringLiteral("PRAGMA secure_delete = ON"));
         done = done ? m_database.inTransaction([this, until] { return reduceUntil(until); }) : done;
+    }
+    if (!done && done.error().kind == ErrorKind::Forbidden) {
+        done = {}; // left to the next user who may write
     }
     const auto all = done ? m_sums.sums() : Result<std::vector<HourSum>>(fail(done.error()));
     const auto reached = all ? m_sums.sumsUntil() : Result<qint64>(fail(all.error()));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/metering/Peaks.h"
-#include "core/metering/Reading.h"
+#include "core/metering/Merge.h"
+#include "core/metering/Settle.h"
 #include "tests/fuzz/Require.h"
 
 #include <QBuffer>
@@ -33,6 +33,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     for (const auto& [day, denials] : reading->denials) {
         found += qint64(denials.size());
+    }
+    Days marks;
+    for (const auto& [day, own] : reading->marks) {
+        marks.emplace(day, mergedMarks(Sessions(own.base()), own));
+    }
+    for (const auto& [day, sessions] : settled(reading->sessions, marks, reading->names, 0)) {
+        for (std::size_t at = 0; at < sessions.size(); ++at) {
+            require(sessions.end(at) >= sessions.start(at) && sessions.count(at) > 0);
+        }
     }
     require(reading->kind != QLatin1String("table")
             || found + reading->unreadable == reading->rows);

@@ -28,8 +28,12 @@ std::vector<std::pair<QString, QString>> meanings()
     return {{QString(), ImportDialog::tr("not kept")},
             {word("start"), ImportDialog::tr("start time")},
             {word("end"), ImportDialog::tr("end time")},
+            {word("start-time"), ImportDialog::tr("time of day of the start")},
+            {word("end-time"), ImportDialog::tr("time of day of the end")},
             {word("duration"), ImportDialog::tr("duration")},
-            {word("time"), ImportDialog::tr("time of a denial")},
+            {word("time"), ImportDialog::tr("time of an event or denial")},
+            {word("event"), ImportDialog::tr("kind of event")},
+            {word("count"), ImportDialog::tr("number of licences")},
             {word("user"), ImportDialog::tr("user")},
             {word("machine"), ImportDialog::tr("machine")},
             {word("address"), ImportDialog::tr("address")},
@@ -48,7 +52,7 @@ QString titleOf(const QString& key)
         {"address", ImportDialog::tr("Address")}, {"host", ImportDialog::tr("Host")},
         {"product", ImportDialog::tr("Product")}, {"version", ImportDialog::tr("Version")},
         {"pool", ImportDialog::tr("Pool")},       {"start", ImportDialog::tr("Start time")},
-        {"end", ImportDialog::tr("End time")}};
+        {"end", ImportDialog::tr("End time")},    {"licences", ImportDialog::tr("Licences")}};
     const auto found = std::ranges::find_if(
         titles, [&key](const auto& each) { return key == QLatin1String(each.first); });
     return found == titles.end() ? key : found->second;

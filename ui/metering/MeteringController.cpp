@@ -2,10 +2,12 @@
 #include "ui/metering/MeteringController.h"
 
 #include "core/base/PlainFile.h"
+#include "core/language/ShownText.h"
+#include "core/store/UsageFile.h"
 #include "ui/common/Format.h"
 
-#include <QFile>
 #include <QPointer>
+#include <QRegularExpression>
 #include <QTimer>
 
 namespace quorate::ui {
@@ -88,35 +90,11 @@ readCurve(const QString& place, const report::UsageQuestion& question, const met
     return MeteringController::tr("Written to %1").arg(path);
 }
 
-[[nodiscard]] Result<QString> import(const QString& place, const QString& path,
-                                     metering::ReadOptions options)
-{
-    QFile file(path);
-    if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
-        return fail(std::move(opened).error());
-    }
-    const auto store = UsageStore::open(place);
-    auto known = store ? (*store)->columnsOf() : fail(store.error());
-    if (!known) {
-        return fail(known.error());
-    }
-    options.columnsOf = *std::move(known);
-    const auto reading = metering::readUsage(file, options);
-    const auto added =
-        reading ? (*store)->add(*reading) : Result<UsageStore::Added>(fail(reading.error()));
-    if (!added) {
-        return fail(added.error());
-    }
-    const QString words = importWords(*reading, *added);
-    return reading->unreadable == 0
-               ? Result<QString>(words)
-               : fail(ErrorKind::Validation, QStringLiteral("rows-left-out"), words);
-}
-
-} // namespace
-
+/// "1,204 added, 30 known already, 2 not readable", with the first problems and all notes.
 QString importWords(const metering::Reading& reading, const UsageStore::Added& added)
 {
+    constexpr std::size_t kTroublesNamed = 5;
+    static const QRegularExpression flag(QStringLiteral(R"( \(--[a-z]+\)$)"));
     metering::MergeCounts all = added.sessions;
     all += added.denials;
     QStringList words{MeteringController::tr("%1 added").arg(numberText(all.added))};
@@ -127,17 +105,39 @@ QString importWords(const metering::Reading& reading, const UsageStore::Added& a
         words.append(MeteringController::tr("%1 ended since").arg(numberText(all.ended)));
     }
     if (reading.unreadable > 0) {
-        words.append(MeteringController::tr("%1 not readable, the first in line %2: %3")
-                         .arg(numberText(reading.unreadable))
-                         .arg(reading.troubles.front().line)
-                         .arg(reading.troubles.front().text));
+        words.append(MeteringController::tr("%1 not readable").arg(numberText(reading.unreadable)));
     }
     if (added.late > 0) {
         words.append(MeteringController::tr("%1 left out, because they are older than what is kept")
                          .arg(numberText(added.late)));
     }
-    return sentences(QStringList{words.join(QStringLiteral(", "))} + reading.notes);
+    QStringList parts{words.join(QStringLiteral(", "))};
+    for (std::size_t at = 0; at < std::min(reading.troubles.size(), kTroublesNamed); ++at) {
+        const metering::Trouble& trouble = reading.troubles[at];
+        parts.append(MeteringController::tr("In line %1: %2")
+                         .arg(QString::number(trouble.line), shownText(trouble.text)));
+    }
+    for (const QString& note : reading.notes) {
+        parts.append(shownText(note).remove(flag));
+    }
+    return sentences(parts);
 }
+
+[[nodiscard]] Result<QString> import(const QString& place, const QString& path,
+                                     const metering::ReadOptions& options)
+{
+    const auto usage = UsageStore::open(place);
+    const auto file = usage ? store::importFile(**usage, path, options) : fail(usage.error());
+    if (!file) {
+        return fail(file.error());
+    }
+    const QString words = importWords(file->reading, file->added);
+    return file->outcome == store::ImportedFile::Outcome::Complete
+               ? Result<QString>(words)
+               : fail(ErrorKind::Validation, QStringLiteral("rows-left-out"), words);
+}
+
+} // namespace
 
 MeteringController::MeteringController(QString place, metering::Zone zone, const Clock& clock,
                                        QObject* parent)
@@ -251,6 +251,21 @@ void MeteringController::ask(const report::UsageQuestion& question)
     }
 }
 
+void MeteringController::setUnreached(const QStringList& clusters)
+{
+    if (clusters != m_unreached) {
+        m_unreached = clusters;
+        answer();
+    }
+}
+
+report::UsageQuestion MeteringController::fullQuestion() const
+{
+    report::UsageQuestion question = m_question;
+    question.unreached = m_unreached;
+    return question;
+}
+
 void MeteringController::filterBy(int field, const QString& shown)
 {
     report::UsageQuestion question = m_question;
@@ -276,7 +291,7 @@ void MeteringController::answer()
 void MeteringController::compute(bool isWhole)
 {
     const std::stop_token token = m_asked.get_token();
-    const auto work = [isWhole, data = m_data, question = m_question,
+    const auto work = [isWhole, data = m_data, question = fullQuestion(),
                        zone = m_zone](const std::stop_token& stop) -> Result<UsageBoard> {
         if (stop.stop_requested()) {
             return fail(cancelledError());
@@ -293,7 +308,8 @@ void MeteringController::compute(bool isWhole)
                     return;
                 }
                 if (!isWhole) {
-                    board->pools = std::move(m_board.pools); // keep the pools selectable
+                    board->facts.pools =
+                        std::move(m_board.facts.pools); // keep the pools selectable
                 }
                 m_board = *std::move(board);
                 m_isWhole = isWhole;
@@ -329,11 +345,17 @@ void MeteringController::exportTo(const QString& path, std::optional<report::Usa
         return;
     }
     deliver(m_pool.run<QString>(
-                [path, table, data = m_data, question = m_question,
+                [path, table, data = m_data, question = fullQuestion(),
                  zone = m_zone](const std::stop_token&) {
-                    return writeReport(
-                        path, table ? csvOf(report::sheetOf(*data, question, zone, *table), zone)
-                                    : report::pdfOf(*data, question, zone));
+                    if (!table) {
+                        return writeReport(path, report::pdfOf(*data, question, zone));
+                    }
+                    const report::Coverage coverage = report::coverageOf(*data, question, zone);
+                    const auto sheet = report::sheetOf(*data, question, zone, *table)
+                                           .map([&coverage](const report::Sheet& plain) {
+                                               return report::withWarnings(plain, coverage);
+                                           });
+                    return writeReport(path, csvOf(sheet, zone));
                 },
                 {}),
             this, [this](const Result<QString>& outcome) {

@@ -29,7 +29,8 @@ public:
     /// Stores usage reported by a cluster.
     [[nodiscard]] Async<bool> take(metering::Reading reading);
     void setPool(const metering::PoolSize& size, const metering::PoolTerms& terms);
-    void setKeptDays(int days); ///< 0: for ever
+    void setUnreached(const QStringList& clusters); ///< whose recent usage could not be read
+    void setKeptDays(int days);                     ///< 0: for ever
     /// Exports one table of the current query as CSV or, without a table, the whole report as PDF.
     void exportTo(const QString& path, std::optional<report::UsageTable> table);
     /// Computes one table of the current query. Cancelled if the query changes.
@@ -58,6 +59,7 @@ private:
     void change(std::function<Result<void>(store::UsageStore&)> what);
     /// The real value of a field that is displayed as `shown`.
     [[nodiscard]] QString nameBehind(int field, const QString& shown) const;
+    [[nodiscard]] report::UsageQuestion fullQuestion() const; ///< with the unreached clusters
     void readAll();
     void answer();
     void compute(bool isWhole);
@@ -71,14 +73,11 @@ private:
     std::optional<Error> m_error;
     report::UsageDataPtr m_data;
     report::UsageQuestion m_question;
+    QStringList m_unreached;
     report::UsageBoard m_board;
     bool m_isWhole = false;
     bool m_isOutdated = false; ///< the store was changed while it was being read
     std::stop_source m_asked;  ///< cancels the latest query
 };
-
-/// "1,204 added, 30 known already, 2 not readable".
-[[nodiscard]] QString importWords(const metering::Reading& reading,
-                                  const store::UsageStore::Added& added);
 
 } // namespace quorate::ui

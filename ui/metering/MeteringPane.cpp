@@ -95,6 +95,9 @@ MeteringPane::MeteringPane(const UiContext& context, QWidget* parent)
                     askDateOrder(*error);
                 } else if (error && error->code == QLatin1String("no-columns")) {
                     askColumns();
+                } else if (error && error->code == QLatin1String("no-date")
+                           && error->cure.contains(QLatin1String("--date"))) {
+                    askFirstDay();
                 } else if (error && error->code == QLatin1String("rows-left-out")) {
                     m_outcome->setNotice(Glyph::Triangle, Tone::Warn, error->message);
                 } else if (error) {
@@ -184,7 +187,24 @@ Reading<QString>& MeteringPane::newsOf(const ClusterId& id)
                         isForgotten ? QString() : news.value().value_or(QString()),
                         clusterName(m_context.clusters, cluster.status()->identity));
     };
-    return m_news.try_emplace(id, *this, m_context.clock, ask, [] {}).first->second;
+    return m_news.try_emplace(id, *this, m_context.clock, ask, [this] { noteUnreached(); })
+        .first->second;
+}
+
+void MeteringPane::noteUnreached()
+{
+    QStringList names;
+    for (const auto& [id, news] : m_news) {
+        service::ClusterService* service = m_context.clusters.service(id);
+        // A cluster that is signed out does not say whether it has usage; its earlier data does.
+        const auto& usage = m_controller->data();
+        if (service != nullptr && news.error()
+            && (service->platform().offered<platform::Metering>()
+                || (usage && usage->sessions.names().clusters.contains(id.value)))) {
+            names.append(clusterName(m_context.clusters, service->status()->identity));
+        }
+    }
+    m_controller->setUnreached(names);
 }
 
 void MeteringPane::refresh()
@@ -214,10 +234,11 @@ void MeteringPane::showState()
     } else if (state == State::Loading) {
         m_empty->setText(tr("Reading the usage data…"), {});
     } else {
-        m_empty->setText(tr("No usage is known yet."),
-                         tr("Import data from other programs: CSV or TSV files, FlexNet logs, or "
-                            "lmstat output."),
-                         tr("Import…"));
+        m_empty->setText(
+            tr("No usage is known yet."),
+            tr("Import data from other programs: CSV, TSV or Excel files, FlexNet logs, or "
+               "lmstat output."),
+            tr("Import…"));
     }
     if (const auto& error = m_controller->error()) {
         m_outcome->setError(*error);
@@ -257,7 +278,8 @@ void MeteringPane::askImport()
 {
     m_context.dialogs.askOpenFile(
         {.title = tr("Import usage data"),
-         .filters = {tr("Tables and logs (*.csv *.tsv *.txt *.log)"), tr("All files (*)")}},
+         .filters = {tr("Tables and logs (*.csv *.tsv *.txt *.log *.xlsx *.gz)"),
+                     tr("All files (*)")}},
         [this](const QString& path) {
             if (!path.isEmpty()) {
                 m_importPath = path;
@@ -281,6 +303,27 @@ void MeteringPane::askDateOrder(const Error& why)
                                      m_controller->importFile(m_importPath, m_importOptions);
                                  }
                              });
+}
+
+void MeteringPane::askFirstDay()
+{
+    const auto dayOf = [](const QString& text) {
+        return QDate::fromString(text.trimmed(), Qt::ISODate);
+    };
+    m_context.dialogs.askText(
+        {.title = tr("The log has no dates"),
+         .label = tr("Date of its first line (YYYY-MM-DD)"),
+         .action = tr("Import"),
+         .problem =
+             [dayOf](const QString& text) {
+                 return dayOf(text).isValid() ? QString() : tr("Enter a date such as 2024-03-15.");
+             }},
+        [this, dayOf](const QString& text) {
+            if (dayOf(text).isValid()) {
+                m_importOptions.firstDay = QDate(1970, 1, 1).daysTo(dayOf(text));
+                m_controller->importFile(m_importPath, m_importOptions);
+            }
+        });
 }
 
 /// For headers that do not identify the columns. The answer is saved for files with the same

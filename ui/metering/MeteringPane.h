@@ -49,6 +49,8 @@ private:
     void askImport();
     void askDateOrder(const Error& why);
     void askColumns();
+    void askFirstDay();
+    void noteUnreached();
 
     const UiContext m_context;
     MeteringController* m_controller = nullptr;

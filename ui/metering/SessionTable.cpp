@@ -69,7 +69,11 @@ QString SessionModel::textAt(std::size_t session, int column) const
         return usage.names().shownPool(
             usage.names().text(field, usage.sessions().name(field, session)));
     }
-    return m_names.shown(field, usage.names().text(field, usage.sessions().name(field, session)));
+    const QString name =
+        m_names.shown(field, usage.names().text(field, usage.sessions().name(field, session)));
+    const quint32 count = usage.sessions().count(session);
+    return column == Product && count > 1 ? tr("%1 (%2 licences)").arg(name, numberText(count))
+                                          : name;
 }
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const

@@ -2,6 +2,7 @@
 #include "ui/metering/UsageBar.h"
 
 #include "core/base/VisibleText.h"
+#include "core/language/ShownText.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -250,7 +251,7 @@ void UsageBar::fillPoolMenu(QMenu* menu)
     addChoice(menu, tr("All pools"), isChosen({}),
               [this] { m_controller->filterBy(metering::field::Pool, {}); });
     menu->addSeparator();
-    for (const report::PoolUse& use : m_controller->board().pools) {
+    for (const report::PoolUse& use : m_controller->board().facts.pools) {
         addChoice(menu, use.name, isChosen(use.pool),
                   [this, pool = use.pool] { m_controller->filterBy(metering::field::Pool, pool); });
     }
@@ -412,6 +413,9 @@ void UsageBar::askWhatIf()
                         if (found) {
                             Q_EMIT answered(of + QStringLiteral(": ")
                                             + whatIfWords(m_controller->board(), licences, *found));
+                        } else {
+                            Q_EMIT answered(sentences(
+                                {shownText(found.error().message), shownText(found.error().cure)}));
                         }
                     });
         });

@@ -56,24 +56,33 @@ QString thenText(const report::Refusal& refusal)
     return {};
 }
 
-Glyph poolGlyph(const report::PoolUse& use)
+struct PoolLook {
+    Glyph glyph = Glyph::None;
+    Tone tone = Tone::Plain;
+    QString word{};
+};
+
+PoolLook lookOf(const report::PoolUse& use)
 {
-    switch (poolTone(use.peak, use.licences)) {
-    case Tone::Bad: return Glyph::Cross;
-    case Tone::Warn: return Glyph::Triangle;
-    case Tone::Ok: return Glyph::Check;
-    default: return Glyph::Ring;
+    switch (use.state()) {
+    case report::PoolState::Exceeded: return {Glyph::Cross, Tone::Bad, tr("exceeded")};
+    case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, tr("full")};
+    case report::PoolState::NearlyFull: return {Glyph::Triangle, Tone::Warn, tr("nearly full")};
+    case report::PoolState::Enough:
+        return use.peak > 0 ? PoolLook{Glyph::Check, Tone::Ok, tr("enough")}
+                            : PoolLook{Glyph::Ring, Tone::Unknown, tr("no use recorded")};
+    case report::PoolState::Unknown: break;
     }
+    return {Glyph::Ring, Tone::Unknown, tr("size not known")};
 }
 
-QString poolWord(const report::PoolUse& use)
+QString licencesText(const report::PoolUse& use)
 {
-    switch (poolTone(use.peak, use.licences)) {
-    case Tone::Bad: return tr("full");
-    case Tone::Warn: return tr("nearly full");
-    case Tone::Ok: return tr("enough");
-    default: return tr("size not known");
+    if (use.licences == use.fullestLicences) {
+        return use.licences > 0 ? numberText(use.licences) : QString(QChar(0x2013));
     }
+    return tr("%1 (%2 when fullest)")
+        .arg(numberText(use.licences), numberText(use.fullestLicences));
 }
 
 QString sheetText(const QVariant& cell)
@@ -104,14 +113,6 @@ QString termsText(const metering::PoolTerms& terms)
 }
 
 } // namespace
-
-Tone poolTone(int peak, int licences)
-{
-    return licences <= 0                                    ? Tone::Unknown
-           : peak >= licences                               ? Tone::Bad
-           : peak >= report::kNearlyFull * double(licences) ? Tone::Warn
-                                                            : Tone::Ok;
-}
 
 RefusalTableModel* makeRefusalTableModel(QObject* parent)
 {
@@ -151,15 +152,15 @@ PoolTableModel* makePoolTableModel(QObject* parent)
     std::vector<Column<Row>> columns;
     columns.push_back({.info = {.id = QStringLiteral("pool"), .title = tr("Pool"), .stretch = true},
                        .text = [](const Row& row) { return row.use.name; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("state"), .title = tr("State")},
-         .text = [](const Row& row) { return poolWord(row.use); },
-         .sortValue =
-             [](const Row& row) {
-                 return QVariant(double(row.use.peak) / std::max(row.use.licences, 1));
-             },
-         .tone = [](const Row& row) { return poolTone(row.use.peak, row.use.licences); },
-         .glyph = [](const Row& row) { return poolGlyph(row.use); }});
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = tr("State")},
+                       .text = [](const Row& row) { return lookOf(row.use).word; },
+                       .sortValue =
+                           [](const Row& row) {
+                               return QVariant(double(row.use.fullestPeak)
+                                               / std::max(row.use.fullestLicences, 1));
+                           },
+                       .tone = [](const Row& row) { return lookOf(row.use).tone; },
+                       .glyph = [](const Row& row) { return lookOf(row.use).glyph; }});
     columns.push_back({.info = {.id = QStringLiteral("peak"), .title = tr("Peak"), .numeric = true},
                        .text = [](const Row& row) { return numberText(row.use.peak); },
                        .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
@@ -167,11 +168,7 @@ PoolTableModel* makePoolTableModel(QObject* parent)
                        .text = [](const Row& row) { return termsText(row.use.terms); }});
     columns.push_back(
         {.info = {.id = QStringLiteral("licences"), .title = tr("Licences"), .numeric = true},
-         .text =
-             [](const Row& row) {
-                 return row.use.licences > 0 ? numberText(row.use.licences)
-                                             : QString(QChar(0x2013));
-             },
+         .text = [](const Row& row) { return licencesText(row.use); },
          .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
     return new PoolTableModel(
         std::move(columns), [](const Row& row) { return row.use.pool; }, parent);
@@ -294,7 +291,7 @@ std::vector<RefusalRow> refusalRows(const report::UsageBoard& board)
 std::vector<PoolRow> poolRows(const report::UsageBoard& board)
 {
     std::vector<PoolRow> rows;
-    for (const report::PoolUse& use : board.pools) {
+    for (const report::PoolUse& use : board.facts.pools) {
         rows.push_back({use});
     }
     return rows;

@@ -52,7 +52,4 @@ constexpr Millis kStaleAfter = std::chrono::hours(1);
 [[nodiscard]] std::vector<RefusalRow> refusalRows(const report::UsageBoard& board);
 [[nodiscard]] std::vector<PoolRow> poolRows(const report::UsageBoard& board);
 
-/// The tone for a pool's usage: enough, nearly full (80 %), full.
-[[nodiscard]] Tone poolTone(int peak, int licences);
-
 } // namespace quorate::ui

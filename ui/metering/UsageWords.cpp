@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageWords.h"
 
+#include "core/language/ShownText.h"
 #include "ui/common/Format.h"
-#include "ui/metering/UsageTables.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -13,32 +13,9 @@ namespace {
 
 QString tr(const char* text) { return QCoreApplication::translate("UsageWords", text); }
 
-using Kind = metering::Forecast::Kind;
-
 QString dayText(qint64 utc)
 {
     return QLocale().toString(QDateTime::fromMSecsSinceEpoch(utc).date(), tr("d MMMM yyyy"));
-}
-
-QString forecastWords(const report::UsageFacts& facts)
-{
-    const metering::Forecast& forecast = facts.forecast;
-    if (facts.isPart) {
-        return sentences({tr("Only what the filter lets through is counted")});
-    }
-    switch (forecast.kind) {
-    case Kind::TooShort: return tr("A forecast needs eight full weeks of data.");
-    case Kind::Reached:
-        return tr("All %1 were in use in the last whole week.").arg(facts.availableNow);
-    case Kind::Uncertain: return tr("There is no steady growth to make a forecast from.");
-    case Kind::Far:
-        return tr("At the present growth %1 are enough for a long time.").arg(facts.availableNow);
-    case Kind::At:
-        return tr("At current growth, %1 will fall short around %2 (between %3 and %4).")
-            .arg(facts.availableNow)
-            .arg(dayText(forecast.at), dayText(forecast.earliest), dayText(forecast.latest));
-    }
-    return {};
 }
 
 } // namespace
@@ -46,50 +23,29 @@ QString forecastWords(const report::UsageFacts& facts)
 UsageHeadline headlineOf(const report::UsageBoard& board)
 {
     const report::UsageFacts& facts = board.facts;
-    if (std::ranges::all_of(board.steps, [](const auto& step) { return step.peak < 0; })) {
-        return {Glyph::Ring, Tone::Unknown, tr("There are no data for this time.")};
-    }
-    if (facts.sessions == 0) {
-        return {Glyph::Ring, Tone::Unknown, tr("Nobody used anything in this selection.")};
-    }
-    const QDateTime at = QDateTime::fromMSecsSinceEpoch(facts.peakAt);
-    const QString when = QLocale().toString(at, tr("dddd d MMMM yyyy, HH:mm"));
     QStringList parts;
-    // One pool's free licences are of no use to another.
-    QStringList full;
-    for (const report::PoolUse& use : board.pools) {
-        if (board.selection.only.empty() && board.pools.size() > 1
-            && poolTone(use.peak, use.licences) == Tone::Bad) {
-            full.append(use.name);
-        }
+    if (facts.verdict.pools.size() == 1) {
+        const QString when = QLocale().toString(QDateTime::fromMSecsSinceEpoch(facts.peakAt),
+                                                tr("dddd d MMMM yyyy, HH:mm"));
+        parts.append(facts.available > 0
+                         ? tr("Peak %1 of %2 licences on %3.")
+                               .arg(numberText(facts.peak), numberText(facts.available), when)
+                         : tr("Peak %1 on %2.").arg(numberText(facts.peak), when));
     }
-    const Tone tone = !full.isEmpty() ? Tone::Bad
-                      : facts.isPart  ? Tone::Unknown
-                                      : poolTone(int(facts.peak), facts.available);
-    if (facts.available > 0) {
-        parts.append(tr("Peak %1 of %2 licences on %3.")
-                         .arg(numberText(facts.peak), numberText(facts.available), when));
-    } else {
-        parts.append(tr("Peak %1 on %2. The number of licences is unknown; set it under Pools.")
-                         .arg(numberText(facts.peak), when));
+    for (const QString& finding : facts.verdict.findings) {
+        parts.append(shownText(finding));
     }
-    if (board.turnedAway > 0) {
-        parts.append(
-            board.turnedAwayThatDay > 0
-                ? tr("True denials: %1 that day, %2 in all.")
-                      .arg(numberText(board.turnedAwayThatDay), numberText(board.turnedAway))
-                : tr("True denials: %1.").arg(numberText(board.turnedAway)));
+    if (std::ranges::count(facts.verdict.pools, 0, &report::PoolUse::licences) > 0) {
+        parts.append(tr("Set the number of licences under Pools."));
     }
-    if (!full.isEmpty()) {
-        parts.append(tr("Pools that were full: %1.").arg(full.join(QStringLiteral("; "))));
-    } else if (facts.available > 0) {
-        parts.append(forecastWords(facts));
+    switch (facts.verdict.level) {
+    case report::UsageVerdict::Level::Good: return {Glyph::Check, Tone::Ok, sentences(parts)};
+    case report::UsageVerdict::Level::Warning:
+        return {Glyph::Triangle, Tone::Warn, sentences(parts)};
+    case report::UsageVerdict::Level::Critical: return {Glyph::Cross, Tone::Bad, sentences(parts)};
+    case report::UsageVerdict::Level::Unknown: break;
     }
-    return {tone == Tone::Bad    ? Glyph::Cross
-            : tone == Tone::Warn ? Glyph::Triangle
-            : tone == Tone::Ok   ? Glyph::Check
-                                 : Glyph::Ring,
-            tone, parts.join(QLatin1Char(' '))};
+    return {Glyph::Ring, Tone::Unknown, sentences(parts)};
 }
 
 QString deletedWords(const metering::Deleted& deleted)
@@ -111,7 +67,7 @@ QString whatIfWords(const report::UsageBoard& board, int licences, const meterin
             : tr("with %1 licences").arg(numberText(licences));
     const QString text = tr("%1: %2 denials on %3 days. In fact there were %4.")
                              .arg(with, numberText(found.refused), numberText(found.days),
-                                  numberText(board.turnedAway));
+                                  numberText(board.facts.verdict.trueDenials));
     return board.facts.deleted.until == 0 ? text
                                           : text + QLatin1Char(' ')
                                                 + tr("Unknown for the time before %1.")

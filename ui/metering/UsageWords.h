@@ -7,7 +7,7 @@
 
 namespace quorate::ui {
 
-/// The headline above the figures: the peak, the denials, and how long the licences will suffice.
+/// The headline above the figures: the peak and the verdict.
 struct UsageHeadline {
     Glyph glyph = Glyph::None;
     Tone tone = Tone::Plain;

@@ -4,13 +4,11 @@
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "app/quoratectl/commands/MeterReport.h"
 #include "core/base/Clock.h"
-#include "core/base/PlainFile.h"
 #include "core/report/UsageSummary.h"
 #include "core/service/Services.h"
-#include "core/store/UsageStore.h"
+#include "core/store/UsageFile.h"
 
 #include <QDir>
-#include <QFile>
 #include <QJsonArray>
 
 namespace quorate::ctl {
@@ -63,8 +61,10 @@ constexpr auto kUsageFile = "usage.db";
     return options;
 }
 
-void sayImport(const Arguments& arguments, const Reading& reading, const UsageStore::Added& added)
+void sayImport(const Arguments& arguments, const store::ImportedFile& file)
 {
+    const Reading& reading = file.reading;
+    const UsageStore::Added& added = file.added;
     metering::MergeCounts all = added.sessions;
     all += added.denials;
     if (arguments.json()) {
@@ -73,17 +73,19 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
             problems.append(QJsonObject{{QStringLiteral("line"), trouble.line},
                                         {QStringLiteral("text"), trouble.text}});
         }
-        printJson({{QStringLiteral("file"), arguments.positional(0)},
-                   {QStringLiteral("kind"), reading.kind},
-                   {QStringLiteral("rows"), reading.rows},
-                   {QStringLiteral("added"), all.added},
-                   {QStringLiteral("known"), all.known},
-                   {QStringLiteral("ended"), all.ended},
-                   {QStringLiteral("denials"), added.denials.added},
-                   {QStringLiteral("late"), added.late},
-                   {QStringLiteral("unreadable"), reading.unreadable},
-                   {QStringLiteral("problems"), problems},
-                   {QStringLiteral("notes"), QJsonArray::fromStringList(reading.notes)}});
+        printJson(
+            {{QStringLiteral("file"), arguments.positional(0)},
+             {QStringLiteral("kind"), reading.kind},
+             {QStringLiteral("complete"), file.outcome == store::ImportedFile::Outcome::Complete},
+             {QStringLiteral("rows"), reading.rows},
+             {QStringLiteral("added"), all.added},
+             {QStringLiteral("known"), all.known},
+             {QStringLiteral("ended"), all.ended},
+             {QStringLiteral("denials"), added.denials.added},
+             {QStringLiteral("late"), added.late},
+             {QStringLiteral("unreadable"), reading.unreadable},
+             {QStringLiteral("problems"), problems},
+             {QStringLiteral("notes"), QJsonArray::fromStringList(reading.notes)}});
         return;
     }
     printHead(QStringLiteral("%1 added").arg(all.added),
@@ -117,29 +119,22 @@ void sayImport(const Arguments& arguments, const Reading& reading, const UsageSt
     if (!options) {
         return fail(options.error());
     }
-    QFile file(arguments.positional(0));
-    if (auto opened = openPlainFile(file, "unreadable-file", QIODevice::Unbuffered); !opened) {
-        return fail(std::move(opened).error());
-    }
     const auto store = openUsage(arguments);
-    auto known = store ? (*store)->columnsOf() : fail(store.error());
-    if (!known) {
-        return fail(known.error());
-    }
-    options->columnsOf = *std::move(known);
-    const auto reading = metering::readUsage(file, *options);
-    if (!reading) {
-        return fail(reading.error().withContext(arguments.positional(0)));
-    }
-    const auto added = (*store)->add(*reading);
-    if (!added) {
-        return fail(added.error());
+    const auto file =
+        store ? store::importFile(**store, arguments.positional(0), *options) : fail(store.error());
+    if (!file) {
+        return fail(file.error());
     }
     if (const auto reduced = (*store)->reduce(nowUtc()); !reduced) {
         return fail(reduced.error());
     }
-    sayImport(arguments, *reading, *added);
-    return reading->rows > 0 && reading->unreadable == reading->rows ? kRefused : kDone;
+    sayImport(arguments, *file);
+    switch (file->outcome) {
+    case store::ImportedFile::Outcome::Complete: return kDone;
+    case store::ImportedFile::Outcome::Partial: return kCouldNotTell;
+    case store::ImportedFile::Outcome::Nothing: break;
+    }
+    return kRefused;
 }
 
 /// Resolves a pool name to its key. An unknown name means a new pool.
@@ -297,7 +292,7 @@ Commands meterCommands()
     return {
         {"meter import",
          "FILE",
-         "Import usage data: CSV, TSV, a FlexNet log or lmstat output",
+         "Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output",
          {zoneOption,
           {"--dates", "ORDER", "of dates like 01/02/2024: dmy, mdy or ymd"},
           {"--date", "DAY", "of the first line of a licence log that names no date"},

@@ -8,6 +8,7 @@
 #include "core/report/UsageSummary.h"
 
 #include <QFile>
+#include <QJsonArray>
 #include <QSaveFile>
 
 namespace quorate::ctl {
@@ -69,9 +70,11 @@ private:
 };
 
 /// Streams one object, one row per line, so even a million rows need no extra memory.
-void writeJson(Sink& sink, const std::vector<Sheet>& sheets)
+void writeJson(Sink& sink, const std::vector<Sheet>& sheets, const QJsonObject& more)
 {
-    QString open = QStringLiteral("{");
+    QString open = more.isEmpty()
+                       ? QStringLiteral("{")
+                       : QString::fromUtf8(visibleJson(more)).trimmed().chopped(1) + u',';
     for (const Sheet& sheet : sheets) {
         sink.line(open + QStringLiteral("\"%1\":[").arg(sheet.name));
         for (std::size_t at = 0; at < sheet.count; ++at) {
@@ -85,6 +88,9 @@ void writeJson(Sink& sink, const std::vector<Sheet>& sheets)
 
 void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, const Zone& zone)
 {
+    if (!cover.headline.isEmpty()) {
+        printHead(cover.headline);
+    }
     for (const QString& line : cover.lines) {
         print(line);
     }
@@ -209,6 +215,48 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
     return error ? Result<std::vector<Sheet>>(fail(*error)) : sheets;
 }
 
+/// Adds what is missing from the data, and for `meter report` the verdict, and writes it all.
+[[nodiscard]] Result<int> writeUsage(const Arguments& arguments, const report::UsageReport& asked,
+                                     const Usage& denials, std::vector<Sheet> sheets)
+{
+    const report::Coverage coverage = report::coverageOf(asked);
+    report::Cover cover{.title = sheets.front().title, .lines = coverage.warnings};
+    if (const auto deleted = report::deletedIn(asked.usage, asked.selection); deleted.until != 0) {
+        cover.lines.append(report::deletedText(deleted, asked.zone));
+    }
+    QJsonObject more;
+    if (!coverage.warnings.isEmpty()) {
+        more = {{QStringLiteral("warnings"), QJsonArray::fromStringList(coverage.warnings)}};
+    }
+    if (arguments.has("--csv")) {
+        sheets.front() = report::withWarnings(sheets.front(), coverage);
+    }
+    if (arguments.command() == QLatin1String("meter report")) {
+        const auto facts = report::usageFacts(asked, denials);
+        const auto summary =
+            facts ? report::summary(asked, *facts, denials, arguments.value("--licences").toUInt())
+                  : fail(facts.error());
+        if (!summary) {
+            return fail(summary.error());
+        }
+        cover = *summary;
+        const report::UsageVerdict& verdict = facts->verdict;
+        more.insert(QStringLiteral("verdict"),
+                    QJsonObject{{QStringLiteral("level"), toString(verdict.level)},
+                                {QStringLiteral("findings"),
+                                 QJsonArray::fromStringList(verdict.findings)}});
+        // Scripts expect the peaks first.
+        sheets.insert(arguments.has("--csv") ? sheets.end() : sheets.begin(),
+                      verdictSheet(verdict));
+    }
+    const auto written = writeSheets(arguments, cover, sheets, asked.zone, more);
+    if (written && (arguments.has("--csv") || arguments.has("--pdf"))) {
+        std::ranges::for_each(coverage.warnings, printError);
+    }
+    return written.map(
+        [&coverage](int code) { return coverage.isIncomplete ? kCouldNotTell : code; });
+}
+
 } // namespace
 
 Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char* option,
@@ -231,7 +279,7 @@ Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char*
 }
 
 Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
-                        const std::vector<Sheet>& sheets, const Zone& zone)
+                        const std::vector<Sheet>& sheets, const Zone& zone, const QJsonObject& more)
 {
     if (int(arguments.json()) + int(arguments.has("--csv")) + int(arguments.has("--pdf")) > 1) {
         return fail(usage(QStringLiteral("Choose one of --json, --csv and --pdf")));
@@ -258,7 +306,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
             }
         }
     } else if (arguments.json()) {
-        writeJson(sink, sheets);
+        writeJson(sink, sheets, more);
     } else if (!arguments.outputFile().isEmpty()) {
         return fail(usage(QStringLiteral("-o needs --json, --csv or --pdf")));
     } else {
@@ -279,10 +327,12 @@ Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zon
     if (!within) {
         return fail(within.error());
     }
-    // A user denied near the end of the range may have got in just after it.
-    const auto usage = store.load(UsageStore::Kind::Sessions, *from,
-                                  *until ? std::optional(**until + *within) : std::nullopt);
-    const auto denials = usage ? store.load(UsageStore::Kind::Denials, *from, *until)
+    // A user denied near the end of the range may have got in just after it. A forecast needs all.
+    const bool isAll = arguments.command() == QLatin1String("meter report");
+    const auto first = isAll ? std::nullopt : *from;
+    const auto last = isAll || !*until ? std::nullopt : std::optional(**until + *within);
+    const auto usage = store.load(UsageStore::Kind::Sessions, first, last);
+    const auto denials = usage ? store.load(UsageStore::Kind::Denials, first, last)
                                : Result<Usage>(fail(usage.error()));
     const auto selection = denials ? selectionOf(arguments, zone, usage->names())
                                    : Result<Selection>(fail(denials.error()));
@@ -297,19 +347,7 @@ Result<int> reportUsage(const Arguments& arguments, UsageStore& store, const Zon
     if (!sheets) {
         return fail(sheets.error());
     }
-    report::Cover cover{.title = sheets->front().title};
-    if (const auto deleted = report::deletedIn(*usage, *selection); deleted.until != 0) {
-        cover.lines.append(report::deletedText(deleted, zone));
-    }
-    if (arguments.command() == QLatin1String("meter report")) {
-        const auto summary =
-            report::summary(asked, *denials, arguments.value("--licences").toInt());
-        if (!summary) {
-            return fail(summary.error());
-        }
-        cover = *summary;
-    }
-    return writeSheets(arguments, cover, *sheets, zone);
+    return writeUsage(arguments, asked, *denials, *sheets);
 }
 
 } // namespace quorate::ctl

@@ -13,10 +13,10 @@ enum class Edge { Begin, End };
 timeOption(const Arguments& arguments, const char* option, const metering::Zone& zone, Edge edge);
 
 /// Writes the sheets as --json, --csv, --pdf or a text table, to the -o file or standard output.
-/// Returns the exit code.
+/// Returns the exit code. The members of `more` are added to the JSON object.
 [[nodiscard]] Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
                                       const std::vector<report::Sheet>& sheets,
-                                      const metering::Zone& zone);
+                                      const metering::Zone& zone, const QJsonObject& more = {});
 
 /// `meter sessions`, `peaks`, `denials` and `report`.
 [[nodiscard]] Result<int> reportUsage(const Arguments& arguments, store::UsageStore& store,

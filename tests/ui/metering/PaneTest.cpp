@@ -110,10 +110,11 @@ protected:
 TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
     open({.days = 6, .peak = 115, .until = clock.now()});
-    EXPECT_TRUE(headline().startsWith(text("Peak 100 of 100 licences"))
-                || headline().startsWith(text("Peak 1")))
+    EXPECT_TRUE(headline().startsWith(
+        text("Terminal emulator, production: peak 100 of 100 licences (full). ")))
         << headline().toStdString();
-    EXPECT_GT(pane->controller().board().turnedAway, 0);
+    EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
+    EXPECT_GT(pane->controller().board().facts.verdict.trueDenials, 0);
     EXPECT_GT(find<TableView>("refusalTable").proxy()->rowCount(), 0);
     EXPECT_TRUE(find<PeakChart>("peakChart").textAlternative().contains(text("Highest")));
 
@@ -191,6 +192,8 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     const QString said = find<NoticeBar>("meteringNotice").text();
     EXPECT_TRUE(said.contains(text("1 added")) && said.contains(text("line 3")))
         << said.toStdString();
+    EXPECT_FALSE(said.contains(text("--"))) << "no flags of the command line";
+    EXPECT_TRUE(headline().contains(text("could not be imported: 1 (from usage.csv)")));
 
     dialogs.fileAnswers.push_back(home.write(text("open.csv"), "user,product,start,end\n"
                                                                "c,P,02/03/2026,03/03/2026\n"));
@@ -198,6 +201,17 @@ TEST_F(Metering, TakesFilesInAndKeepsThem)
     find<QAbstractButton>("importUsageButton").click();
     ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 2; }));
     EXPECT_EQ(dialogs.choices.size(), 1U) << "which of the numbers is the day?";
+    EXPECT_EQ(dialogs.unexpected, 0);
+}
+
+TEST_F(Metering, AsksForTheDateOfALogThatHasNone)
+{
+    context.home = home.path();
+    open({.days = 0});
+    dialogs.fileAnswers.push_back(home.write(text("u.log"), "9:00:00 (v) OUT: \"P\" a@m\n"));
+    dialogs.textAnswers.push_back(text("2026-03-01"));
+    find<QAbstractButton>("importUsageButton").click();
+    ASSERT_TRUE(test::waitUntil([&] { return pane->controller().board().facts.sessions == 1; }));
     EXPECT_EQ(dialogs.unexpected, 0);
 }
 
@@ -320,7 +334,7 @@ TEST_F(Metering, AnswersForLastMarchAndForNothingBesideIt)
     EXPECT_TRUE(headline().startsWith(text("Peak 2 on Monday 31 March 2025")))
         << headline().toStdString();
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
-    EXPECT_EQ(pane->controller().board().pools.at(0).peak, 2);
+    EXPECT_EQ(pane->controller().board().facts.pools.at(0).peak, 2);
     EXPECT_EQ(exported(4), text("host,users,sessions,hours,peak\r\nh,2,3,69,2\r\n"));
 
     find<QTabBar>("usageTabs").setCurrentIndex(6);
@@ -343,7 +357,7 @@ TEST_F(Metering, TakesAnyDatesAndSaysWhenThereAreNoData)
     find<QLineEdit>("lastDayEdit").setText(text("2030-01-05"));
     find<QAbstractButton>("showDatesButton").click();
     settle();
-    EXPECT_EQ(headline(), text("There are no data for this time."));
+    EXPECT_EQ(headline(), text("There is no usage data for this period."));
 }
 
 TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
@@ -353,12 +367,14 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     controller.setPool({text("P"), 0, 4}, {.pool = text("P")});
     ASSERT_TRUE(test::waitUntil([&] { return controller.board().facts.available == 4; }));
     controller.setPool({text("P"), clock.now().time_since_epoch().count(), 9}, {.pool = text("P")});
-    ASSERT_TRUE(test::waitUntil([&] { return controller.board().facts.availableNow == 9; }));
-    EXPECT_EQ(controller.board().pools.at(0).licences, 9);
+    ASSERT_TRUE(test::waitUntil([&] {
+        return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
+    }));
     EXPECT_TRUE(headline().startsWith(text("Peak 4 of 4"))) << headline().toStdString();
     controller.filterBy(metering::field::User, text("u0"));
     settle();
-    EXPECT_EQ(controller.board().pools.at(0).peak, 4) << "one user does not make a pool enough";
+    EXPECT_EQ(controller.board().facts.pools.at(0).peak, 4)
+        << "one user does not make a pool enough";
     EXPECT_TRUE(headline().endsWith(text("lets through is counted.")));
 }
 

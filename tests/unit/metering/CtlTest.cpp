@@ -43,14 +43,15 @@ TEST_F(MeterCommand, TakesAnOrdinaryFileAndSaysThePeaks)
                                     "=cmd,ws-03,CAD,2024-03-01T10:00:00Z,\n"
                                     "eve,ws-04,CAD,2024-03-01T12:00:00Z,2024-03-01T11:00:00Z\n");
     const auto first = run("meter import usage.csv --json");
-    EXPECT_EQ(first.exitCode, 0) << first.errors.toStdString();
+    EXPECT_EQ(first.exitCode, 3) << first.errors.toStdString();
     EXPECT_EQ(json(first)[text("added")], 3);
     EXPECT_EQ(json(first)[text("unreadable")], 1);
     EXPECT_EQ(json(first)[text("problems")][0][text("line")], 5);
     EXPECT_EQ(json(run("meter import usage.csv --json"))[text("added")], 0);
 
     const auto peaks = run("meter peaks --by hour --json");
-    EXPECT_EQ(peaks.exitCode, 0) << peaks.errors.toStdString();
+    EXPECT_EQ(peaks.exitCode, 3) << peaks.errors.toStdString();
+    EXPECT_TRUE(json(peaks)[text("warnings")][0].toString().contains(text("usage.csv")));
     const QJsonArray list = json(peaks)[text("peaks")].toArray();
     ASSERT_EQ(list.size(), 2);
     EXPECT_EQ(list[0].toObject(), (QJsonObject{{text("pool"), text("CAD")},
@@ -60,11 +61,34 @@ TEST_F(MeterCommand, TakesAnOrdinaryFileAndSaysThePeaks)
     EXPECT_EQ(list[1][text("peak")], 2) << "anna's ended as the third began";
 
     const auto table = run("meter sessions --csv --zone Europe/Berlin --where user==cmd");
-    EXPECT_EQ(table.output.split('\n').value(1),
-              "'=cmd,ws-03,,,CAD,,CAD,2024-03-01T11:00:00+01:00,");
-    EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 0);
+    EXPECT_EQ(
+        table.output.split('\n').value(1),
+        "'=cmd,ws-03,,,CAD,,CAD,2024-03-01T11:00:00+01:00,,Usage may be higher than shown. Lines "
+        "that could not be imported: 1 (from usage.csv)");
+    EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 3);
     EXPECT_TRUE(folder.read(text("report.pdf")).startsWith("%PDF"));
     EXPECT_TRUE(run("meter report --pdf").output.startsWith("%PDF"));
+}
+
+TEST_F(MeterCommand, GivesTheVerdictAndNeverPassesOnNothing)
+{
+    folder.write(text("none.csv"), "user,product,start,end\n");
+    EXPECT_EQ(run("meter import none.csv").exitCode, 1);
+    EXPECT_EQ(run("meter report").exitCode, 3);
+    folder.write(text("use.csv"), "user,product,start,end,count\n"
+                                  "a,Term,2024-05-01 08:00,2024-05-01 09:00,26\n"
+                                  "b,Draw,2024-05-01 08:00,2024-05-01 09:00,9\n");
+    EXPECT_EQ(run("meter import use.csv").exitCode, 0);
+    run("meter pools Term --licences 20");
+    run("meter pools Draw --licences 40");
+    const QJsonObject report = json(run("meter report --json"));
+    EXPECT_EQ(report[text("verdict")][text("level")], text("critical"));
+    EXPECT_EQ(report[text("pools")][0][text("state")], text("exceeded"));
+    EXPECT_EQ(run("meter report --pdf -o report.pdf").exitCode, 0);
+    const QByteArray said = run("meter report").output;
+    EXPECT_TRUE(said.contains("Term: peak 26 of 20 licences (exceeded)")) << said.toStdString();
+    EXPECT_FALSE(said.contains("of 60"));
+    EXPECT_TRUE(run("meter peaks --csv").output.contains("26,20,exceeded"));
 }
 
 TEST_F(MeterCommand, RemembersWhichColumnHasWhat)

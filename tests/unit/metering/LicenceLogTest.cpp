@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/metering/Reading.h"
+#include "core/metering/Settle.h"
 
 #include "tests/support/Test.h"
 
@@ -28,12 +28,13 @@ std::string linesOf(const Names& names, const Days& days)
     QStringList all;
     for (const auto& [day, sessions] : days) {
         for (std::size_t row = 0; row < sessions.size(); ++row) {
-            all.append(text("%1@%2 %3%4 %5-%6")
-                           .arg(names.text(field::User, sessions.name(field::User, row)),
-                                names.text(field::Machine, sessions.name(field::Machine, row)),
-                                names.text(field::Product, sessions.name(field::Product, row)),
-                                names.text(field::Nth, sessions.name(field::Nth, row)),
-                                at(sessions.start(row)), at(sessions.end(row))));
+            all.append(
+                text("%1@%2 %3%4 %5-%6")
+                    .arg(names.text(field::User, sessions.name(field::User, row)),
+                         names.text(field::Machine, sessions.name(field::Machine, row)),
+                         names.text(field::Product, sessions.name(field::Product, row)),
+                         sessions.count(row) > 1 ? text("*%1").arg(sessions.count(row)) : QString(),
+                         at(sessions.start(row)), at(sessions.end(row))));
         }
     }
     all.sort();
@@ -59,11 +60,10 @@ TEST(LicenceLogs, GiveSessionsAndDenials)
     const auto reading = readText(kLog);
     ASSERT_TRUE(reading) << describe(reading.error()).toStdString();
     EXPECT_EQ(linesOf(reading->names, reading->sessions),
+              "jdoe@ws12 MATLAB 15 09:00:01-\n"
               "jdoe@ws12 MATLAB 15 09:00:01-15 23:59:59\n"
-              "jdoe@ws12 MATLAB2 15 09:00:01-\n"
               "pete@ws13 MATLAB 16 09:00:00-\n"
-              "pete@ws13 Toolbox 15 09:05:00-16 00:10:00\n"
-              "pete@ws13 Toolbox2 15 09:05:00-16 00:10:00");
+              "pete@ws13 Toolbox*2 15 09:05:00-16 00:10:00");
     EXPECT_EQ(linesOf(reading->names, reading->denials),
               "pete@ws13 MATLAB 15 09:40:00-15 09:40:00");
     const Sessions& denied = reading->denials.begin()->second;
@@ -99,12 +99,12 @@ TEST(Lmstat, ListsWhoIsInNow)
                  "    Jo Doe ws13 ws13 (v39) (lic1/27000 202), start Fri 12/29 9:40, 2 licenses\n"
                  "Users of Idle:  (Total of 1 license issued;  Total of 0 licenses in use)\n");
     ASSERT_TRUE(reading) << describe(reading.error()).toStdString();
-    EXPECT_EQ(linesOf(reading->names, reading->sessions), "Jo Doe@ws13 MATLAB 29 09:40:00-\n"
-                                                          "Jo Doe@ws13 MATLAB2 29 09:40:00-\n"
-                                                          "jdoe@ws12 MATLAB 02 09:12:00-");
-    ASSERT_EQ(reading->pools.size(), 2U);
-    EXPECT_EQ(reading->pools[0].licences, 100);
-    EXPECT_EQ(*reading->seenAt, 1'704'191'580'000);
+    EXPECT_EQ(linesOf(reading->names, settled({}, reading->marks, reading->names, 0)),
+              "Jo Doe@ws13 MATLAB*2 29 09:40:00-\njdoe@ws12 MATLAB 02 09:12:00-");
+    constexpr qint64 kListedAt = 1'704'191'580'000;
+    EXPECT_EQ(
+        listedSizes(reading->marks, reading->names, {}, 0),
+        (std::vector<PoolSize>{{text("MATLAB"), kListedAt, 100}, {text("Idle"), kListedAt, 1}}));
 }
 
 TEST(LicenceLogs, FollowTheClockOverMidnightAndWhenItIsPutBack)

@@ -39,9 +39,9 @@ TEST(Merging, TakesNothingTwiceAndEndsWhatWasOpen)
     const std::vector<Session> first{session(20, kNever), session(10, 15), session(10, 15),
                                      session(10, 15, 2), session(10, 12)};
     const Sessions once = merged(Sessions(), dayOf(first), counts);
-    EXPECT_EQ(counts, (MergeCounts{.added = 4, .known = 1}));
+    EXPECT_EQ(counts, (MergeCounts{.added = 4, .known = 1, .repeated = 1}));
     const Sessions twice = merged(once, dayOf(first), counts = {});
-    EXPECT_EQ(counts, (MergeCounts{.known = 5}));
+    EXPECT_EQ(counts, (MergeCounts{.known = 5, .repeated = 1}));
     EXPECT_EQ(list(twice), list(once));
 
     const Sessions ended = merged(once, dayOf({session(20, 30)}), counts = {});
@@ -49,7 +49,7 @@ TEST(Merging, TakesNothingTwiceAndEndsWhatWasOpen)
     EXPECT_EQ(list(ended).back(), session(20, 30));
     const Sessions older = merged(ended, dayOf(first), counts = {});
     EXPECT_EQ(list(older), list(ended)) << "an older file does not open it again";
-    EXPECT_EQ(counts, (MergeCounts{.known = 5}));
+    EXPECT_EQ(counts, (MergeCounts{.known = 5, .repeated = 1}));
 }
 
 /// In whatever pieces and order files come, the outcome is the same.
@@ -82,6 +82,8 @@ TEST(Merging, KeepsColumnsWhole)
         for (quint32& name : one.names) {
             name = at < 100 ? 0 : quint32(chance() % (quint64(1) << (at % 33)));
         }
+        one.count = quint32(chance() % kCountMax);
+        one.origin = Origin::fromBits(chance());
         all.push_back(one);
         sessions.append(one);
     }

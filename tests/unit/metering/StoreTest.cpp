@@ -2,10 +2,12 @@
 #include "core/store/UsageStore.h"
 
 #include "core/report/UsageSummary.h"
+#include "tests/support/Environment.h"
 #include "tests/support/Missing.h"
 #include "tests/support/TempDir.h"
 #include "tests/support/Test.h"
 #include "tests/unit/metering/Postgres.h"
+#include "tests/unit/metering/UsageFixture.h"
 
 #include <QBuffer>
 #include <QFileInfo>
@@ -255,6 +257,69 @@ TEST(UsageStores, KnowWhatPoolsAreAndWhichHostsWereUsed)
     EXPECT_EQ(usage.termsOf(usage.pools().front().pool).version, text("14"));
 }
 
+/// A colleague has rights on the tables, but may not create any.
+void shareWithColleague(const QString& address)
+{
+    UsageDatabase owner;
+    ASSERT_TRUE(owner.open(address));
+    ASSERT_TRUE(owner.run(text("CREATE ROLE colleague LOGIN")));
+    const QString theirs = QString(address).replace(text("quorate@"), text("colleague@"));
+    EXPECT_EQ(UsageStore::open(theirs).error().code, text("store-forbidden"));
+
+    ASSERT_TRUE(owner.run(text("GRANT SELECT ON ALL TABLES IN SCHEMA public TO colleague")));
+    const auto reader = UsageStore::open(theirs);
+    ASSERT_TRUE(reader) << describe(reader.error()).toStdString();
+    UsageStore& store = **reader;
+    EXPECT_NE(rowsOf(store).find("jan,"), std::string::npos);
+    EXPECT_EQ(store.pseudonymKey().value(),
+              UsageStore::open(address).value()->pseudonymKey().value());
+    EXPECT_TRUE(store.reduce(1'800'000'000'000)) << "the window does this before it reads";
+    const auto reading = readingOf("user,product,start,end\nkim,P,2024-06-01 08:00,\nx,P,soon,\n");
+    EXPECT_EQ(store.add(reading).error().code, text("store-forbidden"));
+
+    ASSERT_TRUE(owner.run(text("GRANT ALL ON ALL TABLES IN SCHEMA public TO colleague")));
+    EXPECT_EQ(store.add(reading).value().sessions.added, 1);
+    EXPECT_EQ(store.load(UsageKind::Sessions).value().caveats().size(), 2U)
+        << "with that of the list without users";
+}
+
+using OlderStores = test::UsageFixture;
+
+TEST_F(OlderStores, OpenWholeAndTakeTheSameFilesAgain)
+{
+    const QString place = folder.path(text("old.db"));
+    {
+        QSqlDatabase raw = QSqlDatabase::addDatabase(text("QSQLITE"), text("dump"));
+        raw.setDatabaseName(place);
+        QFile dump(test::sourcePath(text("tests/unit/metering/schema-3.sql")));
+        ASSERT_TRUE(raw.open() && dump.open(QIODevice::ReadOnly));
+        for (const QByteArray& statement : dump.readAll().trimmed().split('\n').mid(1)) {
+            ASSERT_TRUE(QSqlQuery(raw).exec(QString::fromUtf8(statement)));
+        }
+    }
+    QSqlDatabase::removeDatabase(text("dump"));
+    usage = UsageStore::open(place).value();
+    const std::string ida = "ida@pc1 Mesh 03 08:30-03 09:00 x3; ";
+    EXPECT_EQ(rows(), ida + "jon@pc2 Draw 03 09:30- x2");
+    EXPECT_EQ(rows(UsageKind::Denials), "jon@pc2 Mesh 03 09:10-03 09:10");
+    EXPECT_EQ(peaks(), "Draw 2/4; Mesh 3/0");
+
+    const UsageAdded again = take("8:00:00 (lmgrd) TIMESTAMP 6/3/2024\n"
+                                  "8:30:00 (acme) OUT: \"Mesh\" ida@pc1  (3 licenses)\n"
+                                  "9:00:00 (acme) IN: \"Mesh\" ida@pc1  (3 licenses)\n"
+                                  "9:10:00 (acme) DENIED: \"Mesh\" jon@pc2  (Full)\n")
+                                 .added;
+    EXPECT_EQ(again.sessions.added + again.denials.added, 0);
+    const QByteArray head =
+        "Flexible License Manager status on Mon 6/3/2024 1%1:00\nLicense server status: "
+        "27000@lic1\n"
+        "Users of Draw:  (Total of 4 licenses issued;  Total of %2 licenses in use)\n";
+    take(QByteArray(head).replace("%1", "1").replace("%2", "2")
+         + "    jon pc2 /dev/tty (v1) (lic1/27000 7), start Mon 6/3 9:30, 2 licenses\n");
+    take(QByteArray(head).replace("%1", "2").replace("%2", "0"));
+    EXPECT_EQ(rows(), ida + "jon@pc2 Draw 03 09:30-03 12:00 x2");
+}
+
 TEST(UsageStores, KeepUsageInPostgres)
 {
     if (!test::Postgres::isInstalled()) {
@@ -263,6 +328,7 @@ TEST(UsageStores, KeepUsageInPostgres)
     }
     const test::Postgres server;
     useStore(server.address());
+    shareWithColleague(server.address());
     EXPECT_EQ(UsageStore::open(text("postgresql://quorate:secret@127.0.0.1/x")).error().kind,
               ErrorKind::Validation);
     EXPECT_EQ(UsageStore::open(text("postgresql://quorate@127.0.0.1:1/x")).error().code,
@@ -276,12 +342,14 @@ TEST(Summaries, SayWhatMattersAndWhatIsNotKnown)
     ASSERT_TRUE(store->add(readingOf(kFirst)));
     ASSERT_TRUE(store->setPool({text("CAD"), 0, 2}));
     const auto usage = store->load(UsageStore::Kind::Sessions).value();
-    const auto cover = report::summary({usage}, metering::Usage(), 1).value();
-    EXPECT_EQ(cover.lines.join(QLatin1Char('\n')),
-              text("2024-03-01 to 2024-03-01, UTC; 2 sessions\nPeak 1 of 2 licences, on 2024-03-01 "
-                   "09:00\nThe data covers 0 full weeks; a forecast needs eight\n1 sessions have "
-                   "no end; they count as in use up to the end of the data\nWith 1 licences: 0 "
-                   "denials on 0 days"));
+    const auto facts = report::usageFacts({usage}, {}).value();
+    const auto cover = report::summary({usage}, facts, metering::Usage(), 1).value();
+    EXPECT_EQ(
+        cover.lines.join(QLatin1Char('\n')),
+        text("The data covers 0 full weeks; a forecast needs eight\n2024-03-01 to 2024-03-01, "
+             "UTC; 2 sessions\nPeak 1 of 2 licences, on 2024-03-01 09:00\n1 sessions have "
+             "no end; they count as in use up to the end of the data\nWith 1 licences: 0 "
+             "denials on 0 days"));
     const auto sheet = report::peaksSheet({usage}, metering::Period::Hour).value();
     const QByteArray pdf = report::toPdf(cover, {sheet}, metering::Zone()).value();
     EXPECT_TRUE(pdf.startsWith("%PDF-") && pdf.endsWith("%%EOF\n"));

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/metering/Gunzip.h"
+
+#include <zlib.h>
+
+namespace quorate::metering {
+
+Gunzip::Gunzip(QIODevice& device)
+    : m_device(device)
+    , m_stream(std::make_unique<z_stream>())
+{
+    constexpr int kGzipOnly = 16 + MAX_WBITS;
+    // If this fails, so does `inflate`.
+    inflateInit2_(m_stream.get(), kGzipOnly, ZLIB_VERSION, int(sizeof(z_stream)));
+}
+
+Gunzip::~Gunzip() { inflateEnd(m_stream.get()); }
+
+Result<QByteArray> Gunzip::next(qint64 size)
+{
+    constexpr qint64 kInputBytes = 65'536;
+    QByteArray piece(size, Qt::Uninitialized);
+    z_stream& stream = *m_stream;
+    stream.next_out = reinterpret_cast<Bytef*>(piece.data());
+    stream.avail_out = uInt(size);
+    while (stream.avail_out > 0) {
+        if (stream.avail_in == 0) {
+            m_input = m_device.read(kInputBytes);
+            stream.next_in = reinterpret_cast<Bytef*>(m_input.data());
+            stream.avail_in = uInt(m_input.size());
+        }
+        if (m_isWhole && stream.avail_in == 0) {
+            break;
+        }
+        const int outcome = inflate(&stream, Z_NO_FLUSH);
+        m_isWhole = outcome == Z_STREAM_END;
+        if (m_isWhole) {
+            inflateReset(&stream); // `gzip >> file` appends members
+        } else if (outcome != Z_OK) {
+            return fail(ErrorKind::Validation, QStringLiteral("damaged-file"),
+                        QStringLiteral("The gzip file is damaged or incomplete"),
+                        QStringLiteral("Copy it again from its source"));
+        }
+    }
+    piece.chop(stream.avail_out);
+    m_total += piece.size();
+    if (m_total > kBytesMax) {
+        return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
+                    QStringLiteral("The gzip file expands to more than 4 GiB"),
+                    QStringLiteral("Decompress it, then import the result"));
+    }
+    return piece;
+}
+
+} // namespace quorate::metering

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Result.h"
+
+#include <QIODevice>
+
+#include <memory>
+
+struct z_stream_s;
+
+namespace quorate::metering {
+
+/// Decompresses a gzip file piece by piece and verifies its checksums.
+class Gunzip {
+public:
+    static constexpr qint64 kBytesMax = qint64(4) << 30; ///< decompressed (docs/limits.md)
+
+    explicit Gunzip(QIODevice& device);
+    ~Gunzip();
+    Q_DISABLE_COPY_MOVE(Gunzip)
+
+    /// Up to `size` more bytes; none at the end. Errors: "damaged-file", "file-too-large".
+    [[nodiscard]] Result<QByteArray> next(qint64 size);
+
+private:
+    QIODevice& m_device;
+    std::unique_ptr<z_stream_s> m_stream;
+    QByteArray m_input;
+    qint64 m_total = 0;
+    bool m_isWhole = false; ///< the input so far ends with a complete member
+};
+
+} // namespace quorate::metering

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Result.h"
+
+#include <QIODevice>
+
+#include <vector>
+
+namespace quorate::metering {
+
+/// One sheet as CSV. Its line numbers are the sheet's row numbers, and dates are in ISO 8601.
+struct Worksheet {
+    QString name{};
+    QByteArray csv{};
+};
+
+[[nodiscard]] bool isZip(QIODevice& device);
+/// Reads the sheets of an .xlsx workbook that are not empty. Validation errors:
+/// "unsupported-format", "damaged-file", "file-too-large".
+[[nodiscard]] Result<std::vector<Worksheet>> readWorkbook(QIODevice& device);
+
+} // namespace quorate::metering

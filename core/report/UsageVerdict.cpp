@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/report/UsageVerdict.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <set>
+
+namespace quorate::report {
+namespace {
+
+using namespace metering;
+using Level = UsageVerdict::Level;
+
+constexpr qsizetype kNamedMax = 5; ///< in one finding; the table of pools has them all
+
+QString someOf(QStringList names)
+{
+    names.removeDuplicates();
+    const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
+    return names.size() <= kNamedMax ? first
+                                     : QStringLiteral("%1 and %2 more")
+                                           .arg(first, QString::number(names.size() - kNamedMax));
+}
+
+double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
+
+/// The days without data between imports, and at the edges of a range of dates.
+qint64 daysMissing(const Usage& usage, const Selection& selection)
+{
+    const bool isRange = selection.from && selection.until;
+    const qint64 from =
+        isRange ? *selection.from : std::max(usage.from(), selection.from.value_or(0));
+    const qint64 until =
+        isRange ? *selection.until : std::min(usage.until(), selection.until.value_or(kNever));
+    qint64 missing = 0;
+    qint64 covered = from;
+    const auto skipTo = [&](qint64 time) {
+        const qint64 gap = std::min(time, until) - covered;
+        missing += gap > kQuietMs ? gap : 0;
+    };
+    for (const Span& span : usage.spans()) {
+        skipTo(span.from);
+        covered = std::max(covered, span.until);
+    }
+    skipTo(until);
+    return usage.spans().empty() ? 0 : missing / kDayMs;
+}
+
+QString findingOf(const PoolUse& use)
+{
+    const PoolState state = use.state();
+    return (state == PoolState::Exceeded ? QStringLiteral("%1: peak %2 of %3 licences (exceeded)")
+            : state == PoolState::Full   ? QStringLiteral("%1: peak %2 of %3 licences (full)")
+            : state == PoolState::NearlyFull
+                ? QStringLiteral("%1: peak %2 of %3 licences (nearly full)")
+                : QStringLiteral("%1: peak %2 of %3 licences"))
+        .arg(use.name, QString::number(use.fullestPeak), QString::number(use.fullestLicences));
+}
+
+void addPoolFindings(UsageVerdict& verdict)
+{
+    QStringList unknown;
+    QStringList others;
+    for (const PoolUse& use : verdict.pools) {
+        if (use.state() == PoolState::Unknown) {
+            unknown.append(use.name);
+        } else if (use.state() != PoolState::Enough) {
+            if (verdict.findings.size() < kNamedMax) {
+                verdict.findings.append(findingOf(use));
+            } else {
+                others.append(use.name);
+            }
+        }
+    }
+    if (!others.isEmpty()) {
+        verdict.findings.append(QStringLiteral("Also short of licences: %1").arg(someOf(others)));
+    }
+    if (!unknown.isEmpty()) {
+        verdict.findings.append(
+            QStringLiteral("The number of licences is unknown for %1").arg(someOf(unknown)));
+    }
+    if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
+        verdict.findings.append(
+            QStringLiteral("None of the %1 pools was nearly full").arg(verdict.pools.size()));
+        verdict.findings.append(findingOf(verdict.pools.front()));
+    }
+}
+
+/// Empty unless the forecast is a warning or `isWanted`.
+QString forecastFinding(const PoolUse& use, int licences, const Forecast& forecast, bool isWanted,
+                        const Zone& zone)
+{
+    const auto day = [&zone](qint64 time) { return cellText(moment(time), zone).left(10); };
+    const QString count = QString::number(licences);
+    switch (forecast.kind) {
+    case Forecast::Kind::Reached:
+        return QStringLiteral("%1: all %2 licences were in use in the last full week of data")
+            .arg(use.name, count);
+    case Forecast::Kind::At:
+        return QStringLiteral("%1: at current growth, %2 licences will fall short around %3 "
+                              "(between %4 and %5)")
+            .arg(use.name, count, day(forecast.at), day(forecast.earliest), day(forecast.latest));
+    case Forecast::Kind::TooShort:
+        return isWanted ? QStringLiteral("The data covers %1 full weeks; a forecast needs eight")
+                              .arg(forecast.weeks)
+                        : QString();
+    case Forecast::Kind::Uncertain:
+        return isWanted ? QStringLiteral(
+                   "The weekly peaks show no steady growth to make a forecast from")
+                        : QString();
+    case Forecast::Kind::Far: break;
+    }
+    return isWanted ? QStringLiteral("At current growth, %1 licences will last longer than the "
+                                     "period the data covers")
+                          .arg(licences)
+                    : QString();
+}
+
+/// A forecast uses all data, however short the selected range.
+void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups& byPool)
+{
+    const Usage& usage = report.usage;
+    const PeakTable weekly = peaks(usage, byPool, boundsOf(usage, {}, Period::Week, report.zone));
+    const bool isWanted = verdict.pools.size() == 1 && verdict.level == Level::Good;
+    QStringList findings;
+    for (std::size_t at = 1; at < byPool.size(); ++at) {
+        const QString pool = usage.names().text(field::Pool, byPool.names[at][0]);
+        const auto use = std::ranges::find(verdict.pools, pool, &PoolUse::pool);
+        const int licences = licencesAt(usage, pool, kNever);
+        if (use == verdict.pools.end() || licences == 0) {
+            continue;
+        }
+        PeakTable own{weekly.bounds, 2, std::vector<quint32>(weekly.periods() * 2)};
+        for (std::size_t week = 0; week < weekly.periods(); ++week) {
+            own.peaks[week * 2 + 1] = weekly.at(week, at);
+        }
+        findings.append(forecastFinding(*use, licences, forecast(own, usage, quint32(licences)),
+                                        isWanted, report.zone));
+    }
+    findings.removeAll(QString());
+    findings.sort();
+    verdict.findings += findings.mid(0, kNamedMax);
+}
+
+Level levelOf(PoolState state)
+{
+    switch (state) {
+    case PoolState::Enough: return Level::Good;
+    case PoolState::Unknown: return Level::Unknown;
+    case PoolState::NearlyFull: return Level::Warning;
+    case PoolState::Full:
+    case PoolState::Exceeded: break;
+    }
+    return Level::Critical;
+}
+
+} // namespace
+
+PoolState poolState(int peak, int licences)
+{
+    return licences <= 0                    ? PoolState::Unknown
+           : peak > licences                ? PoolState::Exceeded
+           : peak == licences               ? PoolState::Full
+           : peak >= kNearlyFull * licences ? PoolState::NearlyFull
+                                            : PoolState::Enough;
+}
+
+QString toString(PoolState state)
+{
+    constexpr std::array kWords{"enough", "unknown", "nearly-full", "full", "exceeded"};
+    return QString::fromLatin1(kWords[std::size_t(state)]);
+}
+
+QString toString(UsageVerdict::Level level)
+{
+    constexpr std::array kWords{"good", "unknown", "warning", "critical"};
+    return QString::fromLatin1(kWords[std::size_t(level)]);
+}
+
+Result<std::vector<PoolUse>> poolUses(const UsageReport& report)
+{
+    const Usage& usage = report.usage;
+    const auto groups = group(usage, {}, {field::Pool});
+    if (!groups) {
+        return fail(groups.error());
+    }
+    // Each peak is compared with the licences of its own time.
+    const std::vector<qint64> whole = wholeOf(usage, report.selection);
+    std::set<qint64> bounds(whole.begin(), whole.end());
+    std::map<QString, std::size_t> groupOf;
+    for (const PoolSize& size : usage.pools()) {
+        bounds.insert(std::clamp(size.since, whole.front(), whole.back()));
+        groupOf[size.pool] = 0;
+    }
+    for (std::size_t at = 1; at < groups->size(); ++at) {
+        groupOf[usage.names().text(field::Pool, groups->names[at][0])] = at;
+    }
+    const PeakTable table = peaks(usage, *groups, {bounds.begin(), bounds.end()});
+    std::vector<PoolUse> all;
+    for (const auto& [pool, number] : groupOf) {
+        const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
+        PoolUse use{pool,    usage.names().shownPool(pool), licences, 0, usage.termsOf(pool), 0,
+                    licences};
+        for (std::size_t at = 0; number != 0 && at < table.periods(); ++at) {
+            const auto peak = int(table.at(at, number));
+            const int size = licencesAt(usage, pool, table.bounds[at]);
+            use.peak = std::max(use.peak, peak);
+            if (std::pair(fullnessOf(peak, size), peak)
+                > std::pair(fullnessOf(use.fullestPeak, use.fullestLicences), use.fullestPeak)) {
+                use.fullestPeak = peak;
+                use.fullestLicences = size;
+            }
+        }
+        all.push_back(use);
+    }
+    std::ranges::sort(all, {}, &PoolUse::name);
+    return all;
+}
+
+Coverage coverageOf(const UsageReport& report)
+{
+    const Usage& usage = report.usage;
+    const qint64 from = report.selection.from.value_or(0);
+    const qint64 until = report.selection.until.value_or(kNever);
+    const auto pools = report.selection.only.find(field::Pool);
+    qint64 lines = 0;
+    QStringList files;
+    QStringList crowded;
+    for (const Caveat& caveat : usage.caveats()) {
+        if (caveat.from >= until || caveat.until < from) {
+            continue;
+        }
+        if (caveat.pool.isEmpty()) {
+            lines += caveat.lines;
+            files.append(QFileInfo(caveat.source).fileName());
+        } else if (pools == report.selection.only.end() || pools->second.contains(caveat.pool)) {
+            crowded.append(caveat.pool);
+        }
+    }
+    Coverage coverage;
+    QStringList& warnings = coverage.warnings;
+    const bool hasNoData = usage.spans().empty() ? usage.isEmpty() : usage.isGap(from, until);
+    if (hasNoData) {
+        warnings.append(QStringLiteral("There is no usage data for this period"));
+    }
+    if (lines > 0) {
+        warnings.append(QStringLiteral("Usage may be higher than shown. Lines that could not be "
+                                       "imported: %1 (from %2)")
+                            .arg(QString::number(lines), someOf(files)));
+    }
+    if (!report.unreached.isEmpty()) {
+        warnings.append(
+            QStringLiteral("Recent usage could not be read from %1").arg(someOf(report.unreached)));
+    }
+    coverage.isIncomplete = !warnings.isEmpty();
+    if (const qint64 days = daysMissing(usage, report.selection); days > 0 && !hasNoData) {
+        warnings.append(
+            QStringLiteral("There is no usage data for %1 days of this period").arg(days));
+    }
+    if (!crowded.isEmpty()) {
+        warnings.append(QStringLiteral("Reservations filled the pool or users had to queue for %1")
+                            .arg(someOf(crowded)));
+    }
+    return coverage;
+}
+
+Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
+                               const std::vector<PoolUse>& pools)
+{
+    const Selection& selection = report.selection;
+    const auto byPool = group(report.usage, selection, {field::Pool});
+    if (!byPool) {
+        return fail(byPool.error());
+    }
+    UsageVerdict verdict{.coverage = coverageOf(report)};
+    const PeakTable used = peaks(report.usage, *byPool, wholeOf(report.usage, selection));
+    for (std::size_t at = 1; at < byPool->size(); ++at) {
+        const QString pool = report.usage.names().text(field::Pool, byPool->names[at][0]);
+        const auto use = std::ranges::find(pools, pool, &PoolUse::pool);
+        if (use != pools.end() && use->peak > 0 && used.at(0, at) > 0) {
+            verdict.pools.push_back(*use);
+        }
+    }
+    std::ranges::sort(verdict.pools, std::greater(), [](const PoolUse& use) {
+        return std::tuple(use.state(), fullnessOf(use.fullestPeak, use.fullestLicences), use.name);
+    });
+    addPoolFindings(verdict);
+    if (verdict.pools.empty() && !verdict.coverage.isIncomplete) {
+        verdict.findings.append(QStringLiteral("No licence was in use in this selection"));
+    }
+    if (denials.sessions().size() > 0) {
+        verdict.trueDenials = std::ranges::count_if(
+            turnedAway(denials, report.usage, selection).at, [&](qint64 time) {
+                return time >= selection.from.value_or(time)
+                       && time < selection.until.value_or(kNever);
+            });
+    }
+    if (verdict.trueDenials > 0) {
+        verdict.findings.append(QStringLiteral("True denials: %1").arg(verdict.trueDenials));
+    }
+    verdict.findings += verdict.coverage.warnings;
+    const bool isPart = selection.only.size() > selection.only.count(field::Pool);
+    verdict.level =
+        std::max({verdict.pools.empty() ? Level::Unknown : levelOf(verdict.pools.front().state()),
+                  isPart || !verdict.coverage.warnings.isEmpty() ? Level::Unknown : Level::Good,
+                  verdict.trueDenials > 0 ? Level::Warning : Level::Good});
+    if (isPart) {
+        verdict.findings.append(QStringLiteral("Only what the filter lets through is counted"));
+    } else {
+        addForecasts(verdict, report, *byPool);
+    }
+    return verdict;
+}
+
+Sheet verdictSheet(const UsageVerdict& verdict)
+{
+    return {.name = QStringLiteral("pools"),
+            .title = QStringLiteral("Pools"),
+            .keys = {QStringLiteral("pool"), QStringLiteral("peak"), QStringLiteral("licences"),
+                     QStringLiteral("state")},
+            .heads = {QStringLiteral("Pool"), QStringLiteral("Peak"), QStringLiteral("Licences"),
+                      QStringLiteral("State")},
+            .count = verdict.pools.size(),
+            .row = [pools = verdict.pools](std::size_t at) {
+                const PoolUse& use = pools[at];
+                return QVariantList{use.name, use.fullestPeak,
+                                    use.fullestLicences > 0 ? QVariant(use.fullestLicences)
+                                                            : QVariant(),
+                                    toString(use.state())};
+            }};
+}
+
+Sheet withWarnings(Sheet sheet, const Coverage& coverage)
+{
+    if (!coverage.isIncomplete) {
+        return sheet;
+    }
+    sheet.row = [row = sheet.row, text = coverage.warnings.join(QStringLiteral(". "))](
+                    std::size_t at) { return row(at) << QVariant(at == 0 ? text : QString()); };
+    sheet.keys.append(QStringLiteral("warning"));
+    sheet.heads.append(QStringLiteral("Warning"));
+    return sheet;
+}
+
+} // namespace quorate::report

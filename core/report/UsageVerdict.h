@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/report/UsageSheets.h"
+
+// The one verdict on usage. The window, the command line and the PDF all show it.
+
+namespace quorate::report {
+
+/// A pool is nearly full once this fraction of its licences is in use.
+constexpr double kNearlyFull = 0.8;
+
+enum class PoolState { Enough, Unknown, NearlyFull, Full, Exceeded }; ///< from best to worst
+[[nodiscard]] PoolState poolState(int peak, int licences);
+[[nodiscard]] QString toString(PoolState state); ///< "nearly-full"
+
+/// One pool in the selected time.
+struct PoolUse {
+    QString pool{};   ///< its metering::PoolKey
+    QString name{};   ///< display name
+    int licences = 0; ///< at the end of the time; 0: unknown
+    int peak = 0;
+    metering::PoolTerms terms{};
+    /// If the pool was resized, the peak and size of the stretch in which it was fullest.
+    int fullestPeak = 0;
+    int fullestLicences = 0;
+    [[nodiscard]] PoolState state() const { return poolState(fullestPeak, fullestLicences); }
+    bool operator==(const PoolUse&) const = default;
+};
+/// Every pool, by name. How full a pool is does not depend on the selection's filters.
+[[nodiscard]] Result<std::vector<PoolUse>> poolUses(const UsageReport& report);
+
+/// What is missing from the data of the selected time.
+struct Coverage {
+    bool isIncomplete = false; ///< there is no data, or some could not be read
+    QStringList warnings{};    ///< also names gaps, reservations and queues
+};
+[[nodiscard]] Coverage coverageOf(const UsageReport& report);
+
+struct UsageVerdict {
+    enum class Level { Good, Unknown, Warning, Critical };
+    /// Good only if the data is complete and every pool in use had enough licences.
+    Level level = Level::Unknown;
+    Coverage coverage{};
+    std::vector<PoolUse> pools{}; ///< those that the selection touches, worst first
+    qint64 trueDenials = 0;
+    QStringList findings{}; ///< whole sentences without the full stop, worst first
+};
+[[nodiscard]] QString toString(UsageVerdict::Level level); ///< "critical"
+/// Judges each pool against its own licences. `pools` comes from `poolUses`.
+[[nodiscard]] Result<UsageVerdict> verdictOf(const UsageReport& report,
+                                             const metering::Usage& denials,
+                                             const std::vector<PoolUse>& pools);
+
+/// The peak, licences and state of each pool of the verdict.
+[[nodiscard]] Sheet verdictSheet(const UsageVerdict& verdict);
+/// CSV has no place for notes, so warnings get a last column, in the first row.
+[[nodiscard]] Sheet withWarnings(Sheet sheet, const Coverage& coverage);
+
+} // namespace quorate::report

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/store/UsageStore.h"
+
+namespace quorate::store {
+
+/// What became of one file. The window and the command line both show this.
+struct ImportedFile {
+    enum class Outcome {
+        Complete, ///< every line was understood
+        Partial,  ///< some lines were not; reports on this period will say so
+        Nothing,  ///< the file has no usage that could be read
+    };
+    Outcome outcome = Outcome::Nothing;
+    metering::Reading reading{};
+    UsageAdded added{};
+};
+
+/// Reads a file of usage, with the column mappings that the store remembers, and stores it.
+[[nodiscard]] Result<ImportedFile> importFile(UsageStore& store, const QString& path,
+                                              metering::ReadOptions options);
+
+} // namespace quorate::store

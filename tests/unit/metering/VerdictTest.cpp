@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/unit/metering/UsageFixture.h"
+
+namespace quorate::report {
+namespace {
+
+using test::text;
+using Level = UsageVerdict::Level;
+
+constexpr qint64 kThirdOfJune = 1'717'372'800'000;
+const QByteArray kCountedHead = "user,product,start,end,licences\n";
+
+class UsageVerdicts : public test::UsageFixture {
+protected:
+    static QByteArray use(const QByteArray& product, int count, const QByteArray& day = "06-03")
+    {
+        return "a," + product + ",2024-" + day + " 08:00,2024-" + day + " 09:00,"
+               + QByteArray::number(count) + '\n';
+    }
+    void size(const char* pool, int licences, qint64 since = 0)
+    {
+        ASSERT_TRUE(usage->setPool({text(pool), since, licences}));
+    }
+};
+
+TEST_F(UsageVerdicts, JudgeEachPoolAgainstItsOwnLicences)
+{
+    take(kCountedHead + use("Term", 26) + use("Draw", 9));
+    size("Draw", 40);
+    EXPECT_EQ(verdict().level, Level::Unknown);
+    EXPECT_EQ(verdict().findings, QStringList(text("The number of licences is unknown for Term")));
+    for (const auto& [licences, level] : {std::pair(33, Level::Good),
+                                          {32, Level::Warning},
+                                          {26, Level::Critical},
+                                          {20, Level::Critical}}) {
+        size("Term", licences);
+        EXPECT_EQ(verdict().level, level) << licences;
+    }
+    EXPECT_EQ(verdict().findings, QStringList(text("Term: peak 26 of 20 licences (exceeded)")));
+    EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Draw")}}}}).level, Level::Good);
+    EXPECT_EQ(verdict({.only = {{metering::field::User, {text("a")}}}}).level, Level::Critical);
+
+    const metering::Usage all = load();
+    const UsageFacts facts = usageFacts({all}, {}).value();
+    const Cover cover = summary({all}, facts, {}, 25).value();
+    EXPECT_EQ(cover.limit, 0) << "20 and 40 are not 60";
+    EXPECT_EQ(cover.headline, text("Critical: licences ran out"));
+    EXPECT_EQ(cover.lines,
+              facts.verdict.findings
+                  + QStringList({text("2024-06-03 to 2024-06-03, UTC; 2 sessions"),
+                                 text("Term: With 25 licences: 1 denials on 1 days"),
+                                 text("Draw: With 25 licences: 0 denials on 0 days")}));
+    EXPECT_EQ(whatIf({all}, {}, 25).error().code, text("several-pools"));
+}
+
+TEST_F(UsageVerdicts, RememberAnOverrunFromBeforeThePoolGrew)
+{
+    take(kCountedHead + use("Term", 26) + use("Term", 30, "06-05"));
+    size("Term", 20);
+    size("Term", 100, kThirdOfJune + metering::kDayMs);
+    EXPECT_EQ(verdict().findings.value(0), text("Term: peak 26 of 20 licences (exceeded)"));
+    EXPECT_EQ(verdict({.from = kThirdOfJune + metering::kDayMs}).level, Level::Good);
+}
+
+TEST_F(UsageVerdicts, AreNotGoodWhileAnythingIsMissing)
+{
+    EXPECT_TRUE(verdict().coverage.isIncomplete);
+    size("Term", 20);
+    take(kCountedHead + use("Term", 1) + "b,Term,soon,,1\n", "june.csv");
+    EXPECT_EQ(verdict().level, Level::Unknown);
+    EXPECT_TRUE(mentions(verdict().findings, "could not be imported: 1 (from june.csv)"));
+    take(kCountedHead + use("Term", 1), "other.csv");
+    EXPECT_TRUE(verdict().coverage.isIncomplete);
+    take(kCountedHead + use("Term", 1), "june.csv");
+    EXPECT_EQ(verdict().level, Level::Good) << "the file was corrected";
+    EXPECT_TRUE(verdict({.until = kThirdOfJune}).coverage.isIncomplete);
+    const metering::Usage all = load();
+    EXPECT_TRUE(coverageOf({.usage = all, .unreached = {text("prod")}}).isIncomplete);
+
+    take(kCountedHead + use("Term", 1, "06-24"));
+    EXPECT_EQ(verdict().level, Level::Unknown);
+    EXPECT_TRUE(mentions(verdict().findings, "no usage data for 20 days"));
+    take("time,user,product,reason\n2024-06-24 08:30,b,Term,full\n");
+    EXPECT_EQ(verdict().level, Level::Warning);
+}
+
+} // namespace
+} // namespace quorate::report
