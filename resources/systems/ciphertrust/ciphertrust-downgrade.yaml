@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: ciphertrust-downgrade
+title: Downgrade a CipherTrust Manager and erase its data
+system: ciphertrust
+source:
+  document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
+  section: System Downgrade
+requires:
+  nodes-max: 1
+  without-fact: clustered
+  reason: Only a single appliance that is not in a cluster can be downgraded.
+downgrade: true
+versions:
+  - {from: ">=2.11.0 <2.11.1", to: ">=2.10.0 <2.10.1"}
+users:
+  cut-off: true
+  impact: >-
+    The downgrade erases all keys, accounts and settings. Only the backup files on the appliance remain. The operating
+    system and the HSM drivers are not downgraded, so use the appliance for tests only afterwards, never in production.
+wants-backup: true
+stabilisation: $stabilisation
+undo: >-
+  The erased data can be recovered only by upgrading again and restoring the backup that this run took. That backup cannot be
+  restored on the older version.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the run continues (at least 10 s)
+    default: 2 min
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: The node is ready
+    cure: Repair the node before you continue.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: versions-supported
+    severity: error
+    title: The upgrade path is supported
+    cure: Upgrade to a version in between first.
+  - id: package-staged-everywhere
+    severity: error
+    title: The package is staged on every node
+    cure: Stage the package on every node.
+  - id: backup-recent
+    severity: error
+    title: A backup and its key are downloaded before the first change
+    cure: Take the backup again.
+
+steps:
+  - on-one:
+      steps:
+        - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
+  - outage:
+      steps:
+        - on-nodes:
+            steps:
+              - do: run
+                action: downgrade
+                title: Run ks_downgrade.sh
+                expected: 15 min
+                warn-after: 30 min
+                limit: 2 h
+                point-of-no-return: true
+        - do: manual
+          title: Set up the appliance again
+          instructions: >-
+            If the output of ks_downgrade.sh asks for a reboot, reboot {first-node} now. Then sign in to the web console with
+            the factory password, and create the account that Quorate uses again, with its former password. If the appliance
+            has a new certificate, connect it again in Quorate and accept that certificate.
+          link: "https://{first-address}:{port}/"
+          look-for: The web console shows version {target-version}.
+          question: Can the account that Quorate uses sign in again?
+          expected: 10 min
+          limit: 24 h
+        - {do: wait-all-ready, title: Wait until the services have started, expected: 3 min, warn-after: 15 min, limit: 30 min}

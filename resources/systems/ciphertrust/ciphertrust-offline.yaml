@@ -1,0 +1,171 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: ciphertrust-offline
+title: Upgrade a CipherTrust Manager cluster offline with cmupdate
+system: ciphertrust
+source:
+  document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
+  section: Offline In-Place Cluster Upgrade
+requires:
+  nodes-min: 2
+  fact: clustered
+  reason: This method is for a cluster of two or more nodes.
+method: {keeps-cluster: true, skips-versions: false}
+# The target must be a long-term support release, and its release notes name the paths.
+versions:
+  - {from: ">=2.10.0 <2.11.0", to: ">=2.11.0 <2.12.0"}
+users:
+  cut-off: true
+  impact: cmupdate switches off the REST API of all nodes, so clients cannot use the cluster during part of the upgrade.
+needs-package: false
+target: $version
+wants-backup: true
+stabilisation: $stabilisation
+undo: >-
+  Nothing has to be undone until cmupdate upgrade starts. After that, going back means a factory reset, an upgrade to the old
+  version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the run continues (at least 10 s)
+    default: 2 min
+  - id: version
+    type: text
+    title: Version to install, such as 2.11.0
+
+values:
+  - {id: audit-store, title: Audit records are written to the database, format: true|false}
+
+obligations:
+  - {id: clients, title: The clients of the cluster are stopped}
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: Every node is ready
+    cure: Repair or rejoin the nodes that are not ready, and remove obsolete members.
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: versions-supported
+    severity: error
+    title: The upgrade path is supported
+    cure: Upgrade to a version in between first.
+  - id: disk-free
+    severity: error
+    title: Every node has 12 GB free in addition to the archive
+    cure: Delete old archives and backups from the node.
+    parameters: {bytes-min: 12000000000}
+  - id: backup-recent
+    severity: error
+    title: A backup and its key are downloaded before the first change
+    cure: Take the backup again.
+  - id: mixed-versions
+    severity: error
+    title: All nodes run the same version
+    cure: Bring all nodes to one version with the online or the rebuild method first.
+    before-each-node: false
+
+steps:
+  - on-one:
+      steps:
+        - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
+        - do: run
+          action: read-audit-store
+          title: Check where audit records are stored
+          capture: audit-store
+          expected: 2 s
+          limit: 2 min
+        - do: manual
+          title: Stop writing audit records to the database
+          only-if: audit-store
+          instructions: >-
+            cmupdate refuses a cluster that writes audit records to its database. On one node, run:
+            ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value false
+          link: "https://{address}:{port}/"
+          question: Is the property false now?
+          proof: audit-store-off
+          expected: 2 min
+          limit: 24 h
+  - once:
+      steps:
+        - do: manual
+          title: Install cmupdate on your computer
+          instructions: >-
+            Download cmupdate for your operating system and the archive of version {target-version} from the Thales support
+            portal. Rename the program to cmupdate, and run it once with full privileges. On macOS, you may have to allow it
+            under Security & Privacy. It needs the ssh command (Windows 10 or later; PuTTY does not work), so log in once as
+            ksadmin to each of these nodes and accept its host key: {nodes}
+          look-for: cmupdate lists the commands prepare and upgrade.
+          question: Does cmupdate run, and does ssh know every node?
+          expected: 10 min
+          limit: 24 h
+        - do: manual
+          title: Run cmupdate prepare
+          instructions: >-
+            KEY is the private key of ksadmin (separate several with commas), and ARCHIVE is the upgrade file. The upload can
+            take long; the file grows in /home/ksadmin on each node. Correct any problem that is reported, and run the command
+            again. If the signature cannot be verified, download the archive again. Run:
+            cmupdate prepare --identities KEY --nodes {first-address} --file ARCHIVE --all
+          look-for: "Before you answer y, check that cmupdate lists exactly these nodes: {nodes}. Its log is in the current folder."
+          question: Did cmupdate prepare finish without a problem?
+          expected: 20 min
+          limit: 24 h
+  - on-nodes:
+      steps:
+        - {do: run, action: archive-uploaded, title: Check that the archive is on the node, expected: 2 s, limit: 2 min}
+  - once:
+      steps:
+        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - do: manual
+          title: Stop the clients
+          instructions: Stop as much of the traffic to the cluster as you can.
+          question: Are the clients stopped?
+          opens: clients
+          expected: 5 min
+          limit: 24 h
+  - outage:
+      steps:
+        - do: manual
+          title: Run cmupdate upgrade
+          instructions: >-
+            Use the same KEY and ARCHIVE as before. cmupdate switches off the REST API, upgrades every node, and switches the
+            API on again. Run:
+            cmupdate upgrade --identities KEY --nodes {first-address} --file ARCHIVE --all
+          look-for: "Before you answer y, check that cmupdate lists exactly these nodes: {nodes}."
+          question: Has cmupdate upgrade finished?
+          installs: true
+          takes-node-away: true
+          point-of-no-return: true
+          expected: 45 min
+          limit: 24 h
+        - {do: wait-all-ready, title: Wait until every node runs the new version, expected: 3 min, warn-after: 15 min, limit: 30 min}
+  - once:
+      steps:
+        - do: manual
+          title: Write audit records to the database again
+          only-if: audit-store
+          instructions: >-
+            Audit records were written to the database before this upgrade. If you still need that, run on one node:
+            ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value true
+          question: Is the property set as you need it?
+          expected: 2 min
+          limit: 24 h
+        - do: manual
+          title: Start the clients again
+          instructions: If every node is ready, let the clients use the cluster again.
+          question: Are the clients running?
+          closes: clients
+          expected: 5 min
+          limit: 24 h

@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: ciphertrust-online
+title: Upgrade a CipherTrust Manager cluster online
+system: ciphertrust
+source:
+  document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
+  section: Online In-place Cluster Upgrade
+requires:
+  nodes-min: 2
+  fact: clustered
+  reason: This method is for a cluster of two or more nodes.
+method: {keeps-cluster: true, skips-versions: false}
+versions:
+  - {from: ">=2.8.0 <2.9.0", to: ">=2.8.0 <2.10.0"}
+  - {from: ">=2.9.0 <2.10.0", to: ">=2.9.0 <2.11.0"}
+  - {from: ">=2.10.0 <2.11.0", to: ">=2.10.0 <2.12.0"}
+  - {from: ">=2.11.0 <3.0.0", to: ">=2.11.0 <3.0.0", one-minor-at-a-time: true}
+users:
+  cut-off: false
+  impact: >-
+    The cluster serves throughout, but clients must cope without each node for 10 minutes or more. The first node locks the
+    shared database for up to 30 seconds, during which any node may answer slowly or with errors. Nodes of different versions
+    behave differently, so finish the run without long pauses.
+wants-backup: true
+stabilisation: $stabilisation
+undo: >-
+  Nothing has to be undone until ks_upgrade.sh starts. After that, going back means a factory reset, an upgrade to the old
+  version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the run continues (at least 10 s)
+    default: 2 min
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: Every node is ready
+    cure: Repair or rejoin the nodes that are not ready, and remove obsolete members.
+  - id: quorum-margin
+    severity: error
+    title: The cluster stays available without one node
+    cure: Bring back the missing nodes, or lower the reserve.
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: versions-supported
+    severity: error
+    title: The upgrade path is supported
+    cure: Upgrade to a version in between first.
+  - id: package-staged-everywhere
+    severity: error
+    title: The package is staged on every node
+    cure: Stage the package on every node.
+  - id: disk-free
+    severity: error
+    title: Every node has 12 GB free in addition to the archive
+    cure: Delete old archives and backups from the node.
+    parameters: {bytes-min: 12000000000}
+  - id: backup-recent
+    severity: error
+    title: A backup and its key are downloaded before the first change
+    cure: Take the backup again.
+  - id: mixed-versions
+    severity: warning
+    title: All nodes run the same version
+    cure: This is expected when you continue an interrupted upgrade.
+    before-each-node: false
+
+steps:
+  - on-one:
+      steps:
+        - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
+  - each:
+      steps:
+        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - do: run
+          action: install
+          title: Run ks_upgrade.sh
+          when: not-on-target
+          expected: 10 min
+          warn-after: 30 min
+          limit: 2 h
+          point-of-no-return: true
+        - {do: run, action: reboot, title: Reboot the node, expected: 1 min, limit: 15 min}
+        - {do: wait-back, title: Wait until the services have started, expected: 5 min, warn-after: 15 min, limit: 30 min}
+  - once:
+      steps:
+        - {do: checks, title: Check the cluster one last time, expected: 2 s, limit: 2 min}

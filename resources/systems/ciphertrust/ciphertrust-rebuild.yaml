@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: ciphertrust-rebuild
+title: Upgrade a CipherTrust Manager cluster by rebuilding it
+system: ciphertrust
+source:
+  document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
+  section: Upgrade Using the Cluster Remove/Rebuild Method
+requires:
+  nodes-min: 2
+  fact: clustered
+  reason: This method is for a cluster of two or more nodes.
+method: {keeps-cluster: false, skips-versions: true}
+versions:
+  - {from: ">=2.8.0 <2.12.0", to: ">=2.11.0 <2.12.0"}
+  - {from: ">=2.13.0 <2.17.0", to: ">=2.16.0 <2.17.0"}
+  - {from: ">=2.15.0 <2.16.0", to: ">=2.18.0 <2.19.0"}
+  - {from: ">=2.16.1 <2.19.0", to: ">=2.18.0 <2.19.0"}
+  - {from: ">=2.8.0 <3.0.0", to: ">=2.8.0 <3.0.0", one-minor-at-a-time: true}
+users:
+  cut-off: true
+  impact: >-
+    The cluster is taken apart and rebuilt from its first node, and the other nodes lose their own data when they join.
+    Clients must be blocked throughout, because any change that they make in the meantime can be lost.
+wants-backup: true
+stabilisation: $stabilisation
+undo: >-
+  Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once
+  it is upgraded, and going back means a factory reset and a restore of the backup that this run took.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the run continues (at least 10 s)
+    default: 2 min
+  - id: shared-hsm-partition
+    type: flag
+    title: All nodes use the same HSM partition
+    default: false
+
+values:
+  - {id: addresses, title: "Cluster address, port and public address of the node", format: '\S+ [0-9]+( \S*)?'}
+
+obligations:
+  - {id: clients, title: The clients are blocked}
+  - {id: membership, title: The node is removed from the cluster}
+  - {id: cluster, title: The cluster is deleted}
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: Every node is ready
+    cure: Repair or rejoin the nodes that are not ready, and remove obsolete members.
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: versions-supported
+    severity: error
+    title: The upgrade path is supported
+    cure: Upgrade to a version in between first.
+  - id: package-staged-everywhere
+    severity: error
+    title: The package is staged on every node
+    cure: Stage the package on every node.
+  - id: disk-free
+    severity: error
+    title: Every node has 12 GB free in addition to the archive
+    cure: Delete old archives and backups from the node.
+    parameters: {bytes-min: 12000000000}
+  - id: backup-recent
+    severity: error
+    title: A backup and its key are downloaded before the first change
+    cure: Take the backup again.
+  - id: mixed-versions
+    severity: warning
+    title: All nodes run the same version
+    cure: This is expected when you continue an interrupted upgrade.
+    before-each-node: false
+
+steps:
+  - on-nodes:
+      steps:
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
+        - {do: run, action: read-addresses, title: Record the node's addresses, capture: addresses, expected: 2 s, limit: 2 min}
+  - once:
+      steps:
+        - do: manual
+          title: Block the clients
+          instructions: >-
+            In your network, block all clients from reaching these nodes: {nodes}. This computer and the nodes themselves must
+            keep their access. Any change that a client makes from now on can be lost.
+          question: Are all clients blocked?
+          opens: clients
+          expected: 10 min
+          limit: 24 h
+  - on-one:
+      steps:
+        - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
+  - outage:
+      steps:
+        - on-nodes:
+            nodes: others
+            steps:
+              - do: run
+                action: leave-cluster
+                title: Remove the node, and delete its cluster configuration
+                opens: membership
+                expected: 1 min
+                limit: 30 min
+        - on-nodes:
+            nodes: first
+            steps:
+              - {do: run, action: delete-cluster, title: Delete the cluster, opens: cluster, expected: 1 min, limit: 30 min}
+              - do: run
+                action: install
+                title: Run ks_upgrade.sh
+                when: not-on-target
+                expected: 10 min
+                warn-after: 30 min
+                limit: 2 h
+                point-of-no-return: true
+              - {do: run, action: reboot, title: Reboot the node, when: reboot-needed, expected: 1 min, limit: 15 min}
+              - {do: wait-back, title: Wait until the services have started, expected: 5 min, warn-after: 15 min, limit: 30 min}
+        - on-nodes:
+            nodes: first
+            steps:
+              - {do: run, action: create-cluster, title: Create the new cluster, closes: cluster, expected: 1 min, limit: 30 min}
+        - on-nodes:
+            nodes: others
+            steps:
+              - do: run
+                action: install
+                title: Run ks_upgrade.sh
+                when: not-on-target
+                expected: 10 min
+                warn-after: 30 min
+                limit: 2 h
+                point-of-no-return: true
+              - {do: run, action: reboot, title: Reboot the node, when: reboot-needed, expected: 1 min, limit: 15 min}
+              - {do: wait-back, title: Wait until the services have started, expected: 5 min, warn-after: 15 min, limit: 30 min}
+        - on-nodes:
+            nodes: others
+            steps:
+              - do: run
+                action: join-cluster
+                title: Join the new cluster
+                closes: membership
+                retry: {attempts-max: 5, pause: 15 s} # the first node may refuse for a while after its members have changed
+                expected: 2 min
+                warn-after: 15 min
+                limit: 3 h
+        - {do: wait-all-ready, title: Wait until every node is ready, expected: 3 min, warn-after: 15 min, limit: 30 min}
+  - on-nodes:
+      steps:
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
+  - once:
+      steps:
+        - do: manual
+          title: Unblock the clients
+          instructions: >-
+            Check that the cluster page lists all of these nodes as ready: {nodes}. Only then let the clients reach them again.
+          link: "https://{first-address}:{port}/"
+          question: Can the clients reach the cluster again?
+          closes: clients
+          expected: 5 min
+          limit: 24 h

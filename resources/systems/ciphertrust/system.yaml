@@ -1,0 +1,290 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Thales CipherTrust Manager: the REST API of every node, and SSH as ksadmin.
+# docs/systems/ciphertrust.md says which requests are confirmed and which are inferred.
+format: 1
+id: ciphertrust
+title: CipherTrust Manager
+tested: stand-ins
+ssh:
+  user: ksadmin
+
+settings:
+  - {id: port, title: HTTPS port, default: "443"}
+  - {id: backup-password, title: Password that protects the downloaded backup key, secret: true}
+
+https:
+  port: $port
+  sign-in:
+    requests:
+      # Unless it has a lifetime, the refresh token of every sign-in would stay valid for ever.
+      - method: POST
+        url: /api/v1/auth/tokens
+        body: '{"grant_type":"password","username":"$user","password":"$password","refresh_token_lifetime":5}'
+    token: .json.jwt
+    lifetime: .json.duration
+
+console: https://$address:$port/
+tls-endpoints: ["$address:$port"]
+
+poll:
+  answers:
+    services: {request: {url: /api/v1/system/services/status}}
+    info: {request: {url: /api/v1/system/info}}
+    cluster: {request: {url: /api/v1/cluster}}
+    members: {request: {url: "/api/v1/nodes?limit=256"}}
+    alarms: {request: {url: "/api/v1/system/alarms?state=on&limit=20"}}
+    host:
+      run: |
+        echo "unit=$(systemctl is-active keysecure)"
+        ! cmp -s "$QUORATE_DIR/upgraded-in-boot" /proc/sys/kernel/random/boot_id || echo reboot=needed
+  # The build number is left out of the version, because the names of newer archives do not contain it.
+  jq: |
+    def body: (select(.ok) | .json | objects) // {};
+    def problem: if .status then "HTTP status \(.status)" else .error end;
+    (.services | body) as $services | (.info | body) as $info | (.cluster | body) as $cluster
+    | ($cluster.status.description // "unknown" | ascii_downcase | gsub("^\\s+|\\s+$"; "")) as $state
+    | ($state == "not clustered") as $alone
+    | (.host.text | test("reboot=needed")) as $reboot
+    | (if $services.status == null then "The REST API does not answer: \(.services | problem)"
+       elif $services.status != "started" then "The status of the services is \"\($services.status)\"."
+       elif $info.version == null then "The version cannot be read: \(.info | problem)"
+       elif $cluster.status == null then "The cluster status cannot be read: \(.cluster | problem)"
+       elif $alone or $state == "ready" then null
+       else "The cluster status is \"\($state)\" (code \($cluster.status.code)). "
+         + if $state | startswith("joining") then "Wait until the node has joined." else "Rejoin the node if this persists." end
+       end) as $reason
+    | {ready: ($reason == null), reason: $reason,
+       version: (($info.version | strings | sub("\\+.*"; "") | sub("-"; "~")) // null),
+       cluster: ([.members | body | .resources[]?.nodeID] | min),
+       member: ($cluster.nodeID | select(. != "") // null),
+       voters: (if $alone then 1 else ($cluster.nodeCount | tonumber? | select(. > 0)) // null end),
+       facts: (if $cluster.status then {clustered: ($alone | not)} else {} end),
+       services: ([{id: "keysecure", running: (.host.text | test("unit=active")), version: ($info.version // "")}]
+         + [$services.services[]? | select(.status != "disabled") | {id: .name, running: (.status == "started")}]),
+       warnings: ([select($reboot) | "The upgrade is not complete until the node has been rebooted."]
+         + [.alarms | body | .resources[]? | select(.severity | IN("info", "notice") | not)
+            | "The alarm \"\(.name)\" is on (\(.severity), from \(.source))."]),
+       rebootNeeded: $reboot}
+
+# Every member accepts requests, so there is no leader, and one ready node serves the clients.
+rules:
+  - at-least: 1
+
+package:
+  file-name: '^(?:ks_(?:up|down)grade_|.*_CipherTrust_Manager_v)(?<version>[0-9]+\.[0-9]+\.[0-9]+(?:\+[0-9]+)?)(?:_Rev\w+)?\.tar\.gz\.gpg$'
+  running-version: '^([0-9]+\.[0-9]+\.[0-9]+)'
+
+licences:
+  request:
+    url: /api/v1/licensing/licenses/?limit=100
+    pages:
+      items: .json.resources // []
+      next: select(.count < .json.total) | "/api/v1/licensing/licenses/?limit=100&skip=\(.count)"
+  jq: |
+    [.json[] | select(.state != "inactive")
+     | {name: (.friendly_name // .feature), valid: (.state == "active"), note: (.type // null),
+        count: ((.license_count | tonumber? | select(. >= 0)) // null),
+        expires: (if .type == "trial" and (.trial_seconds_remaining // 0 | tonumber) > 0
+                  then now + (.trial_seconds_remaining | tonumber) | strftime("%Y-%m-%d")
+                  elif .expiration == "no expiration" then "never"
+                  else (.expiration | strings | match("^\\d{4}-\\d\\d-\\d\\d").string) // null end)}]
+
+certificate:
+  requests:
+    - {method: PUT, url: /api/v1/configs/interfaces/web/certificate, body: '{"certificate":"$key$certificate","format":"PEM"}'}
+
+actions:
+  take-backup:
+    requests:
+      - {method: POST, url: /api/v1/backups, body: '{"scope":"system","description":"Taken by Quorate"}', set: {id: .json.id}}
+      - url: /api/v1/backups/$id
+        until: |
+          (.json.status? // "" | ascii_downcase) as $status
+          | if $status | test("fail|error") then error("The backup failed. The node's audit records say why.")
+            else $status | test("^(completed?|success(ful)?)$") end
+        timeout: 1 h
+        set: {key_id: .json.backupKey}
+      - {url: /api/v1/backups/$id/download, save: backup.bak}
+      - {method: POST, url: /api/v1/backupkeys/$key_id/download, body: '{"password":"$backup_password"}', save: backup.key}
+    takes-node-away: false
+    repeatable: true
+
+  # A node can be ready while it lists a member that is down or no longer exists.
+  members-ready:
+    check:
+      request:
+        url: /api/v1/nodes?limit=256
+        expect: |
+          [.json.resources[]? | select(.status.description | ascii_downcase != "ready") | "\(.host) is \(.status.description)"]
+            as $others
+          | if $others != [] then error("\($others | join(", ")). Rejoin such a member, or remove it if it is obsolete.")
+            else .ok and (.json.resources | length) == ($nodes | split(" ") | length) end
+    check-timeout: 30 s
+
+  # The archive is on the disk already, so it is not counted.
+  enough-space:
+    check: |
+      minor=$(echo "$target_version" | cut -d . -f 2)
+      need=$((12000000000 / 1024))
+      if [ "$minor" -ge 17 ]; then
+        fivefold=$((5 * $(wc -c <"$package") / 1024))
+        [ "$fivefold" -le "$need" ] || need=$fivefold
+      elif [ "$minor" -ge 14 ]; then
+        need=$((35000000000 / 1024))
+      fi
+      free=$(df -Pk / | awk 'NR == 2 { print $4 }')
+      [ "$free" -ge "$need" ] ||
+        { echo "Version $target_version needs $((need * 1024 / 1000000)) MB of free space, and / has $((free * 1024 / 1000000)) MB."; exit 1; }
+    check-timeout: 2 s
+
+  # The script's exit status is not documented, so its last lines must report the success too. It writes a log to the
+  # working directory.
+  install:
+    run: |
+      cd "$HOME"
+      said=$QUORATE_DIR/ks_upgrade.out
+      { sudo -n /opt/keysecure/ks_upgrade.sh -f "$package" 2>&1 || echo "ks_upgrade.sh failed with exit status $?."; } | tee "$said"
+      if grep -q '^ks_upgrade.sh failed' "$said"; then exit 1; fi
+      grep -F "$target_version" "$said" | grep -qi succeeded ||
+        { echo "ks_upgrade.sh did not report that the upgrade to $target_version succeeded."; exit 1; }
+      cat /proc/sys/kernel/random/boot_id >"$QUORATE_DIR/upgraded-in-boot"
+    installs: true
+
+  # Without -o, the script refuses a member of a cluster.
+  downgrade:
+    run: |
+      cd "$HOME"
+      sudo -n /opt/keysecure/ks_downgrade.sh -f "$package"
+    installs: true
+
+  reboot:
+    run: |
+      if pgrep -f '/opt/keysecure/ks_(up|down)grade\.sh' >/dev/null; then
+        echo "An upgrade is running. A reboot before it ends can keep the services from starting."
+        exit 1
+      fi
+      sudo -n reboot
+    restarts: host
+
+  # ---- The offline upgrade
+
+  # The property no longer exists in 2.24.
+  read-audit-store:
+    request:
+      url: /api/v1/configs/properties/ENABLE_RECORDS_DB_STORE
+      expect: .ok or .status == 404
+      print: if .ok then .json.value | tostring else "false" end
+    takes-node-away: false
+    repeatable: true
+
+  audit-store-off:
+    check:
+      request:
+        url: /api/v1/configs/properties/ENABLE_RECORDS_DB_STORE
+        expect: |
+          .status == 404 or (.ok and (.json.value | tostring) == "false")
+            or error("Audit records are still written to the database.")
+    check-timeout: 10 s
+
+  archive-uploaded:
+    check: |
+      ls "$HOME"/*[_v]"$target_version"[+_.]*gz.gpg 2>/dev/null ||
+        { echo "$HOME has no archive of version $target_version. Run cmupdate prepare again."; exit 1; }
+    check-timeout: 2 s
+
+  # ---- Removing and rebuilding the cluster. Each action skips what is done already, so it can be repeated.
+
+  # The members may know each other by other addresses than Quorate does.
+  read-addresses:
+    request:
+      url: /api/v1/nodes?limit=256
+      print: .json.resources[] | select(.isThisNode) | "\(.host) \(.port) \(.publicAddress // "")"
+    takes-node-away: false
+    repeatable: true
+
+  leave-cluster:
+    requests:
+      - {url: /api/v1/cluster, set: {id: .json.nodeID}}
+      - {node: $first_node, url: "/api/v1/nodes?limit=256", set: {listed: 'any(.json.resources[]?; .nodeID == $id) | tostring'}}
+      - {node: $first_node, method: DELETE, url: /api/v1/nodes/$id, when: $listed == "true"}
+      - {node: $first_node, url: "/api/v1/nodes?limit=256", until: '.ok and all(.json.resources[]?; .nodeID != $id)'}
+      - {method: DELETE, url: /api/v1/cluster, when: $id != ""}
+    check: {request: {url: /api/v1/cluster, expect: '.json.status.code? == "none"'}}
+    check-timeout: 10 min
+    repeatable: true
+
+  delete-cluster:
+    requests:
+      - url: /api/v1/cluster
+        expect: .ok and ((.json.nodeCount // 0 | tonumber) <= 1 or error("The cluster still has other members."))
+        set: {id: .json.nodeID}
+      - {method: DELETE, url: /api/v1/cluster, when: $id != ""}
+    check: {request: {url: /api/v1/cluster, expect: '.json.status.code? == "none"'}}
+    check-timeout: 10 min
+    repeatable: true
+
+  create-cluster:
+    requests:
+      - url: /api/v1/cluster
+        until: .ok
+        set:
+          id: .json.nodeID
+          own_host: $addresses | split(" ")[0]
+          own_port: $addresses | split(" ")[1]
+          own_url: $addresses | split(" ")[2] // ""
+      - method: POST
+        url: /api/v1/cluster/new
+        body: '{"localNodeHost":"$own_host","localNodePort":$own_port,"publicAddress":"$own_url"}'
+        when: $id == ""
+    check: {request: {url: /api/v1/cluster, expect: '.json.status.code? == "r"'}}
+    check-timeout: 10 min
+    takes-node-away: false
+    repeatable: true
+
+  # Joining erases the node's own data, so the versions are compared first.
+  join-cluster:
+    requests:
+      - {node: $first_node, url: /api/v1/system/info, set: {wanted: .json.version}}
+      - url: /api/v1/system/info
+        until: |
+          .ok and (.json.version == $wanted
+            or error("This node runs \(.json.version), and \($first_node) runs \($wanted). Upgrade it before it joins."))
+      - node: $first_node
+        url: /api/v1/nodes?limit=256
+        set:
+          member_host: .json.resources[] | select(.isThisNode) | .host
+          member_port: .json.resources[] | select(.isThisNode) | .port | tostring
+      - url: /api/v1/cluster
+        set:
+          id: .json.nodeID
+          own_host: $addresses | split(" ")[0]
+          own_port: $addresses | split(" ")[1]
+          own_url: $addresses | split(" ")[2] // ""
+      - method: POST
+        url: /api/v1/cluster/csr
+        body: '{"localNodeHost":"$own_host","publicAddress":"$own_url"}'
+        when: $id == ""
+        set: {csr: .json.csr}
+      - node: $first_node
+        method: POST
+        url: /api/v1/nodes
+        body: '{"csr":"$csr","newNodeHost":"$own_host","publicAddress":"$own_url","shared_hsm_partition":$shared_hsm_partition}'
+        when: $id == ""
+        expect: |
+          .ok or error("\($first_node) did not admit the node: \(.json.message? // .status)")
+        set: {cert: .json.cert, chain: .json.cachain, blob: .json.mkek_blob}
+      - method: POST
+        url: /api/v1/cluster/join
+        body: >-
+          {"cert":"$cert","cachain":"$chain","mkek_blob":"$blob","localNodeHost":"$own_host","localNodePort":$own_port,
+          "localNodePublicAddress":"$own_url","memberNodeHost":"$member_host","memberNodePort":$member_port,"blocking":false}
+        when: $id == ""
+    check:
+      requests:
+        - {url: /api/v1/cluster, expect: '.json.status.code? == "r"', set: {id: .json.nodeID}}
+        - node: $first_node
+          url: /api/v1/nodes?limit=256
+          expect: any(.json.resources[]?; .nodeID == $id and .status.code == "r")
+    check-timeout: 2 h
+    takes-node-away: false
+    repeatable: true

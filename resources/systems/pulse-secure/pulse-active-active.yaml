@@ -1,0 +1,194 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+format: 1
+id: pulse-active-active
+title: Upgrade an active/active Pulse Secure cluster
+system: pulse-secure
+source:
+  document: Junos Pulse Secure Access Cluster Upgrade
+  section: Active/Active scenario
+requires:
+  nodes-min: 2
+  without-fact: active-passive
+  reason: This method is for an active/active cluster. If the mode is not detected, connect with the setting "mode".
+method: {keeps-cluster: true, skips-versions: true}
+versions:
+  # Inferred: a new major release is reached through the last branch of the one before it.
+  - {from: ">=6.0 <7.0", to: ">=6.0 <7.0", via: 6.5R1}
+  - {from: ">=6.5 <8.0", to: ">=7.0 <8.0", via: 7.4R1}
+  - {from: ">=7.4 <9.0", to: ">=8.0 <9.0", via: 8.3R1}
+  - {from: ">=8.3 <10.0", to: ">=9.0 <10.0"}
+  # From the release notes of 22.7R2.
+  - {from: ">=22.2R4.2 <22.2R4.3", to: ">=22.7R2 <22.7R2.2", via: 22.7R2.1}
+  - {from: ">=22.5R2.4 <22.5R2.5", to: ">=22.7R2 <22.7R2.1"}
+  - {from: ">=22.6R1.2 <22.6R1.3", to: ">=22.7R2 <22.7R2.2", via: 22.7R2.1}
+  - {from: ">=22.6R2.3 <22.6R2.4", to: ">=22.7R2 <22.7R2.4"}
+  - {from: ">=22.7R2 <22.7R2.1", to: ">=22.7R2.1 <22.7R2.3", via: 22.7R2.2}
+  - {from: ">=22.7R2.1 <22.7R2.3", to: ">=22.7R2.2 <22.7R2.4"}
+other-paths: warn
+users:
+  cut-off: false
+  impact: >-
+    One node is upgraded first. It then carries all users while the other nodes are upgraded at the same time.
+    Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect
+    too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.
+needs-package: false
+target: $version
+from: $running-version
+wants-backup: true
+stabilisation: $stabilisation
+undo: >-
+  Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its
+  serial console. Include disabled members, because the cluster refuses a member that runs a newer version.
+
+parameters:
+  - id: stabilisation
+    type: duration
+    title: How long a node must stay healthy before the run continues (at least 10 s)
+    default: 2 min
+  - id: version
+    type: text
+    title: Version to install, such as 22.7R2.3
+  - id: running-version
+    type: text
+    title: Version that runs now (only for a release without the REST API)
+    default: ""
+  - id: start-node
+    type: text
+    title: The node to upgrade first (default is any)
+    default: ""
+  - id: ivs
+    type: flag
+    title: The cluster has a licence for virtual systems (IVS)
+    default: false
+  - id: keep-logs
+    type: flag
+    title: Keep the logs, which makes the installation slower
+    default: false
+
+checks:
+  - id: all-nodes-ready
+    severity: error
+    title: Every node is ready
+    cure: Repair or enable the members that are not ready.
+  - id: quorum-margin
+    severity: error
+    title: The cluster stays available without one node
+    cure: Bring back the missing nodes, or lower the reserve.
+  - id: no-disagreements
+    severity: error
+    title: The nodes agree on the state of the cluster
+    cure: Check the network between the nodes, and that you listed every member once.
+  - id: no-foreign-work
+    severity: error
+    title: No other maintenance is in progress
+    cure: Wait until the other maintenance has finished.
+  - id: node-conditions
+    severity: error
+    title: No node reports an error
+    cure: Correct the error that the node reports.
+  - id: mixed-versions
+    severity: warning
+    title: All nodes run the same version
+    cure: This is expected when you continue an interrupted upgrade.
+    before-each-node: false
+
+steps:
+  - once:
+      steps:
+        - do: manual
+          title: Confirm the upgrade path and download the package
+          instructions: >-
+            Read the upgrade section in the release notes of the first release (R1) of the branch that {target-version} belongs
+            to. If it does not list your running version, cancel this run and upgrade to a listed version first. Otherwise,
+            download the service package from the vendor's support site.
+          question: Is the path supported, and do you have the package of {target-version}?
+          expected: 15 min
+          limit: 24 h
+  - on-one:
+      steps:
+        - {do: run, action: take-backup, title: Download system.cfg and user.cfg, if-fact: rest, expected: 1 min, limit: 30 min}
+        - do: manual
+          title: Export system.cfg and user.cfg
+          unless-fact: rest
+          instructions: >-
+            Under Maintenance > Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password
+            is optional. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.
+          link: "https://{address}:{port}/dana-admin/cached/config/config.cgi?type=system"
+          question: Have you saved both files?
+          expected: 5 min
+          limit: 24 h
+        - do: manual
+          title: Export ivs.cfg
+          only-with: ivs
+          instructions: Under Maintenance > Import/Export, save the virtual systems (IVS) as ivs.cfg. A password is optional.
+          link: "https://{address}:{port}/dana-admin/cached/config/config.cgi?type=ivs"
+          question: Have you saved the file?
+          expected: 2 min
+          limit: 24 h
+  - on-nodes:
+      steps:
+        - do: manual
+          title: Save and clear the logs of {node}
+          only-without: keep-logs
+          instructions: >-
+            Under Log/Monitoring, click Save All Logs, and then Clear Log for each of the event, user access, administrator
+            access and sensor logs. Under Log/Monitoring > Client Logs > Uploaded Logs, and under Maintenance > Troubleshooting >
+            System Snapshot, download the files that you want to keep, and delete all of them.
+          link: "https://{address}:{port}/admin"
+          question: Are the logs, the uploaded client logs and the snapshots cleared?
+          expected: 5 min
+          limit: 24 h
+        - do: manual
+          title: Stage the package on {node}
+          instructions: >-
+            Under Maintenance > System > Upgrade/Downgrade > Manage Staged Service Package, choose the package of {target-version}
+            and click Submit. Do not select "Delete all system and user data". Staging installs nothing. Use the same file on
+            every node, because the package on {first-node} replaces any other.
+          link: "https://{address}:{port}/admin"
+          look-for: Install Service Package offers {target-version} under From Staged Package.
+          question: Is {target-version} staged on {node}?
+          expected: 5 min
+          limit: 24 h
+  - spread:
+      nodes: $start-node
+      steps:
+        - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
+        - do: manual
+          title: Check the load balancer
+          instructions: >-
+            Check that the load balancer tests the health of every node and stops using one that fails. {node} must be able to
+            carry all users alone while the other nodes are upgraded.
+          question: Will the load balancer move the users by itself?
+          expected: 2 min
+          limit: 24 h
+        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - do: manual
+          title: Install the staged package on {node}
+          instructions: >-
+            Under Maintenance > System > Upgrade/Downgrade > Install Service Package, choose From Staged Package and click Install
+            Now. Do not select "Delete all system and user data", which erases the configuration, and the keys and certificates
+            of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.
+          link: "https://{address}:{port}/admin"
+          look-for: The selected package is {target-version}.
+          question: Has the installation started?
+          installs: true
+          takes-node-away: true
+          point-of-no-return: true
+          expected: 5 min
+          limit: 24 h
+        - do: manual
+          title: Check the version of every member
+          unless-fact: rest
+          instructions: >-
+            Quorate cannot read the version of this release. Wait until the other members have rebooted too, and then check the
+            version in the admin console of each of these nodes: {nodes}
+          link: "https://{address}:{port}/dana-admin/sysinfo/sysinfo.cgi"
+          look-for: Every member shows {target-version}, and the Clustering Status page shows it as enabled and reachable.
+          question: Does every member run {target-version}?
+          expected: 20 min
+          limit: 24 h
+        - do: wait-all-ready
+          title: Wait until the cluster has upgraded every member
+          expected: 25 min
+          warn-after: 1 h
+          limit: 2 h

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Pulse Secure, now Ivanti Connect Secure: the REST API where it exists, otherwise the health check page.
+# docs/systems/pulse-secure.md says which requests are confirmed and which are inferred.
+format: 1
+id: pulse-secure
+title: Pulse Secure (Ivanti Connect Secure)
+tested: stand-ins
+ssh:
+  shell: none
+
+settings:
+  - {id: port, title: HTTPS port, default: "443"}
+  - {id: realm, title: Realm of the administrator, default: Admin Users}
+  - {id: mode, title: "active-passive or active-active (detected where the REST API exists)", default: ""}
+  - {id: member-names, title: "Member names that differ from the host names, as HOST=MEMBER separated by spaces", default: ""}
+  - {id: utc-offset, title: "Time zone of the appliances, such as +02:00", default: "+00:00"}
+  - {id: protect-export, title: Protect the exported configuration with a password (true or false), default: "true"}
+  - {id: export-password, title: Password for the exported configuration, secret: true}
+
+https:
+  port: $port
+  sign-in:
+    optional: true
+    requests:
+      - {method: POST, url: /api/v1/realm_auth, basic: "$user:$password", body: '{"realm":"$realm"}'}
+      - {url: /api/v1/auth, basic: "$user:$password"}
+    token: .json.api_key
+    renew-on: [403]
+    basic: "$token:"
+
+console: https://$address:$port/admin
+tls-endpoints: ["$address:$port"]
+
+poll:
+  needs-version: false
+  answers:
+    health: {request: {url: "/dana-na/healthcheck/healthcheck.cgi?status=all", sign-in: false}}
+    info: {request: {url: /api/v1/system/system-information}}
+    overview: {request: {url: /api/v1/system/status/overview}}
+  # A member's status code is a bit mask. The bit 0x2000 marks the owner of the VIP, but also a member that is sending its
+  # state to another, so it counts only while no member is synchronising.
+  jq: |
+    def body: (select(.ok) | .json | objects) // {};
+    def problem: if .status then "HTTP status \(.status)" else .error end;
+    def hex: ascii_downcase | explode | reduce .[] as $c (0; . * 16 + $c - (if $c > 57 then 87 else 48 end));
+    def mask: numbers // (strings | capture("^0x(?<digits>[0-9a-f]{1,8})$"; "i").digits | hex) // null;
+    def bit($digits): (.mask // 0) / ($digits | hex) | floor % 2 == 1;
+    def busy: bit("100") or bit("200") or bit("4000") or bit("100000") or bit("200000");
+    (.info | body) as $info
+    | ((.info.status | IN(301, 302, 404)) or (.info.error | test("without an API account"))) as $old
+    | [[.overview | body | .["cluster-member-status"] // empty] | flatten[]
+       | .code = (.["status-code"] // .statuscode) | .mask = (.code | mask)] as $members
+    | (first($settings.member_names | splits(" +") | split("=") | select(.[0] == $node) | .[1:])
+       // [$info["system-information"]["host-name"], $node | strings | ., split(".")[0]] | map(ascii_downcase)) as $names
+    | (first($members[] | select(.name | ascii_downcase | IN($names[]))) // null) as $self
+    | ($members != [] and (any($members[]; busy) | not)) as $settled
+    | (if $old then
+         if .health.ok and (.health.text | test("USER-COUNT|gateway is accessible")) then null
+         else "The health check page does not report a working node (\(.health | problem)). It must allow this computer." end
+       elif $info["software-inventory"].software.version == null then "The version cannot be read: \(.info | problem)"
+       elif .overview.ok | not then "The cluster status cannot be read: \(.overview | problem)"
+       elif $members == [] then null
+       elif $self == null then "The members are \($members | map(.name) | join(", ")). Name this one in the setting member-names."
+       else $self
+         | if .mask == null then "The status code \"\(.code)\" is not understood."
+           elif bit("1") then null
+           elif bit("2") or .enabled == false then "The member is disabled (\(.code))."
+           elif bit("8") then "The member is unreachable, or has another version or cluster password (\(.code))."
+           elif bit("800") then "The internal port is disconnected (\(.code))."
+           elif busy then "The member is synchronising or in transition (\(.code))."
+           elif bit("4") and bit("10000") then null
+           else "The member is not communicating with the cluster (\(.code))." end
+       end) as $reason
+    | (if $settings.mode != "" then $settings.mode == "active-passive"
+       elif $settled and all($members[]; .mask != null and (bit("8") | not)) then any($members[]; bit("2000"))
+       else null end) as $pair
+    | {ready: ($reason == null), reason: $reason,
+       version: $info["software-inventory"].software.version,
+       leader: ($pair != false and $settled and ($self // {} | bit("2000"))),
+       cluster: (if ($members | length) > 1 then $members | map(.name) | sort | join(" ") else null end),
+       member: ($info["system-information"]["machine-id"] // $node),
+       voters: (if .overview.ok then [($members | length), 1] | max else null end),
+       facts: ({rest: (if $old then false elif .info.ok then true else null end), "active-passive": $pair}
+         | with_entries(select(.value != null))),
+       services: [{id: "gateway", running: ($reason == null), version: ($info["software-inventory"].software
+         | if . then "\(.version) (build \(.build))" else "" end)}],
+       errors: [select($settings.mode | IN("", "active-passive", "active-active") | not)
+         | "The setting mode must be active-passive, active-active or empty."],
+       warnings: [(select(.health.text | test("MAX-LICENSED-USERS-REACHED=YES")) | "All licensed users are signed in."),
+         ($self // empty
+          | (select(bit("20000")) | "The internal gateway is unreachable, or group communication is down (\(.code))."),
+            (select(bit("40000")) | "The external gateway is unreachable, or the management port is disconnected (\(.code))."),
+            (select(bit("80000")) | "A leader is being elected, or the management gateway is unreachable (\(.code))."),
+            (select(bit("80000000")) | "The member reports a problem with the cluster's keystore (\(.code))."))]}
+
+rules:
+  - at-least: 1
+
+# No request for the installed licence keys and their expiry is known.
+licences:
+  request: {url: /api/v1/system/user-stats}
+  jq: |
+    [.json["user-stats"]
+     | {name: "Concurrent users", count: (.["allocated-user-count"] | tonumber), expires: null,
+        valid: ((.["allocated-user-count"] | tonumber) > 0),
+        note: "\(.["current-user-count"]) in use, at most \(.["max-active-user-count-24hrs"]) in the last 24 hours"}]
+
+# Sign-in times are local to the appliance. Only a part of the session ID is kept, because the whole ID can end the session.
+sessions:
+  request:
+    url: /api/v1/system/active-users?start=0&number=200
+    pages:
+      items: '[.json["active-users"]["active-user-records"]["active-user-record"] // empty] | flatten'
+      next: |
+        select(.count < (.json["active-users"]["total-matched-record-number"] | tonumber))
+        | "/api/v1/system/active-users?start=\(.count)&number=200"
+  jq: |
+    [.json[] | {id: .["session-id"][:19], user: .["active-user-name"], host: .["login-node"], pool: "Concurrent users",
+                address: (.["source-ip"] // .["network-connect-ip"]),
+                since: (.["user-sign-in-time"] | gsub("/"; "-") | sub(" "; "T") + $utc_offset)}]
+
+certificate:
+  instructions:
+    - Open https://$address:$port/admin and go to System > Configuration > Certificates > Device Certificates.
+    - Import the certificate and its key, and add any intermediate certificates under Intermediate Device CAs.
+    - Remove the ports from the old certificate, and assign them to the new one on every member.
+
+actions:
+  # The ZIP file holds system.cfg and user.cfg.
+  take-backup:
+    requests:
+      - url: /api/v1/system/binary-configuration?password=$export_password
+        when: $protect_export != "false"
+        save: configuration.zip
+        base64: true
+      - url: /api/v1/system/binary-configuration
+        when: $protect_export == "false"
+        save: configuration.zip
+        base64: true
+    takes-node-away: false
+    repeatable: true
+
+  # Without the REST API, only the operator can tell.
+  is-passive:
+    check:
+      request:
+        poll: true
+        expect: .ok and .result.ready and (.result.leader != true or error("\($node) owns the VIP."))
+    check-timeout: 20 s

@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Shared by the tests of products with a REST API (tests/lab/stand-ins/appliance.py): a keychain, and the operator's part.
+source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+
+has_keychain() {
+  dbus-send --session --print-reply --dest=org.freedesktop.DBus / org.freedesktop.DBus.GetNameOwner string:org.freedesktop.secrets
+}
+
+# Starts a keychain on a session bus of the test's own. Both end with the test.
+start_keychain() {
+  command -v gnome-keyring-daemon dbus-daemon >/dev/null || missing "gnome-keyring and dbus-daemon are not installed"
+  export DBUS_SESSION_BUS_ADDRESS=unix:path=$folder/bus
+  setpriv --pdeathsig TERM dbus-daemon --config-file="$source_dir/tests/support/session-bus.conf" \
+    --address="$DBUS_SESSION_BUS_ADDRESS" --nofork >"$folder/keychain.log" 2>&1 &
+  await "the session bus" test -S "$folder/bus"
+  HOME=$folder XDG_DATA_HOME=$folder XDG_RUNTIME_DIR=$folder setpriv --pdeathsig TERM gnome-keyring-daemon --unlock --foreground \
+    --components=secrets <<<"" >>"$folder/keychain.log" 2>&1 &
+  await "the keychain" has_keychain
+}
+
+address_of() { echo "10.78.0.$((10 + $1))"; }
+
+# Reads the stand-in's own state, after applying any changes.
+stand_in() { lab run "$1" curl -fsS -d "${2:-"{}"}" 127.0.0.1:5432/stand-in/state </dev/null; } # host [changes as JSON]
+fault() { on "$1" "touch /var/lib/stand-in/fault-$2"; }
+repair() { on "$1" "rm /var/lib/stand-in/fault-$2"; }
+
+# The stand-ins saw exactly these events in this order, each as EVENT:HOST, and nothing that the vendor warns against.
+expect_history() {
+  expect_equal "the events" "$(sort -n "$folder"/lab/host-*/upper/var/log/trace | awk '{ sub(/host-/, "", $3); print $2 ":" $3 }' |
+    grep -v '^wrong-password' | xargs)" "$*"
+  expect_equal "mistakes" "$(cat "$folder"/lab/host-*/upper/var/log/mistakes 2>/dev/null || true)" ""
+}
+
+expect_version() { # version
+  local host
+  for host in $hosts; do expect_equal "the version of host-$host" "$(stand_in "$host" | jq -r .version)" "$1"; done
+}
+
+expect_json() { # jq condition, arguments of quoratectl…
+  ctl_json "${@:2}" >"$output" || true
+  jq -se ".[-1] | $1" "$output" >/dev/null || fail "'${*:2}' does not satisfy $1: $(head -c 3000 "$output")"
+}
+
+current_step() { jq -r ".stepList[.step - 1].$1" "$folder/run.json"; } # field; as of the last await_guided or is_waiting_for
+
+is_waiting_for() { # pattern
+  run_json >"$folder/run.json"
+  current_step waitingFor | grep -E -- "$1" || ! current_step waitingFor
+}
+
+# Waits until the driver announces its next guided step, which must have this title.
+await_guided() { # pattern
+  [[ ${counted_driver:-} == "$driver" ]] || counted_driver=$driver announced=0
+  await "the step '$1'" is_guided_or_driver_ended $((++announced))
+  [[ -n $(guided_step $announced) ]] || { ctl_wait || true; fail "quoratectl ended before the step '$1'"; }
+  run_json >"$folder/run.json"
+  note "operator: $(current_step title)"
+  [[ $(current_step title) == *"$1"* ]] || fail "expected the step '$1'"
+}
+
+# Waits for a guided step, runs the command that does what the step asks, and confirms it.
+guided() { # pattern [command…]
+  await_guided "$1"
+  "${@:2}"
+  ctl_json run confirm --step "$(current_step id)" >"$folder/confirm.log" 2>&1 ||
+    fail "the step cannot be confirmed: $(<"$folder/confirm.log")"
+}
+
+# Prints one --accept option for each warning.
+accepting() { printf -- '--accept %s ' "$@"; }
+
+served_fingerprint() { # host
+  lab in openssl s_client -connect "$(address_of "$1"):443" </dev/null 2>/dev/null | openssl x509 -noout -fingerprint -sha256 |
+    cut -d = -f 2
+}
+
+# Writes new.crt and new.key for all hosts, signed by the lab's CA.
+issue_new_certificate() {
+  local host names=DNS:cluster.example.test
+  for host in $hosts; do names+=,DNS:host-$host,IP:$(address_of "$host"); done
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 200 -CA lab/ca.crt -CAkey lab/ca.key \
+    -subj /CN=cluster.example.test -addext "subjectAltName=$names" -addext basicConstraints=CA:FALSE \
+    -addext extendedKeyUsage=serverAuth -keyout new.key -out new.crt 2>/dev/null
+}
+expect_new_certificate() {
+  local host
+  for host in $hosts; do
+    expect_equal "the certificate of host-$host" "$(served_fingerprint "$host")" \
+      "$(openssl x509 -in new.crt -noout -fingerprint -sha256 | cut -d = -f 2)"
+  done
+}

@@ -1,0 +1,223 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The CipherTrust Manager definition against its stand-ins.
+# shellcheck disable=SC2046
+source "$(dirname "$0")/appliance.sh"
+
+readonly v8=2.8.1+7031 v9=2.9.0+7577 v10=2.10.0+7973 v11=2.11.0+9432
+
+connect_managers() { # options…
+  ctl connect --system ciphertrust --ssh-config lab/ssh_config --environment test --user admin --password-stdin \
+    --secret backup-password=key-password "$@" $(printf 'host-%s ' $hosts) <lab/password
+}
+
+start_managers() { # hosts version archives…
+  start_keychain
+  start_lab "$1" ciphertrust "${@:2}"
+  (umask 077 && echo 'twelve "long' >key-password)
+  connect_managers --ca lab/ca.crt
+  await_healthy
+  ctl cluster read-only off
+}
+
+archive() { echo "$folder/lab/archives/ks_upgrade_$1.tar.gz.gpg"; }
+package_options() { echo --package "$(archive "$1")" --sha256 "$(sha256 "$(archive "$1")")"; }
+prepare() { # method version
+  stage "$(archive "$2")"
+  plan "ciphertrust-$1" --package "$(archive "$2")" --backup-folder backups
+}
+
+expect_backup() { # host
+  expect_equal "the backup" "$(head -n 1 "$(find backups -name '*backup.bak' | head -n 1)")" "system backup of host-$1"
+  expect_equal "the backup's size" "$(stat -c %s "$(find backups -name '*backup.bak' | head -n 1)")" $((24 + 256 * 8192))
+  expect_equal "the key" "$(cat "$(find backups -name '*backup.key' | head -n 1)")" "key of host-$1 under a password of 12 characters"
+}
+
+case_online() {
+  start_managers 2 $v10 $v11
+  prepare online $v11
+  fault 2 install
+  refused upgrade --plan plan.yaml --yes
+  expect_stop operation-failed 'migration failed'
+  repair 2 install
+  ctl run retry
+  expect_history backup:1 backup-key:1 install:1 reboot:1 install:2 install:2 reboot:2
+  expect_version $v11
+  expect_backup 1
+}
+
+case_online_in_three_hops() {
+  local version
+  start_managers 2 $v8 $v9 $v10 $v11
+  expect_json '[.methods[] | select(.fits).id] == ["ciphertrust-rebuild"]' methods $(package_options $v11) --param version=2.11.0
+  refused plan --procedure ciphertrust-online $(package_options $v11) --backup-folder backups
+  expect_output '2\.9.*2\.10.*2\.11'
+  for version in $v9 $v10 $v11; do
+    prepare online "$version"
+    ctl upgrade --plan plan.yaml --yes
+    expect_version "$version"
+  done
+  expect_history $(printf 'backup:1 backup-key:1 install:1 reboot:1 install:2 reboot:2 %.0s' 1 2 3)
+}
+
+case_single() {
+  start_managers 1 $v8 $v11
+  note "the archive is not the vendor's"
+  mkdir forged
+  echo forged >"forged/ks_upgrade_2.9.0+1.tar.gz.gpg"
+  stage forged/*
+  plan ciphertrust-single --package forged/* --backup-folder backups
+  fault 1 backup
+  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_stop operation-failed 'backup failed'
+  repair 1 backup
+  refused run retry
+  expect_stop operation-failed 'signature'
+  cancel_failed_run
+  expect_version $v8
+
+  note "the newer name of an archive has no build number"
+  cp "$(archive $v11)" 610-000611-034_SW_Upgrade_Package_CipherTrust_Manager_v2.11.0_RevA.tar.gz.gpg
+  stage 610-*
+  plan ciphertrust-single --package 610-* --backup-folder backups
+  on 1 'echo 11000000 >/etc/free-kib'
+  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_output '12 GB'
+  on 1 'echo 20000000 >/etc/free-kib'
+  ctl upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_history backup:1 backup-key:1 backup:1 backup-key:1 install:1 reboot:1
+  expect_version $v11
+}
+
+case_downgrade() {
+  start_managers 1 $v11 $v10
+  refused plan --procedure ciphertrust-single $(package_options $v10) --backup-folder backups
+  prepare downgrade $v10
+  refused upgrade --plan plan.yaml --yes
+  expect_output 'erases all keys'
+  fault 1 install
+  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node downgrade manual-steps)
+  expect_stop operation-failed 'migration failed'
+  repair 1 install
+  ctl_start run retry
+  await_guided 'Set up the appliance again'
+  kill -TERM "$driver"
+  ctl_wait || true
+  stand_in 1 "$(jq -Rc '{password: .}' lab/password)" >/dev/null
+  connect_managers --accept-certificate "$(served_fingerprint 1)"
+  ctl run confirm
+  expect_history backup:1 backup-key:1 install:1 install:1
+  expect_version $v10
+}
+
+# Runs the command that the guided step shows.
+cmupdate() {
+  local command
+  command=$(current_step instructions | grep -o 'cmupdate [a-z]* --identities.*')
+  command=${command/KEY/$folder/lab/key}
+  # shellcheck disable=SC2086
+  lab in "$source_dir"/tests/lab/stand-ins/ciphertrust/${command/ARCHIVE/$(archive $v11)} <<<y
+}
+set_audit_store() { for host in $hosts; do stand_in "$host" "{\"audit_in_database\": \"$1\"}" >/dev/null; done; }
+failing_cmupdate() { ! cmupdate || fail "cmupdate should have failed"; }
+
+case_offline() {
+  start_managers 2 $v10 $v11
+  plan ciphertrust-offline --param version=2.11.0 --backup-folder backups
+  ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
+  guided 'Stop writing audit records' set_audit_store false
+  guided 'Install cmupdate'
+  note "the operator confirms what was not done"
+  guided 'Run cmupdate prepare'
+  cp "$folder/run.json" "$folder/prepare.json"
+  ctl_wait && fail "the run went on"
+  expect_stop operation-failed 'no archive of version 2.11.0'
+  cp "$folder/prepare.json" "$folder/run.json"
+  cmupdate
+  ctl_start run retry
+  guided 'Stop the clients'
+  note "cmupdate fails on the second node, and leaves the REST API off"
+  fault 2 install
+  guided 'Run cmupdate upgrade' failing_cmupdate
+  cp "$folder/run.json" "$folder/upgrade.json"
+  await "the run to wait for the nodes" is_waiting_for 'host-2'
+  repair 2 install
+  cp "$folder/upgrade.json" "$folder/run.json"
+  cmupdate
+  guided 'Write audit records' set_audit_store true
+  guided 'Start the clients'
+  ctl_wait
+  expect_history backup:1 backup-key:1 install:1 reboot:1 install:2 install:2 reboot:2
+  expect_version $v11
+}
+
+expect_one_cluster() {
+  local host
+  for host in $hosts; do
+    expect_equal "the members on host-$host" \
+      "$(stand_in "$host" | jq -r '.code, (.members[] | "\(.host):\(.port)", .publicAddress)' | xargs)" \
+      "r $(for i in $hosts; do echo "host-$i:5432 https://cm-$i.example.test"; done | xargs)"
+  done
+}
+
+case_rebuild() {
+  start_managers 3 $v8 $v11
+  prepare rebuild $v11
+  fault 1 admit
+  ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
+  guided 'Block the clients'
+  ctl_wait && fail "the run went on"
+  expect_stop operation-failed 'may not add nodes'
+  repair 1 admit
+  ctl_start run retry
+  guided 'Unblock the clients' expect_one_cluster
+  ctl_wait
+  expect_history backup:1 backup-key:1 remove:1 delete:2 remove:1 delete:3 delete:1 install:1 reboot:1 new:1 \
+    install:2 reboot:2 install:3 reboot:3 join:2 join:3
+  expect_version $v11
+  ! grep -rqa master-key-blob "$home" || fail "the key material of the join was stored"
+}
+
+case_rebuild_cancelled() {
+  start_managers 2 $v10 $v11
+  prepare rebuild $v11
+  fault 1 install
+  ctl_start upgrade --plan plan.yaml --yes $(accepting users-cut-off outage manual-steps)
+  guided 'Block the clients'
+  ctl_wait && fail "the run went on"
+  expect_stop operation-failed 'migration failed'
+  ctl_start run cancel
+  guided 'Unblock the clients' expect_one_cluster
+  ctl_wait || true
+  expect_phase failed
+  expect_history backup:1 backup-key:1 remove:1 delete:2 delete:1 install:1 new:1 join:2
+  expect_version $v10
+}
+
+case_panes() {
+  start_managers 2 $v10
+  lab in "$quoratectl" --home "$home" system try "$source_dir/resources/systems/ciphertrust" host-1 --ssh-config lab/ssh_config \
+    --ca lab/ca.crt --user admin --password-stdin <lab/password >"$output"
+  expect_output '2\.10\.0\+7973'
+  ctl service list
+  expect_output nae-kmip
+  ctl product licences
+  expect_output 'KMIP clients.*2040-01-31'
+  expect_output 'DDC.*2020-01-31'
+  ctl backup take host-2 --backup-folder backups --yes
+  expect_backup 2
+  issue_new_certificate
+  ctl cert apply new.crt new.key --yes
+  expect_new_certificate
+  await_healthy
+
+  note "a member has a status that only its description explains, and then an unknown one"
+  stand_in 2 '{"code": "x"}' >/dev/null
+  expect_json '.nodes[1].reason | test("different states")' status
+  stand_in 2 '{"code": "q"}' >/dev/null
+  expect_json '.nodes[1].reason | test("code q")' status
+  refused node reboot host-1 --yes
+  expect_output host-2
+}
+
+run_case "$@"

@@ -1,0 +1,156 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The Pulse Secure definition against its stand-ins.
+# shellcheck disable=SC2046
+source "$(dirname "$0")/appliance.sh"
+
+start_gateways() { # hosts mode version [options of connect…]
+  start_keychain
+  start_lab "$1" pulse-secure "$2" "$3"
+  (umask 077 && echo 'a&b c' >export-password)
+  ctl connect --system pulse-secure --environment test --ca lab/ca.crt --user admin --password-stdin \
+    --secret export-password=export-password "${@:4}" $(for host in $hosts; do address_of "$host"; done) <lab/password
+  await_healthy
+  ctl cluster read-only off
+}
+
+# Does something in the admin console to which the guided step links.
+click() { # page [JSON]
+  lab in curl -fsS --noproxy '*' --cacert lab/ca.crt -d "${2:-"{}"}" "$(current_step link | cut -d / -f 1-3)/dana-admin/$1"
+}
+
+start_upgrade() { # mode version [options of plan…]
+  version=$2
+  plan "pulse-$1" --param version="$2" --backup-folder backups "${@:3}"
+  ctl_start upgrade --plan plan.yaml --yes $(accepting manual-steps no-lease "${also_accepted[@]}")
+  guided 'Confirm the upgrade path'
+}
+also_accepted=()
+
+stage_by_hand() { guided 'Stage the package' click stage "{\"version\": \"$version\"}"; }
+clear_and_stage() {
+  for _ in $hosts; do
+    guided 'Save and clear the logs' click clear-logs
+    stage_by_hand
+  done
+}
+
+runs_version() { # version hosts…
+  local host
+  for host in "${@:2}"; do stand_in "$host" | jq -e --arg version "$1" '.version == $version and .phase == "up"' || return; done
+}
+
+# The member fails to install what it was sent, and comes back healthy on the old version. The run must go on waiting.
+fail_and_push_again() { # host old-version
+  await_event install "$(wc -w <<<"$hosts")"
+  await "host-$1 to come back" runs_version "$2" "$1"
+  await "the run to wait for the new version" is_waiting_for "$(address_of "$1").*$2"
+  repair "$1" install
+  lab run "$1" curl -fsS -d "{\"version\": \"$version\"}" 127.0.0.1:5432/stand-in/install
+}
+
+expect_export() { # host
+  expect_equal "the export" "$(python3 -c 'import sys, zipfile; print(zipfile.ZipFile(sys.argv[1]).read("user.cfg").decode().split("\n")[0])' \
+    "$(find backups -name '*configuration.zip')")" "user.cfg of host-$1, password a&b c"
+}
+
+case_active_passive() {
+  start_gateways 2 active-passive 22.6R2.3
+  fault 1 install
+  start_upgrade active-passive 22.7R2.3 --param fail-back=true --param keep-logs=true
+  stage_by_hand
+  stage_by_hand
+  guided 'is the passive node'
+  guided 'Install the staged package' click install
+  fail_and_push_again 1 22.6R2.3
+  guided 'Move the VIP back' click fail-over
+  ctl_wait
+  expect_history export:2 stage:2 stage:1 install:2 push:2 install:1 install:1 fail-over:2
+  expect_version 22.7R2.3
+  expect_export 2
+}
+
+case_active_active() {
+  start_gateways 3 active-active 9.1R14
+  expect_json '[.methods[] | select(.fits).id] == ["pulse-active-active"]' methods --param version=9.1R18.9
+  fault 3 install
+  start_upgrade active-active 9.1R18.9 --param start-node="$(address_of 2)"
+  clear_and_stage
+  guided 'Check the load balancer'
+  hold install
+  release install 2
+  guided 'Install the staged package' click install
+  note "both other members are down at once"
+  await_event install 3
+  await "the run to follow both" is_waiting_for "$(address_of 1)|$(address_of 3)"
+  release install "1 3"
+  fail_and_push_again 3 9.1R14
+  ctl_wait
+  expect_equal "the node that pushed the package" "$(events push)" 2
+  expect_version 9.1R18.9
+  [[ ! -e $(host_file 2 /var/log/mistakes) ]] || fail "$(<"$(host_file 2 /var/log/mistakes)")"
+}
+
+case_vip_moved_after_planning() {
+  start_gateways 2 active-passive 22.6R2.3
+  start_upgrade active-passive 22.7R2.3 --param keep-logs=true
+  stage_by_hand
+  stage_by_hand
+  guided 'is the passive node' click fail-over
+  ctl_wait && fail "the run went on"
+  expect_stop operation-failed 'owns the VIP'
+  cancel_failed_run
+  expect_history export:2 stage:2 stage:1 fail-over:2
+}
+
+# These releases have no REST API, so the operator names the version and the passive node.
+case_old_release_in_two_hops() {
+  local from=6.0R3.1 to
+  start_gateways 2 active-passive $from --setting mode=active-passive
+  ctl plan --procedure pulse-active-passive --param version=7.1R2 --param running-version=$from --backup-folder backups
+  expect_output '6\.5R1.*7\.1R2'
+  also_accepted=(version-unverified)
+  for to in 6.5R1 7.1R2; do
+    start_upgrade active-passive $to --param running-version=$from --param passive-node="$(address_of 2)" --param ivs=true \
+      --param fail-back=true
+    guided 'Export system.cfg' click export
+    guided 'Export ivs.cfg'
+    clear_and_stage
+    guided 'is the passive node'
+    guided 'Install the staged package' click install
+    guided 'Check the version' await "both members to be upgraded" runs_version $to 1 2
+    guided 'Move the VIP back' click fail-over
+    ctl_wait
+    from=$to
+    note "the next hop needs no account"
+    home=$folder/console-$to
+    ctl connect --system pulse-secure --environment test --ca lab/ca.crt --setting mode=active-passive 10.78.0.1{1,2}
+    ctl cluster read-only off
+  done
+  expect_equal "installations" "$(events install)" "2 1 2 1"
+  expect_equal "mistakes" "$(cat lab/host-*/upper/var/log/mistakes 2>/dev/null || true)" ""
+}
+
+case_panes() {
+  start_gateways 2 active-passive 22.6R2.3 --setting utc-offset=+02:00
+  ctl service list
+  expect_output gateway
+  ctl product licences
+  expect_output 'Concurrent users.*500'
+  ctl backup take "$(address_of 1)" --backup-folder backups --yes
+  expect_export 1
+  note "the second page holds one session, as an object in place of a list"
+  ctl meter sessions --open --csv --zone UTC
+  expect_equal "sessions" "$(grep -c 'user[0-9]' "$output")" 201
+  expect_output "user200.*$(date -u -d "$(stand_in 1 | jq -r .signed_in) +0200" +%H:%M)"
+
+  note "status codes"
+  stand_in 2 '{"code": 4098}' >/dev/null
+  expect_json '.nodes[1].reason | test("disabled.*0x00001002")' status
+  stand_in 2 '{"code": 200708}' >/dev/null
+  await_healthy
+  ctl status || true
+  expect_output 'internal gateway'
+}
+
+run_case "$@"
