@@ -9,6 +9,8 @@
 #include <QLocalSocket>
 
 #include <iostream>
+#include <map>
+#include <memory>
 #include <string>
 
 extern "C" {
@@ -20,6 +22,7 @@ namespace {
 constexpr unsigned long kMemoryBytesMax = 512UL * 1024 * 1024;
 constexpr std::chrono::seconds kTimeout{30}; ///< ends a loop even if the parent is gone
 constexpr int kOutputsMax = 2;               ///< enough to tell that there is more than one
+constexpr std::size_t kProgramsMax = 64;
 
 void writeLine(const QByteArray& line)
 {
@@ -29,21 +32,13 @@ void writeLine(const QByteArray& line)
     }
 }
 
-/// Keeps the last program compiled, because compiling takes far longer than running.
+/// Keeps programs compiled, because compiling takes far longer than running.
 class Evaluator {
 public:
-    Evaluator()
-    {
-        jq_set_error_cb(m_jq, &Evaluator::collect, this);
-        jq_set_attr(m_jq, jv_string("JQ_LIBRARY_PATH"), jv_array());
-    }
+    Evaluator() = default;
     Evaluator(const Evaluator&) = delete;
     Evaluator& operator=(const Evaluator&) = delete;
-    ~Evaluator()
-    {
-        jv_free(m_errors);
-        jq_teardown(&m_jq);
-    }
+    ~Evaluator() { jv_free(m_errors); }
 
     /// Takes [program, input], and returns {"outputs": […], "errors": […]}. With null as the
     /// input, the program is only compiled.
@@ -53,12 +48,10 @@ public:
         const jv input = jv_array_get(request, 1);
         const std::string program = jv_string_value(source);
         jv_free(source);
-        if (program != m_compiled) {
-            m_compiled = jq_compile(m_jq, program.c_str()) != 0 ? program : std::string();
-        }
+        jq_state* jq = compiled(program);
         jv outputs = jv_array();
-        if (!m_compiled.empty() && jv_get_kind(input) != JV_KIND_NULL) {
-            outputs = run(input);
+        if (jq != nullptr && jv_get_kind(input) != JV_KIND_NULL) {
+            outputs = run(jq, input);
         } else {
             jv_free(input);
         }
@@ -67,6 +60,8 @@ public:
     }
 
 private:
+    using Program = std::unique_ptr<jq_state, void (*)(jq_state*)>;
+
     static void collect(void* self, jv message)
     {
         jv& errors = static_cast<Evaluator*>(self)->m_errors;
@@ -74,12 +69,29 @@ private:
             errors, jv_get_kind(message) == JV_KIND_STRING ? message : jv_dump_string(message, 0));
     }
 
-    jv run(jv input)
+    /// Null if the program has errors.
+    jq_state* compiled(const std::string& program)
+    {
+        if (const auto found = m_programs.find(program); found != m_programs.end()) {
+            return found->second.get();
+        }
+        if (m_programs.size() >= kProgramsMax) {
+            m_programs.clear();
+        }
+        Program jq(jq_init(), [](jq_state* state) { jq_teardown(&state); });
+        jq_set_error_cb(jq.get(), &Evaluator::collect, this);
+        jq_set_attr(jq.get(), jv_string("JQ_LIBRARY_PATH"), jv_array());
+        return jq_compile(jq.get(), program.c_str()) != 0
+                   ? m_programs.emplace(program, std::move(jq)).first->second.get()
+                   : nullptr;
+    }
+
+    jv run(jq_state* jq, jv input)
     {
         jv outputs = jv_array();
-        jq_start(m_jq, input, 0);
+        jq_start(jq, input, 0);
         for (int count = 0; count < kOutputsMax; ++count) {
-            const jv next = jq_next(m_jq);
+            const jv next = jq_next(jq);
             if (jv_is_valid(next) != 0) {
                 outputs = jv_array_append(outputs, next);
                 continue;
@@ -92,9 +104,8 @@ private:
         return outputs;
     }
 
-    jq_state* m_jq = jq_init();
     jv m_errors = jv_array();
-    std::string m_compiled;
+    std::map<std::string, Program> m_programs;
 };
 
 int serveJq()

@@ -145,6 +145,8 @@ const std::vector<OptionSpec>& commonOptions()
             {"--lease-namespace", "NAME",
              "where the maintenance lease is kept (default: the context's namespace, or as it "
              "was)"},
+            {"--secret", "ID=FILE",
+             "read a secret setting of the system definition from this file (may be repeated)"},
             {"--accept-system", "",
              "show the commands of a new or changed system definition, and accept them"},
         };

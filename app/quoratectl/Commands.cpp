@@ -47,7 +47,9 @@ Handler inSession(std::function<void(Session&)> start)
         Session session(arguments, **services);
         QTimer::singleShot(0, &session, [&session, &start] {
             session.services().setPrompter(terminalPrompter(session.arguments(), &session));
-            if (const auto accepted = acceptKnownSystem(session); !accepted) {
+            if (const auto accepted = readSecrets(session).and_then(
+                    [&session] { return acceptKnownSystem(session); });
+                !accepted) {
                 session.endWith(accepted.error());
                 return;
             }

@@ -7,6 +7,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/service/cluster/Account.h"
 #include "core/service/cluster/KnownClusters.h"
+#include "core/service/cluster/Systems.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -162,7 +163,7 @@ void Session::connectReference(const QString& reference, std::function<void(cons
 {
     if (m_arguments.command() == QLatin1String("connect") && namesHosts(m_arguments)) {
         auto hosts = clusterOfArguments(*this);
-        hosts ? connectFile(*std::move(hosts), std::move(use)) : endWith(hosts.error());
+        hosts ? connectFile(*hosts, std::move(use)) : endWith(hosts.error());
         return;
     }
     if (const auto* access = m_arguments.access()) {
@@ -213,7 +214,7 @@ void Session::connectReference(const QString& reference, std::function<void(cons
     if (before && *before && (*before)->file == same && !wantsConnect()) {
         use(id);
     } else {
-        connectFile(*std::move(file), std::move(use));
+        connectFile(*file, std::move(use));
     }
 }
 
@@ -243,28 +244,35 @@ void Session::connectAddress(const QString& address, std::function<void(const Cl
 {
     auto file = ClusterFile::ofAddress(address);
     if (file) {
-        connectFile(*std::move(file), std::move(use));
+        connectFile(*file, std::move(use));
     } else {
         endWith(file.error());
     }
 }
 
-void Session::connectFile(ClusterFile file, std::function<void(const ClusterId&)> use,
+void Session::connectFile(const ClusterFile& file, std::function<void(const ClusterId&)> use,
                           std::optional<ClusterId> known)
 {
-    const bool usesSsh = factsOf(file.platform).usesSsh; // then the prompter reads the password
-    auto password = usesSsh ? std::shared_ptr<Secret>() : readPassword(m_arguments);
-    if (const auto accepted = usesSsh ? acceptSystem(*this, file.system.id) : Result<void>();
-        !accepted || !password) {
-        endWith(accepted ? password.error() : accepted.error());
+    const auto ofHosts = [&] {
+        return acceptSystem(*this, file.system.id)
+            .and_then([&] { return m_services.systems().find(file.system.id); })
+            .and_then([&](const systems::DefinitionPtr& definition) {
+                return requestForHosts(*this, *definition, file);
+            });
+    };
+    const auto ofNodes = [&](std::shared_ptr<Secret> password) {
+        return service::ConnectRequest{.file = file,
+                                       .user = m_arguments.value("--user"),
+                                       .password = std::move(password),
+                                       .acceptFingerprints = acceptedFingerprints(),
+                                       .acceptedBy = m_services.userName()};
+    };
+    auto made = factsOf(file.platform).usesSsh ? ofHosts() : readPassword(m_arguments).map(ofNodes);
+    if (!made) {
+        endWith(made.error());
         return;
     }
-    service::ConnectRequest request;
-    request.file = std::move(file);
-    request.user = m_arguments.value("--user");
-    request.password = *password;
-    request.acceptFingerprints = acceptedFingerprints();
-    request.acceptedBy = m_services.userName();
+    service::ConnectRequest request = *std::move(made);
     request.known = std::move(known);
     whenReady<service::ConnectOutcome>(
         m_services.clusters().connectCluster(std::move(request)),
@@ -276,26 +284,33 @@ void Session::connectFile(ClusterFile file, std::function<void(const ClusterId&)
 void Session::onOutcome(const service::ConnectOutcome& outcome,
                         const std::function<void(const ClusterId&)>& use)
 {
-    switch (outcome.need) {
-    case service::ConnectOutcome::Need::Nothing:
-        if (outcome.reason) {
-            reportError(*outcome.reason, QStringLiteral("quoratectl: connected, but "));
-        }
-        use(*outcome.cluster);
+    if (endIfNeedsInput(outcome)) {
         return;
+    }
+    if (outcome.reason) {
+        reportError(*outcome.reason, QStringLiteral("quoratectl: connected, but "));
+    }
+    use(*outcome.cluster);
+}
+
+bool Session::endIfNeedsInput(const service::ConnectOutcome& outcome)
+{
+    switch (outcome.need) {
+    case service::ConnectOutcome::Need::Nothing: return false;
     case service::ConnectOutcome::Need::Trust:
         sayCertificates(outcome);
         endWith(
             outcome.reason.value_or(makeError(ErrorKind::Tls, QStringLiteral("certificate-unknown"),
                                               QStringLiteral("The certificate is not known"))));
-        return;
+        break;
     case service::ConnectOutcome::Need::Password:
         endWith(outcome.reason.value_or(
             makeError(ErrorKind::Unauthorized, QStringLiteral("password-needed"),
                       QStringLiteral("There is no password for this cluster"),
                       QStringLiteral("Give it with --user NAME --password-stdin"))));
-        return;
+        break;
     }
+    return true;
 }
 
 void Session::sayCertificates(const service::ConnectOutcome& outcome)

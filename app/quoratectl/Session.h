@@ -39,6 +39,9 @@ public:
     /// Connects to `reference`, a cluster file or an address. If it is empty, uses the access
     /// options on the command line.
     void connectReference(const QString& reference, std::function<void(const ClusterId&)> use);
+    /// Ends the session with what the outcome needs. Returns false if it needs nothing.
+    bool endIfNeedsInput(const service::ConnectOutcome& outcome);
+    [[nodiscard]] std::vector<QByteArray> acceptedFingerprints() const;
 
     void end(int code);
     /// Prints the error (as JSON with --json) and ends the session.
@@ -64,9 +67,8 @@ private:
                        std::function<void(const ClusterId&)> use);
     void reuse(const ClusterId& id, std::function<void(const ClusterId&)> use);
     [[nodiscard]] std::optional<Error> strayOption() const;
-    [[nodiscard]] std::vector<QByteArray> acceptedFingerprints() const;
     void connectAddress(const QString& address, std::function<void(const ClusterId&)> use);
-    void connectFile(ClusterFile file, std::function<void(const ClusterId&)> use,
+    void connectFile(const ClusterFile& file, std::function<void(const ClusterId&)> use,
                      std::optional<ClusterId> known = std::nullopt);
     void onOutcome(const service::ConnectOutcome& outcome,
                    const std::function<void(const ClusterId&)>& use);

@@ -14,6 +14,12 @@ using Typed = std::shared_ptr<const Secret>;
 
 Error notAnswered(const Prompt& prompt, const QString& cure)
 {
+    if (prompt.host.isEmpty()) { // a secret setting
+        return makeError(
+            ErrorKind::Precondition, QStringLiteral("secret-needed"),
+            QStringLiteral("No value was given for \"%1\"; give one with --secret ID=FILE")
+                .arg(prompt.text.chopped(1)));
+    }
     if (const auto key =
             QRegularExpression(QStringLiteral("SHA256:[A-Za-z0-9+/]+")).match(prompt.text);
         key.hasMatch() && prompt.kind == Prompt::Kind::Confirmation) {
@@ -51,9 +57,11 @@ Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
     if (os::readTerminalLine(echo, owner, [out, prompt](QByteArray line) {
             out->resolve(answerIn(std::move(line), prompt));
         })) {
-        printError((prompt.isRetry ? QStringLiteral("That was rejected. Logging in to %1:")
-                                   : QStringLiteral("Logging in to %1:"))
-                       .arg(prompt.host));
+        if (!prompt.host.isEmpty()) {
+            printError((prompt.isRetry ? QStringLiteral("That was rejected. Logging in to %1:")
+                                       : QStringLiteral("Logging in to %1:"))
+                           .arg(prompt.host));
+        }
         printErrorLines(prompt.text);
         return out->future();
     }
@@ -68,7 +76,8 @@ Prompter terminalPrompter(const Arguments& arguments, QObject* owner)
 {
     const auto given = std::make_shared<std::optional<Result<std::shared_ptr<Secret>>>>();
     return [arguments, owner, given](const Prompt& prompt) {
-        if (prompt.kind != Prompt::Kind::Password || !arguments.has("--password-stdin")) {
+        if (prompt.kind != Prompt::Kind::Password || prompt.host.isEmpty()
+            || !arguments.has("--password-stdin")) {
             return askOnTerminal(prompt, owner);
         }
         if (prompt.isRetry) {

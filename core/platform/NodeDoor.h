@@ -11,6 +11,7 @@ struct NodeDoor {
     enum class Kind { Console, Shell, Logs } kind = Kind::Console;
     QString path{}; ///< of the web console: "/adminconsole"
     QString user{}; ///< the shell user, if it is fixed
+    int port = -1;  ///< of the web console, if it is not the default
     bool operator==(const NodeDoor&) const = default;
 };
 

@@ -23,6 +23,9 @@ struct PlatformRequest {
     QString leaseNamespace{};                 ///< empty: the platform's default
     /// For PlatformFacts::usesSsh. With an error, every call of the platform fails with it.
     Result<systems::DefinitionPtr> definition{};
+    /// Finds the value of a secret setting of that definition. After an error, the operator is
+    /// asked.
+    std::function<Async<std::shared_ptr<const Secret>>(const QString& id)> findSecret{};
 };
 
 /// A check before sign-in: does the node respond, and is its certificate trusted?

@@ -30,7 +30,9 @@ std::vector<Backup> backupsBeyond(std::vector<Backup> backups, int keep)
 {
     std::ranges::stable_sort(backups, std::greater<>{}, &Backup::createdAt);
     std::map<NodeId, int> kept;
-    std::erase_if(backups, [&](const Backup& backup) { return kept[backup.node]++ < keep; });
+    std::erase_if(backups, [&](const Backup& backup) {
+        return !backup.isOnNode || kept[backup.node]++ < keep;
+    });
     return backups;
 }
 

@@ -22,6 +22,7 @@ struct Backup {
     QByteArray sha256{};   ///< as the node lists it
     QString path{};        ///< the local copy; empty: none
     bool complete = false; ///< the copy has its key and all its bytes
+    bool isOnNode = true;  ///< false: only the local copy is known
     bool operator==(const Backup&) const = default;
 };
 

@@ -2,6 +2,7 @@
 #include "core/service/Context.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/service/cluster/Account.h"
 #include "core/service/cluster/Systems.h"
 
 #include <algorithm>
@@ -54,6 +55,11 @@ void usePlatforms(Context& context, QObject* root)
             && request.definition == systems::DefinitionPtr()) {
             request.definition = Systems(context).findAccepted(request.file.system.id);
         }
+        request.findSecret = [&context, file = request.file](const QString& id) {
+            return context.givenSecrets.contains(id)
+                       ? ready<secret::SecretPtr>(context.givenSecrets.at(id))
+                       : context.secrets.read(settingKeyOf(file, id));
+        };
         const Registration* known = find(request.file.platform);
         return known ? known->make(request) : nullptr;
     };

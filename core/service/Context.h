@@ -41,6 +41,8 @@ struct Context {
     /// is true. Set by the run service.
     std::function<std::optional<NodeId>(const ClusterId&)> backByCancel{};
     Prompter prompter{}; ///< empty: nobody can be asked
+    /// Values of secret settings, by id, that take precedence over the keychain.
+    std::map<QString, secret::SecretPtr> givenSecrets{};
 
     [[nodiscard]] QString actor() const { return userName + QLatin1Char('@') + hostName; }
 };

@@ -25,7 +25,8 @@ QStringList Login::arguments() const
     // The keepalives notice a power cut within 15 s. A shared connection could hang for good.
     QStringList words{QStringLiteral("-T"), QStringLiteral("-x")};
     for (const char* option :
-         {"ConnectTimeout=10", "ServerAliveInterval=5", "ServerAliveCountMax=2", "ControlMaster=no",
+         {"ConnectTimeout=10", "ServerAliveInterval=5",
+          isHeld ? "ServerAliveCountMax=120" : "ServerAliveCountMax=2", "ControlMaster=no",
           "ControlPath=none", "RemoteCommand=none", "ClearAllForwardings=yes"}) {
         words << QStringLiteral("-o") << QLatin1String(option);
     }

@@ -17,12 +17,18 @@ struct Login {
     QString config{}; ///< empty: the user's own
     bool sudo = false;
     QString cluster{}; ///< a sudo password is first tried on the other hosts of the same cluster
+    /// A new connection may be impossible, so this one survives slow commands and a silent network.
+    bool isHeld = false;
+    int fallbackPort = -1; ///< of a second server, for when `port` cannot be reached
+    QString advice{};      ///< what to do if neither can
 
     /// Options and destination for the ssh program.
     [[nodiscard]] QStringList arguments() const;
     [[nodiscard]] QString key() const
     {
-        return (arguments() << QString::number(int(sudo)) << cluster).join(u'\n');
+        return (arguments() << QString::number(int(sudo)) << cluster
+                            << QString::number(fallbackPort))
+            .join(u'\n');
     }
 };
 

@@ -8,6 +8,8 @@ namespace {
 
 /// Servers lock accounts and ban addresses after repeated failed logins.
 constexpr Millis kPauseAfterDenial = std::chrono::minutes(5);
+/// How long an overdue command may block a held connection before that is replaced after all.
+constexpr Millis kStallMax = std::chrono::minutes(10);
 
 } // namespace
 
@@ -18,12 +20,18 @@ Shell::Shell(Login login, QByteArray prelude, Prompts& prompts, std::shared_ptr<
     , m_prelude(std::move(prelude))
     , m_prompts(prompts)
     , m_clock(std::move(clock))
-{}
+{
+    m_patience.setSingleShot(true);
+    connect(&m_patience, &QTimer::timeout, this, &Shell::giveUpWaiting);
+}
 
 Async<Output> Shell::run(QByteArray script, Millis timeout, std::stop_token stop)
 {
     if (m_denial && m_clock->now() < m_deniedAt + kPauseAfterDenial) {
         return ready<Output>(fail(*m_denial));
+    }
+    if (m_stall) {
+        return ready<Output>(fail(*m_stall));
     }
     m_queue.push_back({std::move(script), timeout, std::move(stop), m_clock->now(), {}});
     Async<Output> output = m_queue.back().out.future();
@@ -34,9 +42,28 @@ Async<Output> Shell::run(QByteArray script, Millis timeout, std::stop_token stop
     return output;
 }
 
-void Shell::open()
+/// Fails the requests but keeps the connection. The first stays queued, to receive its output.
+void Shell::giveUpWaiting()
 {
-    m_client = new Client(m_login, m_prompts, this);
+    const Error error =
+        makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
+                  QStringLiteral("%1 did not respond within %2")
+                      .arg(m_login.host, toDurationText(m_patience.intervalAsDuration())),
+                  QStringLiteral("Check the host and the route to it"));
+    m_stall = error;
+    const std::deque<Request> overdue = m_queue;
+    m_queue.resize(1);
+    for (const Request& request : overdue) {
+        request.out.resolve(fail(error));
+    }
+}
+
+void Shell::open(bool toFallback)
+{
+    Login login = m_login;
+    login.port = toFallback ? login.fallbackPort : login.port;
+    m_isOnFallback = toFallback;
+    m_client = new Client(login, m_prompts, this);
     connect(m_client, &Client::ready, this, [this] {
         m_client->process().write(m_prelude + '\n');
         sendNext();
@@ -59,7 +86,10 @@ void Shell::sendNext()
         }
         m_marker = newMarker();
         m_received.clear();
-        m_client->setTimeout(next.timeout);
+        m_client->setTimeout(m_login.isHeld ? next.timeout + kStallMax : next.timeout);
+        if (m_login.isHeld) {
+            m_patience.start(next.timeout);
+        }
         // One compound command, so that a request that is cut short does not run in part.
         m_client->process().write("{ printf " + m_marker + "; (eval " + shellQuote(next.script)
                                   + ") </dev/null 2>&1; printf " + m_marker + "%03d $?; }\n");
@@ -95,21 +125,36 @@ void Shell::receive(const QByteArray& bytes)
     m_queue.pop_front();
     m_marker.clear();
     m_client->setTimeout(Millis(0));
+    m_patience.stop();
+    m_stall.reset();
     sendNext();
     out.resolve(std::move(output));
 }
 
 void Shell::lose(const Error& error)
 {
+    const bool isCutOff = error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
+    const bool triesFallback =
+        isCutOff && !m_client->isReady() && !m_isOnFallback && m_login.fallbackPort > 0;
     m_client->close();
     std::exchange(m_client, nullptr)->deleteLater();
     m_marker.clear();
+    m_patience.stop();
+    m_stall.reset();
+    if (triesFallback) {
+        open(/*toFallback=*/true);
+        return;
+    }
+    Error advised = error;
+    if (isCutOff && !m_login.advice.isEmpty()) {
+        advised.cure = m_login.advice;
+    }
     if (error.kind == ErrorKind::Unauthorized) {
         m_denial = error;
         m_deniedAt = m_clock->now();
     }
     for (const Request& request : std::exchange(m_queue, {})) {
-        request.out.resolve(fail(error));
+        request.out.resolve(fail(advised));
     }
 }
 

@@ -42,7 +42,8 @@ private:
         Resolver<Output> out;
     };
 
-    void open();
+    void open(bool toFallback = false);
+    void giveUpWaiting();
     void sendNext();
     void receive(const QByteArray& bytes);
     void lose(const Error& error);
@@ -57,6 +58,9 @@ private:
     QByteArray m_received;
     std::optional<Error> m_denial;
     TimePoint m_deniedAt;
+    QTimer m_patience;            ///< the timeout of the first request on a held connection
+    std::optional<Error> m_stall; ///< while that request is overdue
+    bool m_isOnFallback = false;
 };
 
 } // namespace quorate::ssh

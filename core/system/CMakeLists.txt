@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME system
-  SOURCES Definition.cpp Folders.cpp Jq.cpp Review.cpp
+  SOURCES Definition.cpp Folders.cpp Jq.cpp Request.cpp Review.cpp Settings.cpp
   LINKS quorate::procedure)

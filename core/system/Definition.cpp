@@ -3,7 +3,7 @@
 
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/Words.h"
-#include "core/procedure/YamlReader.h"
+#include "core/system/Request.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
@@ -42,18 +42,22 @@ public:
     {
         yaml::MapReader in(m_report, root, {},
                            fields({"format", "id", "title", "ssh", "settings", "poll", "observe",
-                                   "rules", "package", "actions", "logs", "tls-endpoints"}));
+                                   "rules", "package", "actions", "logs", "tls-endpoints", "tested",
+                                   "https", "licences", "sessions", "certificate", "console"}));
         in.integer(word("format"), 1, 1);
         m_out.id = in.idText(word("id"));
         if (systemKindFrom(m_out.id)) {
             in.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(m_out.id));
         }
         m_out.title = in.text(word("title"));
+        m_out.isTestedOnStandIns = !in.choiceOr(word("tested"), {word("stand-ins")}, {}).isEmpty();
         readSsh(in);
         readSettings(in);
+        readHttps(in);
         if (in.has(word("observe"))) {
             readObserve(in);
-        } else {
+        }
+        if (!in.has(word("observe")) || in.has(word("poll"))) {
             readPoll(in);
         }
         readRules(in);
@@ -69,6 +73,7 @@ public:
                           QStringLiteral("\"%1\" must be HOST:PORT").arg(endpoint.left(kRoleMax)));
             }
         }
+        readPanes(in);
         return std::move(m_out);
     }
 
@@ -101,46 +106,158 @@ private:
         if (m_out.shell == Shell::None) {
             in.reject(word(key), QStringLiteral("needs SSH, but ssh.shell is none"));
         }
+        rejectSecrets(in, word(key), in.text(word(key)));
         return in.text(word(key)).trimmed();
     }
 
-    Instruction request(yaml::MapReader& parent)
+    /// Checks what depends on the rest of the definition. Only an action may save files.
+    Instruction requests(yaml::MapReader& in, bool maySave = false)
     {
-        yaml::MapReader in = section(parent, "request", fields({"url", "method", "body"}));
-        const QString url = in.text(word("url"));
-        if (!matches(R"((https?://|\$)\S+)", url)) {
-            in.reject(
-                word("url"),
-                QStringLiteral(
-                    "must start with http://, https:// or a variable, and contain no spaces"));
+        const Instruction read = readRequests(m_report, in);
+        const QString key = word(in.has(word("requests")) ? "requests" : "request");
+        for (const Request& request : requestsOf(read).value_or(Requests{})) {
+            if (request.isRelative() && !m_out.https) {
+                in.reject(key, QStringLiteral("a url that starts with / needs the field https"));
+            } else if (!request.save.isEmpty() && !maySave) {
+                in.reject(key, QStringLiteral("only the requests of an action can save a file"));
+            } else if (request.isPoll && in.path({}).startsWith(word("poll."))) {
+                in.reject(key, QStringLiteral("the answer of a poll cannot be a poll"));
+            }
+            rejectSecrets(in, key, request.expressions().join(u'\n'));
+            rejectSecrets(in, key, request.isRelative() ? QString() : request.templates());
         }
-        const QString method = in.choiceOr(
-            word("method"), fields({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"}), word("GET"));
-        const QString text = (method + u' ' + url + u'\n' + in.textOr(word("body"), {})).trimmed();
-        if (text.size() > yaml::MapReader::kTextMax) {
-            in.reject(word("body"),
-                      QStringLiteral("longer than %1 characters").arg(yaml::MapReader::kTextMax));
-        }
-        return {text, true};
+        return read;
     }
 
-    Instruction instruction(yaml::MapReader& in)
+    void rejectSecrets(yaml::MapReader& in, const QString& key, const QString& text) const
     {
-        if (in.has(word("run")) && in.has(word("request"))) {
+        for (const Setting& setting : m_out.settings) {
+            if (setting.isSecret && mentionsVariable(text, variableName(setting.id))) {
+                in.reject(key, QStringLiteral("the secret \"%1\" can only be sent in a request "
+                                              "whose url starts with /")
+                                   .arg(setting.id));
+            }
+        }
+    }
+
+    static bool hasRequests(const yaml::MapReader& in)
+    {
+        return in.has(word("request")) || in.has(word("requests"));
+    }
+
+    Instruction instruction(yaml::MapReader& in, bool maySave = false)
+    {
+        if (in.has(word("run")) && hasRequests(in)) {
             in.reject(word("request"), QStringLiteral("give either run or request, not both"));
         }
-        return in.has(word("request")) ? request(in) : Instruction{script(in, "run")};
+        return hasRequests(in) ? requests(in, maySave) : Instruction{script(in, "run")};
     }
 
     void readSsh(yaml::MapReader& parent)
     {
-        yaml::MapReader in = section(parent, "ssh", fields({"shell", "sudo"}));
+        yaml::MapReader in =
+            section(parent, "ssh", fields({"shell", "sudo", "user", "on-demand", "hold"}));
         const QStringList shells = fields({"sh", "bare", "none"});
         m_out.shell = Shell(std::max<qsizetype>(
             shells.indexOf(in.choiceOr(word("shell"), shells, shells.first())), 0));
         m_out.sudo = in.flagOr(word("sudo"), false);
-        if (m_out.sudo && m_out.shell != Shell::Posix) {
-            in.reject(word("sudo"), QStringLiteral("needs ssh.shell to be sh"));
+        m_out.isSshOnDemand = in.flagOr(word("on-demand"), false);
+        m_out.sshUser = in.textOr(word("user"), {});
+        if (!matches(R"((\w[\w.@-]*)?)", m_out.sshUser)) {
+            in.reject(word("user"), QStringLiteral("must be a user name"));
+        }
+        if (in.has(word("hold"))) {
+            yaml::MapReader hold = section(in, "hold", fields({"fallback-port", "advice"}));
+            m_out.hold = Hold{port(hold, "fallback-port", {}), hold.textOr(word("advice"), {})};
+        }
+        if ((m_out.sudo || m_out.hold) && m_out.shell != Shell::Posix) {
+            in.reject(word(m_out.sudo ? "sudo" : "hold"),
+                      QStringLiteral("needs ssh.shell to be sh"));
+        }
+    }
+
+    static QString port(yaml::MapReader& in, const char* key, const QString& fallback)
+    {
+        if (in.has(word(key)) && !matches(R"(\d{1,5}|\$\w+)", in.text(word(key)))) {
+            in.reject(word(key), QStringLiteral("must be a port number or a variable"));
+        }
+        return in.textOr(word(key), fallback);
+    }
+
+    void readHttps(yaml::MapReader& parent)
+    {
+        if (!parent.has(word("https"))) {
+            return;
+        }
+        yaml::MapReader outer = section(parent, "https", fields({"port", "sign-in"}));
+        Https& https = m_out.https.emplace(Https{.port = port(outer, "port", word("443"))});
+        if (!outer.has(word("sign-in"))) {
+            return;
+        }
+        yaml::MapReader in = section(outer, "sign-in",
+                                     fields({"request", "requests", "token", "lifetime", "basic",
+                                             "headers", "renew-on", "optional"}));
+        https.signIn = requests(in);
+        for (const Request& request : requestsOf(https.signIn).value_or(Requests{})) {
+            if (!request.isRelative() || !request.node.isEmpty()
+                || !request.expressions().isEmpty()) {
+                in.reject(word("requests"), QStringLiteral("each needs a url that starts with /, "
+                                                           "and takes neither node nor jq"));
+            }
+        }
+        https.token = in.text(word("token"));
+        https.lifetime = in.textOr(word("lifetime"), {});
+        https.basic = in.textOr(word("basic"), {});
+        https.headers = readHeaders(in);
+        if (https.basic.isEmpty() && https.headers.empty()) {
+            https.headers[word("Authorization")] = word("Bearer $token");
+        }
+        for (const QString& status : in.texts(word("renew-on")) + fields({"401"})) {
+            if (!matches(R"([34]\d\d)", status)) {
+                in.reject(word("renew-on"), QStringLiteral("must list statuses from 300 to 499"));
+            }
+            https.renewOn.append(status.toInt());
+        }
+        https.isAccountOptional = in.flagOr(word("optional"), false);
+    }
+
+    Query query(yaml::MapReader& parent, const char* key)
+    {
+        if (!parent.has(word(key))) {
+            return {};
+        }
+        yaml::MapReader in = section(parent, key, fields({"run", "request", "requests", "jq"}));
+        Query read{instruction(in), in.text(word("jq"))};
+        if (read.source.isEmpty()) {
+            in.reject(word("run"), QStringLiteral("missing; give run or request"));
+        }
+        return read;
+    }
+
+    void readPanes(yaml::MapReader& parent)
+    {
+        m_out.licences = query(parent, "licences");
+        m_out.sessions = query(parent, "sessions");
+        m_out.console = parent.textOr(word("console"), {});
+        if (!matches(R"((https://\$address(:(\d{1,5}|\$\w+))?(/[\w./-]*)?)?)", m_out.console)) {
+            parent.reject(word("console"),
+                          QStringLiteral("must have the form https://$address:PORT/PATH"));
+        }
+        if (!parent.has(word("certificate"))) {
+            return;
+        }
+        yaml::MapReader in =
+            section(parent, "certificate", fields({"request", "requests", "instructions"}));
+        m_out.certificateSteps = in.texts(word("instructions"));
+        m_out.replaceCertificate = hasRequests(in) ? requests(in) : Instruction{};
+        if (!std::ranges::all_of(requestsOf(m_out.replaceCertificate).value_or(Requests{}),
+                                 &Request::isRelative)) {
+            in.reject(word("requests"),
+                      QStringLiteral("each needs a url that starts with /, because of the key"));
+        } else if (hasRequests(in) != m_out.certificateSteps.isEmpty()) {
+            in.reject(word("instructions"), QStringLiteral("give either requests or instructions"));
+        } else if (!m_out.https && m_out.tlsEndpoints.isEmpty()) {
+            parent.reject(word("certificate"), QStringLiteral("needs https or tls-endpoints"));
         }
     }
 
@@ -148,23 +265,34 @@ private:
     {
         QStringList taken = fields(
             {"node", "nodes", "package", "package-dir", "service", "seconds", "backup", "address"});
+        if (in.has(word("https"))) {
+            taken += fields({"user", "password", "token", "certificate", "key"});
+        }
         for (const yaml::Node& item : in.sequenceOrEmpty(word("settings")).items) {
             yaml::MapReader one(m_report, item,
                                 QStringLiteral("settings[%1]").arg(m_out.settings.size()),
-                                fields({"id", "title", "default"}));
+                                fields({"id", "title", "default", "secret"}));
             const QString id = one.idText(word("id"));
+            const bool isSecret = one.flagOr(word("secret"), false);
             if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
                 one.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(id));
-            } else if (matches(".*(password|passwd|passphrase|secret|token|private-?key|api-?key).*"
-                               "|key",
-                               id)) {
+            } else if (isSecret && (one.has(word("default")) || !in.has(word("https")))) {
+                one.reject(word("secret"),
+                           QStringLiteral("needs the field https, and cannot have a default"));
+            } else if (!isSecret
+                       && matches(".*(password|passwd|passphrase|secret|token|private-?key|"
+                                  "api-?key).*|key",
+                                  id)) {
                 one.reject(word("id"),
                            QStringLiteral("looks like a secret, but settings are stored in plain "
                                           "text; read secrets from a file on the node"));
             }
             taken.append(id);
             m_out.settings.push_back(
-                {id, one.text(word("title")), one.textOr(word("default"), {})});
+                {id, one.text(word("title")), one.textOr(word("default"), {}), isSecret});
+            if (!isSecret) {
+                m_out.settingIds.append(id);
+            }
         }
     }
 
@@ -173,21 +301,21 @@ private:
         QStringList platforms = platformNames();
         platforms.removeIf([](const QString& name) { return !factsOf(name).tellsItsId; });
         m_out.observe = in.choice(word("observe"), platforms);
-        if (in.has(word("poll"))) {
-            in.reject(word("poll"), QStringLiteral("give either poll or observe, not both"));
-        }
     }
 
     void readPoll(yaml::MapReader& parent)
     {
         yaml::MapReader in(m_report, parent.map(word("poll")), word("poll"),
-                           fields({"answers", "jq"}));
+                           fields({"answers", "jq", "needs-version"}));
+        m_out.needsVersion = in.flagOr(word("needs-version"), true);
         for (const yaml::Entry& entry : named(in, "answers", "[a-zA-Z][a-zA-Z0-9_]{0,63}")) {
             yaml::MapReader one(m_report, entry.value, in.path(word("answers.") + entry.key),
-                                fields({"run", "request"}));
+                                fields({"run", "request", "requests"}));
             m_out.answers[entry.key] = instruction(one);
             if (m_out.answers[entry.key].isEmpty()) {
                 one.reject(word("run"), QStringLiteral("missing; give run or request"));
+            } else if (m_out.isSshOnDemand && one.has(word("run"))) {
+                one.reject(word("run"), QStringLiteral("needs SSH, but ssh.on-demand is true"));
             }
         }
         if (m_out.answers.empty() || m_out.answers.size() > kAnswersMax) {
@@ -274,8 +402,8 @@ private:
     {
         const yaml::Node* check = in.node().find(word("check"));
         if (check != nullptr && check->kind == yaml::Kind::Map) {
-            yaml::MapReader inner = section(in, "check", fields({"request"}));
-            out.check = request(inner);
+            yaml::MapReader inner = section(in, "check", fields({"request", "requests"}));
+            out.check = requests(inner);
         } else {
             out.check = {script(in, "check")};
         }
@@ -288,13 +416,15 @@ private:
 
     act::Command action(const yaml::Entry& entry)
     {
-        yaml::MapReader in(m_report, entry.value, word("actions.") + entry.key,
-                           fields({"run", "request", "check", "check-timeout", "takes-node-away",
-                                   "repeatable", "restarts", "installs", "hands-over", "backup"}));
-        act::Command out{.action = entry.key, .run = instruction(in)};
+        yaml::MapReader in(
+            m_report, entry.value, word("actions.") + entry.key,
+            fields({"run", "request", "requests", "check", "check-timeout", "takes-node-away",
+                    "repeatable", "restarts", "installs", "hands-over", "backup"}));
+        act::Command out{.action = entry.key, .run = instruction(in, /*maySave=*/true)};
         readCheck(in, out);
         const bool isGate = out.run.isEmpty();
-        out.isJob = m_out.shell == Shell::Posix && !out.run.isRequest && !out.check.isRequest;
+        out.isJob = m_out.shell == Shell::Posix && !out.run.isRequest && !out.check.isRequest
+                    && entry.key != kVerifyFallbackPort;
         out.takesNodeAway = in.flagOr(word("takes-node-away"), !isGate);
         out.repeatable = in.flagOr(word("repeatable"), isGate);
         out.installs = in.flagOr(word("installs"), false);
@@ -305,13 +435,18 @@ private:
         out.backup = in.textOr(word("backup"), {});
         if (isGate && out.check.isEmpty()) {
             in.reject(word("run"), QStringLiteral("missing; give run, request or check"));
+        } else if (entry.key == kVerifyFallbackPort
+                   && (!isGate || out.check.isRequest || !m_out.hold)) {
+            in.reject(
+                word("check"),
+                QStringLiteral("must be a command, in a health gate of a system with ssh.hold"));
         } else if (m_out.shell == Shell::Posix && !isGate && !out.run.isRequest && !out.isJob) {
             in.reject(word("check"),
                       QStringLiteral("must be a command, because the action is one"));
         } else if (out.restarts != act::Command::Restarts::Nothing && !out.takesNodeAway) {
             in.reject(word("takes-node-away"),
                       QStringLiteral("must be true for an action that restarts something"));
-        } else if (out.restarts == act::Command::Restarts::Service && !m_out.observe.isEmpty()) {
+        } else if (out.restarts == act::Command::Restarts::Service && m_out.jq.isEmpty()) {
             in.reject(
                 word("restarts"),
                 QStringLiteral(
@@ -321,6 +456,9 @@ private:
             in.reject(
                 word("backup"),
                 QStringLiteral("must be a plain file name, in an action that runs in a shell"));
+        }
+        for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
+            out.backup = out.backup.isEmpty() ? request.save : out.backup;
         }
         return out;
     }
@@ -346,35 +484,6 @@ Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fi
     }
     definition.sha256 = QCryptographicHash::hash(yamlText, QCryptographicHash::Sha256);
     return definition;
-}
-
-Result<Variables> settingVariables(const Definition& definition, const Variables& given)
-{
-    Variables variables;
-    QStringList known;
-    for (const Setting& setting : definition.settings) {
-        variables[variableName(setting.id)] =
-            given.contains(setting.id) ? given.at(setting.id) : setting.defaultValue;
-        known.append(setting.id);
-    }
-    for (const auto& [id, value] : given) {
-        if (!known.contains(id)) {
-            return fail(
-                ErrorKind::Validation, word("setting-unknown"),
-                QStringLiteral("The system %1 has no setting \"%2\"")
-                    .arg(definition.id, id.left(kRoleMax)),
-                known.isEmpty()
-                    ? QStringLiteral("Connect without it")
-                    : QStringLiteral("Its settings are %1").arg(known.join(QStringLiteral(", "))));
-        }
-        if (value.size() > yaml::MapReader::kTextMax) {
-            return fail(ErrorKind::Validation, word("bad-setting"),
-                        QStringLiteral("The setting \"%1\" is longer than %2 characters")
-                            .arg(id)
-                            .arg(yaml::MapReader::kTextMax));
-        }
-    }
-    return variables;
 }
 
 } // namespace quorate::systems

@@ -6,6 +6,7 @@
 #include "core/procedure/Loader.h"
 
 #include <memory>
+#include <optional>
 
 namespace quorate::systems {
 
@@ -14,6 +15,7 @@ struct Setting {
     QString id{};
     QString title{};
     QString defaultValue{};
+    bool isSecret = false; ///< kept in the keychain, and only sent to a node's own HTTPS port
 };
 
 enum class Shell { Posix, Bare, None };
@@ -24,6 +26,33 @@ struct PackageRules {
     QString check{};    ///< runs on the node after the upload
     QString verify{};   ///< likewise, and proves that the files are the vendor's
 };
+
+/// A command or request, and the jq program that turns its answer into a list for a pane.
+struct Query {
+    Instruction source{};
+    QString jq{};
+};
+
+/// The nodes' own HTTPS interface, to which relative URLs go.
+struct Https {
+    QString port{};
+    Instruction signIn{}; ///< alternatives, tried in turn after a 404; empty: there is no account
+    QString token{};      ///< jq
+    QString lifetime{};   ///< jq; may be empty
+    QString basic{};      ///< "USER:PASSWORD" that carries the token; may be empty
+    Variables headers{};  ///< those that carry the token
+    QList<int> renewOn{}; ///< the statuses that mean an expired token
+    bool isAccountOptional = false;
+};
+
+/// For a procedure that stops the SSH server.
+struct Hold {
+    QString fallbackPort{};
+    QString advice{};
+};
+
+/// The health gate that runs over a new connection to Hold::fallbackPort.
+inline constexpr QLatin1String kVerifyFallbackPort("verify-fallback-port");
 
 /// A system.yaml (docs/guide/systems.md). Immutable once loaded.
 struct Definition : procedure::SystemActions {
@@ -42,12 +71,29 @@ struct Definition : procedure::SystemActions {
     PackageRules package{};
     QString logs{};
     QStringList tlsEndpoints{};
+    bool isTestedOnStandIns = false; ///< and never against the product itself
+    QString sshUser{};
+    bool isSshOnDemand = false; ///< only actions use SSH
+    std::optional<Hold> hold{};
+    std::optional<Https> https{};
+    bool needsVersion = true;
+    Query licences{};
+    Query sessions{};
+    Instruction replaceCertificate{};
+    QStringList certificateSteps{}; ///< for a person, instead of `replaceCertificate`
+    QString console{};
+
+    [[nodiscard]] bool signsIn() const { return https && !https->signIn.isEmpty(); }
 };
 using DefinitionPtr = std::shared_ptr<const Definition>;
 
 /// Validation error "bad-system" with file, line and column.
 [[nodiscard]] Result<Definition> parseDefinition(const QByteArray& yamlText,
                                                  const QString& fileName);
+
+/// Every command and request, with the path of its field.
+[[nodiscard]] std::vector<std::pair<QString, Instruction>>
+instructionsOf(const Definition& definition);
 
 /// Every command and request in the definition, for review before it is accepted.
 [[nodiscard]] QString commandsText(const Definition& definition);

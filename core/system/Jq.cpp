@@ -5,6 +5,7 @@
 #include "core/base/HelperProgram.h"
 #include "core/base/Json.h"
 #include "core/os/Os.h"
+#include "core/system/Request.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -13,7 +14,9 @@
 namespace quorate::systems {
 namespace {
 
-constexpr JsonLimits kReplyLimits{.bytesMax = 1024LL * 1024};
+constexpr qint64 kPollReplyBytesMax = 1024LL * 1024;
+constexpr qint64 kListReplyBytesMax = 32LL * 1024 * 1024; ///< of other expressions
+constexpr int kReplyValuesMax = 2'000'000;
 constexpr qsizetype kExactDigits = 15; ///< a double holds every integer of this length
 constexpr qsizetype kJqMessageMax = 300;
 
@@ -29,6 +32,28 @@ Error unreadable(const QString& why)
 QString firstError(const QJsonObject& reply)
 {
     return reply[QLatin1String("errors")][0].toString();
+}
+
+/// Defines the variables that the expression mentions. The program's input is [input, variables].
+QString withVariables(const QString& expression, const std::function<bool(const QString&)>& exists)
+{
+    static const QRegularExpression reference(QStringLiteral(R"(\$([a-z]\w*))"));
+    QString program = QStringLiteral(".[1]as$settings|");
+    for (const QRegularExpressionMatch& match : reference.globalMatch(expression)) {
+        if (match.captured(1) != QLatin1String("settings") && exists(match.captured(1))) {
+            program += QStringLiteral(".[1][\"%1\"]as$%1|").arg(match.captured(1));
+        }
+    }
+    return program + QLatin1String(".[0]|(") + expression + QLatin1String("\n)");
+}
+
+QJsonObject objectOf(const Variables& variables)
+{
+    QJsonObject values;
+    for (const auto& [name, value] : variables) {
+        values[name] = value;
+    }
+    return values;
 }
 
 /// The end of the JSON string or number that starts at `at`; otherwise the next position.
@@ -113,12 +138,8 @@ Async<bool> Jq::compile()
 Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
                            const Variables& settings)
 {
-    QJsonObject values;
-    for (const auto& [name, value] : settings) {
-        values[name] = value;
-    }
     return andThen(
-        send(QJsonArray{answers, node, values}),
+        send(QJsonArray{answers, node, objectOf(settings)}),
         [](const QJsonObject& reply) -> Result<QJsonObject> {
             const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
             if (const QString error = firstError(reply); !error.isEmpty()) {
@@ -134,13 +155,72 @@ Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
         });
 }
 
+Async<QJsonValue> Jq::evaluate(const QString& expression, const QJsonObject& input,
+                               const Variables& variables)
+{
+    const auto exists = [&variables](const QString& name) { return variables.contains(name); };
+    return andThen(enqueue(withVariables(expression, exists),
+                           QJsonArray{input, objectOf(variables)}, kListReplyBytesMax),
+                   [](const QJsonObject& reply) -> Result<QJsonValue> {
+                       if (const QString error = firstError(reply); !error.isEmpty()) {
+                           return fail(ErrorKind::Protocol, QStringLiteral("bad-expression"),
+                                       error.section(u'\n', 0, 0).left(kJqMessageMax));
+                       }
+                       const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
+                       return outputs.isEmpty() ? QJsonValue() : outputs.first();
+                   });
+}
+
+Async<QStringList> Jq::checkExpressions()
+{
+    const Https https = m_definition->https.value_or(Https{});
+    std::vector<std::pair<QString, QStringList>> fields{
+        {QStringLiteral("https.sign-in"), {https.token, https.lifetime}},
+        {QStringLiteral("licences"), {m_definition->licences.jq}},
+        {QStringLiteral("sessions"), {m_definition->sessions.jq}}};
+    for (const auto& [path, instruction] : instructionsOf(*m_definition)) {
+        for (const Request& request : requestsOf(instruction).value_or(Requests{})) {
+            fields.emplace_back(path, request.expressions());
+        }
+    }
+    const auto anyName = [](const QString&) { return true; };
+    Async<QStringList> problems = ready<QStringList>(QStringList());
+    for (const auto& [path, expressions] : fields) {
+        const QString place = m_definition->folder + QLatin1String("/system.yaml: ") + path;
+        for (const QString& expression : expressions) {
+            if (expression.isEmpty()) {
+                continue;
+            }
+            const auto reply = enqueue(withVariables(expression, anyName), {}, kPollReplyBytesMax);
+            problems = andThen(problems, [reply, place](const QStringList& earlier) {
+                return andThen(reply, [earlier, place](const QJsonObject& of) {
+                    const QString error = firstError(of).section(u'\n', 0, 0);
+                    return Result<QStringList>(
+                        error.isEmpty()
+                            ? earlier
+                            : earlier + QStringList{place + QLatin1String(": ") + error});
+                });
+            });
+        }
+    }
+    return problems;
+}
+
 Async<QJsonObject> Jq::send(const QJsonValue& input)
 {
     // The program stays on its own line numbers. Inside parentheses it cannot import modules.
     const QString program = QLatin1String(".[1]as$node|.[2]as$settings|.[0]|(") + m_definition->jq
                             + QLatin1String("\n)");
+    return enqueue(program, input, kPollReplyBytesMax);
+}
+
+Async<QJsonObject> Jq::enqueue(const QString& program, const QJsonValue& input,
+                               qint64 replyBytesMax)
+{
     m_queue.push_back(
-        {QJsonDocument(QJsonArray{program, input}).toJson(QJsonDocument::Compact) + '\n', {}});
+        {QJsonDocument(QJsonArray{program, input}).toJson(QJsonDocument::Compact) + '\n',
+         replyBytesMax,
+         {}});
     Async<QJsonObject> reply = m_queue.back().reply.future();
     sendNext();
     return reply;
@@ -174,13 +254,14 @@ void Jq::sendNext()
 
 void Jq::read()
 {
-    if (m_process->bytesAvailable() > kReplyLimits.bytesMax) {
+    const JsonLimits limits{.bytesMax = m_queue.empty() ? 0 : m_queue.front().replyBytesMax,
+                            .valuesMax = kReplyValuesMax};
+    if (m_process->bytesAvailable() > limits.bytesMax) {
         abort(QStringLiteral("its output is too large"));
     } else if (m_process->canReadLine()) {
-        finish(
-            parseJsonObject(m_process->readLine(), kReplyLimits).map_error([](const Error& error) {
-                return unreadable(error.message);
-            }));
+        finish(parseJsonObject(m_process->readLine(), limits).map_error([](const Error& error) {
+            return unreadable(error.message);
+        }));
     }
 }
 

@@ -28,14 +28,23 @@ public:
     /// Returns the program's only output. Protocol error "bad-observation" if there is none.
     [[nodiscard]] Async<QJsonObject> run(const QJsonObject& answers, const QString& node,
                                          const Variables& settings);
+    /// Returns the first output of another expression, or null if it has none. It can use the
+    /// variables by name. Protocol error "bad-expression".
+    [[nodiscard]] Async<QJsonValue> evaluate(const QString& expression, const QJsonObject& input,
+                                             const Variables& variables);
+    /// Compiles every expression outside `poll.jq`. Returns one sentence for each error.
+    [[nodiscard]] Async<QStringList> checkExpressions();
 
 private:
-    struct Request {
+    struct Call {
         QByteArray line;
+        qint64 replyBytesMax = 0;
         Resolver<QJsonObject> reply;
     };
 
     [[nodiscard]] Async<QJsonObject> send(const QJsonValue& input);
+    [[nodiscard]] Async<QJsonObject> enqueue(const QString& program, const QJsonValue& input,
+                                             qint64 replyBytesMax);
     void sendNext();
     void read();
     void abort(const QString& why);
@@ -44,7 +53,7 @@ private:
     DefinitionPtr m_definition;
     QProcess* m_process = nullptr;
     QTimer m_timer;
-    std::deque<Request> m_queue; ///< the first is being evaluated
+    std::deque<Call> m_queue; ///< the first is being evaluated
 };
 
 /// Parses an answer as JSON; null if it is not JSON. Long integers become strings, because jq 1.6

@@ -205,7 +205,14 @@ void ConnectController::beginHosts(Origin origin, const QString& system,
         setState(State::Hosts, file.error());
         return;
     }
+    // What was accepted and typed for a test also holds for connecting the same hosts.
+    const service::ConnectRequest before = m_request;
     begin();
+    if (before.file == *file && (list.apiUser.isEmpty() || list.apiUser == before.user)) {
+        m_request = before;
+    }
+    m_request.user = list.apiUser.isEmpty() ? m_request.user : list.apiUser;
+    m_request.secrets = list.secrets;
     m_origin = origin;
     m_request.file = *std::move(file);
     tryConnect();
@@ -257,13 +264,26 @@ void ConnectController::retry()
 
 void ConnectController::startTests()
 {
-    auto opened = m_context.systems->open(m_definition, m_request.file);
-    if (!opened) {
-        setState(State::Hosts, opened.error());
+    if (!m_definition->https) {
+        auto opened = m_context.systems->open(m_definition, m_request.file);
+        opened ? pollHosts(*std::move(opened)) : setState(State::Hosts, opened.error());
         return;
     }
+    setState(State::Working);
+    deliver(m_context.systems->openWithTrust(m_definition, m_request, this), this,
+            [this](const Result<service::Tryout>& tryout) {
+                if (tryout && tryout->platform) {
+                    pollHosts(tryout->platform);
+                } else {
+                    onOutcome(tryout.map([](const service::Tryout& of) { return of.outcome; }));
+                }
+            });
+}
+
+void ConnectController::pollHosts(std::shared_ptr<platform::Platform> opened)
+{
     const int round = ++m_testRound;
-    m_tested = *std::move(opened);
+    m_tested = std::move(opened);
     m_tests.clear();
     for (const ClusterFileNode& node : m_request.file.nodes) {
         const size_t index = m_tests.size();
@@ -274,6 +294,8 @@ void ConnectController::startTests()
                     if (round == m_testRound) {
                         m_tests[index].result = trial.and_then(
                             [](const platform::Trial& of) { return of.observation; });
+                        m_tests[index].answers = trial ? trial->answers : QJsonObject();
+                        m_tests[index].output = trial ? trial->output : QJsonObject();
                         Q_EMIT changed();
                     }
                 });
@@ -304,9 +326,15 @@ void ConnectController::onOutcome(Result<service::ConnectOutcome> outcome)
         return;
     }
     m_outcome = *std::move(outcome);
-    if (m_outcome.reason && factsOf(m_request.file.platform).usesSsh) {
-        m_warnings = {sentences(
-            {tr("Not every host answered."), m_outcome.reason->message, m_outcome.reason->cure})};
+    if (m_outcome.need == service::ConnectOutcome::Need::Password && m_origin != Origin::Source) {
+        m_request.password.reset(); // a refused password is not sent again
+    }
+    // A keychain that fails is not about the hosts.
+    if (m_outcome.reason && m_outcome.cluster && factsOf(m_request.file.platform).usesSsh) {
+        m_warnings = {sentences({m_outcome.reason->kind == ErrorKind::Storage
+                                     ? QString()
+                                     : tr("Not every host answered."),
+                                 m_outcome.reason->message, m_outcome.reason->cure})};
     }
     switch (m_outcome.need) {
     case service::ConnectOutcome::Need::Trust: setState(State::Trust, m_outcome.reason); return;
@@ -383,7 +411,7 @@ bool ConnectController::canGoBack() const
 
 void ConnectController::goBack()
 {
-    if (m_state == State::Commands && m_origin != Origin::Source) {
+    if (m_state != State::Hosts && m_origin != Origin::Source) {
         chooseHosts();
     } else {
         backToSource();

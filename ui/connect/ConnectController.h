@@ -14,12 +14,14 @@ namespace quorate::ui {
 struct HostTest {
     QString host;
     std::optional<Result<Observation>> result{}; ///< nullopt: not answered yet
+    QJsonObject answers{};                       ///< as in platform::Trial
+    QJsonObject output{};
 };
 
 /// The steps of connecting, without widgets: source → (context → (program), for access data) →
 /// (trust) → (password) → (environment) → connected. Nothing is stored before the last two. Each
 /// response from the registry leads to exactly one state. Over SSH, the steps are hosts →
-/// (commands) → (environment) → connected.
+/// (commands) → (trust) → (password) → (environment) → connected.
 class ConnectController final : public QObject {
     Q_OBJECT
 
@@ -108,6 +110,7 @@ private:
     void beginHosts(Origin origin, const QString& system, const service::HostList& list);
     [[nodiscard]] bool checkDefinition();
     void startTests();
+    void pollHosts(std::shared_ptr<platform::Platform> opened);
     [[nodiscard]] State stateAfterFailure() const;
     void tryConnect();
     void onOutcome(Result<service::ConnectOutcome> outcome);
@@ -127,7 +130,7 @@ private:
     std::optional<Error> m_problem;
     Origin m_origin = Origin::Source;
     systems::DefinitionPtr m_definition;
-    std::unique_ptr<platform::Platform> m_tested;
+    std::shared_ptr<platform::Platform> m_tested;
     std::vector<HostTest> m_tests;
     int m_testRound = 0; ///< used to drop the answers of an earlier test
 };

@@ -160,7 +160,7 @@ QWidget* ConnectDialog::makeSourcePage()
     hosts->setObjectName(QStringLiteral("hostsButton"));
     auto* hostsHint =
         new TextLabel(theme, TextStyle::Body,
-                      tr("For etcd, Patroni, keepalived or a system that you define yourself. "
+                      tr("For MSS, Key Manager, CipherTrust, Connect Secure, etcd and others. "
                          "Quorate uses your own SSH client, keys and known hosts."),
                       page, Tone::Muted);
     hostsHint->setWordWrap(true);

@@ -9,8 +9,8 @@
 
 #include <QComboBox>
 #include <QFormLayout>
+#include <QJsonDocument>
 #include <QLineEdit>
-#include <QPointer>
 #include <QPushButton>
 #include <QRegularExpression>
 
@@ -45,6 +45,38 @@ KeyValueItem itemOfTest(const HostTest& test, const QString& leaderRole)
             isWell ? Glyph::Check : Glyph::Triangle};
 }
 
+constexpr int kAnswerLines = 12;
+constexpr qsizetype kAnswerTextMax = 16LL * 1024;
+
+QString indentedJson(const QJsonObject& object)
+{
+    return QString::fromUtf8(QJsonDocument(object).toJson());
+}
+
+QString rawAnswersOf(const std::vector<HostTest>& tests)
+{
+    QStringList parts;
+    for (const HostTest& test : tests) {
+        for (auto it = test.answers.begin(); it != test.answers.end(); ++it) {
+            const QJsonObject answer = it->toObject();
+            const QJsonValue status = answer[QLatin1String("status")];
+            parts.append(status.isDouble()
+                             ? HostsPage::tr("%1, answer %2, status %3:")
+                                   .arg(test.host, it.key(), QString::number(status.toInt()))
+                             : HostsPage::tr("%1, answer %2:").arg(test.host, it.key()));
+            const QString text = status.isUndefined()
+                                     ? indentedJson(answer)
+                                     : answer[QLatin1String("text")].toString()
+                                           + answer[QLatin1String("error")].toString();
+            parts.append(text.trimmed().left(kAnswerTextMax) + u'\n');
+        }
+        if (!test.output.isEmpty()) {
+            parts << HostsPage::tr("%1, result of jq:").arg(test.host) << indentedJson(test.output);
+        }
+    }
+    return parts.join(u'\n');
+}
+
 } // namespace
 
 HostsPage::HostsPage(const UiContext& context, QWidget* parent)
@@ -75,10 +107,25 @@ HostsPage::HostsPage(const UiContext& context, QWidget* parent)
     m_name = makeField(tr("Cluster name"), QStringLiteral("clusterNameEdit"));
     form->addRow(tr("Cluster name"), m_name);
     m_name->setPlaceholderText(tr("Optional"));
-    form->addRow(tr("SSH configuration"), makeConfigRow());
+    m_config = makeField(tr("SSH configuration"), QStringLiteral("sshConfigEdit"));
+    m_config->setPlaceholderText(tr("Optional; replaces your own"));
+    form->addRow(tr("SSH configuration"), makeFileRow(m_config, QStringLiteral("sshConfigButton"),
+                                                      tr("Choose an SSH configuration")));
     m_tests = new KeyValueList(theme, this);
     m_tests->setObjectName(QStringLiteral("hostTests"));
     column->addWidget(m_tests);
+    m_showAnswers = new QPushButton(tr("Show the raw answers"), this);
+    m_showAnswers->setObjectName(QStringLiteral("rawAnswersButton"));
+    m_showAnswers->setCheckable(true);
+    m_showAnswers->setAutoDefault(false);
+    m_showAnswers->hide();
+    column->addWidget(m_showAnswers, 0, Qt::AlignLeft);
+    m_answers = new CodeView(theme, CodeView::Mode::Text, kAnswerLines, this);
+    m_answers->setObjectName(QStringLiteral("rawAnswers"));
+    m_answers->setAccessibleName(tr("Raw answers"));
+    m_answers->hide();
+    column->addWidget(m_answers);
+    connect(m_showAnswers, &QPushButton::toggled, m_answers, &QWidget::setVisible);
     m_settingsForm = new QFormLayout;
     m_settingsForm->setVerticalSpacing(theme.px(4));
     column->addLayout(m_settingsForm);
@@ -98,28 +145,60 @@ QLineEdit* HostsPage::makeField(const QString& label, const QString& name)
     return field;
 }
 
-QWidget* HostsPage::makeConfigRow()
+QWidget* HostsPage::makeFileRow(QLineEdit* field, const QString& buttonName, const QString& title)
 {
     auto* part = new QWidget(this);
     auto* row = new QHBoxLayout(part);
     row->setContentsMargins(0, 0, 0, 0);
-    m_config = makeField(tr("SSH configuration"), QStringLiteral("sshConfigEdit"));
-    m_config->setPlaceholderText(tr("Optional; replaces your own"));
     auto* browse = new QPushButton(tr("Choose…"), part);
-    browse->setObjectName(QStringLiteral("sshConfigButton"));
+    browse->setObjectName(buttonName);
     browse->setAutoDefault(false);
-    row->addWidget(m_config, 1);
+    row->addWidget(field, 1);
     row->addWidget(browse);
 
-    connect(browse, &QPushButton::clicked, this, [this] {
-        m_context.dialogs.askOpenFile({.title = tr("Choose an SSH configuration")},
-                                      [field = QPointer(m_config)](const QString& path) {
-                                          if (field && !path.isEmpty()) {
-                                              field->setText(path);
-                                          }
-                                      });
+    connect(browse, &QPushButton::clicked, this, [this, title, target = QPointer(field)] {
+        m_context.dialogs.askOpenFile({.title = title}, [target](const QString& path) {
+            if (target && !path.isEmpty()) {
+                target->setText(path);
+            }
+        });
     });
     return part;
+}
+
+void HostsPage::addSetting(const QString& title, QWidget* field)
+{
+    auto* label = new TextLabel(m_context.theme, TextStyle::Body, title, this);
+    label->setWordWrap(true);
+    m_settingsForm->addRow(label);
+    m_settingsForm->addRow(field);
+}
+
+void HostsPage::addFields(const systems::Definition& chosen)
+{
+    if (chosen.signsIn()) {
+        const QString title = tr("User of the product's API");
+        m_apiUser = makeField(title, QStringLiteral("apiUserEdit"));
+        m_apiUser->setPlaceholderText(chosen.https->isAccountOptional ? tr("Optional") : QString());
+        addSetting(title, m_apiUser);
+    }
+    if (chosen.https) {
+        const QString title = tr("CA that signed the hosts' HTTPS certificates");
+        m_caFile = makeField(title, QStringLiteral("caFileEdit"));
+        m_caFile->setPlaceholderText(tr("Optional; otherwise you verify each fingerprint"));
+        addSetting(title, makeFileRow(m_caFile, QStringLiteral("caFileButton"),
+                                      tr("Choose a CA certificate")));
+    }
+    for (const systems::Setting& setting : chosen.settings) {
+        QLineEdit* field = makeField(setting.title, QStringLiteral("setting-%1").arg(setting.id));
+        field->setEchoMode(setting.isSecret ? QLineEdit::Password : QLineEdit::Normal);
+        field->setPlaceholderText(
+            setting.isSecret
+                ? tr("Saved in the keychain; if empty, you are asked when it is needed")
+                : shownText(setting.defaultValue));
+        addSetting(setting.title, field);
+        (setting.isSecret ? m_secrets : m_settings)[setting.id] = field;
+    }
 }
 
 void HostsPage::loadSystems()
@@ -148,20 +227,20 @@ void HostsPage::loadSystems()
 void HostsPage::showSystem()
 {
     m_settings.clear();
+    m_secrets.clear();
     while (m_settingsForm->rowCount() > 0) {
         m_settingsForm->removeRow(0);
     }
     m_invalid->setNotice(Glyph::None, Tone::Plain, {});
     if (const systems::DefinitionPtr chosen = definition()) {
-        for (const systems::Setting& setting : chosen->settings) {
-            QLineEdit* field =
-                makeField(setting.title, QStringLiteral("setting-%1").arg(setting.id));
-            field->setPlaceholderText(shownText(setting.defaultValue));
-            auto* label = new TextLabel(m_context.theme, TextStyle::Body, setting.title, this);
-            label->setWordWrap(true);
-            m_settingsForm->addRow(label);
-            m_settingsForm->addRow(field);
-            m_settings[setting.id] = field;
+        addFields(*chosen);
+        if (chosen->isTestedOnStandIns) {
+            m_invalid->setNotice(
+                Glyph::Triangle, Tone::Warn,
+                tr("This definition was tested only against stand-ins, never against the product "
+                   "itself. "
+                   "Test the hosts first, and compare the result with the product's own console. "
+                   "The cluster starts read-only; you can allow changes in the Cluster menu."));
         }
     } else if (m_system->currentIndex() >= 0) {
         const Error& error =
@@ -182,6 +261,10 @@ void HostsPage::showTests(const std::vector<HostTest>& tests)
     }
     m_tests->setItems(items);
     m_tests->setVisible(!items.empty());
+    const QString answers = rawAnswersOf(tests);
+    m_answers->showText(answers);
+    m_showAnswers->setVisible(!answers.isEmpty());
+    m_answers->setVisible(!answers.isEmpty() && m_showAnswers->isChecked());
 }
 
 systems::DefinitionPtr HostsPage::definition() const
@@ -203,6 +286,13 @@ service::HostList HostsPage::hostList() const
             list.settings[id] = value;
         }
     }
+    for (const auto& [id, field] : m_secrets) {
+        if (!field->text().isEmpty()) {
+            list.secrets[id] = std::make_shared<const Secret>(field->text().toUtf8());
+        }
+    }
+    list.caFile = m_caFile ? m_caFile->text().trimmed() : QString();
+    list.apiUser = m_apiUser ? m_apiUser->text().trimmed() : QString();
     return list;
 }
 

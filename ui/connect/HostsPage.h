@@ -3,11 +3,13 @@
 
 #include "ui/connect/ConnectController.h"
 
+#include <QPointer>
 #include <QWidget>
 
 class QComboBox;
 class QFormLayout;
 class QLineEdit;
+class QPushButton;
 
 namespace quorate::ui {
 
@@ -33,7 +35,9 @@ Q_SIGNALS:
 
 private:
     QLineEdit* makeField(const QString& label, const QString& name);
-    QWidget* makeConfigRow();
+    QWidget* makeFileRow(QLineEdit* field, const QString& buttonName, const QString& title);
+    void addSetting(const QString& title, QWidget* field);
+    void addFields(const systems::Definition& chosen);
     void showSystem();
     [[nodiscard]] systems::DefinitionPtr definition() const; ///< null if it is invalid
 
@@ -47,6 +51,11 @@ private:
     QLineEdit* m_config = nullptr;
     QFormLayout* m_settingsForm = nullptr;
     std::map<QString, QLineEdit*> m_settings; ///< by id
+    std::map<QString, QLineEdit*> m_secrets;  ///< by id
+    QPointer<QLineEdit> m_apiUser;            ///< null if the system has no account
+    QPointer<QLineEdit> m_caFile;             ///< null if it has no HTTPS
+    QPushButton* m_showAnswers = nullptr;
+    CodeView* m_answers = nullptr;
 };
 
 } // namespace quorate::ui

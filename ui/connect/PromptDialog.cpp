@@ -22,6 +22,9 @@ struct PromptWords {
 
 QString promptTitle(const Prompt& prompt)
 {
+    if (prompt.host.isEmpty()) {
+        return PromptWords::tr("A secret is needed to continue");
+    }
     if (prompt.kind == Prompt::Kind::Confirmation) {
         return PromptWords::tr("Continue connecting to %1?").arg(prompt.host);
     }
@@ -78,10 +81,12 @@ QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt)
 Error declined(const QString& host)
 {
     // In English, like the errors from core: it may end up in a run's journal.
-    return makeError(
-        ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-        QStringLiteral("You declined a question while logging in to %1").arg(visibleText(host)),
-        QStringLiteral("Connect again to answer it"));
+    return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
+                     host.isEmpty()
+                         ? QStringLiteral("You declined to enter a secret")
+                         : QStringLiteral("You declined a question while logging in to %1")
+                               .arg(visibleText(host)),
+                     QStringLiteral("Connect again to answer it"));
 }
 
 Async<PromptAnswer> openPrompt(const Theme& theme, QObject* owner, const Prompt& prompt)

@@ -58,9 +58,10 @@ std::vector<BackupColumn> backupColumns()
     columns.back().sortValue = [](const product::Backup& each) { return QVariant(each.sizeBytes); };
     columns.push_back(
         backupColumn("where", BackupsPage::tr("Where"), [](const product::Backup& each) {
-            return each.complete         ? BackupsPage::tr("Here and on the node")
-                   : each.path.isEmpty() ? BackupsPage::tr("On the node only")
-                                         : BackupsPage::tr("Here, but not complete");
+            return each.complete && !each.isOnNode ? BackupsPage::tr("On this computer")
+                   : each.complete                 ? BackupsPage::tr("Here and on the node")
+                   : each.path.isEmpty()           ? BackupsPage::tr("On the node only")
+                                                   : BackupsPage::tr("Here, but not complete");
         }));
     columns.back().tone = [](const product::Backup& each) {
         return each.complete ? Tone::Ok : Tone::Warn;

@@ -2,6 +2,7 @@
 #include "ui/products/ProductsPane.h"
 
 #include "core/platform/feature/KeptBackups.h"
+#include "core/platform/feature/Licences.h"
 #include "core/platform/feature/Members.h"
 #include "core/platform/feature/Products.h"
 #include "core/platform/feature/Workloads.h"
@@ -10,6 +11,7 @@
 #include "ui/common/widget/PageScroll.h"
 #include "ui/products/ActivationsPage.h"
 #include "ui/products/BackupsPage.h"
+#include "ui/products/LicencesPage.h"
 #include "ui/products/MembersPage.h"
 #include "ui/products/ReplicationPage.h"
 #include "ui/products/ServicesPage.h"
@@ -74,6 +76,8 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
             offers<platform::KeptBackups>());
     addPage("replicationPage", tr("Replication"), new ReplicationPage(context, m_stack),
             replicates);
+    addPage("licencesPage", tr("Licences"), new LicencesPage(context, m_stack),
+            offers<platform::Licences>());
     connect(m_tabs, &QTabBar::currentChanged, m_stack, &PageStack::setCurrentIndex);
     connect(m_progress, &ProgressRow::cancelRequested, this, [this] {
         if (cluster() != nullptr && cluster()->stopChange()) {
@@ -85,7 +89,8 @@ ProductsPane::ProductsPane(const UiContext& context, QWidget* parent)
 bool ProductsPane::hasPages(service::ClusterService& cluster)
 {
     return offers<platform::Workloads>()(cluster) || offers<platform::Products>()(cluster)
-           || offers<platform::Members>()(cluster) || offers<platform::KeptBackups>()(cluster);
+           || offers<platform::Members>()(cluster) || offers<platform::KeptBackups>()(cluster)
+           || offers<platform::Licences>()(cluster);
 }
 
 void ProductsPane::addPage(const char* name, const QString& title, Pane* page,

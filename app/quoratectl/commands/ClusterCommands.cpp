@@ -219,6 +219,7 @@ void connectCluster(Session& session)
             }
             ClusterIdentity identity = cluster->status()->identity;
             identity.environment = wanted.value_or(identity.environment);
+            sayIfUntested(session, *cluster);
             confirmVotersThen(session, *cluster, {session.arguments().value("--voters")},
                               [&session, identity] { sayConnected(session, identity); });
         });
@@ -244,6 +245,7 @@ Commands clusterCommands()
           {"--system", "ID", "the system that the hosts run (see: system list)"},
           kSshConfigOption,
           kSettingOption,
+          kHostsCaOption,
           {"--name", "NAME", "what to call the cluster (default: the system and the first host)"}},
          inSession(connectCluster)},
         {"cluster read-only",

@@ -3,6 +3,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
+#include "core/platform/feature/Licences.h"
 #include "core/service/change/ProductChanges.h"
 
 #include <QFileInfo>
@@ -270,6 +271,57 @@ void compareProducts(Session& session)
     });
 }
 
+void showLicences(Session& session, const product::LicenceList& list)
+{
+    QJsonArray items;
+    std::vector<QStringList> rows;
+    bool areAllValid = true;
+    for (const product::Licence& licence : list.licences) {
+        const product::LicenceState state = product::stateOf(licence, session.now());
+        areAllValid = areAllValid && state != product::LicenceState::Expired
+                      && state != product::LicenceState::Invalid;
+        items.append(QJsonObject{
+            {QStringLiteral("name"), licence.name},
+            {QStringLiteral("state"), product::toString(state)},
+            {QStringLiteral("expires"), timeOrNull(licence.expires)},
+            {QStringLiteral("perpetual"), licence.isPerpetual},
+            {QStringLiteral("count"), licence.count ? QJsonValue(*licence.count) : QJsonValue()},
+            {QStringLiteral("note"), licence.note},
+            {QStringLiteral("nodes"), QJsonArray::fromStringList(licence.nodes)}});
+        rows.push_back({licence.name, product::toString(state),
+                        licence.expires       ? toIso(*licence.expires).section(u'T', 0, 0)
+                        : licence.isPerpetual ? QStringLiteral("never")
+                                              : QStringLiteral("unknown"),
+                        licence.count ? QString::number(*licence.count) : QStringLiteral("-"),
+                        licence.nodes.join(QStringLiteral(", ")), licence.note});
+    }
+    if (session.arguments().json()) {
+        printJson({{QStringLiteral("licences"), items},
+                   {QStringLiteral("problems"), QJsonArray::fromStringList(list.problems)}});
+    } else if (rows.empty()) {
+        print(QStringLiteral("No node reports a licence."));
+    } else {
+        printTable({QStringLiteral("LICENCE"), QStringLiteral("STATE"), QStringLiteral("EXPIRES"),
+                    QStringLiteral("COUNT"), QStringLiteral("NODES"), QStringLiteral("NOTE")},
+                   rows);
+    }
+    for (const QString& problem : list.problems) {
+        printError(problem);
+    }
+    session.end(!areAllValid ? kRefused : list.problems.isEmpty() ? kDone : kCouldNotTell);
+}
+
+void listLicences(Session& session)
+{
+    session.withFreshStatus(
+        [&session](service::ClusterService& cluster, const service::StatusPtr&) {
+            session.whenReady<product::LicenceList>(
+                platform::askOffered<platform::Licences>(
+                    cluster.platform(), [](platform::Licences& of) { return of.licences(); }),
+                [&session](const product::LicenceList& list) { showLicences(session, list); });
+        });
+}
+
 } // namespace
 
 Commands productCommands()
@@ -280,6 +332,11 @@ Commands productCommands()
          "Show which node has which product, differences first",
          {},
          inSession(listProducts)},
+        {"product licences",
+         "",
+         "List the licences that the nodes report, and when they expire",
+         {},
+         inSession(listLicences)},
         {"product add",
          "FILE...",
          "Install activation files on the nodes that lack them",

@@ -3,20 +3,52 @@
 
 #include "app/quoratectl/Commands.h"
 #include "app/quoratectl/Output.h"
+#include "app/quoratectl/commands/HostTrial.h"
 #include "core/base/Log.h"
+#include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
+#include "core/os/Os.h"
+#include "core/service/cluster/Account.h"
 #include "core/service/cluster/Systems.h"
 #include "core/system/Folders.h"
 #include "core/system/Jq.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QJsonDocument>
 
 namespace quorate::ctl {
 namespace {
 
 constexpr int kRepeatsMax = 1000;
+constexpr qint64 kSecretBytesMax = 4096;
+
+using SecretSettings = std::map<QString, std::shared_ptr<const Secret>>;
+
+Result<SecretSettings> secretsIn(const Arguments& arguments)
+{
+    SecretSettings secrets;
+    for (const QString& given : arguments.values("--secret")) {
+        const QString path = given.section(u'=', 1);
+        if (given.indexOf(u'=') < 1 || !QFileInfo(path).isFile()) { // it may be the secret itself
+            return fail(usage(QStringLiteral("--secret needs ID=FILE, and the file must exist")));
+        }
+        if (QFileInfo(path).permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther)
+            && os::family() != os::Family::Windows) {
+            return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
+                        QStringLiteral("Non-owners can read %1").arg(path),
+                        QStringLiteral("Take their rights away: chmod 600 on that file"));
+        }
+        auto bytes = readPlainFile(path, kSecretBytesMax);
+        while (bytes && (bytes->endsWith('\n') || bytes->endsWith('\r'))) {
+            bytes->chop(1);
+        }
+        if (!bytes || bytes->isEmpty()) {
+            return fail(bytes ? usage(QStringLiteral("%1 is empty").arg(path)) : bytes.error());
+        }
+        secrets[given.section(u'=', 0, 0)] = std::make_shared<const Secret>(*std::move(bytes));
+    }
+    return secrets;
+}
 
 Result<void> review(Session& session, const systems::Definition& definition)
 {
@@ -50,9 +82,11 @@ Result<ClusterFile> clusterOf(const Arguments& arguments, const systems::Definit
                               const QStringList& hosts)
 {
     service::HostList list{.name = arguments.value("--name"),
-                           .sshConfig = arguments.value("--ssh-config")};
+                           .sshConfig = arguments.value("--ssh-config"),
+                           .caFile = arguments.value("--ca"),
+                           .secrets = secretsIn(arguments).value_or(SecretSettings())};
     for (const QString& host : hosts.join(u',').split(u',', Qt::SkipEmptyParts)) {
-        list.hosts.append(arguments.has("--user") && !host.contains(u'@')
+        list.hosts.append(arguments.has("--user") && !definition.signsIn() && !host.contains(u'@')
                               ? arguments.value("--user") + u'@' + host
                               : host);
     }
@@ -64,105 +98,6 @@ Result<ClusterFile> clusterOf(const Arguments& arguments, const systems::Definit
     }
     return service::clusterOfHosts(definition, list);
 }
-
-QString verdictOf(const Observation& observation)
-{
-    const NodeSelf& self = observation.self;
-    QStringList parts{self.state == NodeState::Ready
-                          ? QStringLiteral("%1 is ready").arg(self.name)
-                          : QStringLiteral("%1 is not ready").arg(self.name)};
-    if (!self.version.isNull()) {
-        parts.append(QStringLiteral("it runs version %1").arg(self.version.toString()));
-    }
-    if (self.leader) {
-        parts.append(QStringLiteral("it is the leader"));
-    }
-    if (!self.roles.isEmpty()) {
-        parts.append(QStringLiteral("its roles are %1").arg(self.roles.join(QStringLiteral(", "))));
-    }
-    std::ranges::transform(self.conditions, std::back_inserter(parts), &Condition::text);
-    return parts.join(QStringLiteral("; "));
-}
-
-void printTrial(const platform::Trial& trial)
-{
-    for (auto it = trial.answers.begin(); it != trial.answers.end(); ++it) {
-        const QJsonValue answer = *it;
-        const QJsonValue status = answer[QLatin1String("status")];
-        printHead(status.isNull()
-                      ? QStringLiteral("Answer %1: no response").arg(it.key())
-                      : QStringLiteral("Answer %1: status %2").arg(it.key()).arg(status.toInt()));
-        for (const char* part : {"text", "error"}) {
-            if (const QString text = answer[QLatin1String(part)].toString().trimmed();
-                !text.isEmpty()) {
-                printLines(text);
-            }
-        }
-    }
-    if (!trial.output.isEmpty()) {
-        printHead(QStringLiteral("Result of jq"));
-        printLines(QString::fromUtf8(QJsonDocument(trial.output).toJson()).trimmed());
-    }
-    printHead(QStringLiteral("Verdict"));
-    print(trial.observation ? verdictOf(*trial.observation) : trial.observation.error().message);
-}
-
-/// Polls one host once, or several times over the same connection.
-class HostTrial final : public QObject {
-public:
-    HostTrial(Session& session, std::unique_ptr<platform::Platform> platform, NodeId node,
-              int repeats)
-        : QObject(&session)
-        , m_session(session)
-        , m_platform(std::move(platform))
-        , m_node(std::move(node))
-        , m_left(repeats)
-    {}
-
-    void poll()
-    {
-        const auto ask = [this](platform::Trials& trials) { return trials.trial(m_node); };
-        m_session.whenReady<platform::Trial>(
-            platform::askOffered<platform::Trials>(*m_platform, ask),
-            [this, since = m_session.now()](const platform::Trial& trial) {
-                m_times.push_back(m_session.now() - since);
-                m_left-- > 0 ? poll() : finish(trial);
-            });
-    }
-
-private:
-    void finish(const platform::Trial& trial)
-    {
-        m_times.erase(m_times.begin()); // it includes the login
-        std::ranges::sort(m_times);
-        const QJsonValue median = m_times.empty()
-                                      ? QJsonValue()
-                                      : QJsonValue(qint64(m_times[m_times.size() / 2].count()));
-        const bool isReady = trial.observation && trial.observation->self.state == NodeState::Ready;
-        if (m_session.arguments().json()) {
-            printJson(
-                {{QStringLiteral("answers"), trial.answers},
-                 {QStringLiteral("output"), trial.output},
-                 {QStringLiteral("valid"), trial.observation.has_value()},
-                 {QStringLiteral("ready"), isReady},
-                 {QStringLiteral("verdict"), trial.observation ? verdictOf(*trial.observation)
-                                                               : trial.observation.error().message},
-                 {QStringLiteral("medianPollMs"), median}});
-        } else {
-            printTrial(trial);
-            if (!median.isNull()) {
-                print(QStringLiteral("Median poll time: %1 ms").arg(median.toInteger()));
-            }
-        }
-        m_session.end(isReady ? kDone : kRefused);
-    }
-
-    Session& m_session;
-    std::unique_ptr<platform::Platform> m_platform;
-    NodeId m_node;
-    int m_left;
-    std::vector<Millis> m_times;
-};
 
 /// What the local shell finds wrong with the scripts, without running them.
 QStringList syntaxErrors(const systems::Definition& definition)
@@ -181,12 +116,8 @@ QStringList syntaxErrors(const systems::Definition& definition)
                                    QString::fromUtf8(shell.readAllStandardError()).simplified()));
         }
     };
-    for (const auto& [name, answer] : definition.answers) {
-        check(QLatin1String("poll.answers.") + name, answer);
-    }
-    for (const auto& [name, action] : definition.actions) {
-        check(QLatin1String("actions.") + name, action.run);
-        check(QLatin1String("actions.") + name + QLatin1String(".check"), action.check);
+    for (const auto& [path, instruction] : systems::instructionsOf(definition)) {
+        check(path, instruction);
     }
     check(QStringLiteral("package.check"), {definition.package.check});
     check(QStringLiteral("package.verify"), {definition.package.verify});
@@ -195,9 +126,9 @@ QStringList syntaxErrors(const systems::Definition& definition)
 }
 
 void reportCheck(Session& session, const systems::Definition& definition,
-                 const Result<bool>& compiled)
+                 const Result<QStringList>& ofJq)
 {
-    QStringList problems = compiled ? QStringList() : QStringList{describe(compiled.error())};
+    QStringList problems = ofJq ? *ofJq : QStringList{describe(ofJq.error())};
     problems += syntaxErrors(definition);
     QStringList procedures;
     for (const auto& read : systems::readProcedures(definition)) {
@@ -234,6 +165,7 @@ void listSystems(Session& session)
     QJsonArray list;
     std::vector<QStringList> rows;
     bool allValid = true;
+    bool anyUntested = false;
     for (const auto& [id, folder, definition] : session.services().systems().list()) {
         const bool isShipped = definition && (*definition)->isShipped;
         const QString state = !definition ? QStringLiteral("invalid")
@@ -242,11 +174,15 @@ void listSystems(Session& session)
                                   ? QStringLiteral("accepted")
                                   : QStringLiteral("not-accepted");
         const QString title = definition ? (*definition)->title : QString();
+        const bool isUntested = definition && (*definition)->isTestedOnStandIns;
+        anyUntested = anyUntested || isUntested;
         list.append(QJsonObject{{QStringLiteral("id"), id},
+                                {QStringLiteral("standInsOnly"), isUntested},
                                 {QStringLiteral("title"), title},
                                 {QStringLiteral("state"), state},
                                 {QStringLiteral("folder"), isShipped ? QString() : folder}});
-        rows.push_back({id, title, state, isShipped ? QString() : folder});
+        rows.push_back({id, title, isUntested ? state + QLatin1String(" *") : state,
+                        isShipped ? QString() : folder});
         if (!definition) {
             allValid = false;
             reportError(definition.error());
@@ -258,6 +194,11 @@ void listSystems(Session& session)
         printTable({QStringLiteral("ID"), QStringLiteral("TITLE"), QStringLiteral("STATE"),
                     QStringLiteral("FOLDER")},
                    rows, false);
+        if (anyUntested) {
+            print(QStringLiteral("* Tested only against stand-ins, never against the product "
+                                 "itself. Such a cluster starts read-only."));
+            print(QStringLiteral("  Begin with: quoratectl system try ID HOST"));
+        }
     }
     session.end(allValid ? kDone : kRefused);
 }
@@ -300,9 +241,10 @@ void checkSystem(Session& session)
         return;
     }
     auto* jq = new systems::Jq(*definition, &session);
-    deliver((*definition)->jq.isEmpty() ? ready<bool>(true) : jq->compile(), &session,
-            [&session, definition](const Result<bool>& compiled) {
-                reportCheck(session, **definition, compiled);
+    const auto compiled = (*definition)->jq.isEmpty() ? ready<bool>(true) : jq->compile();
+    deliver(andThen(compiled, [jq](bool) { return jq->checkExpressions(); }), &session,
+            [&session, definition](const Result<QStringList>& problems) {
+                reportCheck(session, **definition, problems);
             });
 }
 
@@ -320,25 +262,85 @@ void trySystem(Session& session)
     const auto file = definition.and_then([&](const systems::DefinitionPtr& of) {
         return clusterOf(arguments, *of, {arguments.positional(1)});
     });
-    auto platform = file.and_then([&](const ClusterFile& of) {
-        return review(session, **definition).and_then([&] {
-            return session.services().systems().open(*definition, of);
-        });
-    });
-    if (!platform) {
-        session.endWith(platform.error());
+    const auto reviewed =
+        file.and_then([&](const ClusterFile&) { return review(session, **definition); });
+    if (!reviewed) {
+        session.endWith(reviewed.error());
         return;
     }
-    (new HostTrial(session, *std::move(platform), file->nodes.front().id, repeats))->poll();
+    const NodeId node = file->nodes.front().id;
+    service::Systems& all = session.services().systems();
+    if (!(*definition)->https) {
+        auto platform = all.open(*definition, *file);
+        platform ? tryHost(session, *std::move(platform), node, repeats)
+                 : session.endWith(platform.error());
+        return;
+    }
+    auto request = requestForHosts(session, **definition, *file);
+    session.whenReady<service::Tryout>(
+        request ? all.openWithTrust(*definition, *std::move(request), &session)
+                : ready<service::Tryout>(fail(request.error())),
+        [&session, node, repeats](const service::Tryout& tryout) {
+            if (!session.endIfNeedsInput(tryout.outcome)) {
+                tryHost(session, tryout.platform, node, repeats);
+            }
+        });
 }
 
 } // namespace
 
+Result<void> readSecrets(Session& session)
+{
+    return secretsIn(session.arguments()).map([&session](const SecretSettings& secrets) {
+        for (const auto& [id, value] : secrets) {
+            session.services().systems().giveSecret(id, value);
+        }
+    });
+}
+
+Result<service::ConnectRequest>
+requestForHosts(Session& session, const systems::Definition& definition, const ClusterFile& file)
+{
+    const Arguments& arguments = session.arguments();
+    const auto known = session.known(service::clusterIdOf(file).value).value_or(std::nullopt);
+    // Without an account of the definition's own, the password answers a prompt of SSH or sudo.
+    const auto password =
+        definition.signsIn() ? readPassword(arguments) : std::shared_ptr<Secret>();
+    return password.map([&](const std::shared_ptr<Secret>& given) {
+        return service::ConnectRequest{.file = file,
+                                       .user = definition.signsIn() ? arguments.value(
+                                                   "--user", known ? known->user : QString())
+                                                                    : QString(),
+                                       .password = given,
+                                       .acceptFingerprints = session.acceptedFingerprints(),
+                                       .acceptedBy = session.services().userName(),
+                                       .secrets = secretsIn(arguments).value_or(SecretSettings())};
+    });
+}
+
+void sayIfUntested(Session& session, const service::ClusterService& cluster)
+{
+    const ClusterFile file = cluster.clusterFile();
+    const auto definition =
+        factsOf(file.platform).usesSsh
+            ? session.services().systems().find(file.system.id).value_or(nullptr)
+            : nullptr;
+    if (definition && definition->isTestedOnStandIns && cluster.status()->readOnly) {
+        printError(service::standInNotice(*definition));
+        printError(
+            QStringLiteral("The cluster is read-only. First compare the verdict of \"quoratectl "
+                           "system try %1 HOST\" with the product's own console. "
+                           "To allow changes: quoratectl --cluster %2 cluster read-only off")
+                .arg(definition->id, cluster.status()->identity.id.value));
+    }
+}
+
 bool namesHosts(const Arguments& arguments)
 {
     return arguments.positionals().size() > 1
-           || std::ranges::any_of(std::array{"--system", "--ssh-config", "--setting", "--name"},
-                                  [&](const char* option) { return arguments.has(option); });
+           || std::ranges::any_of(
+               std::array{"--system", "--ssh-config", "--setting", "--name", "--ca"},
+               [&](const char* option) { return arguments.has(option); });
 }
 
 Result<ClusterFile> clusterOfArguments(Session& session)
@@ -412,6 +414,7 @@ Commands systemCommands()
          "Poll one host, and show the raw answers, the result of jq and the verdict",
          {kSshConfigOption,
           kSettingOption,
+          kHostsCaOption,
           {"--repeat", "N", "poll N more times, and print the median time"}},
          inSession(trySystem)},
     };

@@ -9,6 +9,16 @@ inline constexpr OptionSpec kSshConfigOption{"--ssh-config", "FILE",
                                              "use this SSH configuration instead of your own"};
 inline constexpr OptionSpec kSettingOption{"--setting", "ID=VALUE",
                                            "a setting of the system definition (may be repeated)"};
+inline constexpr OptionSpec kHostsCaOption{"--ca", "FILE",
+                                           "the CA that signed the hosts' HTTPS certificates"};
+
+/// Reads the files of --secret, for the rest of the session.
+[[nodiscard]] Result<void> readSecrets(Session& session);
+/// The request for a cluster of hosts, with the account and the secrets of the command line.
+[[nodiscard]] Result<service::ConnectRequest>
+requestForHosts(Session& session, const systems::Definition& definition, const ClusterFile& file);
+/// Prints what to know before relying on a system that was tested only against stand-ins.
+void sayIfUntested(Session& session, const service::ClusterService& cluster);
 
 /// Whether the arguments of `connect` are meant as hosts over SSH.
 [[nodiscard]] bool namesHosts(const Arguments& arguments);

@@ -71,7 +71,7 @@ Result<void> normalise(QJsonObject& output)
     static const QStringList known =
         ids
         + QStringLiteral("ready,reason,version,leader,roles,voters,services,warnings,errors,"
-                         "rebootNeeded,updatesAvailable")
+                         "rebootNeeded,updatesAvailable,facts")
               .split(u',');
     for (const QString& key : output.keys()) {
         if (!known.contains(key)) {
@@ -108,7 +108,19 @@ void readLists(JsonReader& in, NodeSelf& self)
     }
 }
 
-void readState(JsonReader& in, NodeSelf& self)
+void readFacts(JsonReader& in, NodeSelf& self)
+{
+    const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
+    for (auto it = facts.begin(); it != facts.end(); ++it) {
+        if (it->isArray() || it->isObject() || facts.size() > kListMax) {
+            in.reject("facts", QStringLiteral("at most %1 flags, numbers or texts").arg(kListMax));
+        } else if (!it->isNull()) {
+            self.facts[sentence(it.key())] = sentence(it->toVariant().toString());
+        }
+    }
+}
+
+void readState(JsonReader& in, NodeSelf& self, bool needsVersion)
 {
     const bool isReady = in.boolean("ready");
     self.state = isReady ? NodeState::Ready : NodeState::NotReady;
@@ -119,7 +131,7 @@ void readState(JsonReader& in, NodeSelf& self)
                                    reason.chopped(reason.endsWith(u'.') ? 1 : 0)});
     }
     const auto version = Version::parseVendor(in.stringOr("version", {}).trimmed());
-    if (isReady && !version) {
+    if (isReady && needsVersion && !version) {
         in.reject("version", QStringLiteral("a version such as 3.5.16, because the node is ready"));
     }
     self.version = version.value_or(Version{});
@@ -192,7 +204,7 @@ QByteArray stagedRecord(const StagedPackage& package)
 }
 
 Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, const NodeId& node,
-                                    const std::vector<ClusterFileNode>& hosts)
+                                    const std::vector<ClusterFileNode>& hosts, bool needsVersion)
 {
     if (const auto known = normalise(output); !known) {
         return fail(known.error());
@@ -200,7 +212,8 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     JsonReader in(output);
     Observation observation{.node = node};
     NodeSelf& self = observation.self;
-    readState(in, self);
+    readState(in, self, needsVersion);
+    readFacts(in, self);
     readLists(in, self);
     self.name = node.value;
     self.voter = true;

@@ -14,6 +14,10 @@ struct Answer {
     std::optional<int> status{}; ///< exit status or HTTP status; nullopt: no response
     QByteArray text{};
     QString error{};
+    // Only of requests.
+    QString failure{};                ///< which one has failed, and how
+    std::optional<QString> printed{}; ///< replaces `text` as an action's output
+    QString saved{};                  ///< describes the downloads
 
     /// As the jq program receives it.
     [[nodiscard]] QJsonObject toJson() const;
@@ -43,6 +47,7 @@ struct PollOutput {
 /// Validates the output of a jq program. Protocol error "bad-observation" names the field.
 [[nodiscard]] Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts,
                                                   const NodeId& node,
-                                                  const std::vector<ClusterFileNode>& hosts);
+                                                  const std::vector<ClusterFileNode>& hosts,
+                                                  bool needsVersion = true);
 
 } // namespace quorate::platform::described

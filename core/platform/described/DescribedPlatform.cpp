@@ -5,17 +5,22 @@
 #include "core/platform/described/DirectActions.h"
 #include "core/platform/described/HostBackups.h"
 #include "core/platform/described/HostCertificates.h"
+#include "core/platform/described/HostLists.h"
 #include "core/platform/described/HostServices.h"
 #include "core/platform/described/Jobs.h"
 #include "core/platform/described/Poller.h"
 #include "core/platform/described/Staging.h"
+#include "core/platform/described/Substitution.h"
+#include "core/platform/described/WebClient.h"
 
 namespace quorate::platform::described {
 namespace {
 
 /// A shell door runs `ssh [-l USER] HOST`, so it is offered only where that reaches every node.
-std::vector<NodeDoor> doorsFor(const systems::Definition& definition, const ClusterFile& file)
+std::vector<NodeDoor> doorsFor(const Hosts& hosts)
 {
+    const systems::Definition& definition = *hosts.definition();
+    const ClusterFile& file = hosts.file();
     const QString user = file.nodes.empty() ? QString() : file.nodes.front().address.userName();
     const auto isPlain = [&user](const ClusterFileNode& node) {
         return node.address.port() < 0 && node.address.userName() == user
@@ -24,7 +29,14 @@ std::vector<NodeDoor> doorsFor(const systems::Definition& definition, const Clus
     std::vector<NodeDoor> doors;
     if (definition.shell != systems::Shell::None && file.sshConfig.isEmpty()
         && std::ranges::all_of(file.nodes, isPlain)) {
-        doors.push_back({.kind = NodeDoor::Kind::Shell, .user = user});
+        doors.push_back(
+            {.kind = NodeDoor::Kind::Shell, .user = user.isEmpty() ? definition.sshUser : user});
+    }
+    if (!definition.console.isEmpty()) {
+        Variables variables = hosts.clusterVariables();
+        variables[QStringLiteral("address")] = QStringLiteral("address.invalid");
+        const QUrl url(filled(definition.console, variables));
+        doors.push_back({.kind = NodeDoor::Kind::Console, .path = url.path(), .port = url.port()});
     }
     if (!definition.logs.isEmpty()) {
         doors.push_back({.kind = NodeDoor::Kind::Logs});
@@ -41,8 +53,8 @@ public:
     [[nodiscard]] Capabilities capabilities() const override
     {
         Capabilities able{.acts = {actName(act::Command{})},
-                          .lease = m_hosts.hasShell(),
-                          .staging = m_hosts.hasShell()};
+                          .lease = m_hosts.keepsShell(),
+                          .staging = m_hosts.keepsShell()};
         for (const Act& act : everyAct()) {
             // The gate is asked by the kind of act, so it must know if the action is disruptive.
             const auto& actions = m_hosts.definition()->actions;
@@ -54,7 +66,7 @@ public:
         able.definition = m_hosts.problem() ? nullptr : m_hosts.definition();
         able.variables = m_hosts.clusterVariables();
         able.forbidden[actName(act::Redeploy{})] = HostServices::noRedeploy().message;
-        able.doors = doorsFor(*m_hosts.definition(), m_hosts.file());
+        able.doors = doorsFor(m_hosts);
         return able;
     }
 
@@ -134,17 +146,29 @@ public:
             return static_cast<Trials*>(&m_poller);
         }
         const systems::Definition& definition = *m_hosts.definition();
-        if (type == typeid(Workloads) && HostServices::areListedBy(definition)) {
+        if (type == typeid(Workloads)
+            && (HostServices::areListedBy(definition)
+                || (m_poller.observer().isInUse() && !definition.jq.isEmpty()))) {
             return static_cast<Workloads*>(&m_services);
         }
         if (type == typeid(Properties) && !definition.logs.isEmpty()) {
             return static_cast<Properties*>(&m_services);
         }
-        if (type == typeid(Certificates) && !definition.tlsEndpoints.isEmpty()) {
+        if (type == typeid(Certificates)
+            && (definition.https || !definition.tlsEndpoints.isEmpty())) {
             return static_cast<Certificates*>(&m_certificates);
         }
         if (type == typeid(KeptBackups) && !HostBackups::namesIn(definition).isEmpty()) {
             return static_cast<KeptBackups*>(&m_backups);
+        }
+        if (type == typeid(Licences) && !definition.licences.source.isEmpty()) {
+            return static_cast<Licences*>(&m_lists);
+        }
+        if (type == typeid(Metering) && !definition.sessions.source.isEmpty()) {
+            return static_cast<Metering*>(&m_lists);
+        }
+        if (type == typeid(WebOrigins) && definition.https) {
+            return static_cast<WebOrigins*>(&m_hosts.web());
         }
         return m_hosts.problem() ? fail(*m_hosts.problem()) : notOffered();
     }
@@ -159,11 +183,11 @@ public:
     }
     [[nodiscard]] Async<bool> releaseLease(QString owner, std::stop_token) override
     {
-        return m_hosts.hasShell() ? m_leases.release(owner) : ready<bool>(false);
+        return m_hosts.keepsShell() ? m_leases.release(owner) : ready<bool>(false);
     }
     [[nodiscard]] Async<std::optional<Lease>> readLease(std::stop_token) override
     {
-        return m_hosts.hasShell() ? m_leases.read() : ready<std::optional<Lease>>(std::nullopt);
+        return m_hosts.keepsShell() ? m_leases.read() : ready<std::optional<Lease>>(std::nullopt);
     }
 
 private:
@@ -213,6 +237,7 @@ private:
     HostServices m_services{m_hosts, m_poller};
     HostCertificates m_certificates{m_hosts};
     HostBackups m_backups{m_hosts};
+    HostLists m_lists{m_hosts};
     HostLeases m_leases{m_hosts};
     Jobs m_jobs{m_hosts, m_leases};
     DirectActions m_direct{m_hosts};

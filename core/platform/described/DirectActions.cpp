@@ -3,6 +3,9 @@
 
 #include "core/base/Refusal.h"
 #include "core/platform/described/Jobs.h"
+#include "core/platform/described/RequestSequence.h"
+
+#include <QDir>
 
 namespace quorate::platform::described {
 namespace {
@@ -12,7 +15,8 @@ constexpr Millis kCheckPause = Seconds(1);
 
 QString printed(const Answer& answer)
 {
-    return (QString::fromUtf8(answer.text.right(kOutputKeptBytes)) + answer.error)
+    return answer.printed
+        .value_or(QString::fromUtf8(answer.text.right(kOutputKeptBytes)) + answer.error)
         .right(kOutputKeptBytes);
 }
 
@@ -29,28 +33,46 @@ OperationStatus unanswered(const Error& error, const QString& output)
 
 void DirectActions::start(const NodeId& node, const act::Command& command, const QString& key)
 {
-    if (m_statuses.try_emplace(key).second) {
-        deliver(command.run.isEmpty() ? ready<Answer>(Answer{.ok = true})
-                                      : m_hosts.execute(node, command.run, command.variables,
-                                                        kDirectTimeout, {}, /*readsOnly=*/false),
-                &m_hosts, [this, work = Work{node, command, key}](const Result<Answer>& answer) {
-                    onResponse(work, answer);
-                });
+    if (!m_statuses.try_emplace(key).second) {
+        return;
     }
+    Work work{node, command, key};
+    Async<Answer> response = ready<Answer>(Answer{.ok = true});
+    if (command.action == systems::kVerifyFallbackPort) {
+        response = m_hosts.runOverFallback(node, command);
+        work.command.check = {}; // repeated logins could lock the account
+    } else if (command.run.isRequest) {
+        const QString prefix =
+            QDir(command.folder).filePath(plainName(node.value + u'-' + key + u'-'));
+        response = sendSequence(m_hosts, {node,
+                                          command.run,
+                                          command.variables,
+                                          kDirectTimeout,
+                                          {},
+                                          /*readsOnly=*/false,
+                                          prefix});
+    } else if (!command.run.isEmpty()) {
+        response = m_hosts.execute(node, command.run, command.variables, kDirectTimeout, {},
+                                   /*readsOnly=*/false);
+    }
+    deliver(response, &m_hosts,
+            [this, work](const Result<Answer>& answer) { onResponse(work, answer); });
 }
 
 void DirectActions::onResponse(Work work, const Result<Answer>& answer)
 {
     OperationStatus& status = m_statuses[work.key];
     status.output = answer ? printed(*answer) : QString();
+    status.message = answer ? answer->saved : QString();
     if (answer && !answer->ok) {
-        const QString message = work.command.run.isRequest
-                                    ? QStringLiteral("The request failed with HTTP status %1")
-                                    : QStringLiteral("The command exited with status %1");
-        status =
-            failedAction("command-failed", message.arg(answer->status.value_or(0)), status.output);
-    } else if (!answer && isRefusal(answer.error())) {
+        const QString exited =
+            QStringLiteral("The command exited with status %1").arg(answer->status.value_or(0));
+        status = failedAction("command-failed",
+                              answer->failure.isEmpty() ? exited : answer->failure, status.output);
+    } else if (!answer && (isRefusal(answer.error()) || work.command.run.isEmpty())) {
         status = failedAction("command-failed", answer.error().message, {});
+    } else if (!answer && !work.command.backup.isEmpty()) { // no check can replace the files
+        status = unanswered(answer.error(), {});
     } else if (!work.command.check.isEmpty()) {
         work.silence = answer ? std::nullopt : std::optional(answer.error());
         work.checkUntil = m_hosts.now() + Seconds(work.command.checkSeconds);
@@ -69,11 +91,13 @@ void DirectActions::check(const Work& work)
                 OperationStatus& status = m_statuses[work.key];
                 if (answer && answer->ok) {
                     status.state = OperationStatus::State::Succeeded;
+                    status.output = work.command.run.isEmpty() ? printed(*answer) : status.output;
                 } else if (m_hosts.now() < work.checkUntil) {
                     QTimer::singleShot(kCheckPause, &m_hosts, [this, work] { check(work); });
                 } else {
                     const QString output = (status.output + u'\n'
-                                            + (answer ? printed(*answer) : answer.error().message))
+                                            + (answer ? printed(*answer) + u'\n' + answer->failure
+                                                      : answer.error().message))
                                                .right(kOutputKeptBytes);
                     status = work.silence ? unanswered(*work.silence, output)
                                           : failedCheck(work.command, output);
@@ -110,7 +134,8 @@ Async<ProbeOutcome> DirectActions::probe(const NodeId& node, const act::Command&
                     {});
         return outcomeOf(m_statuses[key]);
     };
-    if (command.check.isEmpty()) {
+    if (command.check.isEmpty() || !command.backup.isEmpty()
+        || command.action == systems::kVerifyFallbackPort) {
         return ready<ProbeOutcome>(remember(false));
     }
     return andThen(

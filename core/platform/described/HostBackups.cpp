@@ -2,8 +2,10 @@
 #include "core/platform/described/HostBackups.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/platform/described/Download.h"
 #include "core/platform/described/Jobs.h"
 #include "core/ssh/Diagnosis.h"
+#include "core/system/Request.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -60,6 +62,55 @@ std::vector<product::Backup> backupsFrom(const QString& listing, const NodeId& n
     return backups;
 }
 
+/// The files that requests have saved for this node. Those of one action form one backup.
+std::vector<product::Backup> savedBackups(const Hosts& hosts, const NodeId& node,
+                                          const QDir& folder)
+{
+    const QString prefix = plainName(node.value + u'-');
+    const auto isOfOtherNode = [&](const QString& name) { // "cm-1-…" is not a backup of "cm"
+        return std::ranges::any_of(hosts.file().nodes, [&](const ClusterFileNode& other) {
+            const QString longer = plainName(other.id.value + u'-');
+            return longer.size() > prefix.size() && name.startsWith(longer);
+        });
+    };
+    std::map<QString, product::Backup> found; // two actions may save the same names
+    for (const auto& [id, action] : hosts.definition()->actions) {
+        const auto requests = systems::requestsOf(action.run).value_or(systems::Requests{});
+        if (requests.empty() || action.backup.isEmpty()) {
+            continue;
+        }
+        for (const QFileInfo& first :
+             folder.entryInfoList({prefix + QLatin1String("*-") + action.backup}, QDir::Files)) {
+            product::Backup backup{.node = node,
+                                   .nodeName = node.value,
+                                   .id = first.fileName(),
+                                   .createdAt =
+                                       TimePoint(Millis(first.lastModified().toMSecsSinceEpoch())),
+                                   .path = first.filePath(),
+                                   .complete = true,
+                                   .isOnNode = false};
+            std::set<QString> counted;
+            for (const systems::Request& request : requests) {
+                if (!request.save.isEmpty() && counted.insert(request.save).second) {
+                    const qint64 size =
+                        QFileInfo(backup.path.chopped(action.backup.size()) + request.save).size();
+                    backup.sizeBytes += size;
+                    backup.complete = backup.complete && (size > 0 || !request.when.isEmpty());
+                }
+            }
+            if (!isOfOtherNode(backup.id)) {
+                found.try_emplace(backup.id, backup);
+            }
+        }
+    }
+    std::vector<product::Backup> backups;
+    backups.reserve(found.size());
+    for (const auto& [id, backup] : found) {
+        backups.push_back(backup);
+    }
+    return backups;
+}
+
 } // namespace
 
 QStringList HostBackups::namesIn(const systems::Definition& definition)
@@ -76,24 +127,32 @@ QStringList HostBackups::namesIn(const systems::Definition& definition)
 Async<std::vector<product::Backup>> HostBackups::backups(NodeId node, QString folder,
                                                          std::stop_token stop)
 {
+    using Backups = std::vector<product::Backup>;
+    const auto isJob = [](const auto& entry) {
+        return entry.second.isJob && !entry.second.backup.isEmpty();
+    };
+    const Backups saved = savedBackups(m_hosts, node, folder);
+    if (!m_hosts.keepsShell() || std::ranges::none_of(m_hosts.definition()->actions, isJob)) {
+        return ready<Backups>(saved);
+    }
     return andThen(m_hosts.run(node, kListBackups, kRequestTimeout, std::move(stop)),
-                   [node, folder, names = namesIn(*m_hosts.definition())](
-                       const ssh::Output& output) -> Result<std::vector<product::Backup>> {
-                       return backupsFrom(QString::fromUtf8(output.text), node, names, folder);
+                   [node, folder, saved, names = namesIn(*m_hosts.definition())](
+                       const ssh::Output& output) -> Result<Backups> {
+                       Backups all =
+                           backupsFrom(QString::fromUtf8(output.text), node, names, folder);
+                       all.insert(all.end(), saved.begin(), saved.end());
+                       return all;
                    });
 }
 
 Async<QString> HostBackups::fetchBackup(NodeId node, QString id, QString folder,
                                         std::stop_token stop)
 {
-    const auto source = backupPath(id);
-    const auto route = m_hosts.transfer(node, std::move(stop));
-    if (!source || !route) {
-        return ready<QString>(fail(source ? route.error() : source.error()));
+    if (const auto source = backupPath(id); !source) {
+        return ready<QString>(fail(source.error()));
     }
-    QDir().mkpath(folder); // if this fails, so does the download
     const QString path = QDir(folder).filePath(id);
-    return andThen(ssh::download(*route, nodeScript() + "q_send " + *source, path),
+    return andThen(downloadBackup(m_hosts, node, id, path, stop),
                    [path](const QString&) -> Result<QString> { return path; });
 }
 

@@ -6,7 +6,8 @@
 
 namespace quorate::platform::described {
 
-/// A definition's `tls-endpoints` on every node. Their certificates cannot be replaced from here.
+/// A definition's HTTPS port and `tls-endpoints` on every node, and its way to replace the
+/// certificate.
 class HostCertificates final : public Certificates {
 public:
     explicit HostCertificates(Hosts& hosts)
@@ -15,29 +16,26 @@ public:
 
     [[nodiscard]] Async<std::vector<CertificateSite>>
     certificateSites(std::stop_token stop) override;
-
-    [[nodiscard]] Async<std::vector<CertificatePair>> certificatePairs(std::stop_token) override
-    {
-        return ready<std::vector<CertificatePair>>({});
-    }
+    [[nodiscard]] Async<std::vector<CertificatePair>>
+    certificatePairs(std::stop_token stop) override;
+    /// No product hands out its private key.
     [[nodiscard]] Async<std::shared_ptr<const Secret>> readPair(QString, std::stop_token) override
     {
-        return ready<std::shared_ptr<const Secret>>(fail(notReplaceable()));
+        return ready<std::shared_ptr<const Secret>>(nullptr);
     }
-    [[nodiscard]] Async<QStringList> rehearseExchange(CertificateExchange, std::stop_token) override
-    {
-        return ready<QStringList>(fail(notReplaceable()));
-    }
-    [[nodiscard]] Async<bool> exchange(CertificateExchange, IdempotencyKey,
-                                       std::stop_token) override
-    {
-        return ready<bool>(fail(notReplaceable()));
-    }
+    [[nodiscard]] Async<QStringList> rehearseExchange(CertificateExchange exchange,
+                                                      std::stop_token stop) override;
+    [[nodiscard]] Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
+                                       std::stop_token stop) override;
 
 private:
     [[nodiscard]] static Error notReplaceable();
-    [[nodiscard]] std::vector<CertificateSite> sitesOf(const NodeId& node,
-                                                       const QString& address) const;
+    /// The first `count` endpoints of each node. The HTTPS port comes before the others.
+    [[nodiscard]] Async<std::vector<CertificateSite>> sites(qsizetype count);
+    [[nodiscard]] std::vector<CertificateSite>
+    sitesOf(const ClusterFileNode& node, const QString& address, qsizetype count) const;
+    [[nodiscard]] Async<bool> replaceOn(const NodeId& node, const CertificateExchange& exchange,
+                                        const std::stop_token& stop);
 
     Hosts& m_hosts;
 };

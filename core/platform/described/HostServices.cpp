@@ -2,6 +2,7 @@
 #include "core/platform/described/HostServices.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/base/VisibleText.h"
 #include "core/ssh/Diagnosis.h"
 
 #include <QRegularExpression>
@@ -12,6 +13,7 @@ namespace {
 using LogLines = std::vector<product::LogLine>;
 
 constexpr int kLogLinesMax = 2000; ///< for each node
+constexpr qsizetype kVersionTextMax = 60;
 constexpr int kLogBytesMax = 1024 * 1024;
 
 /// Keeps the end of the log, so that a long one is cut on the node, and the command's exit status.
@@ -41,22 +43,36 @@ Result<std::vector<T>> answersAmong(const std::vector<Result<T>>& results)
     return answers;
 }
 
-Inventory inventoryFrom(const std::vector<Observation>& observations, int nodes, TimePoint now)
+/// A service is wanted on every node, except those that list other services but not this one.
+Inventory inventoryFrom(const std::vector<Trial>& polls, int nodes, TimePoint now)
 {
     std::map<QString, Workload> services;
-    for (const Observation& observation : observations) {
-        for (const ServiceState& service : observation.self.services) {
+    int unlisted = nodes;
+    for (const Trial& poll : polls) {
+        const QString& node = poll.observation->node.value;
+        const QJsonValue reported = poll.output[QLatin1String("services")];
+        QStringList seen;
+        qsizetype index = 0;
+        for (const ServiceState& service : poll.observation->self.services) {
             Workload& workload = services[service.id];
-            if (service.running && !workload.nodes.contains(observation.node.value)) {
-                workload.nodes.append(observation.node.value);
+            const QString version = visibleText(
+                reported[index++][QLatin1String("version")].toString().left(kVersionTextMax));
+            if (!version.isEmpty() && !workload.images.contains(version)) {
+                workload.images.append(version);
             }
+            if (service.running && !workload.nodes.contains(node)) {
+                workload.nodes.append(node);
+            }
+            workload.wanted += seen.contains(service.id) ? 0 : 1;
+            seen.append(service.id);
         }
+        unlisted -= seen.isEmpty() ? 0 : 1;
     }
     Inventory inventory{.takenAt = now};
     for (auto& [id, workload] : services) {
         workload.kind = QStringLiteral("service");
         workload.name = id;
-        workload.wanted = nodes;
+        workload.wanted += unlisted;
         workload.restarts = -1; // Hosts over SSH do not report a restart count.
         workload.ready = workload.updated = int(workload.nodes.size());
         workload.nodes.sort();
@@ -106,14 +122,19 @@ Error HostServices::noRedeploy()
 
 Async<Inventory> HostServices::inventory(std::stop_token)
 {
-    std::vector<Async<Observation>> polls;
+    if (m_poller.observer().isInUse()) {
+        return m_poller.observer().inventory();
+    }
+    std::vector<Async<Trial>> polls;
     for (const ClusterFileNode& node : m_hosts.file().nodes) {
-        polls.push_back(m_poller.observe(node.id));
+        polls.push_back(andThen(m_poller.trial(node.id), [](const Trial& poll) {
+            return poll.observation.map([&poll](const Observation&) { return poll; });
+        }));
     }
     return m_hosts.thenAll<Inventory>(
-        std::move(polls), [this](const std::vector<Result<Observation>>& results) {
-            return answersAmong(results).map([&](const std::vector<Observation>& observations) {
-                return inventoryFrom(observations, int(results.size()), m_hosts.now());
+        std::move(polls), [this](const std::vector<Result<Trial>>& results) {
+            return answersAmong(results).map([&](const std::vector<Trial>& answered) {
+                return inventoryFrom(answered, int(results.size()), m_hosts.now());
             });
         });
 }

@@ -2,13 +2,14 @@
 #include "core/platform/described/Hosts.h"
 
 #include "core/base/PlainFile.h"
+#include "core/platform/described/RequestSequence.h"
 #include "core/platform/described/Substitution.h"
+#include "core/platform/described/WebClient.h"
 
 namespace quorate::platform::described {
 namespace {
 
 constexpr qint64 kScriptBytesMax = 64LL * 1024;
-constexpr qint64 kBodyBytesMax = 1024LL * 1024;
 
 Result<Answer> answerOfCommand(const Result<ssh::Output>& output)
 {
@@ -45,12 +46,11 @@ std::shared_ptr<ssh::Shell> Connections::shell(const ssh::Login& login)
 
 Hosts::Hosts(const PlatformRequest& request, Connections& connections)
     : m_connections(connections)
-    , m_file(request.file)
-    , m_trust(request.trust)
+    , m_request(request)
     , m_definition(std::make_shared<const systems::Definition>())
 {
     auto variables = request.definition.and_then([this](const systems::DefinitionPtr& definition) {
-        return systems::settingVariables(*definition, m_file.settings);
+        return systems::settingVariables(*definition, file().settings);
     });
     if (!variables) {
         m_problem = variables.error();
@@ -60,17 +60,27 @@ Hosts::Hosts(const PlatformRequest& request, Connections& connections)
     m_variables = *std::move(variables);
     m_connections.prompts().forgetRefusals(); // the operator has asked to connect
     QStringList names;
-    for (const ClusterFileNode& node : m_file.nodes) {
+    for (const ClusterFileNode& node : file().nodes) {
         names.append(node.id.value);
         m_shells[node.id] = m_connections.shell(*login(node.id));
     }
     m_variables[QStringLiteral("nodes")] = names.join(u' ');
 }
 
+Hosts::~Hosts() = default;
+
+WebClient& Hosts::web()
+{
+    if (!m_web) {
+        m_web = std::make_unique<WebClient>(*this, m_request);
+    }
+    return *m_web;
+}
+
 bool Hosts::isConnecting() const
 {
     // Without a shell every poll logs in, and has a timeout of its own.
-    return m_definition->shell == systems::Shell::Bare
+    return m_definition->shell == systems::Shell::Bare || (m_web && m_web->isSigningIn())
            || std::ranges::any_of(m_shells,
                                   [](const auto& entry) { return entry.second->isConnecting(); });
 }
@@ -87,8 +97,8 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
     if (m_problem) {
         return fail(*m_problem);
     }
-    const auto found = std::ranges::find(m_file.nodes, node, &ClusterFileNode::id);
-    if (found == m_file.nodes.end()) {
+    const auto found = std::ranges::find(file().nodes, node, &ClusterFileNode::id);
+    if (found == file().nodes.end()) {
         return fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
                     QStringLiteral("This cluster has no node \"%1\"").arg(node.value),
                     QStringLiteral("List the nodes to see their names"));
@@ -97,12 +107,17 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
     // case-sensitive.
     const QUrl& address = found->address;
     const bool isAlias = node.value.compare(address.host(), Qt::CaseInsensitive) == 0;
+    const systems::Hold hold = m_definition->hold.value_or(systems::Hold{});
     return ssh::Login{.host = isAlias ? node.value : address.host(),
-                      .user = address.userName(),
+                      .user =
+                          address.userName().isEmpty() ? m_definition->sshUser : address.userName(),
                       .port = address.port(),
-                      .config = m_file.sshConfig,
+                      .config = file().sshConfig,
                       .sudo = m_definition->sudo,
-                      .cluster = m_file.sshConfig + m_file.nodes.front().address.toString()};
+                      .cluster = file().sshConfig + file().nodes.front().address.toString(),
+                      .isHeld = m_definition->hold.has_value(),
+                      .fallbackPort = portOf(hold.fallbackPort, m_variables),
+                      .advice = hold.advice.trimmed()};
 }
 
 Result<ssh::Transfer> Hosts::transfer(const NodeId& node, std::stop_token stop)
@@ -138,16 +153,19 @@ Async<QString> Hosts::address(const NodeId& node)
         });
 }
 
+int Hosts::httpsPort(const ClusterFileNode& node) const
+{
+    return m_definition->shell == systems::Shell::None && node.address.port() > 0
+               ? node.address.port()
+               : portOf(m_definition->https.value_or(systems::Https{}).port, m_variables);
+}
+
 Async<Answer> Hosts::execute(const NodeId& node, const Instruction& instruction,
                              const Variables& variables, Millis timeout,
                              const std::stop_token& stop, bool readsOnly)
 {
     if (instruction.isRequest) {
-        return andThen(address(node), [this, instruction, all = variables, timeout, stop,
-                                       readsOnly](const QString& name) mutable {
-            all[QStringLiteral("address")] = name;
-            return send(instruction.text, all, timeout, stop, readsOnly);
-        });
+        return sendSequence(*this, {node, instruction, variables, timeout, stop, readsOnly});
     }
     if (hasShell()) {
         return then<Answer>(run(node, assignments(variables) + instruction.text.toUtf8(), timeout,
@@ -164,25 +182,30 @@ Async<Answer> Hosts::execute(const NodeId& node, const Instruction& instruction,
         answerOfCommand);
 }
 
-Async<Answer> Hosts::send(const QString& request, const Variables& variables, Millis timeout,
-                          const std::stop_token& stop, bool readsOnly)
+Async<Answer> Hosts::runOverFallback(const NodeId& node, const act::Command& gate)
 {
-    auto built = httpRequest(request, variables);
-    if (!built) {
-        return ready<Answer>(fail(built.error()));
+    auto second = login(node);
+    if (!second) {
+        return ready<Answer>(fail(second.error()));
     }
-    built->limits = {.connect = std::min(timeout, net::HttpLimits{}.connect),
-                     .total = timeout,
-                     .bodyBytesMax = kBodyBytesMax};
-    built->isPoll = readsOnly;
-    if (!m_http) {
-        m_http = std::make_unique<net::HttpClient>(m_trust, m_connections.clock());
+    constexpr int kSshPort = 22;
+    if (second->fallbackPort < 0
+        || second->fallbackPort == (second->port > 0 ? second->port : kSshPort)) {
+        return ready<Answer>(
+            fail(ErrorKind::Validation, QStringLiteral("no-fallback-port"),
+                 QStringLiteral("No second SSH port is set for %1").arg(node.value),
+                 QStringLiteral("Connect the cluster again with that setting")));
     }
-    return then<Answer>(m_http->send(*std::move(built), stop),
-                        [](const Result<net::HttpResponse>& response) {
-                            return response.map([](const net::HttpResponse& of) {
-                                return Answer{of.status / 100 == 2, of.status, of.body};
-                            });
+    second->port = std::exchange(second->fallbackPort, -1);
+    second->advice.clear();
+    auto* shell =
+        new ssh::Shell(*second, nodeScript(), m_connections.prompts(), m_connections.clock(), this);
+    return then<Answer>(withLog(node, {gate.check.text},
+                                shell->run(assignments(gate.variables) + gate.check.text.toUtf8(),
+                                           kRequestTimeout)),
+                        [shell](const Result<ssh::Output>& output) {
+                            shell->deleteLater();
+                            return answerOfCommand(output);
                         });
 }
 

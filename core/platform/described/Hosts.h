@@ -6,9 +6,12 @@
 #include "core/net/HttpClient.h"
 #include "core/platform/Registration.h"
 #include "core/platform/described/Answers.h"
+#include "core/platform/feature/Trials.h"
 #include "core/ssh/Transfer.h"
 
 namespace quorate::platform::described {
+
+class WebClient;
 
 inline constexpr Millis kRequestTimeout = Seconds(30); ///< for a short command on a held connection
 
@@ -44,15 +47,22 @@ struct Logged {
 class Hosts final : public QObject {
 public:
     Hosts(const PlatformRequest& request, Connections& connections);
+    ~Hosts() override;
 
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
     /// Empty if there is a problem.
     [[nodiscard]] const systems::DefinitionPtr& definition() const { return m_definition; }
     [[nodiscard]] bool hasShell() const { return m_definition->shell == systems::Shell::Posix; }
-    [[nodiscard]] const ClusterFile& file() const { return m_file; }
+    /// Whether polls, the lease and uploads use that shell, and not only actions.
+    [[nodiscard]] bool keepsShell() const { return hasShell() && !m_definition->isSshOnDemand; }
+    [[nodiscard]] const ClusterFile& file() const { return m_request.file; }
     [[nodiscard]] TimePoint now() const { return m_connections.clock()->now(); }
     [[nodiscard]] const Surroundings& around() const { return m_connections.around(); }
     [[nodiscard]] bool isConnecting() const;
+    [[nodiscard]] WebClient& web();
+    /// For requests with `poll`.
+    [[nodiscard]] Trials& trials() { return *m_trials; }
+    void setTrials(Trials& trials) { m_trials = &trials; }
 
     /// The settings and `nodes`.
     [[nodiscard]] const Variables& clusterVariables() const { return m_variables; }
@@ -67,8 +77,12 @@ public:
     [[nodiscard]] Async<Answer> execute(const NodeId& node, const Instruction& instruction,
                                         const Variables& variables, Millis timeout,
                                         const std::stop_token& stop = {}, bool readsOnly = true);
+    /// Runs a script over a new connection to the definition's fallback port.
+    [[nodiscard]] Async<Answer> runOverFallback(const NodeId& node, const act::Command& gate);
     /// The host name that SSH connects to: `$address`.
     [[nodiscard]] Async<QString> address(const NodeId& node);
+    /// -1 if the setting is not a port number.
+    [[nodiscard]] int httpsPort(const ClusterFileNode& node) const;
     /// For work on a connection of its own.
     [[nodiscard]] Result<ssh::Transfer> transfer(const NodeId& node, std::stop_token stop = {});
 
@@ -114,18 +128,16 @@ public:
 
 private:
     [[nodiscard]] Result<ssh::Login> login(const NodeId& node) const;
-    [[nodiscard]] Async<Answer> send(const QString& request, const Variables& variables,
-                                     Millis timeout, const std::stop_token& stop, bool readsOnly);
 
     Connections& m_connections;
-    ClusterFile m_file;
-    net::TrustPolicy m_trust;
+    PlatformRequest m_request;
     systems::DefinitionPtr m_definition;
     Variables m_variables;
     std::optional<Error> m_problem;
     std::map<NodeId, std::shared_ptr<ssh::Shell>> m_shells;
     std::map<NodeId, QString> m_addresses;
-    std::unique_ptr<net::HttpClient> m_http; ///< made on first use
+    std::unique_ptr<WebClient> m_web; ///< made on first use
+    Trials* m_trials = nullptr;
 };
 
 } // namespace quorate::platform::described

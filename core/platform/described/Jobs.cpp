@@ -2,6 +2,7 @@
 #include "core/platform/described/Jobs.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/platform/described/Download.h"
 #include "core/platform/described/Substitution.h"
 #include "core/ssh/Diagnosis.h"
 
@@ -209,15 +210,8 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
     const QString name = backupName(node, command, key);
     const QString path = QDir(command.folder).filePath(name);
     if (m_downloads.try_emplace(key).second) {
-        const auto route = m_hosts.transfer(node);
-        const QByteArray script =
-            nodeScript() + "q_send " + shellQuote(QLatin1String("backups/") + name);
-        QDir().mkpath(command.folder);
-        deliver(route ? m_hosts.withLog(
-                    node, {.as = QLatin1String("download ") + name, .readsOnly = false},
-                    ssh::download(*route, script, path))
-                      : ready<QString>(fail(route.error())),
-                &m_hosts, [this, key](const Result<QString>& sha256) {
+        deliver(downloadBackup(m_hosts, node, name, path), &m_hosts,
+                [this, key](const Result<QString>& sha256) {
                     if (sha256 || !sha256.error().retryable) {
                         m_downloads[key] = sha256;
                     } else {

@@ -53,7 +53,38 @@ QJsonObject outputFor(const Observation& seen, const HostFacts& facts)
             {QStringLiteral("errors"), errors}};
 }
 
+/// Adds what only a jq program can use.
+QJsonObject withDetails(QJsonObject output, const Observation& seen)
+{
+    QJsonArray nodes;
+    for (const PeerView& member : seen.cluster.members) {
+        nodes.append(QJsonObject{{QStringLiteral("name"), member.name},
+                                 {QStringLiteral("ready"), member.state == PeerState::Ready}});
+    }
+    output[QStringLiteral("nodes")] = nodes;
+    output[QStringLiteral("instance")] = seen.self.bootId;
+    return output;
+}
+
 } // namespace
+
+bool Observer::isInUse() const
+{
+    const systems::Definition& definition = *m_hosts.definition();
+    const auto file = m_hosts.clusterVariables().find(QStringLiteral("kubeconfig"));
+    return !definition.observe.isEmpty()
+           && (definition.jq.isEmpty()
+               || (file != m_hosts.clusterVariables().end() && !file->second.isEmpty()));
+}
+
+Async<Inventory> Observer::inventory()
+{
+    const Resolver<bool> signedIn; // the future of `signIn` is shared, so it takes no continuation
+    deliver(signIn(), this, [signedIn](const Result<bool>& done) { signedIn.resolve(done); });
+    return andThen(signedIn.future(), [this](bool) {
+        return askOffered<Workloads>(*m_platform, [](Workloads& of) { return of.inventory({}); });
+    });
+}
 
 Result<PlatformRequest> Observer::openAccess() const
 {
@@ -125,9 +156,15 @@ Async<bool> Observer::signIn()
 
 Async<QJsonObject> Observer::askPlatform(const NodeId& node, const HostFacts& facts)
 {
-    auto found = std::ranges::find(m_nodes, node.value.toLower(), &ClusterFileNode::name);
+    auto found = m_nodes.end();
+    for (const QString& name : {node.value, facts.hostName, node.value.section(u'.', 0, 0)}) {
+        if (found == m_nodes.end()) {
+            found = std::ranges::find(m_nodes, name.toLower(), &ClusterFileNode::name);
+        }
+    }
     if (found == m_nodes.end()) {
-        found = std::ranges::find(m_nodes, facts.hostName.toLower(), &ClusterFileNode::name);
+        found = std::ranges::find(m_nodes, node.value,
+                                  [](const ClusterFileNode& each) { return each.address.host(); });
     }
     if (found == m_nodes.end()) {
         return ready<QJsonObject>(
@@ -139,6 +176,9 @@ Async<QJsonObject> Observer::askPlatform(const NodeId& node, const HostFacts& fa
     return m_hosts.then<QJsonObject>(
         m_platform->observe(found->id, {}),
         [this, facts](const Result<Observation>& seen) -> Result<QJsonObject> {
+            if (seen && !m_hosts.definition()->jq.isEmpty()) {
+                return withDetails(outputFor(*seen, facts), *seen);
+            }
             if (seen) {
                 m_proofMissing = seen->cluster.proofMissing;
                 return outputFor(*seen, facts);

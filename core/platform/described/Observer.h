@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/platform/described/Hosts.h"
+#include "core/platform/feature/Workloads.h"
 
 #include <QJsonObject>
 
@@ -16,6 +17,9 @@ public:
 
     /// Returns what a jq program would have produced for this host.
     [[nodiscard]] Async<QJsonObject> ask(const NodeId& node, const HostFacts& facts);
+    /// False if the definition has no `observe`, or has a `poll` and the cluster no kubeconfig.
+    [[nodiscard]] bool isInUse() const;
+    [[nodiscard]] Async<Inventory> inventory();
     /// ClusterView::proofMissing of the latest answer.
     [[nodiscard]] const QString& proofMissing() const { return m_proofMissing; }
 

@@ -10,6 +10,19 @@ namespace {
 constexpr Millis kPollTimeout = Seconds(10);       ///< then the connection is replaced
 constexpr Millis kPollRequestTimeout = Seconds(4); ///< within the time that a node has to answer
 
+/// A service that does not respond is a finding. A failed login is not, nor is a certificate that
+/// is not trusted on the node's own HTTPS port.
+bool failsPoll(const Instruction& asked, const Error& error)
+{
+    if (!asked.isRequest || error.kind == ErrorKind::Cancelled
+        || error.kind == ErrorKind::Unauthorized) {
+        return true;
+    }
+    return error.code.startsWith(QLatin1String("certificate-"))
+           && std::ranges::any_of(systems::requestsOf(asked).value_or(systems::Requests{}),
+                                  &systems::Request::isRelative);
+}
+
 } // namespace
 
 Async<Observation> Poller::observe(const NodeId& node)
@@ -58,21 +71,21 @@ Async<PollOutput> Poller::askShell(const NodeId& node)
 Async<PollOutput> Poller::collect(const NodeId& node)
 {
     std::vector<Async<PollOutput>> parts;
-    if (m_hosts.hasShell()) {
+    if (m_hosts.keepsShell()) {
         parts.push_back(askShell(node));
     }
     for (const auto& entry : m_hosts.definition()->answers) {
         const bool isRequest = entry.second.isRequest;
-        if (!isRequest && m_hosts.hasShell()) {
+        if (!isRequest && m_hosts.keepsShell()) {
             continue;
         }
         auto answer = m_hosts.execute(node, entry.second, m_hosts.variables(node),
                                       isRequest ? kPollRequestTimeout : kPollTimeout);
         parts.push_back(m_hosts.then<PollOutput>(
             answer,
-            [name = entry.first, isRequest](const Result<Answer>& result) -> Result<PollOutput> {
-                // A service that does not respond is a finding, but a failed login is not.
-                if (!result && (!isRequest || result.error().kind == ErrorKind::Cancelled)) {
+            [name = entry.first,
+             asked = entry.second](const Result<Answer>& result) -> Result<PollOutput> {
+                if (!result && failsPoll(asked, result.error())) {
                     return fail(result.error());
                 }
                 return PollOutput{
@@ -90,47 +103,67 @@ Async<PollOutput> Poller::collect(const NodeId& node)
                 }
                 merged.answers.insert(result->answers.begin(), result->answers.end());
             }
-            const auto hasResponded = [](const auto& entry) {
-                return entry.second.status.has_value();
-            };
-            if (m_hosts.hasShell()) {
+            if (m_hosts.keepsShell()) {
                 merged.facts = results.front()->facts;
-            } else if (!merged.answers.empty()
-                       && std::ranges::none_of(merged.answers, hasResponded)) {
-                // Silence may be our own network's, so it does not prove that the node is down.
-                return fail(ErrorKind::Transport, QStringLiteral("no-answer"),
-                            merged.answers.begin()->second.error,
-                            QStringLiteral("Check the host and the route to it"));
             }
             return merged;
         });
 }
 
+Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
+{
+    QJsonObject answers;
+    bool hasResponded = m_hosts.keepsShell() || poll.answers.empty();
+    QString silence;
+    for (const auto& [name, answer] : poll.answers) {
+        answers[name] = answer.toJson();
+        hasResponded = hasResponded || answer.status.has_value();
+        silence = silence.isEmpty() ? answer.error : silence;
+    }
+    const bool asksObserver = m_observer.isInUse() && !m_hosts.definition()->jq.isEmpty();
+    return andThen(asksObserver ? m_observer.ask(node, poll.facts)
+                                : ready<QJsonObject>(QJsonObject()),
+                   [answers, hasResponded, silence, name = m_hosts.definition()->observe](
+                       const QJsonObject& observed) mutable -> Result<QJsonObject> {
+                       // Silence may be our own network's, so it does not prove that the node is
+                       // down.
+                       if (!hasResponded && !observed.contains(QLatin1String("member"))) {
+                           return fail(ErrorKind::Transport, QStringLiteral("no-answer"), silence,
+                                       QStringLiteral("Check the host and the route to it"));
+                       }
+                       if (!observed.isEmpty()) {
+                           answers[name] = observed;
+                       }
+                       return answers;
+                   });
+}
+
 Async<Trial> Poller::trial(NodeId node)
 {
     Async<PollOutput> collected = collect(node);
-    const bool usesJq = m_hosts.definition()->observe.isEmpty();
+    const bool usesJq =
+        m_hosts.definition()->observe.isEmpty() || !m_hosts.definition()->jq.isEmpty();
     if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
         static_cast<void>(m_jq.compile()); // while ssh logs in; an error shows when it runs
     }
     return andThen(collected, [this, node, usesJq](const PollOutput& poll) {
-        QJsonObject answers;
-        for (const auto& [name, answer] : poll.answers) {
-            answers[name] = answer.toJson();
-        }
-        auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.clusterVariables())
-                             : m_observer.ask(node, poll.facts);
-        return m_hosts.then<Trial>(judged, [this, node, answers, facts = poll.facts,
-                                            at = m_hosts.now()](const Result<QJsonObject>& output) {
-            Trial trial{answers, output.value_or(QJsonObject()),
-                        output.and_then([&](const QJsonObject& of) {
-                            return observationFrom(of, facts, node, m_hosts.file().nodes);
-                        })};
-            if (trial.observation) {
-                trial.observation->observedAt = at;
-                trial.observation->cluster.proofMissing = m_observer.proofMissing();
-            }
-            return trial;
+        return andThen(inputFor(node, poll), [this, node, usesJq, facts = poll.facts,
+                                              at = m_hosts.now()](const QJsonObject& answers) {
+            auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.clusterVariables())
+                                 : m_observer.ask(node, facts);
+            return m_hosts.then<Trial>(
+                judged, [this, node, answers, facts, at](const Result<QJsonObject>& output) {
+                    Trial trial{answers, output.value_or(QJsonObject()),
+                                output.and_then([&](const QJsonObject& of) {
+                                    return observationFrom(of, facts, node, m_hosts.file().nodes,
+                                                           m_hosts.definition()->needsVersion);
+                                })};
+                    if (trial.observation) {
+                        trial.observation->observedAt = at;
+                        trial.observation->cluster.proofMissing = m_observer.proofMissing();
+                    }
+                    return trial;
+                });
         });
     });
 }

@@ -14,10 +14,13 @@ public:
         : m_hosts(hosts)
         , m_jq(hosts.definition())
         , m_observer(hosts)
-    {}
+    {
+        hosts.setTrials(*this);
+    }
 
     [[nodiscard]] Async<Trial> trial(NodeId node) override;
     [[nodiscard]] Async<Observation> observe(const NodeId& node);
+    [[nodiscard]] Observer& observer() { return m_observer; }
 
 private:
     /// Callers that arrive during a poll share the next one, which starts after they asked.
@@ -29,10 +32,12 @@ private:
     void startPoll(const NodeId& node);
     [[nodiscard]] Async<PollOutput> collect(const NodeId& node);
     [[nodiscard]] Async<PollOutput> askShell(const NodeId& node);
+    /// The input of the jq program: the answers, and what the observer reports.
+    [[nodiscard]] Async<QJsonObject> inputFor(const NodeId& node, const PollOutput& poll);
 
     Hosts& m_hosts;
     systems::Jq m_jq;
-    Observer m_observer; ///< instead of jq, if the definition has `observe`
+    Observer m_observer; ///< if the definition has `observe`
     std::map<NodeId, Waiting> m_waiting;
     bool m_isCompiled = false;
 };

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/DescribedPlatform.h"
 
+#include "core/net/Certificates.h"
+
 namespace quorate::platform::described {
 
-/// SSH has its own trust and accounts, so there is nothing to reach, fetch or look up beforehand.
+/// SSH has its own trust and accounts. Only the HTTPS port of a definition is reached beforehand.
 Registration registration(const Surroundings& around)
 {
     Registration out;
@@ -13,6 +15,22 @@ Registration registration(const Surroundings& around)
             *connections = new Connections(around);
         }
         return makeDescribedPlatform(request, **connections);
+    };
+    out.reach = [around](const ReachRequest& request) {
+        auto* client = new net::HttpClient(request.trust, around.clock, around.root);
+        net::HttpRequest anything;
+        anything.url = request.address;
+        anything.anyStatus = true;
+        const Resolver<bool> reached;
+        deliver(client->send(anything, {}), client,
+                [client, reached](const Result<net::HttpResponse>& response) {
+                    client->deleteLater();
+                    reached.resolve(response.map([](const net::HttpResponse&) { return true; }));
+                });
+        return reached.future();
+    };
+    out.fetchCertificates = [](const ReachRequest& request) {
+        return net::fetchCertificates(request.address.host(), request.address.port(), {});
     };
     return out;
 }

@@ -159,7 +159,7 @@ Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& packag
                                              const std::stop_token& stop)
 {
     using Staged = std::vector<StagedPackage>;
-    if (!hosts.hasShell() || package.files.empty()) {
+    if (!hosts.keepsShell() || package.files.empty()) {
         return ready<Staged>(
             fail(ErrorKind::Validation, QStringLiteral("not-offered"),
                  QStringLiteral("Packages cannot be uploaded to the nodes of this system"),

@@ -25,6 +25,20 @@ QString substituted(const QString& text, const Variables& variables, Escape esca
     return out + text.mid(at);
 }
 
+QString inUrl(const QString& name, const QString& value)
+{
+    const bool isIpv6 = name == QLatin1String("address") && value.contains(u':');
+    return isIpv6 ? u'[' + value + u']'
+                  : QString::fromLatin1(QUrl::toPercentEncoding(value, ":/[]"));
+}
+
+QString inJson(const QString&, const QString& value)
+{
+    QByteArray quoted;
+    appendJsonText(quoted, value.toUtf8());
+    return QString::fromUtf8(quoted.mid(1).chopped(1));
+}
+
 } // namespace
 
 QByteArray assignments(const Variables& variables)
@@ -48,7 +62,7 @@ Result<QString> bareCommand(const QString& command, const Variables& variables)
     static const QRegularExpression plain(
         QRegularExpression::anchoredPattern(QStringLiteral("[A-Za-z0-9_.:/@+=,-]*")));
     QString refused;
-    QString filled =
+    QString text =
         substituted(command, variables, [&refused](const QString& name, const QString& value) {
             const QStringList words =
                 name == QLatin1String("nodes") ? value.split(u' ') : QStringList{value};
@@ -65,36 +79,64 @@ Result<QString> bareCommand(const QString& command, const Variables& variables)
                 .arg(refused),
             QStringLiteral("Use only letters, digits and simple punctuation, without spaces"));
     }
-    return filled;
+    return text;
 }
 
-Result<net::HttpRequest> httpRequest(const QString& text, const Variables& variables)
+QString filled(const QString& text, const Variables& variables)
 {
-    const QString head = text.section(u'\n', 0, 0);
-    const QString url = substituted(
-        head.section(u' ', 1), variables, [](const QString& name, const QString& value) {
-            const bool isIpv6 = name == QLatin1String("address") && value.contains(u':');
-            return isIpv6 ? u'[' + value + u']'
-                          : QString::fromLatin1(QUrl::toPercentEncoding(value, ":/[]"));
-        });
-    net::HttpRequest request;
-    request.method = head.section(u' ', 0, 0).toLatin1();
-    request.url = QUrl(url, QUrl::StrictMode);
-    request.body =
-        substituted(text.section(u'\n', 1), variables, [](const QString&, const QString& value) {
-            QByteArray quoted;
-            appendJsonText(quoted, value.toUtf8());
-            return QString::fromUtf8(quoted.mid(1).chopped(1));
-        }).toUtf8();
-    request.plainHttp = true;
-    request.anyStatus = true;
-    request.newConnection = true; // an open one says nothing about who owns a virtual address now
-    if (!request.url.isValid() || request.url.host().isEmpty()) {
+    return substituted(text, variables, [](const QString&, const QString& value) { return value; });
+}
+
+int portOf(const QString& text, const Variables& variables)
+{
+    const int port = filled(text, variables).toUShort();
+    return port > 0 ? port : -1;
+}
+
+QStringList spellingsOf(const QString& value)
+{
+    return {value, inUrl({}, value), inJson({}, value)};
+}
+
+Result<net::HttpRequest> httpRequest(const systems::Request& request, const Variables& variables,
+                                     const QUrl& origin, const QString& page)
+{
+    const QUrl first(origin.toString() + substituted(request.url, variables, inUrl),
+                     QUrl::StrictMode);
+    net::HttpRequest built;
+    built.method = request.method.toLatin1();
+    built.url = page.isEmpty() ? first : first.resolved(QUrl(page));
+    built.body = substituted(request.body, variables, inJson).toUtf8();
+    for (const auto& [name, value] : request.headers) {
+        const QByteArray text = filled(value, variables).toUtf8();
+        if (name.compare(QLatin1String("Content-Type"), Qt::CaseInsensitive) == 0) {
+            built.contentType = text;
+        } else {
+            built.headers.append({name.toLatin1(), text});
+        }
+    }
+    if (!request.basic.isEmpty()) {
+        built.headers.append(
+            {"Authorization", "Basic " + filled(request.basic, variables).toUtf8().toBase64()});
+    }
+    built.plainHttp = !request.isRelative();
+    built.anyStatus = true;
+    built.newConnection = true; // an open one says nothing about who owns a virtual address now
+    // After the variables are filled in, a relative URL may contain a secret.
+    const QString shown =
+        request.isRelative() ? request.url : substituted(request.url, variables, inUrl);
+    if (!first.isValid() || first.host().isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
-                    QStringLiteral("\"%1\" is not a valid URL").arg(url),
+                    QStringLiteral("\"%1\" is not a valid URL").arg(shown),
                     QStringLiteral("Check the cluster's settings and the system definition"));
     }
-    return request;
+    const int usualPort = first.scheme() == QLatin1String("https") ? 443 : 80;
+    if (built.url.scheme() != first.scheme() || built.url.host() != first.host()
+        || built.url.port(usualPort) != first.port(usualPort)) {
+        return fail(ErrorKind::Protocol, QStringLiteral("bad-url"),
+                    QStringLiteral("The next page of %1 is on another server").arg(shown));
+    }
+    return built;
 }
 
 } // namespace quorate::platform::described

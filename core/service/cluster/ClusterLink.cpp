@@ -224,7 +224,7 @@ Result<void> ClusterLink::setEnvironment(Environment environment)
 
 void ClusterLink::findPassword()
 {
-    if (factsOf(m_profile.file.platform).usesSsh) {
+    if (factsOf(m_profile.file.platform).usesSsh && m_profile.user.isEmpty()) {
         setAccount({});
         return;
     }
@@ -241,7 +241,9 @@ void ClusterLink::findPassword()
                 }
                 m_lookingForAccount = false;
                 if (found) {
-                    m_accountError = found->reason;
+                    if (!factsOf(m_profile.file.platform).usesSsh) { // that platform asks for it
+                        m_accountError = found->reason;
+                    }
                     findEtcd(*std::move(found));
                 } else {
                     m_accountError = found.error();

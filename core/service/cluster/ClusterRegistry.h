@@ -32,6 +32,8 @@ struct ConnectRequest {
     QString leaseNamespace{}; ///< empty: unchanged, or the platform's default for a new cluster
     std::shared_ptr<Secret> etcd{};   ///< sealed (platform::Opening); null: unchanged
     std::optional<ClusterId> known{}; ///< the cluster to reconnect; `file` is its cluster file
+    /// Secret settings of the system definition, by id, for the keychain.
+    std::map<QString, std::shared_ptr<const Secret>> secrets{};
 };
 
 /// All clusters of this installation.

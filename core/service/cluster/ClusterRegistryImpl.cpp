@@ -7,6 +7,7 @@
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/cluster/Systems.h"
 
 #include <QPointer>
 
@@ -167,7 +168,9 @@ void ClusterRegistryImpl::onFlowEnded(ConnectFlow& flow, const ConnectRequest& r
     }
     profile.id = before ? before->id : freeId(m_profiles, profile);
     outcome->cluster = profile.id;
-    profile.readOnly = factsOf(profile.file.platform).isReadOnlyAtFirst;
+    const systems::DefinitionPtr& system = flow.connected().definition;
+    profile.readOnly =
+        factsOf(profile.file.platform).isReadOnlyAtFirst || (system && system->isTestedOnStandIns);
     profile.leaseNamespace = flow.connected().leaseNamespace;
     if (before) {
         profile.file.environment = before->file.environment; // the operator's choice wins
@@ -226,16 +229,22 @@ void ClusterRegistryImpl::finish(const ConnectRequest& request, const Connected&
 Async<bool> ClusterRegistryImpl::keepSecrets(const ClusterId& id, const ConnectRequest& request,
                                              const Connected& connected)
 {
-    if (!request.remember || !connected.account.password) {
+    if (!request.remember) {
         return ready<bool>(true);
     }
     const Account& account = connected.account;
     const bool isNew =
-        request.password || (account.isKept && account.trustMark != connected.trustMark);
+        account.password
+        && (request.password || (account.isKept && account.trustMark != connected.trustMark));
     auto password = isNew ? m_context.secrets.write(
                         secretKeyOf(id), sealPassword(connected.trustMark, *account.password))
                           : ready<bool>(true);
-    if (!request.etcd) {
+    for (const auto& [setting, value] : request.secrets) {
+        password = andThen(
+            password, [&secrets = m_context.secrets, key = settingKeyOf(connected.file, setting),
+                       kept = value](bool) { return secrets.write(key, kept->clone()); });
+    }
+    if (!request.etcd || !account.password) {
         return password;
     }
     return andThen(std::move(password), [self = QPointer(this), id, etcd = request.etcd](bool) {
@@ -347,8 +356,18 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
         m_services.erase(running);
     }
     // Best effort: anything left in a locked or missing keychain is never used again.
-    if (!factsOf(profile.file.platform).usesSsh) {
+    const bool usesSsh = factsOf(profile.file.platform).usesSsh;
+    if (!usesSsh || !profile.user.isEmpty()) {
         deliver(m_context.secrets.remove(secretKeyOf(id)), this, [](const Result<bool>&) {});
+    }
+    const auto system =
+        usesSsh ? Systems(m_context).find(profile.file.system.id).value_or(nullptr) : nullptr;
+    for (const systems::Setting& setting :
+         system ? system->settings : std::vector<systems::Setting>()) {
+        if (setting.isSecret) {
+            deliver(m_context.secrets.remove(settingKeyOf(profile.file, setting.id)), this,
+                    [](const Result<bool>&) {});
+        }
     }
     if (profile.keepsEtcd) {
         deliver(m_context.secrets.remove(etcdKeyOf(id)), this, [](const Result<bool>&) {});

@@ -2,9 +2,11 @@
 #include "core/service/cluster/ConnectFlow.h"
 
 #include "core/domain/PlatformFacts.h"
+#include "core/platform/feature/WebOrigins.h"
 #include "core/service/cluster/KeptPassword.h"
 #include "core/service/cluster/KnownClusters.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/cluster/Systems.h"
 #include "core/service/cluster/TrustChange.h"
 
 #include <QSslCertificate>
@@ -23,6 +25,9 @@ bool isWorthAsking(const Error& error)
 {
     return error.code == QLatin1String("certificate-unknown") || isChanged(error);
 }
+
+/// By a system definition's HTTPS interface.
+bool isSignInRefused(const Error& error) { return error.code == QLatin1String("sign-in-refused"); }
 
 QString hostPortOf(const QUrl& address)
 {
@@ -60,6 +65,13 @@ Async<ConnectOutcome> ConnectFlow::start()
     return m_resolver.future();
 }
 
+Async<ConnectOutcome> ConnectFlow::startTrial(systems::DefinitionPtr definition)
+{
+    m_isTrial = true;
+    m_connected.definition = std::move(definition);
+    return start();
+}
+
 /// Runs with the original file, and again once a bare address has been expanded to a full file.
 void ConnectFlow::begin()
 {
@@ -75,12 +87,35 @@ void ConnectFlow::begin()
     for (const store::PinnedCertificate& pin : m_connected.pins) {
         addPin(pin);
     }
-    if (factsOf(m_connected.file.platform).usesSsh) { // ssh has its own trust and accounts
-        m_reached.assign(m_connected.file.nodes.size(), {});
+    if (factsOf(m_connected.file.platform).usesSsh) {
+        beginWithHosts();
+        return;
+    }
+    m_addresses.clear();
+    std::ranges::transform(m_connected.file.nodes, std::back_inserter(m_addresses),
+                           &ClusterFileNode::address);
+    reachAll();
+}
+
+/// SSH has its own trust and accounts. Those of a definition's HTTPS port are settled here.
+void ConnectFlow::beginWithHosts()
+{
+    m_reached.assign(m_connected.file.nodes.size(), {});
+    if (!m_isTrial) {
+        m_connected.definition =
+            Systems(m_context).findAccepted(m_connected.file.system.id).value_or(nullptr);
+    }
+    if (!m_connected.definition || !m_connected.definition->https) {
         signIn();
         return;
     }
-    reachAll();
+    m_platform = m_context.makePlatform(platformRequest());
+    const auto ask = [](platform::WebOrigins& of) { return of.origins(); };
+    deliver(platform::askOffered<platform::WebOrigins>(*m_platform, ask), this,
+            [this](const Result<std::vector<QUrl>>& origins) {
+                m_addresses = origins.value_or(std::vector<QUrl>());
+                origins ? reachAll() : finish(fail(origins.error()));
+            });
 }
 
 /// A file for a known cluster could come from anyone, so any trust it adds must be confirmed first.
@@ -160,7 +195,7 @@ void ConnectFlow::reachAll()
 
 ReachRequest ConnectFlow::reachRequest(std::size_t index) const
 {
-    return {.address = m_connected.file.nodes[index].address,
+    return {.address = m_addresses[index],
             .trust = m_trust,
             .platform = m_connected.file.platform,
             .password = knownPassword()};
@@ -222,7 +257,7 @@ void ConnectFlow::fetch(std::size_t index)
 
 void ConnectFlow::onFetched(std::size_t index, Result<QList<QSslCertificate>> chain)
 {
-    const QUrl& address = m_connected.file.nodes[index].address;
+    const QUrl& address = m_addresses[index];
     const QString hostPort = hostPortOf(address);
     if (chain && !chain->isEmpty()) {
         const TimePoint now = m_context.clock->now();
@@ -279,6 +314,13 @@ secret::SecretPtr ConnectFlow::etcd() const
 
 void ConnectFlow::findAccount()
 {
+    if (const systems::DefinitionPtr& system = m_connected.definition) {
+        m_reached.assign(m_reached.size(), {}); // every host is polled, to report the silent ones
+        if (!system->signsIn() || (system->https->isAccountOptional && m_request.user.isEmpty())) {
+            signIn();
+            return;
+        }
+    }
     const Account known{.user = m_request.user,
                         .password = knownPassword(),
                         .trustMark = m_known.trustMark,
@@ -325,7 +367,8 @@ PlatformRequest ConnectFlow::platformRequest() const
             .user = m_connected.account.user,
             .password = m_connected.account.password,
             .etcd = etcd(),
-            .leaseNamespace = m_request.leaseNamespace};
+            .leaseNamespace = m_request.leaseNamespace,
+            .definition = m_isTrial ? m_connected.definition : nullptr};
 }
 
 void ConnectFlow::lookUp()
@@ -379,13 +422,16 @@ void ConnectFlow::onObserved(Result<Observation> answer)
     // If the server began listing its nodes (maybe thousands), the sign-in worked.
     if (answer || answer.error().code == QLatin1String("no-node-list")) {
         m_signedIn = true;
-    } else if (!m_error || answer.error().kind == ErrorKind::Unauthorized) {
+    } else if (!m_error
+               || (answer.error().kind == ErrorKind::Unauthorized && !isSignInRefused(*m_error))) {
         m_error = std::move(answer).error();
     }
     if (--m_open > 0) {
         return;
     }
-    if (m_signedIn) {
+    if (m_error && isSignInRefused(*m_error)) {
+        needPassword(m_error);
+    } else if (m_signedIn || m_isTrial) {
         m_connected.trustMark = trustMarkOf(m_trust, m_connected.file);
         if (!m_isSandbox && m_connected.file.environment == Environment::Practice) {
             m_connected.file.environment = Environment::Untagged; // only the operator may set it

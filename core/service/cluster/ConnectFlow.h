@@ -16,9 +16,10 @@ struct Connected {
     std::vector<store::PinnedCertificate> pins{};
     QStringList trustNotes{}; ///< changes of trust, for the activity log
     QByteArray trustMark{};
-    QString leaseNamespace{}; ///< as requested, or the platform's default
-    QString server{};         ///< the bare address we started from; empty: a full file
-    QString ownId{};          ///< the id that the cluster reports; may be empty
+    QString leaseNamespace{};            ///< as requested, or the platform's default
+    QString server{};                    ///< the bare address we started from; empty: a full file
+    QString ownId{};                     ///< the id that the cluster reports; may be empty
+    systems::DefinitionPtr definition{}; ///< of hosts over SSH; null if it cannot be used
 };
 
 /// One connection attempt: reaches the nodes, checks trust, finds the account and signs in. Stores
@@ -33,6 +34,12 @@ public:
     ~ConnectFlow() override;
 
     [[nodiscard]] Async<ConnectOutcome> start();
+    /// Instead of `start`: only settles trust and the account, for `takePlatform`.
+    [[nodiscard]] Async<ConnectOutcome> startTrial(systems::DefinitionPtr definition);
+    [[nodiscard]] std::unique_ptr<platform::Platform> takePlatform()
+    {
+        return std::move(m_platform);
+    }
     [[nodiscard]] const Connected& connected() const { return m_connected; }
     /// What the operator must accept before the new file may replace `known`; nullopt if nothing.
     /// Fields missing from the file are taken from `known`.
@@ -44,6 +51,7 @@ private:
         std::optional<Error> error;
     };
     void begin();
+    void beginWithHosts();
     [[nodiscard]] bool mayTrust();
     void reachAll();
     [[nodiscard]] ReachRequest reachRequest(std::size_t index) const;
@@ -76,6 +84,8 @@ private:
     /// the old pins thus stays usable when a node's certificate is renewed.
     net::TrustPolicy m_trustBefore;
     std::vector<Reached> m_reached; ///< parallel to the nodes of the file
+    std::vector<QUrl> m_addresses;  ///< likewise; where each serves HTTPS
+    bool m_isTrial = false;
     ConnectOutcome m_needsTrust;
     std::size_t m_open = 0; ///< pending responses
     int m_rounds = 0;

@@ -12,7 +12,7 @@ namespace {
 
 using Kind = platform::NodeDoor::Kind;
 
-/// The host part of a snapshot's "host:port".
+/// The host part of a snapshot's "host:port". An SSH host may have no port.
 QString hostOf(const NodeRecord& record)
 {
     return record.address.left(record.address.lastIndexOf(QLatin1Char(':')));
@@ -23,6 +23,7 @@ QUrl urlOf(const platform::NodeDoor& door, const QString& host)
     QUrl url;
     url.setScheme(door.kind == Kind::Console ? QStringLiteral("https") : QStringLiteral("ssh"));
     url.setHost(host);
+    url.setPort(door.port);
     url.setPath(door.path);
     url.setUserName(door.user);
     return url;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/Systems.h"
 
+#include "core/base/PlainFile.h"
 #include "core/base/TypedAddress.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/service/Context.h"
+#include "core/service/cluster/ConnectFlow.h"
 #include "core/system/Folders.h"
 
 #include <QDir>
@@ -89,7 +91,46 @@ Result<QJsonArray> nodesOfHosts(const QStringList& hosts)
     return nodes;
 }
 
+/// The certificates in the file, and nothing else of it. Empty without a file.
+Result<QByteArray> authoritiesIn(const QString& path)
+{
+    constexpr qint64 kCaBytesMax = 48LL * 1024;
+    const auto text = path.isEmpty() ? QByteArray() : readPlainFile(path, kCaBytesMax);
+    QByteArray pem;
+    for (const QSslCertificate& each : QSslCertificate::fromData(text.value_or(QByteArray()))) {
+        pem += each.toPem();
+    }
+    if (text && pem.isEmpty() && !path.isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
+                    QStringLiteral("%1 contains no certificate").arg(path),
+                    QStringLiteral("Choose a PEM file with the certificate of the CA"));
+    }
+    return text.map([&pem](const QByteArray&) { return pem; });
+}
+
+Result<void> checkSecrets(const systems::Definition& definition, const HostList& list)
+{
+    for (const auto& [id, value] : list.secrets) {
+        const auto setting = std::ranges::find(definition.settings, id, &systems::Setting::id);
+        if (setting == definition.settings.end() || !setting->isSecret) {
+            return fail(ErrorKind::Validation, QStringLiteral("setting-unknown"),
+                        QStringLiteral("The system %1 has no secret \"%2\"").arg(definition.id, id),
+                        QStringLiteral("Connect without it"));
+        }
+    }
+    return {};
+}
+
 } // namespace
+
+QString standInNotice(const systems::Definition& definition)
+{
+    return definition.isTestedOnStandIns
+               ? QStringLiteral("The definition of %1 was tested only against stand-ins, never "
+                                "against the product itself.")
+                     .arg(definition.title)
+               : QString();
+}
 
 Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const HostList& list)
 {
@@ -104,6 +145,11 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
         return fail(ErrorKind::Validation, QStringLiteral("ssh-config"),
                     QStringLiteral("The SSH configuration %1 does not exist").arg(list.sshConfig),
                     QStringLiteral("Check the path"));
+    }
+    const auto authorities =
+        checkSecrets(definition, list).and_then([&list] { return authoritiesIn(list.caFile); });
+    if (!authorities) {
+        return fail(authorities.error());
     }
     QJsonObject settings;
     for (const auto& [id, value] : list.settings) {
@@ -122,6 +168,7 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
         {QStringLiteral("platform"), platform},
         {QStringLiteral("nodes"), *nodes},
         {QStringLiteral("settings"), settings},
+        {QStringLiteral("ca"), QString::fromLatin1(*authorities)},
         {QStringLiteral("sshConfig"),
          list.sshConfig.isEmpty() ? QString() : QFileInfo(list.sshConfig).absoluteFilePath()}};
     return ClusterFile::parse(QJsonDocument(file).toJson(), QDir::rootPath());
@@ -201,6 +248,29 @@ Result<std::unique_ptr<platform::Platform>> Systems::open(const systems::Definit
     return checkAccepted(*definition).map([&] {
         return m_context.makePlatform({.file = file, .definition = definition});
     });
+}
+
+Async<Tryout> Systems::openWithTrust(const systems::DefinitionPtr& definition,
+                                     ConnectRequest request, QObject* owner) const
+{
+    if (const auto accepted = checkAccepted(*definition); !accepted) {
+        return ready<Tryout>(fail(accepted.error()));
+    }
+    const Resolver<Tryout> out;
+    auto* flow = new ConnectFlow(m_context, std::move(request), {}, owner);
+    deliver(flow->startTrial(definition), flow, [flow, out](const Result<ConnectOutcome>& outcome) {
+        flow->deleteLater();
+        out.resolve(outcome.map([flow](const ConnectOutcome& of) {
+            return Tryout{of, of.need == ConnectOutcome::Need::Nothing ? flow->takePlatform()
+                                                                       : nullptr};
+        }));
+    });
+    return out.future();
+}
+
+void Systems::giveSecret(const QString& id, std::shared_ptr<const Secret> value)
+{
+    m_context.givenSecrets[id] = std::move(value);
 }
 
 } // namespace quorate::service

@@ -4,6 +4,7 @@
 #include "core/domain/ClusterFile.h"
 #include "core/platform/Platform.h"
 #include "core/platform/feature/Trials.h"
+#include "core/service/cluster/ClusterRegistry.h"
 #include "core/system/Definition.h"
 
 namespace quorate::service {
@@ -16,6 +17,18 @@ struct HostList {
     QStringList hosts{}; ///< "host", "user@host", "host:2222", "[::1]:22" or an ssh:// URL
     QString sshConfig{}; ///< empty: the user's own
     Variables settings{};
+    QString caFile{}; ///< PEM; who vouches for the nodes' HTTPS certificates
+    std::map<QString, std::shared_ptr<const Secret>> secrets{}; ///< secret settings, by id
+    QString apiUser{};                                          ///< for Definition::signsIn
+};
+
+/// What the Connect dialog and the command line say about Definition::isTestedOnStandIns.
+[[nodiscard]] QString standInNotice(const systems::Definition& definition);
+
+/// The result of Systems::openWithTrust.
+struct Tryout {
+    ConnectOutcome outcome{};
+    std::shared_ptr<platform::Platform> platform{}; ///< null while the outcome needs something
 };
 
 /// Validates the list, and makes the file for ClusterRegistry::connectCluster from it.
@@ -50,6 +63,13 @@ public:
     /// Returns a platform for trying the hosts of `file` with Trials; nothing is stored.
     [[nodiscard]] Result<std::unique_ptr<platform::Platform>>
     open(const systems::DefinitionPtr& definition, const ClusterFile& file) const;
+    /// The same for a definition with `https`, which may need certificates accepted and an account.
+    /// Cancelled when `owner` is destroyed.
+    [[nodiscard]] Async<Tryout> openWithTrust(const systems::DefinitionPtr& definition,
+                                              ConnectRequest request, QObject* owner) const;
+
+    /// Until the program exits, uses this value for a secret setting instead of the keychain's.
+    void giveSecret(const QString& id, std::shared_ptr<const Secret> value);
 
 private:
     [[nodiscard]] Result<void> checkAccepted(const systems::Definition& definition) const;

@@ -5,6 +5,7 @@
 #include "core/service/cluster/Systems.h"
 #include "core/system/Folders.h"
 #include "tests/support/TempDir.h"
+#include "tests/transport/FakeServer.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/common/table/TableView.h"
@@ -88,6 +89,42 @@ TEST_F(SshHosts, PastedHostsAndSettingsAreConnectedWithoutAnAccount)
     EXPECT_EQ(request.file.nodes[1].address, QUrl(QStringLiteral("ssh://admin@lb-2:2222")));
     EXPECT_EQ(request.file.settings, (Variables{{QStringLiteral("port"), QStringLiteral("8080")}}));
     EXPECT_TRUE(request.user.isEmpty() && !request.password);
+}
+
+TEST_F(SshHosts, AnApplianceIsTestedWithTrustAndAnAccountThatConnectingReuses)
+{
+    test::FakeServer server(test::selfSigned());
+    server.onRequest([](const test::FakeRequest&, QSslSocket* socket) {
+        test::FakeServer::answer(socket, 200, "some answer");
+    });
+    home.write(QStringLiteral("systems/keepalived/system.yaml"),
+               "format: 1\nid: keepalived\ntitle: Mine\ntested: stand-ins\nssh: {shell: none}\n"
+               "settings: [{id: pin, title: PIN, secret: true}]\nrules: [{at-least: 1}]\n"
+               "https: {sign-in: {request: {url: /auth}, token: .text}}\n"
+               "poll: {answers: {up: {request: {url: /up}}}, jq: '{ready: false}'}\n");
+    enterHosts(("127.0.0.1:" + QByteArray::number(server.port())).constData());
+    EXPECT_TRUE(find<NoticeBar>("systemNotice")->text().contains(QLatin1String("stand-ins")));
+    find<QLineEdit>("setting-pin")->setText(QStringLiteral("1234"));
+    ASSERT_TRUE(press("testHostsButton") && press("reviewedCheck") && press("nextButton"));
+    const ConnectController& steps = find<ConnectDialog>("connectDialog")->controller();
+    const auto reaches = [&steps](ConnectController::State state) {
+        return test::waitUntil([&] { return steps.state() == state; });
+    };
+    ASSERT_TRUE(reaches(ConnectController::State::Trust));
+    ASSERT_TRUE(press("comparedCheck") && press("nextButton"));
+    ASSERT_TRUE(reaches(ConnectController::State::Password));
+    find<QLineEdit>("userEdit")->setText(QStringLiteral("ops"));
+    find<QLineEdit>("passwordEdit")->setText(QStringLiteral("right"));
+    ASSERT_TRUE(press("nextButton"));
+    ASSERT_TRUE(test::waitUntil(
+        [this] { return textOf("rawAnswers").contains(QLatin1String("some answer")); }));
+
+    ASSERT_TRUE(press("nextButton"));
+    ASSERT_EQ(clusters->requests.size(), 1U);
+    const service::ConnectRequest& request = clusters->requests.front();
+    EXPECT_TRUE(request.password && request.file.settings.empty());
+    EXPECT_EQ(request.acceptFingerprints.size(), 1U);
+    EXPECT_EQ(request.secrets.at(QStringLiteral("pin"))->reveal(), "1234");
 }
 
 TEST_F(SshHosts, ATestRunsNothingUntilTheCommandsAreAccepted)

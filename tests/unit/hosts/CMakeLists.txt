@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_test(NAME host_panes_unit LABEL unit
-  SOURCES ObserverTest.cpp PanesTest.cpp
+  SOURCES HoldTest.cpp ObserverTest.cpp PanesTest.cpp WebTest.cpp
   LINKS quorate::platform_described quorate::transport_support
   PROGRAMS quorate-helper)

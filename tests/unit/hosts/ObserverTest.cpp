@@ -104,6 +104,29 @@ TEST_F(ObservedHosts, AreNotReadyUntilTheKubeletOfThisBootIs)
     EXPECT_TRUE(stateOf(*openObserved(), a).starts_with("The node has not reported"));
 }
 
+TEST_F(ObservedHosts, CanBeJudgedByAPollWhileSshIsSwitchedOff)
+{
+    static_cast<void>(openObserved()); // writes the kubeconfig
+    write("a/refusal", "ssh: connect to host a port 22: Connection refused");
+    const QByteArray yaml = definitionText(
+        "  needs-version: false\nobserve: kubernetes\nssh: {on-demand: true}\nsettings: [{id: "
+        "kubeconfig, title: K}]\n"
+        "actions: {joined: {check: {request: {poll: true, expect: "
+        "'.answers.kubernetes.nodes[0].ready'}}}}",
+        "{ready: .kubernetes.ready, instance: .kubernetes.instance, facts: {pinged: .a.ok}}",
+        "a: {request: {url: '" + server.url(u"/ping"_qs).toEncoded() + "'}}");
+    const auto platform = open(yaml, {{u"kubeconfig"_qs, path("config")}});
+    const auto seen = test::waitFor(platform->observe(a, {}));
+    ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
+    EXPECT_EQ(seen->self.state, NodeState::Ready);
+    EXPECT_EQ(seen->self.bootId.toUtf8(), bootId);
+    EXPECT_EQ(seen->self.facts, (Variables{{u"pinged"_qs, u"false"_qs}}));
+    EXPECT_FALSE(platform->capabilities().lease);
+    EXPECT_EQ(
+        carryOut(*platform, platform->capabilities().definition->actions.at(u"joined"_qs)).state,
+        OperationStatus::State::Succeeded);
+}
+
 TEST_F(ObservedHosts, SignInAgainAfterAFailure)
 {
     isDown = true;

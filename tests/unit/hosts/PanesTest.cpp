@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/HostBackups.h"
 #include "core/platform/described/HostCertificates.h"
+#include "core/platform/described/HostLists.h"
 #include "core/platform/described/HostServices.h"
 #include "tests/unit/system/LocalHosts.h"
 
@@ -16,6 +17,8 @@ TEST_F(HostPanes, AreOfferedOnlyIfTheDefinitionHasWhatTheyNeed)
     EXPECT_FALSE(platform->offered<Properties>());
     EXPECT_FALSE(platform->offered<Certificates>());
     EXPECT_FALSE(platform->offered<KeptBackups>());
+    EXPECT_FALSE(platform->offered<Licences>());
+    EXPECT_FALSE(platform->offered<Metering>());
     EXPECT_EQ(platform->capabilities().doors,
               std::vector<NodeDoor>{{.kind = NodeDoor::Kind::Shell}});
 }
@@ -35,6 +38,44 @@ TEST_F(HostPanes, CountWhereAServiceRuns)
                         .restarts = -1,
                         .nodes = {u"b"_qs}};
     EXPECT_EQ(inventory->workloads, std::vector{shop});
+}
+
+TEST_F(HostPanes, ExpectAServiceOnlyWhereItIsListedAndShowItsVersion)
+{
+    const auto platform = open(definitionText(
+        {}, R"({ready: false, services: [{id: $node, running: true, version: "7.0"}]})"));
+    const auto inventory = test::waitFor(
+        askOffered<Workloads>(*platform, [](Workloads& of) { return of.inventory({}); }));
+    ASSERT_TRUE(inventory);
+    EXPECT_EQ(inventory->workloads.at(0).wanted, 1);
+    EXPECT_EQ(inventory->workloads.at(0).images, QStringList{u"7.0"_qs});
+}
+
+TEST_F(HostPanes, MergeEqualLicencesAndNameTheNodeThatCannotBeRead)
+{
+    const auto platform = open(definitionText(R"(licences:
+  run: cat "$HOST/expiry"
+  jq: '[{name: "base", valid: true, expires: .text}]'
+)"));
+    const auto listed = [&platform] {
+        return test::waitFor(
+                   askOffered<Licences>(*platform, [](Licences& of) { return of.licences(); }))
+            .value();
+    };
+    write("a/expiry", "2030-01-31");
+    write("b/expiry", "2030-01-31");
+    const product::Licence licence = listed().licences.at(0);
+    EXPECT_EQ(licence.nodes, (QStringList{u"a"_qs, u"b"_qs}));
+    const TimePoint end = fromIso(u"2030-01-31T00:00:00Z"_qs).value();
+    EXPECT_EQ(stateOf(licence, end - product::kLicenceWarning - Seconds(1)),
+              product::LicenceState::Valid);
+    EXPECT_EQ(stateOf(licence, end - Seconds(1)), product::LicenceState::ExpiresSoon);
+    EXPECT_EQ(stateOf(licence, end), product::LicenceState::Expired);
+
+    write("b/expiry", "soon");
+    const product::LicenceList partial = listed();
+    EXPECT_EQ(partial.licences.size(), 1U);
+    EXPECT_TRUE(partial.problems.value(0).startsWith(u"The licences of b"_qs));
 }
 
 TEST_F(HostPanes, MergeLogsByTimeAndKeepTheEndOfALongOne)

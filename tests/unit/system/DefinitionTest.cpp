@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system/Folders.h"
+#include "core/system/Request.h"
 #include "tests/unit/system/LocalHosts.h"
 
 #include <QJsonDocument>
@@ -42,6 +43,16 @@ TEST(Definition, ErrorsNameLineColumnAndField)
         {"package: {file-name: '(x)'}",
          "s.yaml:9:22: package.file-name: must have a group named version"},
         {"ssh: {shell: none}", "s.yaml:6:22: poll.answers.a.run: needs SSH"},
+        {"actions: {a: {request: {url: /x}}}", "s.yaml:9:24: actions.a.request: a url that starts"},
+        {"actions: {a: {request: {url: 'http://x', method: POST, until: .ok}}}",
+         "s.yaml:9:63: actions.a.request.until: repeats the request"},
+        {"https: {}\nsettings: [{id: pin, title: T, secret: true}]\nactions: {a: {run: 'x $pin'}}",
+         "s.yaml:11:20: actions.a.run: the secret"},
+        {"https: {}\nsettings: [{id: pin, title: T, secret: true}]\nlicences: {request: {url: "
+         "'https://x/$pin'}}",
+         "s.yaml:11:21: licences.request: the secret"},
+        {"https: {sign-in: {request: {url: 'https://x'}, token: .text}}",
+         "s.yaml:9:18: https.sign-in.requests: each needs"},
     };
     for (const auto& [more, start] : cases) {
         EXPECT_THAT(errorIn(definitionText(more)).toStdString(), testing::StartsWith(start));
@@ -60,6 +71,26 @@ TEST(Definition, TheReviewShowsEverythingThatCanRunAndHidesNothing)
          {"true", "one\\x1b[8m", "two", "GET http://three", "four", "five", "six"}) {
         EXPECT_THAT(text.toStdString(), testing::HasSubstr(part));
     }
+}
+
+TEST(Definition, RequestsSurviveTheTextOfAPlan)
+{
+    const auto definition = definitionOf(definitionText(R"(https: {}
+actions:
+  a:
+    requests:
+      - {url: '/a?b=$c', body: "it's \"x\"\n\\ é", headers: {X-A: 'null'}, sign-in: false}
+      - {url: /b, until: '.json.a == "#: b"', timeout: 2 min, set: {x: '.json | length'}}
+)"));
+    const auto requests = systems::requestsOf(definition->actions.at(u"a"_qs).run).value();
+    ASSERT_EQ(requests.size(), 2U);
+    EXPECT_EQ(requests[0].url, u"/a?b=$c"_qs);
+    EXPECT_EQ(requests[0].body, u"it's \"x\"\n\\ é"_qs);
+    EXPECT_EQ(requests[0].headers.at(u"X-A"_qs), u"null"_qs);
+    EXPECT_FALSE(requests[0].signsIn);
+    EXPECT_EQ(requests[1].until, u".json.a == \"#: b\""_qs);
+    EXPECT_EQ(requests[1].timeout, Seconds(120));
+    EXPECT_EQ(requests[1].set.at(u"x"_qs), u".json | length"_qs);
 }
 
 TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
@@ -81,10 +112,11 @@ TEST(Definition, ShippedOnesTheTemplateAndACopyLoadWithTheirProcedures)
         EXPECT_EQ((*definition)->id, id);
         EXPECT_EQ((*definition)->isShipped, !folder.startsWith(home.path()));
         const auto procedures = systems::readProcedures(**definition);
-        EXPECT_GE(procedures.size(), 2U);
+        EXPECT_FALSE(procedures.empty());
         for (const auto& read : procedures) {
             ASSERT_TRUE(read.has_value()) << describe(read.error()).toStdString();
-            EXPECT_TRUE(read->id.value.startsWith(id + u'-'));
+            // Pulse's procedures have the short names that its operators use.
+            EXPECT_TRUE(read->id.value.startsWith(id.section(u'-', 0, 0) + u'-'));
         }
     }
 }
@@ -105,6 +137,11 @@ TEST(Definition, TheSchemaHasTheFieldsOfTheLoader)
     const QJsonValue top = schema[u"properties"];
     expectFields(schema, definitionText("zz: 1"));
     expectFields(top[u"ssh"], definitionText("ssh: {zz: 1}"));
+    expectFields(top[u"https"], definitionText("https: {zz: 1}"));
+    expectFields(top[u"https"][u"properties"][u"sign-in"],
+                 definitionText("https: {sign-in: {zz: 1}}"));
+    expectFields(top[u"certificate"], definitionText("certificate: {zz: 1}"));
+    expectFields(schema[u"$defs"][u"query"], definitionText("licences: {zz: 1}"));
     expectFields(top[u"package"], definitionText("package: {zz: 1}"));
     expectFields(top[u"settings"][u"items"], definitionText("settings: [{zz: 1}]"));
     expectFields(top[u"poll"], definitionText("  zz: 1"));

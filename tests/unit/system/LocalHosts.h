@@ -54,12 +54,10 @@ protected:
                            fail(ErrorKind::Unauthorized, u"prompt-declined"_qs, u"No"_qs))
                        : ready<ssh::SecretPtr>(std::make_shared<const Secret>(replies.takeFirst()));
         };
-        PlatformRequest request{.file = {.nodes = {{a, u"a"_qs, QUrl(u"ssh://a"_qs)},
-                                                   {b, u"b"_qs, QUrl(u"ssh://b"_qs)}},
-                                         .settings = settings},
-                                .definition = definitionOf(yaml)};
+        opening.file.settings = settings;
+        opening.definition = definitionOf(yaml);
         return makeDescribedPlatform(
-            request, *new Connections({.clock = clock, .root = &m_root, .prompter = prompter}));
+            opening, *new Connections({.clock = clock, .root = &m_root, .prompter = prompter}));
     }
 
     [[nodiscard]] QString path(const char* name) const { return m_folder.path(test::text(name)); }
@@ -100,6 +98,8 @@ protected:
 
     const NodeId a{u"a"_qs};
     const NodeId b{u"b"_qs};
+    PlatformRequest opening{
+        .file = {.nodes = {{a, u"a"_qs, QUrl(u"ssh://a"_qs)}, {b, u"b"_qs, QUrl(u"ssh://b"_qs)}}}};
     std::shared_ptr<ManualClock> clock = std::make_shared<ManualClock>();
     std::vector<Prompt> prompts;
     QByteArrayList replies;

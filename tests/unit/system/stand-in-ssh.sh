@@ -3,10 +3,12 @@
 # A stand-in for ssh: every host is a folder below $STAND_IN_HOSTS, and commands run on this machine. tests/hosts uses the
 # real client against real servers. Files in the host's folder switch on its behaviour.
 for word; do host=$command command=$word; done
+case " $* " in *" -G "*) echo "hostname $command"; exit ;; esac
 folder=$STAND_IN_HOSTS/$host
 echo login >>"$folder/logins"
-if [ -e "$folder/refusal" ]; then
-  cat "$folder/refusal" >&2
+case " $* " in *" -p 2222 "*) server=second- ;; esac
+if [ -e "$folder/${server}refusal" ]; then
+  cat "$folder/${server}refusal" >&2
   exit 255
 fi
 if [ -e "$folder/prompt" ]; then

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/product/Licence.h"
+
+namespace quorate::product {
+
+LicenceState stateOf(const Licence& licence, TimePoint now)
+{
+    if (licence.expires && *licence.expires <= now) {
+        return LicenceState::Expired;
+    }
+    if (!licence.isValid) {
+        return LicenceState::Invalid;
+    }
+    return licence.expires && *licence.expires - now <= kLicenceWarning ? LicenceState::ExpiresSoon
+                                                                        : LicenceState::Valid;
+}
+
+QString toString(LicenceState state)
+{
+    switch (state) {
+    case LicenceState::Valid: return QStringLiteral("valid");
+    case LicenceState::ExpiresSoon: return QStringLiteral("expires-soon");
+    case LicenceState::Expired: return QStringLiteral("expired");
+    case LicenceState::Invalid: break;
+    }
+    return QStringLiteral("invalid");
+}
+
+} // namespace quorate::product

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/Time.h"
+#include "core/domain/Enums.h"
+
+#include <QStringList>
+
+#include <optional>
+#include <vector>
+
+namespace quorate::product {
+
+inline constexpr Millis kLicenceWarning = std::chrono::hours(30 * 24); ///< before it expires
+
+struct Licence {
+    QString name{};
+    bool isValid = false;               ///< according to the node
+    std::optional<TimePoint> expires{}; ///< nullopt: never, or unknown
+    bool isPerpetual = false;
+    std::optional<qint64> count{};
+    QString note{};
+    QStringList nodes{}; ///< that report exactly this
+    bool operator==(const Licence&) const = default;
+};
+
+struct LicenceList {
+    std::vector<Licence> licences{};
+    QStringList problems{}; ///< one sentence for each node that could not be asked
+};
+
+enum class LicenceState { Valid, ExpiresSoon, Expired, Invalid };
+[[nodiscard]] LicenceState stateOf(const Licence& licence, TimePoint now);
+/// "valid", "expires-soon", "expired", "invalid"
+[[nodiscard]] QString toString(LicenceState state);
+
+} // namespace quorate::product

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/feature/Certificates.h"
+#include "core/platform/feature/KeptBackups.h"
+#include "core/platform/feature/Metering.h"
+#include "tests/transport/FakeServer.h"
+#include "tests/unit/system/LocalHosts.h"
+
+namespace quorate::platform::described {
+namespace {
+
+using test::waitFor;
+
+constexpr const char* kAppliance = R"yaml(ssh: {shell: none}
+settings: [{id: pin, title: PIN, secret: true}]
+https:
+  sign-in:
+    requests:
+      - {method: POST, url: /new-auth, body: '{"p": "$password"}'}
+      - {url: /auth, basic: '$user:$password'}
+    token: .json.token
+    lifetime: .json.seconds
+sessions:
+  request:
+    url: /users
+    pages: {items: .json.list, next: .json.next}
+  jq: '[.json[] | {id: .name, user: .name, since: 1700000000}]'
+certificate: {request: {method: PUT, url: /certificate, body: '"$key$certificate"'}}
+actions:
+  take-backup:
+    takes-node-away: false
+    requests:
+      - {method: POST, url: /backups, set: {id: .json.id}}
+      - {url: /backups/$id, until: .json.done}
+      - {url: /backups/$id/file, save: data, base64: true}
+      - {method: POST, url: /key, body: '"$pin"', save: key}
+  join:
+    requests:
+      - {method: POST, url: /csr, set: {csr: .text, member: '$nodes | split(" ")[1]'}}
+      - {when: 'false', method: POST, url: /never}
+      - {node: $member, method: POST, url: /nodes, body: '"$csr"', print: .json.id}
+)yaml";
+
+/// Two appliances, each with a scripted HTTPS interface and a pinned certificate.
+class WebHosts : public LocalHosts {
+protected:
+    using Reply = std::pair<int, QByteArray>;
+
+    void SetUp() override
+    {
+        LocalHosts::SetUp();
+        clock->set(SystemClock().now()); // the certificate is new
+        auto node = opening.file.nodes.begin();
+        for (test::FakeServer* server : {&first, &second}) {
+            (node++)->address = QUrl(u"ssh://127.0.0.1:%1"_qs.arg(server->port()));
+            opening.trust.pins[net::hostPortText(u"127.0.0.1"_qs, server->port())] =
+                net::certificateSha256(identity.certificate);
+            server->onRequest([this](const test::FakeRequest& request, QSslSocket* socket) {
+                const Reply reply = replyTo(request);
+                test::FakeServer::answer(socket, reply.first, reply.second);
+            });
+        }
+        opening.user = u"ops"_qs;
+        opening.password = std::make_shared<const Secret>("right");
+    }
+
+    Reply replyTo(const test::FakeRequest& request)
+    {
+        const QByteArray credentials = request.headers.value("authorization");
+        if (request.path == "/new-auth") {
+            return {404, "{}"};
+        }
+        if (request.path == "/auth") {
+            ++signIns;
+            return credentials == "Basic " + QByteArray("ops:right").toBase64()
+                       ? Reply{200, R"({"seconds": "300", "token": ")" + token + "\"}"}
+                       : Reply{401, "{}"};
+        }
+        if (credentials != "Bearer " + token) {
+            return {401, "{}"};
+        }
+        QList<Reply>& queue = script[request.path]; // the last one repeats
+        return queue.size() > 1 ? queue.takeFirst() : queue.value(0, {200, "{}"});
+    }
+
+    std::unique_ptr<Platform> openAppliance()
+    {
+        return open(definitionText(kAppliance, "{ready: .a.ok, version: \"1.0\"}",
+                                   "a: {request: {url: /info}}"));
+    }
+
+    bool isReady(Platform& platform)
+    {
+        const auto seen = waitFor(platform.observe(a, {}));
+        return seen && seen->self.state == NodeState::Ready;
+    }
+
+    test::Identity identity = test::selfSigned();
+    test::FakeServer first{identity};
+    test::FakeServer second{identity};
+    QByteArray token = "token-1";
+    int signIns = 0;
+    QHash<QByteArray, QList<Reply>> script;
+};
+
+TEST_F(WebHosts, RenewTheTokenAheadOfItsExpiryAndOnceAfter401)
+{
+    const auto platform = openAppliance();
+    EXPECT_TRUE(isReady(*platform));
+    clock->advance(Seconds(269));
+    EXPECT_TRUE(isReady(*platform));
+    EXPECT_EQ(signIns, 1);
+    clock->advance(Seconds(1));
+    EXPECT_TRUE(isReady(*platform));
+    EXPECT_EQ(signIns, 2);
+    token = "token-2";
+    EXPECT_TRUE(isReady(*platform));
+    EXPECT_EQ(signIns, 3);
+    script["/info"] = {{401, "{}"}};
+    EXPECT_FALSE(isReady(*platform));
+    EXPECT_EQ(signIns, 4);
+}
+
+TEST_F(WebHosts, SendARefusedPasswordOnceForTheWholeCluster)
+{
+    opening.password = std::make_shared<const Secret>("wrong");
+    const auto platform = openAppliance();
+    for (int round = 0; round < 2; ++round) {
+        const auto ofA = platform->observe(a, {});
+        EXPECT_EQ(waitFor(platform->observe(b, {})).error().code, u"sign-in-refused"_qs);
+        EXPECT_EQ(waitFor(ofA).error().code, u"sign-in-refused"_qs);
+    }
+    EXPECT_EQ(signIns, 1);
+}
+
+TEST_F(WebHosts, AskOnceForAPasswordThatIsNotInTheKeychain)
+{
+    opening.password.reset();
+    replies = {"right"};
+    const auto platform = openAppliance();
+    EXPECT_TRUE(isReady(*platform));
+    EXPECT_TRUE(waitFor(platform->observe(b, {})));
+    EXPECT_EQ(prompts.size(), 1U);
+}
+
+TEST_F(WebHosts, SendNothingToAServerThatIsNotTrusted)
+{
+    opening.trust = {};
+    EXPECT_EQ(waitFor(openAppliance()->observe(a, {})).error().code, u"certificate-unknown"_qs);
+    EXPECT_EQ(first.received(), "");
+}
+
+TEST_F(WebHosts, PassAnswersOnToAnotherNodeAndPrintOnlyWhatIsAskedFor)
+{
+    script["/csr"] = {{200, "line\n\"two\""}};
+    script["/nodes"] = {{200, R"({"id": 7, "masterKey": "hidden"})"}};
+    const auto platform = openAppliance();
+    act::Command join = platform->capabilities().definition->actions.at(u"join"_qs);
+    join.bind(platform->capabilities().variables);
+    const OperationStatus status = carryOut(*platform, join);
+    ASSERT_EQ(status.state, OperationStatus::State::Succeeded) << status.message.toStdString();
+    EXPECT_EQ(status.output, u"7"_qs);
+    EXPECT_EQ(second.requests().back().body, "\"line\\u000a\\\"two\\\"\"");
+    EXPECT_FALSE(first.received().contains("/never"));
+}
+
+TEST_F(WebHosts, KeepABackupOnlyTogetherWithItsKey)
+{
+    replies = {"s3cret"};
+    script["/backups"] = {{201, R"({"id": "b1"})"}};
+    script["/backups/b1"] = {{503, ""}, {200, R"({"done": true})"}};
+    script["/backups/b1/file"] = {{200, "ZGF0\nYQ==\n"}};
+    script["/key"] = {{400, "s3cret is too short"}, {200, "key"}};
+    const auto platform = openAppliance();
+    const act::TakeBackup take{path("copies")};
+    const OperationStatus failed = carryOut(*platform, take);
+    EXPECT_EQ(
+        failed.message,
+        u"The request POST /key failed with HTTP status 400. Its last output: *** is too short"_qs);
+    EXPECT_TRUE(QDir(take.folder).isEmpty());
+
+    ASSERT_EQ(carryOut(*platform, take, u"2"_qs).state, OperationStatus::State::Succeeded);
+    EXPECT_EQ(read("copies/a-2-data") + read("copies/a-2-key"), "datakey");
+    EXPECT_FALSE(QFile::permissions(path("copies/a-2-key")).testFlag(QFile::ReadOther));
+    const auto listed = [&] {
+        return waitFor((*platform->offered<KeptBackups>())->backups(a, take.folder, {})).value();
+    };
+    EXPECT_TRUE(listed().at(0).complete);
+    QFile::remove(path("copies/a-2-key"));
+    EXPECT_FALSE(listed().at(0).complete);
+}
+
+TEST_F(WebHosts, ChangeNothingWithoutASecretThatALaterRequestNeeds)
+{
+    EXPECT_EQ(codeOf(carryOut(*openAppliance(), act::TakeBackup{path("copies")})),
+              u"command-failed"_qs);
+    EXPECT_EQ(first.received(), "");
+}
+
+TEST_F(WebHosts, ListSessionsFromEveryPageOfOneServer)
+{
+    script["/users"] = {{200, R"({"list": [{"name": "x"}, {"name": "y"}], "next": "/users?p=2"})"}};
+    script["/users?p=2"] = {{200, R"({"list": {"name": "z"}})"}};
+    const auto platform = openAppliance();
+    Metering& metering = **platform->offered<Metering>();
+    const auto sessions = waitFor(metering.sessionsNow({}));
+    ASSERT_TRUE(sessions) << describe(sessions.error()).toStdString();
+    ASSERT_EQ(sessions->size(), 3U);
+    EXPECT_EQ(sessions->back().user, u"z"_qs);
+    EXPECT_EQ(sessions->back().since, TimePoint(Seconds(1'700'000'000)));
+    EXPECT_EQ(waitFor(metering.newsSince(u"old"_qs, {})).value().cursor, u"old\nX"_qs);
+
+    script["/users?p=2"] = {{500, "{}"}};
+    EXPECT_EQ(waitFor(metering.sessionsNow({})).error().code, u"list-failed"_qs);
+    const test::FakeServer other(identity);
+    script["/users"] = {{200, R"({"next": ")" + other.url(u"/users"_qs).toEncoded() + "\"}"}};
+    EXPECT_EQ(waitFor(metering.sessionsNow({})).error().code, u"bad-url"_qs);
+    EXPECT_EQ(other.connections(), 0);
+}
+
+TEST_F(WebHosts, SendACertificateToTheNodesThatDoNotServeItYet)
+{
+    const test::Identity next = test::selfSigned();
+    second.setIdentity(next);
+    const auto platform = openAppliance();
+    Certificates& certificates = **platform->offered<Certificates>();
+    EXPECT_EQ(waitFor(certificates.certificatePairs({})).value().at(0).sites.size(), 2U);
+    const CertificateExchange exchange{.chainPem = next.certificate.toPem(),
+                                       .keyPem = std::make_shared<const Secret>("KEY")};
+    EXPECT_EQ(waitFor(certificates.exchange(exchange, {}, {})), true);
+    EXPECT_TRUE(first.requests().back().body.startsWith("\"KEY-----BEGIN CERTIFICATE"));
+    EXPECT_EQ(second.received(), "");
+}
+
+} // namespace
+} // namespace quorate::platform::described
