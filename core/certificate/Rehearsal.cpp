@@ -143,6 +143,10 @@ void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint n
                          .arg(place.place.endpoint));
         }
     }
+    if (input.places.empty()) {
+        out.warnings.append(QStringLiteral("No endpoint is known to serve this certificate, so the "
+                                           "effect on clients was not checked"));
+    }
     if (!verdict.isTrusted && out.isGood()) {
         out.warnings.prepend(
             QStringLiteral("Clients that do not trust %1 will get a certificate error")

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/certificate/Request.h"
 
+#include "core/certificate/Judge.h"
 #include "core/certificate/X509.h"
 
 #include <QUrl>
@@ -51,11 +52,18 @@ bool endsInNumber(const QString& name)
     return isNumber;
 }
 
+/// No client would match a name with a trailing dot or brackets.
+QString certificateName(const QString& typed)
+{
+    return typed.endsWith(u'.') || typed.endsWith(u']') ? hostFrom(typed).value_or(typed) : typed;
+}
+
 /// "DNS:a.example.org,IP:10.0.0.1"
 [[nodiscard]] Result<QByteArray> alternativeNames(const RequestWish& wish)
 {
     QStringList names = wish.names;
     names.prepend(wish.commonName);
+    std::ranges::transform(names, names.begin(), certificateName);
     names.removeDuplicates();
     QByteArrayList parts;
     for (const QString& name : names) {
@@ -129,7 +137,7 @@ Result<SigningRequest> makeRequest(const RequestWish& wish)
     const RequestPtr request(X509_REQ_new());
     X509_REQ_set_version(request.get(), X509_REQ_VERSION_1);
     addSubject(request.get(), "O", wish.organisation);
-    addSubject(request.get(), "CN", wish.commonName);
+    addSubject(request.get(), "CN", certificateName(wish.commonName));
     X509_REQ_set_pubkey(request.get(), key.get());
     STACK_OF(X509_EXTENSION)* extensions = sk_X509_EXTENSION_new_null();
     addExtension(extensions, NID_subject_alt_name, *names);

@@ -135,9 +135,9 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     out.untrusted = count(RowStatus::Untrusted, QStringLiteral("Not trusted: %1."));
     out.expiring = count(RowStatus::Expiring, QStringLiteral("Expiring soon: %1."));
     if (out.standing() == Standing::Clear) {
-        sentences.append(scope.days
-                             ? QStringLiteral("None expires within %1 days.").arg(*scope.days)
-                             : QStringLiteral("None expires soon."));
+        sentences.append(scope.days ? QStringLiteral("None expires before %1.")
+                                          .arg(toIso(now + std::chrono::days(*scope.days)).left(10))
+                                    : QStringLiteral("None expires soon."));
     }
     return concluded(std::move(out), std::move(sentences));
 }

@@ -20,9 +20,10 @@ constexpr qsizetype kSlackMax = 32; ///< stray bytes after DER; too few for a ce
 /// Text in UTF-8 or UTF-16, as opposed to a binary format.
 bool isText(const QByteArray& bytes)
 {
-    return std::ranges::none_of(bytes, [](char byte) {
-        return (byte > '\0' && byte < '\a') || (byte > '\r' && byte < '\x1a');
-    });
+    const bool isWide = bytes.startsWith("\xff\xfe") || bytes.startsWith("\xfe\xff");
+    return isWide || std::ranges::none_of(bytes, [](char byte) {
+               return (byte > '\0' && byte < '\a') || (byte > '\r' && byte < '\x1a');
+           });
 }
 
 /// Begins like a certificate or a PKCS#12 file.
@@ -158,9 +159,10 @@ void Unwrapper::readText(const QByteArray& bytes)
             readEmbedded(inner);
         }
         wipeBytes(inner);
-    } else if (bytes.contains("\x06\x03\x55\x04\x03")) { // a common name in DER, amid the text
-        m_reader.addGap("damaged", QStringLiteral("It mixes text with a binary certificate"),
-                        QStringLiteral("Keep them in separate files"));
+    } else if (!isText(bytes)) {
+        m_reader.addGap("damaged",
+                        QStringLiteral("It mixes text with binary data that was not read"),
+                        QStringLiteral("Unpack it, or keep them in separate files"));
     }
     wipeBytes(text);
 }

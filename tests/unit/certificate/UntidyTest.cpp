@@ -126,6 +126,7 @@ TEST_F(UntidyFiles, WhatIsNotReadIsNeverClear)
         {"a missing line", good + pem.left(93) + pem.mid(158)},
         {"half a DER", rootDer + der.left(200)},
         {"DER after PEM", good + der},
+        {"binary data after PEM", good + "\x01\x02"},
         {"half a Secret", good + "tls.crt: " + pem.toBase64().left(300)},
         {"half of bare base64", good + der.toBase64().left(300)},
         {"half a key store", trustStoreOf({rootDer, der}).chopped(100)},

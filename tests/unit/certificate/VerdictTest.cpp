@@ -2,6 +2,7 @@
 #include "tests/support/Test.h"
 
 #include "core/certificate/Read.h"
+#include "core/certificate/Request.h"
 #include "core/certificate/Summary.h"
 #include "tests/support/TempDir.h"
 #include "tests/unit/certificate/Forge.h"
@@ -186,6 +187,11 @@ TEST_F(Verdicts, HostsAreAcceptedAsPasted)
         EXPECT_TRUE(judge(bundle, {kForged, text(host), read(root.pem())}).isTrusted) << host;
         EXPECT_TRUE(covers(bundle.certificates.at(0), text(host))) << host;
     }
+    EXPECT_TRUE(makeRequest({.commonName = text("[2001:db8::7]")}));
+    const QByteArray request = makeRequest({.commonName = text("a.example.org.")})->pem;
+    const QByteArray der = QByteArray::fromBase64(request.mid(request.indexOf('\n')));
+    EXPECT_EQ(der.count("a.example.org"), 2);
+    EXPECT_FALSE(der.contains("a.example.org."));
     for (const char* host : {".example.org", "a b", "https://", "a:b"}) {
         EXPECT_FALSE(hostFrom(text(host))) << host;
     }
@@ -209,6 +215,9 @@ TEST_F(Verdicts, ARehearsalComparesKeysNotNames)
     EXPECT_EQ(outlook(replacing(chain, leaf(&sibling), sibling.pem() + root.pem())), Outlook::Good);
     EXPECT_EQ(summarize(replacing({}, server, issuing.pem(), root.pem())).standing(),
               Standing::Unknown);
+
+    EXPECT_TRUE(mentions(rehearse(readBundle(chain + server.keyPem()), {}, kForged).warnings,
+                         "No endpoint"));
 
     const Rehearsal renewed = replacing(chain, leaf(&issuing), issuing.pem());
     EXPECT_EQ(outlook(renewed), Outlook::Good);
