@@ -2,6 +2,7 @@
 #include "core/platform/kubernetes/Discover.h"
 #include "core/platform/kubernetes/act/DrainPlan.h"
 #include "core/platform/kubernetes/act/MaintenanceLease.h"
+#include "core/platform/kubernetes/client/EtcdWire.h"
 #include "core/platform/kubernetes/client/KubeList.h"
 #include "core/platform/kubernetes/client/Slim.h"
 #include "core/platform/kubernetes/observe/Access.h"
@@ -215,14 +216,24 @@ void readHealthText(const QByteArray& body)
     (void)kubeVersion(QString::fromUtf8(body.left(64)));
 }
 
-void readMembers(const QJsonObject& object)
+void readMembers(const QByteArray& message)
 {
-    if (auto members = decodeMembers(object); isGood(members)) {
+    if (auto members = decodeMembers(message); isGood(members)) {
         ServerAnswers answers;
         answers.now = answers.serverNow = kNow;
         answers.nodes = nodeList({});
         answers.hints.members = members->size() < 64 ? *members : std::vector<EtcdMember>{};
         require(merge(answers).cluster.members.size() == answers.hints.members->size());
+    }
+}
+
+void readGrpc(const QByteArray& body)
+{
+    net::HttpResponse response;
+    response.body = body;
+    for (const char* status : {"0", "14"}) {
+        response.headers = {{"grpc-status", status}, {"grpc-message", body}};
+        isGood(grpcReply(response));
     }
 }
 
@@ -234,9 +245,6 @@ bool readObject(char which, const QJsonObject& object)
     case 'p': readPods(object); return true;
     case 'w': readWorkloads(object); return true;
     case 'l': readLease(object); return true;
-    case 'm': readMembers(object); return true;
-    case 'e': isGood(decodeEtcdStatus(object)); return true;
-    case 'h': isGood(decodeEtcdHealth(object)); return true;
     case 'a': isGood(decodeAccess(object)); return true;
     case 'c': readPages(object); return true;
     default: return false;
@@ -258,6 +266,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     case 'W': readWatch(body); return 0;
     case 'S': readSlim(body); return 0;
     case 'P': peekAt(body); return 0;
+    case 'm': readMembers(body); return 0;
+    case 'e': isGood(decodeEtcdStatus(body)); return 0;
+    case 'g': readGrpc(body); return 0;
     default: break;
     }
     const auto object = parseJsonObject(body, kKubeJson);

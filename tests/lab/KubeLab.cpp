@@ -98,6 +98,10 @@ KubeLab::KubeLab(const LabOptions& options)
     if (options.fast) {
         arguments << QStringLiteral("--fast");
     }
+    if (options.k3sEtcd) {
+        arguments << QStringLiteral("--k3s-etcd");
+        m_etcdHttpPort = 2382;
+    }
     const Outcome outcome = runScript(arguments + options.more, kUpLimit);
     m_up = outcome.well;
     if (!m_up) {
@@ -197,7 +201,15 @@ LabReply KubeLab::etcd(int node, const QString& path, const QByteArray& body, lo
     call.path = path;
     call.body = body;
     call.limitMs = limitMs;
-    return sendCall(QStringLiteral("https://%1:2379").arg(address(node)), identity, call);
+    return sendCall(QStringLiteral("https://%1:%2").arg(address(node)).arg(m_etcdHttpPort),
+                    identity, call);
+}
+
+QString KubeLab::policyVersion() const
+{
+    return get(1, QStringLiteral("/apis/policy/v1")).status == 404
+               ? QStringLiteral("policy/v1beta1")
+               : QStringLiteral("policy/v1");
 }
 
 QString KubeLab::readyCondition(int node, int asked) const

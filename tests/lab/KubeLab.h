@@ -20,7 +20,8 @@ struct LabOptions {
     /// The controller manager notices after 20 s instead of 40 s, evicts after 10 s instead of
     /// 5 min.
     bool fast = false;
-    QStringList more; ///< further options of `lab.sh up`, as --api-flags
+    QStringList more;     ///< further options of `lab.sh up`, as --api-flags
+    bool k3sEtcd = false; ///< see `lab.sh help`
 };
 
 enum class LabProcess { Etcd, Api, ControllerManager, Scheduler, Kubelet };
@@ -65,6 +66,8 @@ public:
     /// Etcd's /health, /v3/… of that node, with the client certificate.
     [[nodiscard]] LabReply etcd(int node, const QString& path, const QByteArray& body = {},
                                 long limitMs = LabCall().limitMs) const;
+    /// "policy/v1", or "policy/v1beta1" on the Kubernetes 1.20 of a lab without micromamba.
+    [[nodiscard]] QString policyVersion() const;
     /// "True", "False", "Unknown" as API server `asked` tells; empty: it does not.
     [[nodiscard]] QString readyCondition(int node, int asked = 1) const;
 
@@ -72,6 +75,7 @@ private:
     void signal(const char* verb, int node, LabProcess process) const;
 
     test::TempDir m_folder;
+    int m_etcdHttpPort = 2379;
     bool m_up = false;
 };
 

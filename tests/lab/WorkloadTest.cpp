@@ -48,8 +48,9 @@ int evict(const KubeLab& lab, const QString& pod)
     LabCall call;
     call.method = "POST";
     call.path = QStringLiteral("/api/v1/namespaces/default/pods/%1/eviction").arg(pod);
-    call.body = R"({"apiVersion":"policy/v1beta1","kind":"Eviction","metadata":{"name":")"
-                + pod.toLatin1() + R"(","namespace":"default"}})";
+    call.body = R"({"apiVersion":")" + lab.policyVersion().toLatin1()
+                + R"(","kind":"Eviction","metadata":{"name":")" + pod.toLatin1()
+                + R"(","namespace":"default"}})";
     return lab.send(1, call).status;
 }
 
@@ -57,8 +58,8 @@ int evict(const KubeLab& lab, const QString& pod)
 int allowed(const KubeLab& lab)
 {
     const QJsonValue status =
-        lab.get(1,
-                QStringLiteral("/apis/policy/v1beta1/namespaces/default/poddisruptionbudgets/web"))
+        lab.get(1, QStringLiteral("/apis/%1/namespaces/default/poddisruptionbudgets/web")
+                       .arg(lab.policyVersion()))
             .json()[QStringLiteral("status")];
     return status[QStringLiteral("currentHealthy")].toInt() == kReplicas
                ? status[QStringLiteral("disruptionsAllowed")].toInt(-1)
@@ -69,8 +70,8 @@ int allowed(const KubeLab& lab)
 
 TEST_F(LabSmoke, aBudgetHoldsBackAnEvictionAndWithoutItThePodMoves)
 {
-    const QString budgets =
-        QStringLiteral("/apis/policy/v1beta1/namespaces/default/poddisruptionbudgets");
+    const QString budgets = QStringLiteral("/apis/%1/namespaces/default/poddisruptionbudgets")
+                                .arg(lab().policyVersion());
     ASSERT_EQ(post(QStringLiteral("/apis/apps/v1/namespaces/default/deployments"), kDeployment),
               201);
     ASSERT_EQ(post(budgets, kBudget), 201);

@@ -4,26 +4,27 @@
 # package into a cache outside the tree and prints the folder; kubectl of the same version, for benchmarks, is unpacked
 # beside them and not installed. About 5 minutes on 2 cores; a second call has nothing to do. Needs root on Debian 12
 # with the packages that ./dev calls lab_packages. Apt's own configuration is not touched: lists and sources of its own
-# live below the cache while it builds. Where micromamba is installed, the three servers are conda-forge's, and only kubemark,
-# which nobody packages, is compiled.
+# live below the cache while it builds. Where micromamba is installed, the three servers are conda-forge's current ones,
+# and only kubemark, which nobody packages, is compiled. Debian 13's etcd is unpacked there too, as etcd-3.5.
 #   build-kube.sh            build what is missing, print the folder
 #   build-kube.sh --check    print the folder and succeed only if everything is there
 set -euo pipefail
 
 readonly kube_version=1.20.2
 # Counts up when this recipe changes, so that an old cache is not taken for a new one.
-readonly recipe=4
-readonly prebuilt_version=1.20.3 # the nearest that conda-forge has
+readonly recipe=5
+readonly prebuilt_version='>=1.33,<1.35'
 readonly programs=(kube-apiserver kube-controller-manager kube-scheduler kubemark)
 
 cache=${QUORATE_LAB_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-lab}
-bin=$cache/kube-$kube_version-r$recipe
+bin=$cache/kube-r$recipe
 
 say() { printf 'build-kube: %s\n' "$*" >&2; }
+die() { say "$*"; exit 1; }
 
 complete() {
   local name
-  for name in "${programs[@]}" kubectl; do
+  for name in "${programs[@]}" kubectl etcd-3.5; do
     [[ -x $bin/$name ]] || return 1
   done
 }
@@ -97,7 +98,7 @@ GO
 fetch_servers() {
   command -v micromamba >/dev/null &&
     timeout 300 micromamba create -q -y -r "$work/mamba" -p "$work/servers" --override-channels -c conda-forge --no-deps \
-      "kubernetes-server=$prebuilt_version" &&
+      "kubernetes-server$prebuilt_version" &&
     cp "$work"/servers/bin/kube-{apiserver,controller-manager,scheduler} "$work/bin/"
 }
 
@@ -147,6 +148,17 @@ unpack_client() {
   cp "$work/kubernetes-client/usr/bin/kubectl" "$work/bin/"
 }
 
+# The first release that can serve gRPC alone on its client port, as k3s and RKE2 have it do.
+unpack_etcd() {
+  source "$(dirname "$(readlink -f "$0")")/lib/host-image.sh"
+  mkdir -p "$work"/{bin,etcd/trixie-cache}
+  write_sources "$work/etcd"
+  release_apt "$work/etcd" trixie apt-get update
+  download_set "$work/etcd" etcd trixie etcd-server
+  dpkg-deb --extract "$work"/etcd/debs/etcd/*.deb "$work/etcd/files"
+  cp "$work/etcd/files/usr/bin/etcd" "$work/bin/etcd-3.5"
+}
+
 if complete; then
   echo "$bin"
   exit 0
@@ -162,7 +174,7 @@ if ! complete; then
   trap 'rm -rf "$work"' EXIT
   say "building Kubernetes $kube_version from Debian's source package, log in $cache/build.log"
   # In the background, because `set -e` does not hold on the left of `||`.
-  (fetch_source; compile; unpack_client) >"$cache/build.log" 2>&1 &
+  (fetch_source; unpack_etcd & compile; unpack_client; wait $!) >"$cache/build.log" 2>&1 &
   wait $! || { tail -n 15 "$cache/build.log" >&2; exit 1; }
   rm -rf "$bin"
   mv "$work/bin" "$bin"

@@ -21,6 +21,7 @@ lab.sh up DIR [OPTIONS]           start; returns when every node is Ready
   --owner PID                     take the lab down when this process is gone
   --api-flags|kcm-flags|sched-flags|etcd-flags|kubelet-flags "FLAGS"
   --fast                          kcm notices after 20 s instead of 40 s and evicts after 10 s instead of 5 min
+  --k3s-etcd                      etcd 3.5 as k3s runs it: only gRPC on port 2379, and members not named like their nodes
 lab.sh down DIR                   end everything; keeps DIR with its logs
 lab.sh off|on DIR NODE            power
 lab.sh cut|mend DIR NODE [all|peers|console|lb|OTHER-NODE]

@@ -4,7 +4,7 @@ quorate_library(NAME transport_support
   LINKS Qt6::Network quorate::support
   PRIVATE_LINKS OpenSSL::Crypto)
 quorate_test(NAME transport_trust LABEL transport SOURCES TrustTest.cpp LINKS quorate::net quorate::transport_support)
-quorate_test(NAME transport_http LABEL transport SOURCES HttpHeadTest.cpp HttpSleepTest.cpp HttpTest.cpp LINKS quorate::net quorate::transport_support)
+quorate_test(NAME transport_http LABEL transport SOURCES HttpHeadTest.cpp HttpRouteTest.cpp HttpSleepTest.cpp HttpTest.cpp LINKS quorate::net quorate::transport_support)
 quorate_test(NAME transport_upload LABEL transport SOURCES UploadTest.cpp LINKS quorate::net quorate::transport_support)
 quorate_test(NAME transport_kube LABEL transport
   SOURCES KubeBalancerTest.cpp KubeByHandTest.cpp KubeClientTest.cpp KubeDiscoverTest.cpp KubeDrainTest.cpp KubeFixture.cpp KubeGatewayTest.cpp KubeObserveTest.cpp KubePropertiesTest.cpp KubeProxyTest.cpp KubeWatchTest.cpp

@@ -27,13 +27,15 @@ protected:
                          + QUrl(QString::fromLatin1(request.path)).path().toLatin1());
             if (request.path.startsWith("/version")) {
                 FakeServer::answer(socket, 200, R"({"gitVersion":"v1.29.4"})");
+            } else if (request.path.startsWith("/readyz")) {
+                FakeServer::answer(socket, 500, readyz);
             } else if (!request.path.startsWith("/api/v1/nodes")) {
                 FakeServer::answer(socket, 404,
                                    R"({"kind":"Status","code":404,"reason":"NotFound"})");
             } else if (!remembered && listHangs) {
                 return;
             } else {
-                FakeServer::answer(socket, remembered && remembers ? 200 : 500,
+                FakeServer::answer(socket, remembered && remembers ? 200 : status,
                                    remembered && remembers ? kOneNode : refusal);
             }
         });
@@ -41,10 +43,13 @@ protected:
     Result<KubernetesCluster> discover()
     {
         KubernetesOptions to = platformOptions();
+        to.busyPauseMax = Millis(1);
         return test::waitFor(discoverKubernetes(to, {}), kFoundMax);
     }
     QByteArrayList asked;
     QByteArray refusal = kLost;
+    int status = 500;
+    QByteArray readyz;
     bool remembers = true;
     bool listHangs = false;
 };
@@ -84,6 +89,18 @@ TEST_F(KubeDiscoverTest, AnotherRefusalIsTakenAtItsWord)
     ASSERT_FALSE(found);
     EXPECT_EQ(found.error().code, QStringLiteral("http-500"));
     EXPECT_EQ(asked.count("0 /api/v1/nodes"), 0);
+}
+
+/// A current server whose cache has fallen answers like one that is merely busy.
+TEST_F(KubeDiscoverTest, ReadyzTellsALostMajorityFromABusyServer)
+{
+    remembers = false;
+    status = 429;
+    refusal = R"j({"kind":"Status","code":429,"message":"storage is (re)initializing"})j";
+    readyz = "[+]etcd ok\n[-]informer-sync failed\n";
+    EXPECT_EQ(discover().error().code, QStringLiteral("http-429"));
+    readyz = "[-]etcd failed: reason withheld\n";
+    EXPECT_EQ(discover().error().code, QStringLiteral("no-majority"));
 }
 
 } // namespace

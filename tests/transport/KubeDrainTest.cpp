@@ -63,6 +63,7 @@ protected:
     bool isGone = false;     ///< the pod
     bool isManaged = true;   ///< somebody starts it again elsewhere
     bool isCordoned = false; ///< the node
+    QByteArray uid = "u1";
     QByteArray kubelet = "True";
     int looks = 0;     ///< at the pods of the node
     int evictions = 0; ///< asked for
@@ -99,9 +100,8 @@ private:
         const QByteArray owner =
             isManaged ? R"({"kind":"ReplicaSet","name":"web","controller":true})" : "";
         return isGone ? QByteArray()
-                      : R"({"metadata":{"name":"web-1","namespace":"shop","uid":"u1",)"
-                        R"("ownerReferences":[)"
-                            + owner
+                      : R"({"metadata":{"name":"web-1","namespace":"shop","uid":")" + uid
+                            + R"(","ownerReferences":[)" + owner
                             + R"(]},"spec":{"nodeName":"worker-1"},)"
                               R"("status":{"phase":"Running"}})";
     }
@@ -248,6 +248,20 @@ TEST_F(KubeDrainTest, ThatItCanBeStoppedIsKnown)
 {
     EXPECT_TRUE(platform().capabilities().canStop(act::Drain{}));
     EXPECT_FALSE(platform().capabilities().canStop(act::Cordon{}));
+}
+
+TEST_F(KubeDrainTest, AReplacementThatToleratesTheCordonIsNamedAndNotEvictedAgain)
+{
+    refusal = 201;
+    const OperationId id = begin({});
+    EXPECT_TRUE(waitUntil([&] { return evictions >= 1; }));
+    uid = "u2";
+    EXPECT_TRUE(waitUntil([&] { return status(id).state == State::Succeeded; }));
+    EXPECT_TRUE(status(id).message.endsWith(QStringLiteral("run there again: shop/web-1")));
+    EXPECT_FALSE(server.received().contains(R"("uid":"u2")"));
+    EXPECT_EQ(test::waitFor(platform().probe(ActTarget{NodeId{QStringLiteral("worker-1")}},
+                                             act::Drain{}, {id.value}, {}, {})),
+              ProbeOutcome::Done);
 }
 
 } // namespace

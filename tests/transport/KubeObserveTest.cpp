@@ -250,6 +250,11 @@ TEST_F(KubeObserveTest, WithoutAMajorityTheRememberedListIsAskedAndNothingIsCall
     pollTimes = {};
     silent = {QStringLiteral("/api/v1/nodes/node-1"), QStringLiteral("list")};
     answers[QStringLiteral("list version=0")] = {200, page({node("node-1"), node("worker-1")}, 7)};
+    const auto slow = look();
+    ASSERT_TRUE(slow) << describe(slow.error()).toStdString();
+    EXPECT_EQ(slow->cluster.majority, std::nullopt) << "readyz is well, so the server is only busy";
+    EXPECT_EQ(slow->self.state, NodeState::Ready);
+    answers[QStringLiteral("/readyz")] = {500, "[-]etcd failed: reason withheld\n"};
     const auto seen = look();
     ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
     EXPECT_EQ(seen->cluster.majority, std::optional(false));
@@ -353,6 +358,24 @@ TEST_F(KubeObserveTest, WhatTheWatchNoLongerTellsIsNotShownAsFresh)
     ASSERT_NE(worker(seen), nullptr);
     EXPECT_EQ(worker(seen)->state, PeerState::Unknown);
     EXPECT_EQ(seen->cluster.majority, std::optional(true)); // asked, not remembered
+}
+
+/// OpenShift's default certificate names the service network, and no node.
+TEST_F(KubeObserveTest, ANodesCertificateMayNameTheKubeconfigsHostInsteadOfTheNode)
+{
+    const auto observeWithCertificateFor = [this](const char* host) {
+        server.setIdentity(authority().issue({.addresses = {}, .hosts = {test::text(host)}}));
+        KubernetesOptions to = platformOptions();
+        to.nodes = {{.id = NodeId{controlPlane[0]}, .name = controlPlane[0], .address = to.server}};
+        to.server.setHost(QStringLiteral("localhost"));
+        const auto made = makeKubernetesPlatform(to);
+        return test::waitFor(made->observe(to.nodes[0].id, {}), kLookMax);
+    };
+    const auto refused = observeWithCertificateFor("other.example");
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().code, QStringLiteral("certificate-wrong-host"));
+    EXPECT_TRUE(asked.isEmpty());
+    EXPECT_TRUE(observeWithCertificateFor("localhost"));
 }
 
 } // namespace

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/platform/kubernetes/client/EtcdClient.h"
 #include "tests/support/Environment.h"
 #include "tests/transport/KubeFixture.h"
 
@@ -75,6 +76,42 @@ TEST_F(KubeProxyTest, AProxyThatRefusesIsAnError)
     ASSERT_FALSE(result.has_value());
     EXPECT_EQ(result.error().kind, ErrorKind::Transport);
     EXPECT_TRUE(server.received().isEmpty());
+}
+
+TEST_F(KubeProxyTest, EtcdIsAskedThroughItToo)
+{
+    const test::ConnectProxy proxy;
+    KubernetesOptions to = platformOptions();
+    to.proxy = QUrl(QStringLiteral("http://127.0.0.1:%1").arg(proxy.port()));
+    to.etcd = EtcdAccess{.identity = {}, .trust = options.trust, .port = server.port()};
+    EtcdClient etcd(to, QStringLiteral("127.0.0.1"));
+    const auto answers = test::waitFor(etcd.ask(kNever, {}));
+    EXPECT_FALSE(proxy.requests().isEmpty());
+    ASSERT_TRUE(answers && answers->trouble);
+    EXPECT_EQ(answers->trouble->code, QStringLiteral("bad-etcd-answer")) << "this is no etcd";
+}
+
+TEST_F(KubeProxyTest, AProxyMayBeReachedOverTlsIfItsCertificateIsTrusted)
+{
+    const test::ConnectProxy proxy;
+    FakeServer front(test::selfSigned()); // ends TLS, and passes everything on to the proxy
+    QTcpSocket onward;
+    front.onBytes([&](QSslSocket* socket, const QByteArray& bytes) {
+        if (onward.state() == QAbstractSocket::UnconnectedState) {
+            onward.connectToHost(QHostAddress::LocalHost, proxy.port());
+            QObject::connect(&onward, &QTcpSocket::readyRead, socket,
+                             [&onward, socket] { socket->write(onward.readAll()); });
+        }
+        onward.write(bytes);
+    });
+    options.proxy = front.url({});
+    const auto refused = get(kNodes);
+    ASSERT_FALSE(refused.has_value());
+    EXPECT_EQ(refused.error().code, QStringLiteral("proxy-certificate"));
+    front.setIdentity(authority().issue());
+    const auto result = get(kNodes);
+    EXPECT_TRUE(result.has_value()) << describe(result.error()).toStdString();
+    EXPECT_EQ(proxy.requests().size(), 1);
 }
 
 } // namespace

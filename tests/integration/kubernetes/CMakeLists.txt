@@ -17,7 +17,7 @@ quorate_rare_cases(kubernetes_integration
   LabActs.ABudget* LabActs.ARedeploy* LabByHand.ANodeThatIsSwitchedOff* LabByHand.WhoStops* LabPlatform.ALearner*
   LabPlatform.AStandingEtcd* LabSettings.EtcdAlone* LabSettings.TheLease* LabSettings.WhoMayNot*)
 quorate_test(NAME kubernetes_maintenance_integration LABEL integration TIMEOUT 1500 LAB
-  SOURCES MaintenanceTest.cpp RemoveMemberTest.cpp
+  SOURCES MaintenanceTest.cpp VotersTest.cpp RemoveMemberTest.cpp
   LINKS quorate::lab_platform
   PROGRAMS quoratectl)
 # What befalls API servers and tokens, with more labs of its own: the answers to it are also tested without Kubernetes (transport_kube).

@@ -52,6 +52,7 @@ void LabPlatform::startLab(int nodes, int workers)
         options.nodes = nodes;
         options.workers = workers;
         options.fast = true;
+        options.k3sEtcd = nodes == 3 && workers == 0;
         s_lab = std::make_unique<labtest::KubeLab>(options);
     }
 }

@@ -16,6 +16,7 @@ protected:
 
     static void SetUpTestSuite(); ///< three nodes and a worker; others hide it and start their own
     /// Goes on with the lab of the suite before when that is alike; else there is a new one.
+    /// Three nodes without a worker get the etcd of k3s; all others get that of kubeadm.
     static void startLab(int nodes, int workers);
     void SetUp() override;
 

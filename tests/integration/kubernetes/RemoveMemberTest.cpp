@@ -58,7 +58,11 @@ protected:
     static std::vector<EtcdMember> etcdMembers()
     {
         const auto reply = lab().etcd(1, QStringLiteral("/v3/cluster/member/list"), "{}");
-        return decodeMembers(reply.json()).value_or(std::vector<EtcdMember>());
+        std::vector<EtcdMember> members;
+        for (const QJsonValue member : reply.json()[QStringLiteral("members")].toArray()) {
+            members.emplace_back().isLearner = member[QStringLiteral("isLearner")].toBool();
+        }
+        return members;
     }
     static std::set<QByteArray> kept()
     {
@@ -126,7 +130,7 @@ protected:
             },
             kSettled));
         ASSERT_EQ(found->size(), 1U);
-        EXPECT_EQ(found->front().id, nodeId(newcomer));
+        EXPECT_TRUE(found->front().id.value.startsWith(nodeId(newcomer).value + u'-'));
         const auto joined = join(newcomer);
         ASSERT_TRUE(joined) << describe(joined.error()).toStdString();
         EXPECT_EQ(toEnd(joined->id).state, OperationStatus::State::Succeeded);

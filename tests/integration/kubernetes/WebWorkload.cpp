@@ -11,8 +11,7 @@ namespace {
 constexpr Millis kDeployed = Seconds(90); // also on two loaded cores
 
 const QString kDeployments = QStringLiteral("/apis/apps/v1/namespaces/default/deployments");
-const QString kBudgets =
-    QStringLiteral("/apis/policy/v1beta1/namespaces/default/poddisruptionbudgets");
+const QString kBudgets = QStringLiteral("/apis/%1/namespaces/default/poddisruptionbudgets");
 const QString kWeb = QStringLiteral("/web");
 
 } // namespace
@@ -38,16 +37,17 @@ void WebWorkload::deploy(int replicas, int keep) const
                        {"key":"node-role.kubernetes.io/control-plane","operator":"Exists"}],
                        "containers":[{"name":"web","image":"web:1"}]}}}})"),
         201);
-    EXPECT_EQ(post(kBudgets, R"({"metadata":{"name":"web"},"spec":{"minAvailable":)"
-                                 + QByteArray::number(keep)
-                                 + R"(,"selector":{"matchLabels":{"app":"web"}}}})"),
+    EXPECT_EQ(post(kBudgets.arg(m_lab.policyVersion()),
+                   R"({"metadata":{"name":"web"},"spec":{"minAvailable":)"
+                       + QByteArray::number(keep)
+                       + R"(,"selector":{"matchLabels":{"app":"web"}}}})"),
               201);
     EXPECT_TRUE(test::waitUntil([this, replicas] { return available() == replicas; }, kDeployed));
 }
 
 void WebWorkload::remove() const
 {
-    for (const QString& path : {kDeployments + kWeb, kBudgets + kWeb}) {
+    for (const QString& path : {kDeployments + kWeb, kBudgets.arg(m_lab.policyVersion()) + kWeb}) {
         labtest::LabCall call;
         call.method = "DELETE";
         call.path = path;

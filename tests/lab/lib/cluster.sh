@@ -69,21 +69,22 @@ verb_api() { # method path [body]
 
 verb_etcd() { # node path [body]
   curl -sS --max-time 10 --fail-with-body --cacert "$dir/pki/etcd-ca.crt" --cert "$dir/pki/etcd-client.crt" \
-    --key "$dir/pki/etcd-client.key" "https://$(ip_of "$1"):2379$2" ${3:+--data-binary "$3"}
+    --key "$dir/pki/etcd-client.key" "https://$(ip_of "$1"):$(etcd_http_port)$2" ${3:+--data-binary "$3"}
 }
 
 # ------------------------------------------------------------------------------------------------------- up and down
 
 read_options() {
   owner=
-  nodes=3 workers=0 learners=0
+  nodes=3 workers=0 learners=0 k3s_etcd=
   while (($# > 0)); do
     case $1 in
       --nodes) nodes=$2; shift 2 ;;
       --workers) workers=$2; shift 2 ;;
       --owner) owner=$2; shift 2 ;;
+      --k3s-etcd) k3s_etcd=1; shift ;;
       --fast)
-        flags_kcm="--node-monitor-grace-period=20s --pod-eviction-timeout=10s --leader-elect-lease-duration=6s"
+        flags_kcm="--node-monitor-grace-period=20s --leader-elect-lease-duration=6s"
         flags_kcm+=" --leader-elect-renew-deadline=4s --leader-elect-retry-period=1s"
         flags_api="--default-not-ready-toleration-seconds=10 --default-unreachable-toleration-seconds=10"
         shift ;;
@@ -105,7 +106,7 @@ verb_up() {
   trap 'status=$?; ((status == 0)) || release_slot' EXIT
   trap 'exit 143' TERM INT
   local name i process
-  for name in slot nodes workers learners flags_etcd flags_api flags_kcm flags_sched flags_kubelet; do
+  for name in slot nodes workers learners k3s_etcd flags_etcd flags_api flags_kcm flags_sched flags_kubelet; do
     remember "$name" "${!name:-}"
   done
   [[ -z $owner ]] || watch_owner "$owner"
@@ -214,7 +215,7 @@ add_learner() { verb_etcd 1 /v3/cluster/member/add "{\"peerURLs\":[\"$1\"],\"isL
 
 verb_promote() { # node
   local id
-  id=$(verb_etcd 1 /v3/cluster/member/list '{}' | tr '{' '\n' | grep "\"name\":\"$(name_of "$1")\"" |
+  id=$(verb_etcd 1 /v3/cluster/member/list '{}' | tr '{' '\n' | grep "\"name\":\"$(member_of "$1")\"" |
     grep -o '"ID":"[0-9]*"' | grep -o '[0-9]*')
   [[ -n $id ]] || die "etcd does not know node $1"
   wait_until "$answer_limit" "learner of node $1 caught up" promote_member "$id"

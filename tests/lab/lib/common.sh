@@ -34,6 +34,8 @@ ip_of() {
   esac
 }
 name_of() { echo "node-$1"; }
+member_of() { echo "node-$1${k3s_etcd:+-5f3a9c1e}"; }
+etcd_http_port() { [[ -n ${k3s_etcd:-} ]] && echo 2382 || echo 2379; }
 
 control_plane() { seq "$nodes"; }
 # Control plane, then workers, then nodes that have joined as learners.

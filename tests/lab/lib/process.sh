@@ -22,17 +22,18 @@ etcd_members() { # node
   is_control_plane "$1" || known=$(verb_etcd 1 /v3/cluster/member/list '{}' || true)
   for i in $(control_plane); do
     at=https://$(ip_of "$i"):2380
-    [[ -n $known && $known != *"$at"* ]] || list+=,$(name_of "$i")=$at
+    [[ -n $known && $known != *"$at"* ]] || list+=,$(member_of "$i")=$at
   done
-  is_control_plane "$1" || list+=,$(name_of "$1")=https://$(ip_of "$1"):2380
+  is_control_plane "$1" || list+=,$(member_of "$1")=https://$(ip_of "$1"):2380
   echo "${list#,}"
 }
 
 start_etcd() { # node
-  local at pki=$dir/pki state=new
+  local at pki=$dir/pki state=new program=(etcd)
   at=$(ip_of "$1")
   is_control_plane "$1" || state=existing
-  run "$1" etcd etcd --name "$(name_of "$1")" --data-dir "$dir/etcd/$1" --logger=zap \
+  [[ -z ${k3s_etcd:-} ]] || program=("$bin/etcd-3.5" --listen-client-http-urls="https://$at:$(etcd_http_port)")
+  run "$1" etcd "${program[@]}" --name "$(member_of "$1")" --data-dir "$dir/etcd/$1" --logger=zap \
     --listen-client-urls="https://$at:2379,https://127.0.0.1:2379" --advertise-client-urls="https://$at:2379" \
     --listen-peer-urls="https://$at:2380" --initial-advertise-peer-urls="https://$at:2380" \
     --listen-metrics-urls=http://127.0.0.1:2381 --initial-cluster="$(etcd_members "$1")" \
@@ -51,7 +52,8 @@ start_api() { # node
     --kubelet-client-certificate="$pki/kubelet-client.crt" --kubelet-client-key="$pki/kubelet-client.key" \
     --service-account-issuer="$issuer" --service-account-key-file="$pki/sa.pub" \
     --service-account-signing-key-file="$pki/sa.key" --service-cluster-ip-range=10.43.0.0/16 \
-    --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction
+    --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction \
+    --feature-gates=APIServerIdentity=false # they share a host name, and would fight over one identity
 }
 
 start_kcm() { # node

@@ -101,5 +101,19 @@ TEST_F(AlertsTest, WhatDidNotArriveIsSaidOnThePageAndLeadsToTheSettings)
     EXPECT_FALSE(bar->text().contains(QStringLiteral("An alert was not sent")));
 }
 
+TEST_F(AlertsTest, AKnownAddressChoosesItsWebhookFormat)
+{
+    auto* dialog = new AlertsDialog(*context, *alerts, window.get());
+    dialog->show();
+    auto* key = dialog->findChild<QLineEdit*>(QStringLiteral("alertRoutingKeyEdit"));
+    EXPECT_TRUE(key->isHidden());
+    dialog->findChild<QLineEdit*>(QStringLiteral("alertWebhookEdit"))
+        ->setText(QStringLiteral("https://events.pagerduty.com/v2/enqueue"));
+    EXPECT_FALSE(key->isHidden());
+    key->setText(QString(32, u'k'));
+    EXPECT_TRUE(press("alertSaveButton"));
+    EXPECT_EQ(alerts->settings().format, service::WebhookFormat::PagerDuty);
+}
+
 } // namespace
 } // namespace quorate::ui

@@ -2,6 +2,8 @@
 quorate_test(NAME kubernetes_unit LABEL unit
   SOURCES
     ByHandTest.cpp
+    ControlPlaneTest.cpp
+    EtcdWireTest.cpp
     HealthTest.cpp
     KubeListTest.cpp
     KubeMembersTest.cpp
@@ -23,4 +25,5 @@ quorate_test(NAME kubeconfig_unit LABEL unit
     KubeconfigMistakesTest.cpp
     KubeconfigTest.cpp
     NamesTest.cpp
-  LINKS quorate::platform_kubernetes quorate::transport_support)
+    ../procedure/TypedYamlTest.cpp
+  LINKS quorate::platform_kubernetes quorate::procedure quorate::transport_support)

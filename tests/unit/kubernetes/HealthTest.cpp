@@ -6,8 +6,6 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-using samples::json;
-
 using test::text;
 
 TEST(KubeHealth, VerboseReadyzIsReadLineByLine)
@@ -51,33 +49,6 @@ TEST(KubeHealth, AnyTextIsAReport)
     EXPECT_TRUE(readHealth(200, "<html>[+]etcd ok</html>").checks.empty());
     EXPECT_LE(readHealth(200, QByteArray("[+]a ok\n").repeated(5000)).checks.size(), 500u);
     EXPECT_FALSE(readHealth(401, "[+]etcd ok").ok);
-}
-
-TEST(KubeHealth, EtcdsOwnWords)
-{
-    EXPECT_TRUE(decodeEtcdHealth(json(R"({"health":"true"})"))->ok);
-    const auto ill = decodeEtcdHealth(json(R"({"health":"false","reason":"RAFT NO LEADER"})"));
-    EXPECT_FALSE(ill->ok);
-    EXPECT_EQ(ill->text, text("RAFT NO LEADER"));
-    EXPECT_TRUE(decodeEtcdHealth(json(R"({"health":true})"))->ok);
-    EXPECT_FALSE(decodeEtcdHealth({}));
-    EXPECT_FALSE(decodeEtcdHealth(json(R"({"health":"maybe"})")));
-
-    const auto status = decodeEtcdStatus(json(
-        R"({"header":{"cluster_id":"1","member_id":"10501334649042878790","raft_term":"7"},"version":"3.4.23",
-        "dbSize":"20480","leader":"10501334649042878790","raftIndex":"99","raftTerm":"7","raftAppliedIndex":"98"})"));
-    ASSERT_TRUE(status);
-    EXPECT_EQ(status->memberId, text("10501334649042878790"));
-    EXPECT_EQ(status->raftTerm, 7u);
-    EXPECT_EQ(status->appliedIndex, 98u);
-    EXPECT_TRUE(status->knowsLeader());
-    const auto alone = decodeEtcdStatus(json(
-        R"({"header":{"member_id":"5"},"version":"3.5.9","leader":"0","raftTerm":"9",
-        "errors":["etcdserver: no leader"]})"));
-    ASSERT_TRUE(alone);
-    EXPECT_FALSE(alone->knowsLeader());
-    EXPECT_EQ(alone->errors, QStringList{text("etcdserver: no leader")});
-    EXPECT_FALSE(decodeEtcdStatus({}));
 }
 
 } // namespace

@@ -313,6 +313,20 @@ TEST_F(KubeCredentialsTest, ASlowPluginIsNamedWhileItIsWaitedFor)
                                  QString()}));
 }
 
+TEST_F(KubeCredentialsTest, ADeviceCodeIsShownWhileThePluginWaitsForIt)
+{
+    install("echo 'Enter the code F7QK2 to sign in. token=hush' >&2\nwhile [ ! -e "
+            + folder.path(QStringLiteral("go")).toUtf8() + " ]; do /bin/sleep 0.01; done\n");
+    QString told;
+    options.slowAfter = Millis(1);
+    options.onSlow = [&told](const QString& what) { told = what; };
+    const auto waiting = made().current({});
+    EXPECT_TRUE(test::waitUntil([&told] { return told.contains(QStringLiteral("code F7QK2")); }));
+    EXPECT_FALSE(told.contains(QStringLiteral("hush")));
+    folder.write(QStringLiteral("go"), {});
+    EXPECT_TRUE(test::waitFor(waiting).has_value());
+}
+
 TEST_F(KubeCredentialsTest, ATokenFileOfSeveralLinesIsRefused)
 {
     options.user.tokenFile = folder.path(QStringLiteral("token"));

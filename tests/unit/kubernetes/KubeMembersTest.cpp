@@ -3,6 +3,7 @@
 #include "tests/support/Test.h"
 
 #include "core/platform/kubernetes/act/KubeMembers.h"
+#include "tests/unit/kubernetes/NodeSamples.h"
 
 namespace quorate::platform::kubernetes {
 namespace {
@@ -76,6 +77,27 @@ TEST(EtcdPromotion, LearnersCouldJoinOnceTheyHaveStarted)
     EXPECT_TRUE(found[0].ready && found[0].learns);
     EXPECT_FALSE(found[1].ready);
     EXPECT_EQ(found[1].name, QStringLiteral("10.0.0.3"));
+}
+
+TEST(EtcdRemoval, FindsAMemberThatIsNotNamedLikeItsNodeOrSaysThatItCannot)
+{
+    using test::text;
+    std::vector<EtcdMember> members{
+        {text("1"), text("etcd1"), {text("https://10.0.0.1:2380")}, {}},
+        {text("2"), text("etcd2"), {text("https://10.0.0.2:2380")}, {}}};
+    std::vector<NodeObject> nodes{samples::readyNode(1), samples::readyNode(2)};
+    const auto nameOf = [&](const char* node) {
+        const auto found = etcdNameOf(NodeId{text(node)}, nodes, members);
+        return found ? found->value : found.error().code;
+    };
+    EXPECT_EQ(nameOf("node-2"), text("etcd2"));
+    EXPECT_EQ(nameOf("node-3"), text("node-3")) << "every member is another node's";
+    nodes.push_back(samples::readyNode(3));
+    nodes[2].internalAddresses = nodes[1].internalAddresses;
+    EXPECT_EQ(nameOf("node-2"), text("member-unmatched")) << "two nodes have its address";
+    nodes.resize(1);
+    EXPECT_EQ(nameOf("node-2"), text("member-unmatched")) << "its Node is gone, its vote is not";
+    EXPECT_EQ(nameOf("etcd2"), text("etcd2"));
 }
 
 } // namespace

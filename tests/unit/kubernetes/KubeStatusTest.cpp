@@ -109,7 +109,8 @@ TEST(KubeProxy, IsHttpOrSocks)
     EXPECT_EQ(http->port(), 3128);
     EXPECT_EQ(http->password(), QStringLiteral("p@w"));
     EXPECT_EQ(proxyFrom(QUrl(QStringLiteral("socks5://proxy")))->port(), 1080);
-    EXPECT_EQ(proxyFrom(QUrl(QStringLiteral("https://proxy"))).error().code,
+    EXPECT_EQ(proxyFrom(QUrl(QStringLiteral("https://proxy")))->port(), 443);
+    EXPECT_EQ(proxyFrom(QUrl(QStringLiteral("ftp://proxy"))).error().code,
               QStringLiteral("proxy-unsupported"));
 }
 

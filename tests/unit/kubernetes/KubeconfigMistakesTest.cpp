@@ -41,7 +41,7 @@ TEST_P(KubeconfigMistakes, AreNamedWithPlaceAndCure)
 
 const Mistake kFileMistakes[] = {
     {"tab", "kind: Config\n\tclusters: []\n",
-     "/k/f:2:1: not valid YAML: illegal tab when looking for indentation"},
+     "/k/f:2:1: a tab is not allowed here; use ordinary spaces"},
     {"not_a_map", "- kind: Config\n", "/k/f:1:1: the file must be a list of fields (name: value)"},
     {"another_kind", "apiVersion: v1\nkind: Secret\n",
      "/k/f:2:7: kind: this is a \"Secret\", not a kubeconfig"},
@@ -103,8 +103,8 @@ const Mistake kClusterMistakes[] = {
      "quotation marks"},
     {"name_is_no_host", cluster(kAnyServer + "\n    tls-server-name: \"a\\nX: y\""),
      "/k/f:4:3: cluster c: its tls-server-name is not a host"},
-    {"proxy_over_tls", cluster(kAnyServer + "\n    proxy-url: https://user:pw@p:3128"),
-     "/k/f:7:16: cluster c: A proxy reached by https is not supported"},
+    {"proxy_over_ftp", cluster(kAnyServer + "\n    proxy-url: ftp://user:pw@p:3128"),
+     "/k/f:7:16: cluster c: A proxy reached by ftp is not supported"},
     {"proxy_is_no_address", cluster(kAnyServer + "\n    proxy-url: 'p:3128'"),
      "/k/f:7:16: cluster c: The proxy-url is not an address"},
 };
@@ -128,6 +128,8 @@ const Mistake kUserMistakes[] = {
      "/k/f:10:25: user u: client-certificate: /k/me.crt cannot be read: No such file or directory"},
     {"certificate_is_no_pem", user("client-certificate-data: QUJD\n    client-key-data: QUJD"),
      "/k/f:10:30: user u: The client certificate holds no certificate in PEM form"},
+    {"oidc_without_token", user("auth-provider: {name: oidc}"),
+     "/k/f:8:3: user u: the auth-provider \"oidc\" has no id-token yet"},
     {"old_provider", user("auth-provider: {name: gcp}"),
      "/k/f:8:3: user u: the auth-provider \"gcp\" is of a kind that clients no longer support"},
     {"groups_without_user", user("as-groups: [a]"),
@@ -166,6 +168,20 @@ TEST(KubeconfigMistakes, OfOneUserDoNotLockOutTheOthers)
     ASSERT_TRUE(read.has_value());
     EXPECT_TRUE(read->resolve().has_value());
     EXPECT_FALSE(read->resolve(QStringLiteral("a")).has_value());
+}
+
+TEST(KubeconfigMistakes, TheOidcProviderIsNoneAndItsTokenIsUsed)
+{
+    const auto read = Kubeconfig::parse(
+        "current-context: a\nclusters: [{name: c, cluster: {server: 'https://a'}}]\n"
+        "users: [{name: u, user: {auth-provider: {name: oidc, config: {id-token: t1}}}}]\n"
+        "contexts: [{name: a, context: {cluster: c, user: u}}]\n",
+        QStringLiteral("f"));
+    ASSERT_TRUE(read.has_value());
+    const auto resolved = read->resolve();
+    ASSERT_TRUE(resolved.has_value());
+    EXPECT_EQ(resolved->identity.token->reveal(), "t1");
+    EXPECT_TRUE(resolved->warnings.join(u' ').contains(QStringLiteral("does not refresh")));
 }
 
 TEST(KubeconfigMistakes, NeverShowSecrets)

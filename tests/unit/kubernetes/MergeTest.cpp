@@ -244,11 +244,8 @@ TEST(KubeMerge, ItsOwnEtcdDecidesAboutItsVoteThoughAnotherAnsweredTheRead)
     EXPECT_EQ(merge(answers).self.state, NodeState::Ready);
     answers.etcdHealth = HealthCheck{.name = text("etcd"), .ok = false, .text = text("no")};
     EXPECT_EQ(merge(answers).self.state, NodeState::NotReady);
-    answers.etcdHealth->text = text("ALARM NOSPACE");
-    EXPECT_EQ(merge(answers).self.state, NodeState::Ready) << "the alarm of another, and it votes";
-    answers.etcdHealth->text.clear();
     answers.etcd->errors = QStringList{text("memberID:12 alarm:NOSPACE ")};
-    EXPECT_EQ(merge(answers).self.state, NodeState::Ready) << "etcd 3.4 gives no reason";
+    EXPECT_EQ(merge(answers).self.state, NodeState::Ready) << "the alarm of another, and it votes";
     EXPECT_EQ(merge(answers).self.conditions.back().severity, Severity::Error) << "no run goes on";
 
     answers.etcd.reset();
@@ -260,6 +257,25 @@ TEST(KubeMerge, ItsOwnEtcdDecidesAboutItsVoteThoughAnotherAnsweredTheRead)
     EXPECT_EQ(merge(answers).self.state, NodeState::Unrecognised);
     answers.etcdTrouble->kind = ErrorKind::Tls;
     EXPECT_EQ(merge(answers).self.state, NodeState::Ready) << "our certificate is no trouble of it";
+}
+
+TEST(KubeMerge, ASlowReadIsALossOnlyWhenReadyzOrEtcdConfirmsIt)
+{
+    std::vector<ServerAnswers> slow{from(1), from(2), from(3)};
+    const auto state = [&slow](const std::function<void(ServerAnswers&)>& edit) {
+        std::ranges::for_each(slow, edit);
+        return quorum::assess(snapshotOf(slow), kNow).state;
+    };
+    using quorum::ClusterState;
+    EXPECT_EQ(state([](auto& a) { a.quorum = QuorumRead::Slow; }), ClusterState::Quorate);
+    EXPECT_EQ(conditionIds(merge(slow[0]).self.conditions), QStringList{text("slow")});
+    EXPECT_EQ(state([](auto& a) { a.readyz.reset(); }), ClusterState::Unknown);
+    EXPECT_EQ(state([](auto& a) { a.readyz = readHealth(500, "[-]etcd failed"); }),
+              ClusterState::Lost);
+    EXPECT_EQ(state([](auto& a) {
+                  a.etcdHealth = HealthCheck{text("etcd"), true, {}};
+              }),
+              ClusterState::Quorate);
 }
 
 TEST(KubeMerge, WorkersAreNoPartOfTheQuestion)
@@ -431,8 +447,8 @@ TEST(KubeMerge, WhatTheReadThatNeedsAMajorityMeans)
 {
     EXPECT_EQ(quorumReadOf(200, {}), QuorumRead::Proved);
     EXPECT_EQ(quorumReadOf(404, text("nodes \"x\" not found")), QuorumRead::Proved);
-    EXPECT_EQ(quorumReadOf(0, {}), QuorumRead::NoMajority);
-    EXPECT_EQ(quorumReadOf(504, text("Timeout")), QuorumRead::NoMajority);
+    EXPECT_EQ(quorumReadOf(0, {}), QuorumRead::Slow);
+    EXPECT_EQ(quorumReadOf(504, text("Timeout")), QuorumRead::Slow);
     EXPECT_EQ(quorumReadOf(500, text("etcdserver: request timed out")), QuorumRead::NoMajority);
     EXPECT_EQ(quorumReadOf(500, text("etcdserver: no leader")), QuorumRead::NoMajority);
     EXPECT_EQ(

@@ -131,23 +131,16 @@ TEST(KubeNode, AnotherDatastoreIsCountedCarefullyAndSaid)
 
 TEST(KubeNode, EtcdsOwnListBeatsAllMarks)
 {
-    auto members = decodeMembers(json(
-        R"({"header":{"member_id":"1"},"members":[
-        {"ID":"10501334649042878790","name":"k3s-1-1d3f2a","peerURLs":["https://10.42.0.99:2380"]},
-        {"ID":"12","name":"other","peerURLs":["https://10.42.0.2:2380"],"isLearner":true},
-        {"ID":"13","name":"cp-1","peerURLs":[]}]})"));
-    ASSERT_TRUE(members);
-    EXPECT_EQ(members->front().id, text("10501334649042878790"));
     RoleHints hints;
-    hints.members = *members;
+    hints.members = {{text("11"), text("k3s-1-1d3f2a"), {text("https://10.42.0.99:2380")}, {}},
+                     {text("12"), text("other"), {text("https://10.42.0.2:2380")}, {}, true},
+                     {text("13"), text("cp-1"), {}, {}}};
     const Roles roles = rolesOf(
         *nodeList({node(kK3sVoter), node(kK3sLearner), node(kKubeadmMaster), node(kTalos)}), hints);
     EXPECT_EQ(roles.of(text("k3s-1")).etcd, EtcdRole::Voter);   // by the annotation
     EXPECT_EQ(roles.of(text("k3s-2")).etcd, EtcdRole::Learner); // by the address
     EXPECT_EQ(roles.of(text("cp-1")).etcd, EtcdRole::Voter);    // by the name
     EXPECT_EQ(roles.of(text("talos-cp")).etcd, EtcdRole::None); // marked, but not in the list
-    EXPECT_FALSE(decodeMembers({}));
-    EXPECT_FALSE(decodeMembers(json(R"({"members":[{"name":"x"}]})")));
 }
 
 TEST(KubeNode, LeasesAndEndpoints)

@@ -185,5 +185,47 @@ TEST_F(AlertsTest, WhatWaitedBeforeTheStartIsToldAfterIt)
     EXPECT_TRUE(wanted->waitForCount(1));
 }
 
+TEST_F(AlertsTest, EachWebhookFormatHasTheShapeThatItsReceiverDocuments)
+{
+    test::FakeServer server(authority.issue());
+    server.onRequest([](const test::FakeRequest&, QSslSocket* socket) {
+        test::FakeServer::answer(socket, 202, {});
+    });
+    AlertSettings settings{.webhook = server.url(text("/hook")).toString(),
+                           .format = WebhookFormat::PagerDuty};
+    EXPECT_EQ(alerts->setSettings(settings).error().code, text("bad-routing-key"));
+    settings.routingKey = QString(32, u'k');
+    ASSERT_TRUE(alerts->setSettings(settings));
+    make();
+    EXPECT_EQ(alerts->settings(), settings);
+    const QString said = text("<!channel> & [click](https://example.com)");
+    const auto posted = [&](WebhookFormat format, const QString& reminder) {
+        settings.format = format;
+        EXPECT_TRUE(alerts->setSettings(settings));
+        const std::size_t before = server.requests().size();
+        alerts->remind(reminder);
+        return test::waitUntil([&] { return server.requests().size() > before; })
+                   ? QJsonDocument::fromJson(server.requests().back().body)
+                   : QJsonDocument();
+    };
+    const QJsonDocument pager = posted(WebhookFormat::PagerDuty, said.repeated(40));
+    EXPECT_EQ(pager[u"routing_key"], settings.routingKey);
+    EXPECT_EQ(pager[u"event_action"], text("trigger"));
+    EXPECT_EQ(pager[u"payload"][u"summary"].toString().size(), 1024);
+    EXPECT_EQ(pager[u"payload"][u"source"], text("Quorate"));
+    EXPECT_EQ(pager[u"payload"][u"severity"], text("warning"));
+
+    EXPECT_TRUE(posted(WebhookFormat::Slack, said)[u"text"].toString().contains(
+        text("&lt;!channel&gt; &amp; [click]")));
+
+    const QJsonDocument teams = posted(WebhookFormat::Teams, said);
+    EXPECT_EQ(teams[u"type"], text("message"));
+    const QJsonValue card = teams[u"attachments"][0];
+    EXPECT_EQ(card[u"contentType"], text("application/vnd.microsoft.card.adaptive"));
+    EXPECT_EQ(card[u"content"][u"type"], text("AdaptiveCard"));
+    EXPECT_EQ(card[u"content"][u"body"][1][u"inlines"][0][u"text"], QString(said + u'.'));
+    EXPECT_FALSE(teams.toJson().contains("kkkk")) << "the key is for PagerDuty alone";
+}
+
 } // namespace
 } // namespace quorate::service

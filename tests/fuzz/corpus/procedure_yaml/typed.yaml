@@ -1,0 +1,1 @@
+id: asteps:	- b
