@@ -74,6 +74,11 @@ QString sshObstacle(const ClusterStatus& status)
         && status.connectionError->code == QLatin1String("system-not-accepted")) {
         return QStringLiteral("System definition not accepted");
     }
+    const QString code = status.connectionError.value_or(Error{}).code;
+    if (code == QLatin1String("sign-in-refused")
+        || code.startsWith(QLatin1String("certificate-"))) {
+        return {}; // about the HTTPS port, as on any other platform
+    }
     return status.connection == ConnectionState::NeedsPassword ? QStringLiteral("SSH login failed")
            : status.connection == ConnectionState::NeedsTrust
                ? QStringLiteral("Host key not trusted")
