@@ -4,7 +4,7 @@
 source "$(dirname "$0")/lib.sh"
 
 readonly package=lab/sshmgr-7.0.0-118.x86_64.tar
-readonly warnings=(--accept outage --accept held-connection)
+readonly warnings=(--accept={users-cut-off,outage,held-connection,manual-steps})
 
 sql() { lab run 1 /usr/lib/postgresql/15/bin/psql -Atq -h host-1 -U postgres -c "$1"; }
 gui() { lab in curl --noproxy '*' -fsS --cacert lab/ca.crt "$link$1" "${@:2}"; } # page [options of curl…]

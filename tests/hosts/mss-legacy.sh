@@ -46,7 +46,7 @@ expect_replicating() { # version
 }
 
 plan_upgrade() { plan mss-legacy-upgrade --param running-version=12.4.0 --param version="$1"; }
-upgrade() { operate operator upgrade --plan plan.yaml --yes --accept snapshot-taken --accept version-unverified; }
+upgrade() { operate operator upgrade --plan plan.yaml --yes --accept={users-cut-off,no-lease,manual-steps,snapshot-taken,version-unverified}; }
 
 case_upgrade() {
   start_legacy 3
@@ -79,7 +79,7 @@ case_replicate() {
   start_legacy 3 standalone
   ctl cert trust "${addresses[@]}" --save fetched --yes || true
   ctl plan --procedure mss-legacy-replicate -o plan.yaml
-  forgets_import=3 operate operator upgrade --plan plan.yaml --yes
+  forgets_import=3 operate operator upgrade --plan plan.yaml --yes --accept={no-lease,manual-steps}
   ctl run deny
   ctl_wait && fail "the run went on"
   expect_phase paused

@@ -4,6 +4,7 @@
 source "$(dirname "$0")/lib.sh"
 
 readonly installer=lab/install-mss-14.1.0.sh
+readonly warnings=(--accept={users-cut-off,manual-steps,no-lease,snapshot-taken})
 
 # The operator knows nothing but what the steps say.
 operator() { # title host
@@ -53,7 +54,7 @@ expect_upgraded() { # event
 case_linux_upgrade() {
   start_mss linux 3
   plan_installer
-  operate operator upgrade --plan plan.yaml --yes
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_upgraded install
 }
 
@@ -63,7 +64,7 @@ case_linux_installer_fails() {
   plan_installer "${with_kubeconfig[@]}"
   on 2 'touch /run/fail-verify'
   on 3 'rm /etc/csp/vendor-key'
-  operate operator upgrade --plan plan.yaml --yes && fail "the run went on"
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
   expect_stop operation-failed 'AppArmor'
   expect_equal "installations" "$(events install)" '1 2'
   on 2 'rm /run/fail-verify; cspctl verify; cspctl start; cspctl enable'
@@ -80,7 +81,7 @@ case_vm_update() {
   connect_stand_in mss-vm "${with_kubeconfig[@]}"
   plan mss-vm-update
   on 2 'touch /run/fail-boot'
-  stop_at='Reboot host-2' operate operator upgrade --plan plan.yaml --yes --accept snapshot-taken
+  stop_at='Reboot host-2' operate operator upgrade --plan plan.yaml --yes "${warnings[@]}"
   ctl_kill
   on 1 'touch /run/fail-scale'
   (
@@ -107,13 +108,13 @@ join_node() { # linux|vm
   [[ $1 == vm ]] || with_kubeconfig=()
   connect_stand_in "mss-$1" "${with_kubeconfig[@]}" --accept-system
   ctl plan --procedure "mss-$1-join" --param new-node=host-1 -o plan.yaml
-  refused upgrade --plan plan.yaml --yes
+  refused upgrade --plan plan.yaml --yes "${warnings[@]}"
   expect_stop operation-failed 'already a member'
   cancel_failed_run
 
   ctl plan --procedure "mss-$1-join" --param new-node=host-2 -o plan.yaml
   on 2 'echo mss hacloud >/var/opt/opentext/csp/state/products'
-  operate operator upgrade --plan plan.yaml --yes && fail "the run went on"
+  operate operator upgrade --plan plan.yaml --yes "${warnings[@]}" && fail "the run went on"
   expect_stop operation-failed 'does not list host-2 as Ready'
   on 2 'echo mss >/var/opt/opentext/csp/state/products'
   join_as_told

@@ -6,6 +6,8 @@ system: mss-legacy
 source:
   document: Enabling and Configuring Replication, technical note 7021590
   section: Managing Certificates; Configuring Replication; Copying Package Data
+versions:
+  - {from: ">=12.2.0 <12.7.0", to: ">=12.2.0 <12.7.0"}
 requires: {nodes-min: 2}
 users:
   cut-off: false

@@ -30,7 +30,7 @@ poll:
 rules:
   - at-least: 1
 
-console: https://$address:$port/$context/
+console: https://$address:$port/mss/
 tls-endpoints: ["$address:$port"]
 
 actions:

@@ -6,6 +6,8 @@ system: mss-linux
 source:
   document: Management and Security Server Deployment Guide
   section: 4.2.2 Clustering when using Linux installations
+versions:
+  - {from: ">=14.0.0 <15.0.0", to: ">=14.0.0 <15.0.0"}
 users:
   cut-off: false
   impact: The cluster keeps serving. The new node loses its own application data and gets the cluster's.

@@ -6,6 +6,8 @@ system: mss-vm
 source:
   document: Management and Security Server Deployment Guide
   section: 4.2.1 Clustering when using the appliance
+versions:
+  - {from: ">=14.0.0 <15.0.0", to: ">=14.0.0 <15.0.0"}
 users:
   cut-off: false
   impact: The cluster keeps serving. The new node loses its own application data and gets the cluster's.

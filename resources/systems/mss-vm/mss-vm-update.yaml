@@ -6,6 +6,8 @@ system: mss-vm
 source:
   document: Management and Security Server Deployment Guide
   section: 6.2 Updates in the Appliance
+versions:
+  - {from: ">=14.0.0 <15.0.0", to: ">=14.0.0 <15.0.0"}
 method: {keeps-cluster: true}
 users:
   cut-off: true

@@ -117,7 +117,7 @@ sed -i 's|^files = .*|files = /etc/sshmgr.d/*.conf|' /etc/supervisor/supervisord
 cp /lib/systemd/system/supervisor.service /etc/systemd/system/supervisord.service
 systemctl enable -q --now supervisord
 SCRIPT
-  await 120 "Key Manager on host-$1" verb_run "$1" sh -c 'supervisorctl status | awk "\$2 != \"RUNNING\" { exit 1 }"'
+  await 120 "Key Manager on host-$1" verb_run "$1" sh -c 'sleep 2; supervisorctl status'
 }
 
 setup_stand_in() { # [second-sshd]
