@@ -8,6 +8,7 @@
 #include "core/domain/Package.h"
 
 #include <QStringList>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -55,6 +56,8 @@ struct NodeSelf {
     bool secondHand = false; ///< not queried directly; data is from its cluster, vote unknown
     QStringList roles{};     ///< in which it is healthy now; counted by availability rules
     QString memberKey{};     ///< the system's own id for this node; may be empty
+    /// What a system definition's poll reports by name. A flag is "true" or "false".
+    std::map<QString, QString> facts{};
     bool operator==(const NodeSelf&) const = default;
 };
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 quorate_library(NAME procedure
   SOURCES Checks.cpp ChecksCluster.cpp ChecksNodes.cpp Duration.cpp Loader.cpp LoaderRules.cpp LoaderSteps.cpp ManualText.cpp
-    Parameters.cpp Paths.cpp
+    LoaderGuided.cpp Methods.cpp NodeChoices.cpp Parameters.cpp Paths.cpp Values.cpp
     Plan.cpp PlanCurrent.cpp PlanJson.cpp PlanRead.cpp PlanText.cpp Planner.cpp PlannerJudge.cpp Unroll.cpp Warnings.cpp Words.cpp
     Yaml.cpp YamlMerge.cpp YamlReader.cpp
   LINKS quorate::quorum quorate::domain quorate::base

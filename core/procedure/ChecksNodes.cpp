@@ -140,7 +140,7 @@ Findings checkVersions(const CheckInput& in)
                 return failed(QStringLiteral("%1 was upgraded, but runs %2 and not %3")
                                   .arg(name, runs, target.toString()));
             }
-            if (self.version > target) {
+            if (self.version > target && in.number("downgrade") == 0) {
                 return failed(
                     QStringLiteral("%1 runs %2, newer than %3").arg(name, runs, target.toString()));
             }

@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
 #include "core/procedure/Checks.h"
+#include "core/procedure/LoaderGuided.h"
 #include "core/procedure/LoaderSteps.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Paths.h"
@@ -29,6 +30,12 @@ std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
                              field::path());
         out.push_back(SupportedPath{path.range(word("from")), path.range(word("to")),
                                     path.flagOr(word("one-minor-at-a-time"), false)});
+        if (path.has(word("via"))) {
+            out.back().via = path.version(word("via"));
+            if (!out.back().to.contains(out.back().via)) {
+                path.reject(word("via"), QStringLiteral("must be within the range of to"));
+            }
+        }
     }
     if (out.empty() || out.size() > kListMax) {
         in.reject(word("versions"), QStringLiteral("must have 1 to %1 entries").arg(kListMax));
@@ -43,7 +50,8 @@ std::vector<ObligationSpec> readObligations(yaml::Report& report, yaml::MapReade
     for (const yaml::Node& item : in.sequenceOrEmpty(word("obligations")).items) {
         yaml::MapReader one(report, item, QStringLiteral("obligations[%1]").arg(out.size()),
                             field::obligation());
-        out.push_back(ObligationSpec{one.idText(word("id")), one.text(word("title"))});
+        out.push_back(ObligationSpec{one.idText(word("id")), one.text(word("title")),
+                                     detail::optionalText(one, "if-connection-lost")});
         if (!seen.insert(out.back().id).second) {
             one.reject(word("id"), QStringLiteral("\"%1\" is given twice").arg(out.back().id));
         }
@@ -143,6 +151,9 @@ void fillPaths(Procedure& procedure)
     for (CheckSpec& check : procedure.checks) {
         if (check.id == word("versions-supported")) {
             check.parameters[word("paths")] = pathsText(procedure.paths);
+            if (procedure.isDowngrade) {
+                check.parameters[word("downgrade")] = word("1");
+            }
         }
     }
 }
@@ -201,6 +212,47 @@ const SystemActions* readSystem(yaml::MapReader& in, const SystemLookup& systems
     return system;
 }
 
+void readRequirements(yaml::Report& report, yaml::MapReader& in, Procedure& out)
+{
+    constexpr qint64 kNodesMax = 1000;
+    yaml::MapReader needs(report, in.map(word("requires")), word("requires"),
+                          field::requirements());
+    out.requirements = {.nodesMin = int(needs.integerOr(word("nodes-min"), 1, 1, kNodesMax)),
+                        .role = detail::optionalText(needs, "role"),
+                        .fact = detail::optionalText(needs, "fact"),
+                        .withoutFact = detail::optionalText(needs, "without-fact"),
+                        .reason = detail::optionalText(needs, "reason")};
+    if (needs.has(word("nodes-max"))) {
+        out.requirements.nodesMax =
+            int(needs.integer(word("nodes-max"), out.requirements.nodesMin, kNodesMax));
+    }
+}
+
+/// What decides whether the procedure fits a cluster, and how it compares with others.
+void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
+{
+    if (in.has(word("requires"))) {
+        readRequirements(report, in, out);
+    }
+    if (in.has(word("method"))) {
+        yaml::MapReader method(report, in.map(word("method")), word("method"), field::method());
+        out.keepsCluster = detail::optionalFlag(method, "keeps-cluster");
+        out.skipsVersions = detail::optionalFlag(method, "skips-versions");
+    }
+    out.isDowngrade = in.flagOr(word("downgrade"), false);
+    out.allowsOtherPaths =
+        in.choiceOr(word("other-paths"), {word("refuse"), word("warn")}, word("refuse"))
+        == word("warn");
+    out.sourceFrom = readReference(in, word("from"), ParameterType::Text, out);
+    if (in.has(word("from")) && out.sourceFrom.isEmpty()) {
+        in.reject(word("from"), QStringLiteral("must name a parameter, such as $running-version"));
+    }
+    if (in.has(word("former-sha256"))) {
+        constexpr int kDigestBytes = 32;
+        out.formerSha256 = in.hex(word("former-sha256"), kDigestBytes);
+    }
+}
+
 Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
 {
     yaml::MapReader in(report, root, {}, field::procedure());
@@ -235,6 +287,8 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
                   QStringLiteral(
                       "must name a parameter, such as $version, and needs-package must be false"));
     }
+    readMethod(report, in, out);
+    out.values = detail::readValues(report, in, out, system);
     out.obligations = readObligations(report, in);
     out.checks = readChecks(report, in);
     out.undo = in.text(word("undo"));

@@ -7,18 +7,119 @@
 
 namespace quorate::procedure::detail {
 
+namespace {
+
+bool isUnconditional(const StepTemplate& step)
+{
+    return step.when == When::Always
+           && (step.data.onlyIf + step.data.ifFact + step.data.unlessFact).isEmpty();
+}
+
+bool isAlwaysDone(const StepTemplate& step)
+{
+    return isUnconditional(step) && step.onlyWith.isEmpty() && step.onlyWithout.isEmpty();
+}
+
+bool takesNodeAway(const StepTemplate& step)
+{
+    return step.takesNodeAway || (step.act && takesVoterAway(*step.act));
+}
+
+bool installsVersion(const StepTemplate& step)
+{
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr ? command->installs : step.guide.installs.value_or(false);
+}
+
+bool restartsNode(const StepTemplate& step)
+{
+    const act::Command* command = commandIn(step.act);
+    return command != nullptr ? command->restarts != act::Command::Restarts::Nothing
+                              : step.guide.restarts;
+}
+
+} // namespace
+
 bool LoaderRules::knowsObligation(const QString& id) const
 {
     return std::ranges::find(m_head.obligations, id, &ObligationSpec::id)
            != m_head.obligations.end();
 }
 
-void LoaderRules::enterEach()
+void LoaderRules::enter(BlockKind kind)
 {
-    m_each = ++m_eachCount;
+    if (kind == BlockKind::Repeat) {
+        return;
+    }
+    m_each = kind == BlockKind::EachNode  ? ++m_eachCount
+             : kind == BlockKind::OnNodes ? kOnNodes
+                                          : 0;
     m_asked = false;
     m_out = false;
+    m_starts = false;
     m_owed.clear();
+    if (kind == BlockKind::Outage || kind == BlockKind::Spread) {
+        m_span = kind;
+        m_spanEnded = false;
+    }
+}
+
+void LoaderRules::leave(BlockKind kind, yaml::Report& report, const yaml::Node& at,
+                        const QString& path)
+{
+    if (kind == BlockKind::EachNode) {
+        leaveEach(report, at, path);
+    } else if (kind == BlockKind::OnNodes) {
+        m_each = 0;
+    } else if (kind == m_span) {
+        if (!m_spanEnded) {
+            report.reject(at.line, at.column, path,
+                          QStringLiteral("must end with a wait-all-ready that is always done"));
+        }
+        m_span.reset();
+    }
+}
+
+void LoaderRules::followOutage(yaml::MapReader& in, const StepTemplate& step)
+{
+    const auto refuse = [&in](const QString& why) { in.reject(word("do"), why); };
+    if (step.closesObligation && m_stops.erase(*step.closesObligation) > 0) {
+        m_starts = true;
+    }
+    if (takesNodeAway(step) && step.opensObligation) {
+        m_stops.insert(*step.opensObligation);
+    } else if (takesNodeAway(step) && !step.closesObligation && !installsVersion(step)
+               && !restartsNode(step)) {
+        refuse(QStringLiteral("stops something during an outage, so it must open an obligation"));
+    }
+    if (step.kind == StepKind::Gate || step.kind == StepKind::Checks) {
+        refuse(QStringLiteral("cannot pass during an outage; put it before the block"));
+    } else if (step.kind == StepKind::WaitBack && m_starts) {
+        refuse(QStringLiteral(
+            "waits for one node before the others are started; put it in a later block"));
+    } else if (step.kind == StepKind::WaitAllReady && m_each != 0) {
+        refuse(QStringLiteral("must be the last step of the outage, outside of on-nodes"));
+    } else if (step.kind == StepKind::WaitAllReady && !m_stops.empty()) {
+        refuse(QStringLiteral("waits while the obligation \"%1\" is still open")
+                   .arg(*m_stops.begin()));
+    }
+}
+
+void LoaderRules::followSpread(yaml::MapReader& in, const StepTemplate& step)
+{
+    if (m_out
+        && (step.kind == StepKind::Gate || step.kind == StepKind::Checks
+            || step.kind == StepKind::WaitBack || takesNodeAway(step))) {
+        in.reject(word("do"),
+                  QStringLiteral("cannot be done while the product upgrades the other nodes"));
+    } else if (takesNodeAway(step) && !installsVersion(step)) {
+        in.reject(word("do"),
+                  QStringLiteral("must install, because it takes the node away in a spread"));
+    } else if (step.kind == StepKind::WaitAllReady && !m_out) {
+        in.reject(word("do"),
+                  QStringLiteral("must follow a step that installs and takes the node away"));
+    }
+    followNode(in, step);
 }
 
 void LoaderRules::leaveEach(yaml::Report& report, const yaml::Node& at, const QString& path)
@@ -60,6 +161,12 @@ void LoaderRules::readObligation(yaml::MapReader& in, const QString& key, StepTe
         in.reject(key, QStringLiteral("\"%1\" is not in obligations").arg(id.left(60)));
     } else if (!opens && opened == m_opened.end()) {
         in.reject(key, QStringLiteral("\"%1\" is closed before it is opened").arg(id));
+    } else if (opened != m_opened.end() && (opened->second == kOnNodes) != (m_each == kOnNodes)) {
+        in.reject(
+            key,
+            QStringLiteral("\"%1\" must be both opened and closed in on-nodes blocks").arg(id));
+    } else if (!opens && !step.data.onlyIf.isEmpty()) {
+        in.reject(key, QStringLiteral("must not depend on a captured value"));
     } else if (opened != m_opened.end() && opened->second != m_each
                && (opened->second != 0 || m_each != 0)) {
         in.reject(key,
@@ -79,10 +186,10 @@ void LoaderRules::followNode(yaml::MapReader& in, const StepTemplate& step)
 {
     if (step.kind == StepKind::Gate) {
         m_asked = true;
-    } else if (step.kind == StepKind::WaitBack && step.when == When::Always) {
+    } else if (step.kind == StepKind::WaitBack && isUnconditional(step)) {
         m_asked = false;
         m_out = false;
-    } else if (step.takesNodeAway || (step.act && takesVoterAway(*step.act))) {
+    } else if (takesNodeAway(step)) {
         if (!m_asked) {
             in.reject(word("do"),
                       QStringLiteral("takes the node away, and no gate stands before it"));
@@ -105,8 +212,7 @@ void LoaderRules::followSwitches(yaml::MapReader& in, const StepTemplate& step)
         m_owed.append(word("start-service ") + stop->service);
     } else if (step.act && std::holds_alternative<act::Cordon>(*step.act)) {
         m_owed.append(word("resume"));
-    } else if (step.act && step.when == When::Always && step.onlyWith.isEmpty()
-               && step.onlyWithout.isEmpty()) {
+    } else if (step.act && isAlwaysDone(step)) {
         const auto* start = std::get_if<act::StartService>(&*step.act);
         m_owed.removeAll(start ? word("start-service ") + start->service : actName(*step.act));
     }
@@ -116,9 +222,27 @@ void LoaderRules::add(yaml::MapReader& in, StepTemplate& step)
 {
     readObligation(in, word("opens"), step);
     readObligation(in, word("closes"), step);
-    if (m_each != 0) {
+    if (m_span && m_spanEnded) {
+        in.reject(word("do"),
+                  QStringLiteral("follows the wait-all-ready that must end this block"));
+    }
+    if (m_span == BlockKind::Outage) {
+        followOutage(in, step);
+    } else if (m_span == BlockKind::Spread) {
+        followSpread(in, step);
+    } else if (m_each > 0) {
         followNode(in, step);
         followSwitches(in, step);
+    } else if (m_each == 0 && step.guide.installs.value_or(false)
+               && step.when != When::NotOnTarget) {
+        in.reject(word("installs"),
+                  QStringLiteral("needs an each, on-nodes, outage or spread block"));
+    }
+    if (m_span && step.kind == StepKind::WaitAllReady) {
+        m_spanEnded = true;
+        if (!isAlwaysDone(step)) {
+            in.reject(word("do"), QStringLiteral("ends this block, so it must always be done"));
+        }
     }
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/LoaderSteps.h"
 
+#include "core/procedure/LoaderGuided.h"
 #include "core/procedure/LoaderRules.h"
 #include "core/procedure/Parameters.h"
 #include "core/procedure/Words.h"
 
 #include <algorithm>
+#include <array>
 
 namespace quorate::procedure::detail {
 namespace {
@@ -21,6 +23,8 @@ struct Place {
     bool inEach = false;
     bool hasNode = false; ///< inside each or on-one: steps are about one node
     int depth = 0;
+    bool inOutage = false;
+    bool inSpread = false;
 };
 
 class StepReader {
@@ -30,6 +34,7 @@ public:
         , m_head(head)
         , m_system(system)
         , m_rules(head)
+        , m_guided(head, system)
     {}
 
     std::vector<Block> topBlocks(const yaml::Node& list);
@@ -44,7 +49,10 @@ private:
     bool isParameter(yaml::MapReader& in, const QString& key, ParameterType type,
                      StepTemplate& step);
     QString parameterNamed(yaml::MapReader& in, const QString& key);
-    void checkPlaceholders(yaml::MapReader& in);
+    NodeChoice nodeChoice(yaml::MapReader& in);
+    QString nodeParameter(yaml::MapReader& in, const QString& key);
+    void refuseNesting(const yaml::Entry& entry, BlockKind kind, const Place& place,
+                       const QString& path);
     RetryPolicy retry(yaml::MapReader& in);
     void refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, const Place& place);
     [[nodiscard]] const ParameterSpec* parameter(const QString& id) const;
@@ -53,6 +61,7 @@ private:
     const Procedure& m_head;
     const SystemActions* m_system; ///< null unless the system has a definition
     LoaderRules m_rules;
+    GuidedReader m_guided;
     int m_count = 0;
 };
 
@@ -106,18 +115,6 @@ QString StepReader::parameterNamed(yaml::MapReader& in, const QString& key)
         in.reject(key, QStringLiteral("\"%1\" is not in parameters").arg(id.left(60)));
     }
     return id;
-}
-
-void StepReader::checkPlaceholders(yaml::MapReader& in)
-{
-    for (const char* key : {"title", "instructions", "question"}) {
-        const yaml::Node* value = in.node().find(word(key));
-        for (const QString& name : placeholdersIn(value != nullptr ? value->text : QString())) {
-            if (name != word("node") && parameter(name) == nullptr) {
-                in.reject(word(key), QStringLiteral("\"{%1}\" is not in parameters").arg(name));
-            }
-        }
-    }
 }
 
 std::optional<Act> StepReader::drain(yaml::MapReader& in, StepTemplate& step)
@@ -199,7 +196,8 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
         }
     };
     only(word("service"), wantsService, "start-service and stop-service");
-    for (const char* key : {"instructions", "question", "takes-node-away"}) {
+    for (const char* key : {"instructions", "question", "takes-node-away", "link", "look-for",
+                            "proof", "installs", "restarts"}) {
         only(word(key), kind == StepKind::Manual, "manual");
     }
     for (const QString& key : field::ofDrain()) {
@@ -244,7 +242,12 @@ void StepReader::refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, 
     if (!place.hasNode && step.when != When::Always) {
         in.reject(word("when"), QStringLiteral("is judged on a node: only in each or on-one"));
     }
-    if ((step.takesNodeAway || (step.act && takesVoterAway(*step.act))) && !place.inEach) {
+    if (!place.hasNode && !(step.data.ifFact + step.data.unlessFact).isEmpty()) {
+        in.reject(word("do"),
+                  QStringLiteral("depends on a fact of a node, so it needs a block with nodes"));
+    }
+    if ((step.takesNodeAway || (step.act && takesVoterAway(*step.act))) && !place.inEach
+        && !place.inOutage && !place.inSpread) {
         in.reject(word("do"), QStringLiteral("takes a voter away: it may only stand in each"));
     }
     if (step.warnAfter >= step.limit && step.warnAfter.count() > 0) {
@@ -262,7 +265,6 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     const QString name = in.choice(word("do"), stepWords());
     step.kind = stepKindFrom(name).value_or(StepKind::Checks);
     step.title = in.text(word("title"));
-    checkPlaceholders(in);
     step.act = act(in, step, name);
     step.takesNodeAway = in.flagOr(word("takes-node-away"), false);
     step.onlyWith = parameterNamed(in, word("only-with"));
@@ -274,6 +276,7 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     step.limit = in.duration(word("limit"));
     step.retry = retry(in);
     step.pointOfNoReturn = in.flagOr(word("point-of-no-return"), false);
+    m_guided.add(in, step);
     refuseMisplaced(in, step, place);
     m_rules.add(in, step);
     if (++m_count > kStepsMax) {
@@ -309,11 +312,60 @@ void StepReader::fill(Block& block, const yaml::Node& list, const Place& place)
     }
 }
 
+QString StepReader::nodeParameter(yaml::MapReader& in, const QString& key)
+{
+    const QString text = in.textOr(key, {});
+    const ParameterSpec* known = text.startsWith(u'$') ? parameter(text.mid(1)) : nullptr;
+    if (!text.isEmpty() && (known == nullptr || known->type != ParameterType::Text)) {
+        in.reject(key, QStringLiteral("must name a text parameter, such as $primary"));
+    }
+    return text.mid(1);
+}
+
+NodeChoice StepReader::nodeChoice(yaml::MapReader& in)
+{
+    static const QStringList words = word("all first others leader followers").split(u' ');
+    NodeChoice choice{.except = nodeParameter(in, word("except")),
+                      .role = optionalText(in, "role"),
+                      .fact = optionalText(in, "fact"),
+                      .isOptional = in.flagOr(word("optional"), false)};
+    if (in.textOr(word("nodes"), {}).startsWith(u'$')) {
+        choice.which = NodeChoice::Which::Named;
+        choice.named = nodeParameter(in, word("nodes"));
+    } else {
+        const qsizetype index = words.indexOf(in.choiceOr(word("nodes"), words, words.first()));
+        choice.which = NodeChoice::Which(std::max<qsizetype>(index, 0));
+    }
+    return choice;
+}
+
+void StepReader::refuseNesting(const yaml::Entry& entry, BlockKind kind, const Place& place,
+                               const QString& path)
+{
+    const auto refuse = [&](const QString& why) {
+        m_report.reject(entry.line, entry.column, path, why);
+    };
+    if (place.inOutage) {
+        if (kind != BlockKind::OnNodes || place.hasNode) {
+            refuse(QStringLiteral("an outage may contain only steps and on-nodes blocks"));
+        }
+    } else if (place.depth > kBlockDepthMax) {
+        refuse(QStringLiteral("a repeat may not stand inside another"));
+    } else if (place.depth > 0 && kind != BlockKind::Repeat) {
+        refuse(QStringLiteral("inside a block only repeat may stand"));
+    } else if (kind == BlockKind::Repeat && !place.inEach) {
+        refuse(QStringLiteral("repeat may only stand in each"));
+    } else if (kind == BlockKind::Outage && (!m_head.cutsUsersOff || m_system == nullptr)) {
+        refuse(QStringLiteral("needs users: cut-off: true, and a system that has a definition"));
+    }
+}
+
 Block StepReader::block(const yaml::Node& item, const Place& place)
 {
     yaml::MapReader in(m_report, item, place.path, field::block());
-    Block out;
     const yaml::Entry& entry = item.entries.front();
+    Block out;
+    out.kind = BlockKind(field::block().indexOf(entry.key));
     Place inner = place;
     inner.path = in.path(entry.key);
     if (item.entries.size() > 1) {
@@ -323,45 +375,29 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
             QStringLiteral(
                 "a block has one of once, each, on-one or repeat, and nothing beside it"));
     }
-    if (place.depth > kBlockDepthMax) {
-        m_report.reject(entry.line, entry.column, inner.path,
-                        QStringLiteral("a repeat may not stand inside another"));
-    }
-    const bool isEach = entry.key == word("each");
-    const bool isRepeat = entry.key == word("repeat");
-    const bool isOnOne = entry.key == word("on-one");
-    if (place.depth > 0 && !isRepeat) {
-        m_report.reject(entry.line, entry.column, inner.path,
-                        QStringLiteral("inside a block only repeat may stand"));
-    }
-    if (isRepeat && !place.inEach) {
-        m_report.reject(entry.line, entry.column, inner.path,
-                        QStringLiteral("repeat may only stand in each"));
-    }
-    const QStringList& fields = isEach     ? field::each()
-                                : isRepeat ? field::repeat()
-                                : isOnOne  ? field::onOne()
-                                           : field::once();
-    yaml::MapReader body(m_report, entry.value, inner.path, fields);
-    if (isEach) {
-        out.kind = BlockKind::EachNode;
+    refuseNesting(entry, out.kind, place, inner.path);
+    const std::array fields{field::once(),    field::each(), field::onOne(), field::repeat(),
+                            field::onNodes(), field::once(), field::spread()};
+    yaml::MapReader body(m_report, entry.value, inner.path, fields.at(std::size_t(out.kind)));
+    inner.inEach = place.inEach || out.kind == BlockKind::EachNode;
+    inner.inOutage = place.inOutage || out.kind == BlockKind::Outage;
+    inner.inSpread = out.kind == BlockKind::Spread;
+    inner.hasNode = out.kind != BlockKind::Once && out.kind != BlockKind::Outage;
+    if (out.kind == BlockKind::EachNode) {
         body.choiceOr(word("order"), {word("leader-last")}, word("leader-last"));
         body.integerOr(word("parallel"), 1, 1, 1);
-        inner.inEach = inner.hasNode = true;
-        m_rules.enterEach();
-    } else if (isRepeat) {
-        out.kind = BlockKind::Repeat;
+    } else if (out.kind == BlockKind::Repeat) {
         out.timesMax = int(body.integer(word("times-max"), 1, kTimesMax));
-    } else if (isOnOne) {
-        out.kind = BlockKind::OnOneNode;
-        inner.hasNode = true;
+    } else if (out.kind == BlockKind::OnNodes) {
+        out.nodes = nodeChoice(body);
+    } else if (out.kind == BlockKind::Spread) {
+        out.nodes.named = nodeParameter(body, word("nodes"));
     }
     const yaml::Node& steps = body.sequence(word("steps"));
     inner.path = body.path(word("steps"));
+    m_rules.enter(out.kind);
     fill(out, steps, inner);
-    if (isEach) {
-        m_rules.leaveEach(m_report, steps, inner.path);
-    }
+    m_rules.leave(out.kind, m_report, steps, inner.path);
     return out;
 }
 

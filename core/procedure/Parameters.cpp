@@ -116,6 +116,12 @@ QString filledIn(const QString& text, const ParameterValues& values, const QStri
     return out.replace(QStringLiteral("{node}"), node);
 }
 
+bool usesValue(const act::Command& command, const QString& id)
+{
+    return mentionsVariable(command.run.text, variableName(id))
+           || mentionsVariable(command.check.text, variableName(id));
+}
+
 void fillDrain(act::Drain& drain, const std::map<QString, QString>& from,
                const ParameterValues& values)
 {

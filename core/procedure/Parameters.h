@@ -28,6 +28,9 @@ QStringList placeholdersIn(const QString& text);
 /// Replaces placeholders with their values, then "{node}" with `node`, including inside values.
 QString filledIn(const QString& text, const ParameterValues& values, const QString& node);
 
+/// Whether the action's command or check refers to the captured value.
+bool usesValue(const act::Command& command, const QString& id);
+
 /// Sets the drain fields that come from parameters.
 void fillDrain(act::Drain& drain, const std::map<QString, QString>& from,
                const ParameterValues& values);

@@ -5,6 +5,7 @@
 
 #include <QRegularExpression>
 #include <algorithm>
+#include <set>
 
 namespace quorate::procedure {
 namespace {
@@ -22,6 +23,44 @@ bool supportsPath(const std::vector<SupportedPath>& paths, const Version& from, 
         return path.from.contains(from) && path.to.contains(to)
                && (!path.oneMinorAtATime || isNear);
     });
+}
+
+std::vector<Version> routeBetween(const std::vector<SupportedPath>& paths, const Version& from,
+                                  const Version& to)
+{
+    constexpr int kMinorsMax = 100; // our own bound
+    // A stop lies in one path's `to` and in the next one's `from`, so their lower bounds suffice.
+    std::set<Version> stops;
+    for (const SupportedPath& path : paths) {
+        stops.insert({path.from.from, path.to.from});
+        for (int minors = 1; path.oneMinorAtATime && minors <= kMinorsMax; ++minors) {
+            stops.insert(Version{from.major, from.minor + minors});
+        }
+    }
+    std::vector<Version> candidates{to}; // the preferred ones first
+    for (const SupportedPath& path : paths) {
+        candidates.push_back(path.via);
+    }
+    candidates.insert(candidates.end(), stops.rbegin(), stops.rend());
+    std::erase_if(candidates, [&](const Version& stop) { return stop <= from || stop > to; });
+
+    std::vector<std::vector<Version>> routes{{from}}; // breadth first
+    std::set<Version> reached;
+    for (std::size_t at = 0; at < routes.size(); ++at) {
+        for (const Version& next : candidates) {
+            if (next <= routes[at].back() || !supportsPath(paths, routes[at].back(), next)
+                || !reached.insert(next).second) {
+                continue;
+            }
+            std::vector<Version> longer = routes[at];
+            longer.push_back(next);
+            if (next == to) {
+                return {longer.begin() + 1, longer.end()};
+            }
+            routes.push_back(std::move(longer));
+        }
+    }
+    return {};
 }
 
 bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from)

@@ -9,6 +9,10 @@ namespace quorate::procedure {
 /// oneMinorAtATime, the minor number may grow by at most 1 and the major number must not change.
 [[nodiscard]] bool supportsPath(const std::vector<SupportedPath>& paths, const Version& from,
                                 const Version& to);
+/// The fewest versions to install, in order, to get from one version to the other. The last one is
+/// `to`. Empty if there is no such route.
+[[nodiscard]] std::vector<Version> routeBetween(const std::vector<SupportedPath>& paths,
+                                                const Version& from, const Version& to);
 /// Does any of the paths begin at this version?
 [[nodiscard]] bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from);
 /// ">=2.8.0 <2.9.0 to >=2.9.0 <2.10.0, one minor at a time; …": for people, checks and plans.

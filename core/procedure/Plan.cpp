@@ -27,8 +27,44 @@ bool Plan::installs() const
 {
     return package || std::ranges::any_of(steps, [](const PlanStep& step) {
                const act::Command* command = commandIn(step.act);
-               return command != nullptr && command->installs;
+               return command != nullptr ? command->installs : step.guide.installs.value_or(false);
            });
+}
+
+bool Plan::hasOutage() const
+{
+    return std::ranges::count(steps, Span::Outage, &PlanStep::span) > 0;
+}
+
+bool Plan::isDowngrade() const
+{
+    return std::ranges::any_of(sourceVersions,
+                               [this](const auto& source) { return source.second > targetVersion; })
+           && installs();
+}
+
+QString estimateKey(const PlanStep& step)
+{
+    constexpr qsizetype kKeyMax = 120; // a key of the plan's text
+    QString title = step.title;
+    return (step.node ? title.replace(step.node->value, QStringLiteral("{node}")) : title)
+        .left(kKeyMax);
+}
+
+void addStopped(const Plan& plan, const PlanStep& step, std::vector<NodeId>& down)
+{
+    const bool spreads = step.span == Span::Spread && step.endsSpan();
+    if (!spreads && (step.span != Span::Outage || !step.takesVoterAway)) {
+        return;
+    }
+    for (const auto& [node, version] : plan.sourceVersions) {
+        // One node serves again while a spread upgrades the others. Only their number is known.
+        const bool stops = spreads ? plan.voters == 1 || node != plan.sourceVersions.begin()->first
+                                   : !step.node || step.node == node;
+        if (stops && std::ranges::count(down, node) == 0) {
+            down.push_back(node);
+        }
+    }
 }
 
 Millis Plan::expectedDuration() const
@@ -45,14 +81,19 @@ std::vector<ForecastPoint> forecast(const Plan& plan)
     std::vector<ForecastPoint> points{{Millis(0), plan.voters, std::nullopt}};
     Millis at(0);
     std::optional<NodeId> out;
+    std::vector<NodeId> down;
     for (const PlanStep& step : plan.steps) {
-        if (step.takesVoterAway && !out) {
+        addStopped(plan, step, down);
+        if (!down.empty()) {
+            add(points, {at, std::max(plan.voters - int(down.size()), 0), std::nullopt});
+        } else if (step.takesVoterAway && !out) {
             out = step.node;
             add(points, {at, plan.voters - 1, out});
         }
         at += expectedOf(step);
-        if (step.kind == StepKind::WaitBack && out && out == step.node) {
+        if (step.endsSpan() || (step.kind == StepKind::WaitBack && out && out == step.node)) {
             out.reset();
+            down.clear();
             add(points, {at, plan.voters, std::nullopt});
         }
     }

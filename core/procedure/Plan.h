@@ -7,6 +7,25 @@
 
 namespace quorate::procedure {
 
+/// The kind of block that a step comes from, where that changes how it runs. An outage and a spread
+/// end with their only WaitAllReady step.
+enum class Span {
+    None,
+    Nodes,  ///< `on-nodes` outside an outage
+    Outage, ///< nodes leave without a gate
+    Spread  ///< the first node passes the gate, and the product upgrades the others
+};
+
+/// A maintenance window. Either end may be open.
+struct Window {
+    std::optional<TimePoint> earliestStart{};
+    std::optional<TimePoint> latestEnd{};
+    bool operator==(const Window&) const = default;
+};
+
+/// How long steps took in earlier runs, by `estimateKey`.
+using Estimates = std::map<QString, Millis>;
+
 /// One concrete step. Everything a run needs is in it; nothing is looked up in the procedure again.
 struct PlanStep {
     StepId id; ///< "0012": its position, zero-padded
@@ -27,8 +46,20 @@ struct PlanStep {
     std::optional<QString> opensObligation;
     std::optional<QString> closesObligation;
     QString waitsFor; ///< "node-2 ready, 14.2.0, voter, stable for 2 min"
+    Span span = Span::None;
+    Guide guide{};
+    StepData data{};
+    bool isProof = false; ///< it verifies the manual step before it
     bool operator==(const PlanStep&) const = default;
+
+    /// Whether it is the wait that ends an outage or a spread.
+    [[nodiscard]] bool endsSpan() const
+    {
+        return kind == StepKind::WaitAllReady && (span == Span::Outage || span == Span::Spread);
+    }
 };
+/// The same for a step on any node, in any plan of its procedure.
+[[nodiscard]] QString estimateKey(const PlanStep& step);
 
 struct PlanPackage {
     PackageId id;
@@ -78,10 +109,15 @@ struct Plan {
     QString backupFolder;
     /// For the simulator. Empty where roles move with the leader, or no rule counts them.
     std::map<NodeId, QStringList> roles{};
+    std::vector<ValueSpec> values{};
+    Window window{};
+    Estimates estimates{}; ///< these have replaced the procedure's expected times
 
     bool operator==(const Plan&) const = default;
     /// Whether nodes end up on `targetVersion`, from a package or from their own repositories.
     [[nodiscard]] bool installs() const;
+    [[nodiscard]] bool hasOutage() const;
+    [[nodiscard]] bool isDowngrade() const;
     [[nodiscard]] Millis
     expectedDuration() const; ///< sum of expected; conditional rounds beyond the first count 0
 };
@@ -94,5 +130,7 @@ struct ForecastPoint {
     bool operator==(const ForecastPoint&) const = default;
 };
 std::vector<ForecastPoint> forecast(const Plan& plan);
+/// Updates `down`, the nodes that an outage or a spread may have stopped, for a step that begins.
+void addStopped(const Plan& plan, const PlanStep& step, std::vector<NodeId>& down);
 
 } // namespace quorate::procedure

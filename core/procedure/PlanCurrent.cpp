@@ -53,7 +53,9 @@ Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
                 .arg(plan.procedure.value),
             QStringLiteral("Put its file back, or make a new plan with another procedure"));
     }
-    if (procedure->sha256 != plan.procedureSha256) {
+    const bool isFormer =
+        !procedure->formerSha256.isEmpty() && procedure->formerSha256 == plan.procedureSha256;
+    if (procedure->sha256 != plan.procedureSha256 && !isFormer) {
         return detail::refuse("procedure-changed",
                               QStringLiteral("The procedure \"%1\" is not the one that this plan "
                                              "was made with: it was changed")
@@ -64,6 +66,8 @@ Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
     options.backupFolder = plan.backupFolder;
     options.parameters = plan.parameters;
     options.order = plan.order;
+    options.window = plan.window;
+    options.estimates = plan.estimates;
     if (!procedure->needsPackage && procedure->targetFrom.isEmpty()) {
         options.nodes = plan.order;
     }
@@ -72,6 +76,10 @@ Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
         return fail(std::move(now).error());
     }
     now->plannedAt = plan.plannedAt;
+    if (isFormer) { // everything else must still be the same
+        now->procedureSha256 = plan.procedureSha256;
+        now->procedureTitle = plan.procedureTitle;
+    }
     if (std::ranges::all_of(now->warnings, [&plan](const PlanWarning& warning) {
             return std::ranges::find(plan.warnings, warning) != plan.warnings.end();
         })) {

@@ -62,6 +62,22 @@ QJsonObject toJson(const CheckSpec& check)
             {word("parameters"), parameters}};
 }
 
+void addParts(QJsonObject& out, const PlanStep& step)
+{
+    const auto put = [&out](const char* key, const QString& text) {
+        if (!text.isEmpty()) {
+            out[word(key)] = text;
+        }
+    };
+    put("block", step.span == Span::None ? QString() : spanWords().at(int(step.span)));
+    put("link", step.guide.link);
+    put("lookFor", step.guide.lookFor);
+    put("capture", step.data.capture);
+    put("onlyIf", step.data.onlyIf);
+    put("ifFact", step.data.ifFact);
+    put("unlessFact", step.data.unlessFact);
+}
+
 QJsonObject toJson(const PlanStep& step)
 {
     QJsonObject out{{word("id"), step.id.value},
@@ -92,6 +108,7 @@ QJsonObject toJson(const PlanStep& step)
     if (step.closesObligation) {
         out[word("closes")] = *step.closesObligation;
     }
+    addParts(out, step);
     return out;
 }
 
@@ -161,6 +178,12 @@ void addScope(QJsonObject& out, const Plan& plan)
     out[word("plannedAt")] = toIso(plan.plannedAt);
     out[word("backupFolder")] = plan.backupFolder;
     out[word("expectedMs")] = qint64(plan.expectedDuration().count());
+    if (plan.window.earliestStart) {
+        out[word("earliestStart")] = toIso(*plan.window.earliestStart);
+    }
+    if (plan.window.latestEnd) {
+        out[word("latestEnd")] = toIso(*plan.window.latestEnd);
+    }
 }
 
 } // namespace

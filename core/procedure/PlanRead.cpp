@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/PlanFields.h"
 
-#include "core/procedure/Planner.h"
+#include "core/procedure/Duration.h"
+#include "core/procedure/LoaderGuided.h"
+#include "core/procedure/PlannerJudge.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/YamlReader.h"
 
@@ -18,7 +20,8 @@ const QStringList& plan()
     static const QStringList list = words(
         "format hash procedure cluster package target parameters source order roles voters policy "
         "stabilisation green-interval "
-        "speed users undo planned-at backup-folder warnings obligations checks steps");
+        "speed users undo planned-at backup-folder warnings obligations checks steps "
+        "earliest-start latest-end estimates values");
     return list;
 }
 const QStringList& procedure()
@@ -53,6 +56,8 @@ const QStringList& step()
         words("id do title node package service instructions question unmanaged-too "
               "local-data-too grace drain-limit when round waits-for expected warn-after limit "
               "retry takes-voter-away repeatable point-of-no-return opens closes "
+              "block link look-for installs restarts is-proof capture pattern only-if if-fact "
+              "unless-fact uses "
               "action variables run request check check-request check-timeout backup traits");
     return list;
 }
@@ -84,6 +89,7 @@ public:
         identity(in);
         package(in);
         scope(in);
+        timing(in);
         lists(in);
         std::size_t at = 0;
         for (const yaml::Node& item : in.sequence(word("steps")).items) {
@@ -198,6 +204,36 @@ private:
         m_plan.backupFolder = in.textOr(word("backup-folder"), {});
     }
 
+    void timing(yaml::MapReader& in)
+    {
+        const auto time = [&in](const char* key) {
+            return in.has(word(key)) ? std::optional(in.time(word(key))) : std::nullopt;
+        };
+        m_plan.window = {time("earliest-start"), time("latest-end")};
+        for (const auto& [step, text] : texts(in, word("estimates"))) {
+            m_plan.estimates[step] = durationFrom(text).value_or(Millis(0));
+        }
+    }
+
+    void parts(yaml::MapReader& in, PlanStep& step) const
+    {
+        const auto text = [&in](const char* key) { return detail::optionalText(in, key); };
+        step.span = Span(std::max<qsizetype>(
+            spanWords().indexOf(in.choiceOr(word("block"), spanWords(), spanWords().first())), 0));
+        step.guide = {text("link"), text("look-for"), detail::optionalFlag(in, "installs"),
+                      in.flagOr(word("restarts"), false)};
+        step.data = {text("capture"),     text("pattern"),
+                     text("only-if"),     text("if-fact"),
+                     text("unless-fact"), text("uses").split(u' ', Qt::SkipEmptyParts)};
+        step.isProof = in.flagOr(word("is-proof"), false);
+        if (!step.guide.link.isEmpty() && !detail::isWebLink(step.guide.link)) {
+            in.reject(word("link"), QStringLiteral("must start with https:// or http://"));
+        }
+        if (step.isProof && m_plan.steps.empty()) {
+            refuse(in, {word("is-proof")});
+        }
+    }
+
     Severity severity(yaml::MapReader& in)
     {
         return severityFrom(in.choice(word("severity"), severityWords())).value_or(Severity::Error);
@@ -212,7 +248,13 @@ private:
         }
         for (const yaml::Node& item : in.sequenceOrEmpty(word("obligations")).items) {
             yaml::MapReader one(m_report, item, word("obligations[]"), field::obligation());
-            m_plan.obligations.push_back({one.text(word("id")), one.text(word("title"))});
+            m_plan.obligations.push_back({one.text(word("id")), one.text(word("title")),
+                                          detail::optionalText(one, "if-connection-lost")});
+        }
+        for (const yaml::Node& item : in.sequenceOrEmpty(word("values")).items) {
+            yaml::MapReader one(m_report, item, word("values[]"), field::value());
+            m_plan.values.push_back({one.text(word("id")), one.text(word("title")),
+                                     detail::optionalText(one, "format")});
         }
         for (const yaml::Node& item : in.sequenceOrEmpty(word("checks")).items) {
             yaml::MapReader one(m_report, item, word("checks[]"), field::check());
@@ -350,6 +392,7 @@ private:
         step.warnAfter = in.durationOr(word("warn-after"), Millis(0));
         step.limit = in.duration(word("limit"));
         flags(in, step);
+        parts(in, step);
         return step;
     }
 

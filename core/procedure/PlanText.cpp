@@ -205,6 +205,35 @@ void writeScope(Writer& out, const Plan& plan, detail::PlanTextParts parts)
     }
 }
 
+void writeTiming(Writer& out, const Plan& plan)
+{
+    out.textUnlessEmpty("earliest-start",
+                        plan.window.earliestStart ? toIso(*plan.window.earliestStart) : QString());
+    out.textUnlessEmpty("latest-end",
+                        plan.window.latestEnd ? toIso(*plan.window.latestEnd) : QString());
+    std::map<QString, QString> estimates;
+    for (const auto& [step, time] : plan.estimates) {
+        estimates[step] = durationText(time);
+    }
+    writeTexts(out, "estimates", estimates);
+}
+
+void writeValues(Writer& out, const Plan& plan)
+{
+    if (plan.values.empty()) {
+        return;
+    }
+    out.gap();
+    out.openList("values");
+    for (const ValueSpec& value : plan.values) {
+        out.item();
+        out.text("id", value.id);
+        out.text("title", value.title);
+        out.textUnlessEmpty("format", value.format);
+    }
+    out.closeList();
+}
+
 void writeWarnings(Writer& out, const Plan& plan)
 {
     if (plan.warnings.empty()) {
@@ -232,6 +261,7 @@ void writeObligations(Writer& out, const Plan& plan)
         out.item();
         out.text("id", obligation.id);
         out.text("title", obligation.title);
+        out.textUnlessEmpty("if-connection-lost", obligation.ifConnectionLost);
     }
     out.closeList();
 }
@@ -295,6 +325,25 @@ void writeAct(Writer& out, const PlanStep& step)
     }
 }
 
+void writeParts(Writer& out, const PlanStep& step)
+{
+    out.textUnlessEmpty("block",
+                        step.span == Span::None ? QString() : spanWords().at(int(step.span)));
+    out.textUnlessEmpty("link", step.guide.link);
+    out.textUnlessEmpty("look-for", step.guide.lookFor);
+    if (step.guide.installs) {
+        out.flag("installs", *step.guide.installs);
+    }
+    out.flagUnless("restarts", step.guide.restarts, false);
+    out.flagUnless("is-proof", step.isProof, false);
+    out.textUnlessEmpty("capture", step.data.capture);
+    out.textUnlessEmpty("pattern", step.data.pattern);
+    out.textUnlessEmpty("only-if", step.data.onlyIf);
+    out.textUnlessEmpty("if-fact", step.data.ifFact);
+    out.textUnlessEmpty("unless-fact", step.data.unlessFact);
+    out.textUnlessEmpty("uses", step.data.uses.join(u' '));
+}
+
 void writeStep(Writer& out, const PlanStep& step)
 {
     out.item();
@@ -305,6 +354,7 @@ void writeStep(Writer& out, const PlanStep& step)
         out.text("node", step.node->value);
     }
     writeAct(out, step);
+    writeParts(out, step);
     if (step.when != When::Always) {
         out.text("when", toString(step.when));
     }
@@ -368,7 +418,9 @@ QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
         writePackage(out, *plan.package, parts);
     }
     writeScope(out, plan, parts);
+    writeTiming(out, plan);
     writeWarnings(out, plan);
+    writeValues(out, plan);
     writeObligations(out, plan);
     writeChecks(out, plan);
     writeSteps(out, plan);

@@ -17,9 +17,10 @@ namespace {
 using detail::refuse;
 
 /// The nodes' current versions; each node must have reported its own. Without a package only voters
-/// matter, since workers are not queried directly.
+/// matter, since workers are not queried directly. `assumed` is for ready nodes that report none.
 Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
-                                             const quorum::Assessment& assessment, bool votersOnly)
+                                             const quorum::Assessment& assessment, bool votersOnly,
+                                             const std::optional<Version>& assumed)
 {
     std::map<NodeId, Version> versions;
     QStringList silent;
@@ -29,6 +30,8 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
         }
         if (node.last && !node.last->self.version.isNull()) {
             versions[node.id] = node.last->self.version;
+        } else if (assumed && node.last && node.last->self.state == NodeState::Ready) {
+            versions[node.id] = *assumed;
         } else {
             silent.append(node.name.isEmpty() ? node.id.value : node.name);
         }
@@ -132,23 +135,63 @@ void copyHead(Plan& plan, const Procedure& procedure, const ClusterSnapshot& sna
     plan.checks = procedure.checks;
     plan.obligations = procedure.obligations;
     plan.plannedAt = snapshot.takenAt;
+    plan.values = procedure.values;
+    plan.window = options.window;
     plan.backupFolder = procedure.wantsBackup ? options.backupFolder : QString();
+}
+
+/// The version that the operator gives for ready nodes that report none; nullopt if none is needed,
+/// or the procedure asks for none.
+Result<std::optional<Version>> assumedVersion(const Procedure& procedure,
+                                              const ClusterSnapshot& snapshot,
+                                              const ParameterValues& values)
+{
+    const auto reportsNone = [](const NodeRecord& node) {
+        return node.last && node.last->self.state == NodeState::Ready
+               && node.last->self.version.isNull();
+    };
+    if (procedure.sourceFrom.isEmpty() || std::ranges::none_of(snapshot.nodes, reportsNone)) {
+        return std::optional<Version>();
+    }
+    const auto version = Version::parseVendor(values.at(procedure.sourceFrom).trimmed());
+    if (!version) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("bad-parameter"),
+            QStringLiteral(
+                "The nodes do not report their version, so the parameter \"%1\" must give it")
+                .arg(procedure.sourceFrom),
+            QStringLiteral("Copy it from the product's console"));
+    }
+    return std::optional(*version);
 }
 
 /// Sets order, versions and package for a procedure that installs one. `left` receives the nodes
 /// that already run its version.
 Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
                             const Package& package, const quorum::Assessment& assessment,
-                            std::vector<NodeId>& left)
+                            const ParameterValues& values, std::vector<NodeId>& left)
 {
-    auto versions = versionsOf(snapshot, assessment, false);
+    const auto assumed = assumedVersion(procedure, snapshot, values);
+    auto versions = assumed.and_then([&](const std::optional<Version>& version) {
+        return versionsOf(snapshot, assessment, false, version);
+    });
     if (!versions) {
         return fail(versions.error());
     }
     plan.sourceVersions = std::move(*versions);
-    if (const auto judged = detail::judgeVersions(procedure, package, plan.sourceVersions);
-        !judged) {
-        return judged;
+    if (auto judged = detail::judgeVersions(procedure, package, plan.sourceVersions); !judged) {
+        if (!detail::isOnlyAWarning(procedure, judged.error())) {
+            return judged;
+        }
+        plan.warnings.push_back(
+            {judged.error().code, Severity::Warning,
+             QStringLiteral("The path to %1 is not a listed one. Check the release notes. %2.")
+                 .arg(package.manifest.version.toString(), judged.error().cure)});
+    }
+    if (*assumed) {
+        plan.warnings.push_back({word("version-unverified"), Severity::Warning,
+                                 QStringLiteral("The nodes do not report their version. Only you "
+                                                "can verify that the upgrade has taken effect.")});
     }
     if (procedure.needsPackage) {
         plan.package = packageOf(package);
@@ -162,7 +205,9 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
 Result<void> scopeByChoice(Plan& plan, const Procedure& procedure, const ClusterSnapshot& snapshot,
                            const quorum::Assessment& assessment, const std::vector<NodeId>& wanted)
 {
-    auto versions = versionsOf(snapshot, assessment, true);
+    auto versions =
+        versionsOf(snapshot, assessment, true,
+                   procedure.definitionSha256.isEmpty() ? std::nullopt : std::optional(Version{}));
     if (!versions) {
         return fail(versions.error());
     }
@@ -251,7 +296,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     plan.voters = assessment.voters;
     std::vector<NodeId> left;
     const auto toTarget = [&](const Package& target) {
-        return scopeByPackage(plan, procedure, snapshot, target, assessment, left);
+        return scopeByPackage(plan, procedure, snapshot, target, assessment, *values, left);
     };
     const auto scoped = setStabilisation(plan, procedure, *values).and_then([&] {
         return procedure.needsPackage ? toTarget(*package)
@@ -266,8 +311,12 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (std::ranges::is_permutation(plan.order, options.order)) {
         plan.order = options.order;
     }
-    detail::unroll(plan, procedure,
-                   {snapshot, voters, options.capabilities, *values, options.variables});
+    if (auto unrolled = detail::unroll(plan, procedure,
+                                       {snapshot, voters, options.capabilities, *values,
+                                        options.variables, options.estimates});
+        !unrolled) {
+        return fail(std::move(unrolled).error());
+    }
     if (plan.steps.size() > detail::kPlanStepsMax) {
         return fail(
             ErrorKind::Validation, QStringLiteral("plan-too-long"),
@@ -277,8 +326,9 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (const auto judged = detail::judgeTexts(plan); !judged) {
         return fail(judged.error());
     }
-    plan.warnings = detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
-                                        !options.lacksLease);
+    std::ranges::move(detail::warningsFor(plan, left, assessment.leader || !hasTerms(snapshot),
+                                          !options.lacksLease),
+                      std::back_inserter(plan.warnings));
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
         plan.warnings.push_back(
             {QStringLiteral("voters-not-proved"), Severity::Info,

@@ -19,15 +19,17 @@ struct PlanOptions {
     std::vector<NodeId> order{};
     Variables variables{};   ///< of the cluster, for the actions of a system definition
     bool lacksLease = false; ///< a system definition without a shell
+    Window window{};
+    Estimates estimates{};
 };
 
 /// Pure. Validation/Precondition errors: "wrong-system", "unsupported-path" (names the nodes and
 /// the tested paths), "no-package", "package-not-newer", "nodes-unknown" (a node's version is not
 /// known), "no-backup-folder", "capability-missing", "bad-speed", "speed-not-practice",
 /// "bad-policy", "plan-too-long", "wrong-platform", "parameter-unknown", "bad-parameter",
-/// "node-unknown", "node-not-voter", "nodes-not-choosable". Nodes that run the package's version
-/// already are left out of the order. Without a package the order has the voters only: workers and
-/// learners cannot be shown to be back.
+/// "node-unknown", "node-not-voter", "nodes-not-choosable", "wrong-cluster", "bad-window". Nodes
+/// that run the package's version already are left out of the order. Without a package the order
+/// has the voters only: workers and learners cannot be shown to be back.
 [[nodiscard]] Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapshot,
                                     const std::optional<Package>& package,
                                     const PlanOptions& options);

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/PlannerJudge.h"
 
+#include "core/domain/ControlPlane.h"
+#include "core/procedure/NodeChoices.h"
 #include "core/procedure/Paths.h"
 #include "core/procedure/Scale.h"
 #include "core/procedure/Words.h"
 #include "core/procedure/YamlReader.h"
+
+#include <QUrl>
 
 #include <algorithm>
 #include <cmath>
@@ -51,6 +55,17 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
                       QStringLiteral("%1 is for all nodes: leaving some out would mix versions")
                           .arg(procedure.title),
                       QStringLiteral("Plan without choosing nodes"));
+    }
+    if (const auto& end = options.window.latestEnd;
+        end
+        && *end <= std::max(snapshot.takenAt,
+                            options.window.earliestStart.value_or(snapshot.takenAt))) {
+        return fail(
+            ErrorKind::Validation, word("bad-window"),
+            QStringLiteral(
+                "The maintenance window ends at %1, which is in the past or not after its start")
+                .arg(toIso(*end)),
+            QStringLiteral("Plan again with a later end"));
     }
     for (const QString& need : procedure.capabilities) {
         if (!options.capabilities.contains(need)) {
@@ -101,6 +116,14 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
                 .arg(displayName(system)),
             QStringLiteral("Connect the cluster again, and accept the new definition"));
     }
+    if (anyNodeReports(snapshot, kManagedControlPlane)) {
+        return refuse("control-plane-managed",
+                      QStringLiteral("The cluster's provider runs the control plane"),
+                      QStringLiteral("Use the provider's tools to maintain it"));
+    }
+    if (auto fits = judgeRequirements(procedure, snapshot); !fits) {
+        return fits;
+    }
     if (procedure.needsPackage && !package) {
         return refuse(
             "no-package",
@@ -108,6 +131,49 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
             QStringLiteral("Choose the package file"));
     }
     return procedure.needsPackage ? judgePackageSystem(*package, system) : Result<void>();
+}
+
+/// Names the releases in between, if the paths lead there at all.
+QString routeAdvice(const Procedure& procedure, const Version& from, const Version& to)
+{
+    const std::vector<Version> route = routeBetween(procedure.paths, from, to);
+    if (route.size() < 2) {
+        return procedure.isDowngrade ? QStringLiteral("Choose a version that these paths lead to")
+                                     : QStringLiteral("Upgrade to a version in between first");
+    }
+    QStringList names{from.toString()};
+    std::ranges::transform(route, std::back_inserter(names), &Version::toString);
+    return QStringLiteral("Upgrade in %1 steps: %2")
+        .arg(route.size())
+        .arg(names.join(QStringLiteral(" → ")));
+}
+
+Result<void> judgeDirection(const Procedure& procedure, const Version& target,
+                            const std::map<NodeId, Version>& versions)
+{
+    QStringList beyond;
+    bool isAnyToDo = false;
+    for (const auto& [node, version] : versions) {
+        isAnyToDo = isAnyToDo || version != target;
+        if (procedure.isDowngrade ? version < target : version > target) {
+            beyond.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
+        }
+    }
+    if (beyond.isEmpty() && isAnyToDo) {
+        return {};
+    }
+    const QString message =
+        beyond.isEmpty()
+            ? QStringLiteral("Every node runs %1 already").arg(target.toString())
+            : (procedure.isDowngrade ? QStringLiteral("%1 is newer than what runs on %2")
+                                     : QStringLiteral("%1 is older than what runs on %2"))
+                  .arg(target.toString(), beyond.join(QStringLiteral(", ")));
+    return procedure.isDowngrade
+               ? refuse("package-not-older", message,
+                        QStringLiteral("Choose an older package, or a procedure that upgrades"))
+               : refuse("package-not-newer", message,
+                        QStringLiteral(
+                            "Choose a newer package; going back is never done by an upgrade"));
 }
 
 } // namespace
@@ -128,40 +194,29 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
                            const std::map<NodeId, Version>& versions)
 {
     const Version target = package.manifest.version;
-    QStringList newer;
+    if (auto direction = judgeDirection(procedure, target, versions); !direction) {
+        return direction;
+    }
     QStringList unsupported;
-    bool isAnyOlder = false;
+    Version oldest = target;
     for (const auto& [node, version] : versions) {
         const auto fits = [from = version](const VersionRange& range) {
             return range.contains(from);
         };
-        const auto& accepts = package.manifest.from;
         // Only a package in our own format says which versions it accepts.
         const bool isTaken = !procedure.definitionSha256.isEmpty()
-                             || std::any_of(accepts.begin(), accepts.end(), fits);
-        if (version > target) {
-            newer.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
-        } else if (version < target) {
-            isAnyOlder = true;
-            if (!isTaken || !supportsPath(procedure.paths, version, target)) {
-                unsupported.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
-            }
+                             || std::ranges::any_of(package.manifest.from, fits);
+        if (version != target && (!isTaken || !supportsPath(procedure.paths, version, target))) {
+            unsupported.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
+            oldest = std::min(oldest, version);
         }
-    }
-    if (!newer.isEmpty() || !isAnyOlder) {
-        return refuse(
-            "package-not-newer",
-            newer.isEmpty() ? QStringLiteral("Every node runs %1 already").arg(target.toString())
-                            : QStringLiteral("%1 is older than what runs on %2")
-                                  .arg(target.toString(), newer.join(QStringLiteral(", "))),
-            QStringLiteral("Choose a newer package; going back is never done by an upgrade"));
     }
     if (!unsupported.isEmpty() && !procedure.definitionSha256.isEmpty()) {
         return refuse("unsupported-path",
                       QStringLiteral("%1 cannot be reached from %2. Supported paths: %3")
                           .arg(target.toString(), unsupported.join(QStringLiteral(", ")),
                                pathsText(procedure.paths)),
-                      QStringLiteral("Upgrade to a version in between first"));
+                      routeAdvice(procedure, oldest, target));
     }
     if (!unsupported.isEmpty()) {
         QStringList accepted;
@@ -175,9 +230,14 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
                                pathsText(procedure.paths),
                                accepted.isEmpty() ? QStringLiteral("nothing")
                                                   : accepted.join(QStringLiteral(", "))),
-                      QStringLiteral("Upgrade to a version in between first"));
+                      routeAdvice(procedure, oldest, target));
     }
     return {};
+}
+
+bool isOnlyAWarning(const Procedure& procedure, const Error& refusal)
+{
+    return procedure.allowsOtherPaths && refusal.code == word("unsupported-path");
 }
 
 Result<void> judgeTested(const Procedure& procedure, const Plan& plan)
@@ -185,9 +245,7 @@ Result<void> judgeTested(const Procedure& procedure, const Plan& plan)
     QStringList untested;
     for (const NodeId& node : plan.order) {
         const Version& version = plan.sourceVersions.at(node);
-        if (std::ranges::none_of(procedure.paths, [&](const SupportedPath& path) {
-                return path.from.contains(version);
-            })) {
+        if (!version.isNull() && !startsFrom(procedure.paths, version)) {
             untested.append(QStringLiteral("%1 (%2)").arg(node.value, version.toString()));
         }
     }
@@ -205,12 +263,20 @@ Result<void> judgeTested(const Procedure& procedure, const Plan& plan)
                   QStringLiteral("Adapt a copy of the procedure once you have tried it there"));
 }
 
+bool isWebLink(const QString& text)
+{
+    const QUrl url(text, QUrl::StrictMode);
+    return url.isValid() && !url.host().isEmpty() && url.userInfo().isEmpty()
+           && (url.scheme() == word("https") || url.scheme() == word("http"));
+}
+
 Result<void> judgeTexts(const Plan& plan)
 {
     for (const PlanStep& step : plan.steps) {
         const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr;
         const qsizetype longest =
-            manual ? std::max(manual->instructions.size(), manual->question.size())
+            manual ? std::max({manual->instructions.size(), manual->question.size(),
+                               step.guide.lookFor.size(), step.guide.link.size()})
                    : step.title.size();
         const bool isEmpty = manual && manual->instructions.trimmed().isEmpty();
         if (longest > yaml::MapReader::kTextMax || isEmpty) {
@@ -219,6 +285,13 @@ Result<void> judgeTexts(const Plan& plan)
                             .arg(step.title.left(60),
                                  isEmpty ? QStringLiteral("empty") : QStringLiteral("too long")),
                         QStringLiteral("Say in a sentence or two what is to be done"));
+        }
+        if (!step.guide.link.isEmpty() && !isWebLink(step.guide.link)) {
+            return fail(
+                ErrorKind::Validation, word("bad-parameter"),
+                QStringLiteral("The link of \"%1\" would be %2, which is not a valid web address")
+                    .arg(step.title.left(60), step.guide.link.left(200)),
+                QStringLiteral("Check the parameters and the cluster's settings"));
         }
     }
     return {};
@@ -250,8 +323,8 @@ Result<void> judgePackage(const std::vector<Procedure>& procedures, const Cluste
             continue;
         }
         const auto judged = detail::judgeVersions(procedure, package, versions);
-        if (judged) {
-            return judged;
+        if (judged || detail::isOnlyAWarning(procedure, judged.error())) {
+            return {};
         }
         verdict = verdict ? judged : verdict; // keep the first error
     }

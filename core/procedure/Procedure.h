@@ -7,6 +7,8 @@
 #include "core/domain/Act.h"
 #include "core/domain/Enums.h"
 #include "core/domain/Package.h"
+#include "core/procedure/Parts.h"
+#include "core/procedure/Values.h"
 
 #include <map>
 #include <vector>
@@ -42,6 +44,8 @@ struct RetryPolicy {
 struct ObligationSpec {
     QString id;
     QString title;
+    /// Set if the node accepts no new connection while this is open: what to do if ours is lost.
+    QString ifConnectionLost{};
     bool operator==(const ObligationSpec&) const = default;
 };
 
@@ -77,10 +81,13 @@ struct StepTemplate {
     bool pointOfNoReturn = false;
     std::optional<QString> opensObligation;
     std::optional<QString> closesObligation;
+    Guide guide{};
+    StepData data{};
+    std::optional<act::Command> proof{}; ///< the health gate that verifies a manual step
     bool operator==(const StepTemplate&) const = default;
 };
 
-enum class BlockKind { Once, EachNode, OnOneNode, Repeat };
+enum class BlockKind { Once, EachNode, OnOneNode, Repeat, OnNodes, Outage, Spread };
 
 /// `once`, `each` (order: leader last; one at a time), `on-one`, `repeat` (inside each; at most
 /// `timesMax` rounds, each step with its own `when`).
@@ -89,6 +96,7 @@ struct Block {
     int timesMax = 1;
     std::vector<StepTemplate> steps;
     std::vector<Block> blocks;
+    NodeChoice nodes{};
     bool operator==(const Block&) const = default;
 };
 
@@ -106,6 +114,7 @@ struct SupportedPath {
     VersionRange from;
     VersionRange to;
     bool oneMinorAtATime = false;
+    Version via{}; ///< the release to suggest when this path is one hop of several
     bool operator==(const SupportedPath&) const = default;
 };
 
@@ -134,6 +143,14 @@ struct Procedure {
     QString targetFrom{};          ///< the parameter that pins the version, where there is no file
     QString runningVersion{};      ///< as in SystemActions
     QByteArray definitionSha256{}; ///< of the system definition that its actions come from
+    std::vector<ValueSpec> values{};
+    Requirements requirements{};
+    std::optional<bool> keepsCluster{}; ///< nullopt: the file does not say
+    std::optional<bool> skipsVersions{};
+    bool isDowngrade = false;
+    bool allowsOtherPaths = false; ///< a path that is not listed is a warning, not a refusal
+    QString sourceFrom{};      ///< the parameter that gives the version of nodes that report none
+    QByteArray formerSha256{}; ///< of the file before its title changed; its plans stay valid
     bool operator==(const Procedure&) const = default;
 };
 

@@ -2,9 +2,12 @@
 #include "core/procedure/Unroll.h"
 
 #include "core/procedure/ManualText.h"
+#include "core/procedure/NodeChoices.h"
+#include "core/procedure/PlannerJudge.h"
 #include "core/procedure/Scale.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace quorate::procedure::detail {
 namespace {
@@ -39,10 +42,49 @@ public:
                 inside(block, node, again);
             }
             return;
+        case BlockKind::OnNodes: onNodes(block); return;
+        case BlockKind::Outage: within(Span::Outage, block, std::nullopt); return;
+        case BlockKind::Spread: spread(block); return;
         }
     }
 
+    [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
+
 private:
+    std::vector<NodeId> chosen(const NodeChoice& choice)
+    {
+        auto nodes = chooseNodes(choice, m_plan, m_input.snapshot, m_input.parameters);
+        if (!nodes && !m_error) {
+            m_error = nodes.error();
+        }
+        return nodes.value_or(std::vector<NodeId>());
+    }
+
+    void within(Span span, const Block& block, const std::optional<NodeId>& node)
+    {
+        const Span outer = std::exchange(m_span, span);
+        inside(block, node, 1);
+        m_span = outer;
+    }
+
+    void onNodes(const Block& block)
+    {
+        m_inEach = true;
+        for (const NodeId& node : chosen(block.nodes)) {
+            within(m_span == Span::Outage ? Span::Outage : Span::Nodes, block, node);
+        }
+        m_inEach = false;
+    }
+
+    void spread(const Block& block)
+    {
+        const std::vector<NodeId> nodes =
+            isGiven(m_input.parameters, block.nodes.named) ? chosen(block.nodes) : m_plan.order;
+        if (!nodes.empty()) {
+            within(Span::Spread, block, nodes.front());
+        }
+    }
+
     void inside(const Block& block, const std::optional<NodeId>& node, int round)
     {
         for (const StepTemplate& step : block.steps) {
@@ -62,11 +104,94 @@ private:
         if (m_plan.steps.size() > kPlanStepsMax || isLeftOut) {
             return;
         }
+        m_plan.steps.push_back(planned(from, node, round));
+        if (from.proof) {
+            StepTemplate proof;
+            proof.title = QStringLiteral("Verify: %1").arg(from.title);
+            proof.act = *from.proof;
+            proof.limit = from.limit;
+            proof.retry = from.retry;
+            proof.closesObligation = from.closesObligation;
+            m_plan.steps.push_back(planned(proof, node.value_or(firstNode()), round));
+            m_plan.steps.back().isProof = true;
+        }
+    }
+
+    [[nodiscard]] NodeId firstNode() const
+    {
+        return m_plan.order.empty() ? NodeId{} : m_plan.order.front();
+    }
+
+    /// The host part of the node's address, as it is written in a URL.
+    [[nodiscard]] QString hostOf(const NodeId& id) const
+    {
+        const NodeRecord* node = m_input.snapshot.node(id);
+        const QString address =
+            node != nullptr && !node->address.isEmpty() ? node->address : id.value;
+        if (address.count(u':') < 2) {
+            return address.section(u':', 0, 0);
+        }
+        return u'[' + (address == id.value ? address : address.section(u':', 0, -2)) + u']';
+    }
+
+    [[nodiscard]] QString filled(const QString& text, const std::optional<NodeId>& node) const
+    {
+        if (!text.contains(u'{')) {
+            return text;
+        }
+        ParameterValues values = m_input.parameters;
+        for (const auto& [name, value] : m_input.variables) {
+            values.try_emplace(QString(name).replace(u'_', u'-'), value);
+        }
+        values.insert({{QStringLiteral("address"), hostOf(node.value_or(firstNode()))},
+                       {QStringLiteral("first-node"), nameOf(firstNode())},
+                       {QStringLiteral("first-address"), hostOf(firstNode())},
+                       {QStringLiteral("target-version"), m_plan.targetVersion.toString()}});
+        if (m_plan.package) {
+            const auto& files = m_plan.package->files;
+            values.try_emplace(QStringLiteral("package-name"),
+                               files.empty() ? m_plan.package->id.value : files.front().name);
+        }
+        return filledIn(text, values, node ? nameOf(*node) : QString());
+    }
+
+    [[nodiscard]] QStringList valuesUsedBy(const PlanStep& step) const
+    {
+        const act::Command* command = commandIn(step.act);
+        const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr;
+        QStringList used;
+        for (const ValueSpec& value : m_procedure.values) {
+            if ((command != nullptr && value.id != step.data.capture
+                 && usesValue(*command, value.id))
+                || (manual != nullptr
+                    && placeholdersIn(manual->instructions + manual->question + step.guide.lookFor)
+                           .contains(value.id))) {
+                used.append(value.id);
+            }
+        }
+        return used;
+    }
+
+    void applyEstimate(PlanStep& step)
+    {
+        const auto found = m_input.estimates.empty() ? m_input.estimates.end()
+                                                     : m_input.estimates.find(estimateKey(step));
+        if (found != m_input.estimates.end()) {
+            const bool waits =
+                step.kind == StepKind::WaitBack || step.kind == StepKind::WaitAllReady;
+            step.expected = std::min(
+                std::max(found->second, waits ? m_plan.stabilisation : Millis(0)), step.limit);
+            m_plan.estimates.insert(*found);
+        }
+    }
+
+    PlanStep planned(const StepTemplate& from, const std::optional<NodeId>& node, int round)
+    {
         PlanStep step;
         step.id =
             StepId{QStringLiteral("%1").arg(m_plan.steps.size() + 1, 4, 10, QLatin1Char('0'))};
         step.kind = from.kind;
-        step.title = filledIn(from.title, values, node ? nameOf(*node) : QString());
+        step.title = filled(from.title, node);
         step.node = from.kind == StepKind::WaitAllReady ? std::nullopt : node;
         step.when = from.when;
         step.round = round;
@@ -86,13 +211,20 @@ private:
         if (from.act) {
             setAct(step, concrete(from, step.node), from.takesNodeAway);
         }
-        m_plan.steps.push_back(std::move(step));
+        step.span = m_span;
+        step.guide = from.guide;
+        step.guide.link = filled(from.guide.link, node);
+        step.guide.lookFor = filled(from.guide.lookFor, node);
+        step.data = from.data;
+        step.data.uses = valuesUsedBy(step);
+        applyEstimate(step);
+        return step;
     }
 
     void setAct(PlanStep& step, const Act& act, bool takesNodeAway) const
     {
-        step.takesVoterAway =
-            step.node && isVoter(*step.node) && (takesNodeAway || quorate::takesVoterAway(act));
+        step.takesVoterAway = (step.node ? isVoter(*step.node) : m_span == Span::Outage)
+                              && (takesNodeAway || quorate::takesVoterAway(act));
         step.repeatable = isRepeatable(act);
         step.act = act;
         if (const act::Command* command = commandIn(step.act)) {
@@ -123,6 +255,7 @@ private:
             return std::nullopt;
         }
         ObligationSpec made = *spec;
+        made.ifConnectionLost = filled(made.ifConnectionLost, node);
         if (m_inEach && node) {
             made.id += QLatin1Char('/') + node->value;
             made.title += QStringLiteral(": ") + nameOf(*node);
@@ -150,9 +283,8 @@ private:
             command->bind(variablesFor(node));
             command->folder = command->backup.isEmpty() ? QString() : m_plan.backupFolder;
         } else if (auto* manual = std::get_if<act::Manual>(&act)) {
-            const QString name = node ? nameOf(*node) : QString();
-            manual->instructions = filledIn(manual->instructions, m_input.parameters, name);
-            manual->question = filledIn(manual->question, m_input.parameters, name);
+            manual->instructions = filled(manual->instructions, node);
+            manual->question = filled(manual->question, node);
         }
         return act;
     }
@@ -164,6 +296,8 @@ private:
             all[variableName(id)] = value;
         }
         all[QStringLiteral("node")] = node.value_or(NodeId{}).value;
+        all.try_emplace(QStringLiteral("first_node"), firstNode().value);
+        all.try_emplace(QStringLiteral("target_version"), m_plan.targetVersion.toString());
         if (m_plan.package && !m_plan.package->files.empty()) {
             const QString folder = stagingFolder(m_plan.package->sha256);
             all[QStringLiteral("package_dir")] = folder;
@@ -220,18 +354,52 @@ private:
     const Procedure& m_procedure;
     const UnrollInput& m_input;
     Scale m_scale;
-    bool m_inEach = false;
+    bool m_inEach = false; ///< or in `on-nodes`
+    Span m_span = Span::None;
+    std::optional<Error> m_error;
 };
+
+/// The loader cannot know whether two `on-nodes` blocks choose the same nodes.
+Result<void> judgeObligations(const Plan& plan)
+{
+    std::map<QString, QString> open;
+    for (const PlanStep& step : plan.steps) {
+        if (step.opensObligation && step.span != Span::None) {
+            open[*step.opensObligation] = step.title;
+        }
+        open.erase(step.closesObligation.value_or(QString()));
+    }
+    if (open.empty()) {
+        return {};
+    }
+    return refuse("obligation-unclosed",
+                  QStringLiteral("\"%1\" opens the obligation \"%2\", and no later step closes it")
+                      .arg(open.begin()->second, open.begin()->first),
+                  QStringLiteral("Correct the procedure so that both steps run on the same nodes"));
+}
 
 } // namespace
 
-void unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input)
+Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input)
 {
     plan.obligations.clear();
+    for (const Block& block : procedure.blocks) { // the node that a spread begins on is the first
+        if (block.kind == BlockKind::Spread && isGiven(input.parameters, block.nodes.named)) {
+            const auto named = chooseNodes(block.nodes, plan, input.snapshot, input.parameters)
+                                   .value_or(std::vector<NodeId>());
+            std::stable_partition(
+                plan.order.begin(), plan.order.end(),
+                [&named](const NodeId& node) { return std::ranges::count(named, node) > 0; });
+        }
+    }
     Unroller unroller(plan, procedure, input);
     for (const Block& block : procedure.blocks) {
         unroller.block(block, std::nullopt, 1);
     }
+    if (unroller.error()) {
+        return fail(*unroller.error());
+    }
+    return plan.steps.size() > kPlanStepsMax ? Result<void>() : judgeObligations(plan);
 }
 
 } // namespace quorate::procedure::detail

@@ -17,11 +17,12 @@ struct UnrollInput {
     const std::set<QString>& capabilities;
     const ParameterValues& parameters;
     const Variables& variables;
+    const Estimates& estimates;
 };
 
 /// Fills `plan.steps` and `plan.obligations` from the procedure's blocks. All other plan fields
-/// must already be set.
-void unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input);
+/// must already be set. Fails like chooseNodes.
+[[nodiscard]] Result<void> unroll(Plan& plan, const Procedure& procedure, const UnrollInput& input);
 
 /// What the operator has to know or accept before the run, most serious first.
 std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>& left,

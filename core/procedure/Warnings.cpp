@@ -104,6 +104,40 @@ void addConsents(const Plan& plan, std::vector<PlanWarning>& out)
     }
 }
 
+void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
+{
+    if (plan.hasOutage()) {
+        out.push_back({word("outage"), Severity::Warning,
+                       QStringLiteral("This plan has an outage: nodes are stopped without a quorum "
+                                      "check, and all of them may be down at once.")});
+    }
+    if (plan.isDowngrade()) {
+        out.push_back({word("downgrade"), Severity::Warning,
+                       QStringLiteral("This plan installs an older version, %1.")
+                           .arg(plan.targetVersion.toString())});
+    }
+    const auto held = std::ranges::find_if(plan.obligations, [](const ObligationSpec& obligation) {
+        return !obligation.ifConnectionLost.isEmpty();
+    });
+    if (held != plan.obligations.end()) {
+        out.push_back(
+            {word("held-connection"), Severity::Warning,
+             QStringLiteral("For a part of the run, a lost connection cannot be reopened. Make "
+                            "sure that you have a second way into each node, and do not close "
+                            "Quorate or let this computer sleep.")});
+    }
+    const Window& window = plan.window;
+    if (window.earliestStart && window.latestEnd
+        && *window.earliestStart + plan.expectedDuration() > *window.latestEnd) {
+        out.push_back(
+            {word("window-too-short"), Severity::Warning,
+             QStringLiteral("The run is expected to take %1, but the maintenance window lasts %2. "
+                            "It will pause before work that would not finish in time.")
+                 .arg(toDurationText(plan.expectedDuration()),
+                      toDurationText(*window.latestEnd - *window.earliestStart))});
+    }
+}
+
 bool hasMixedVersions(const Plan& plan)
 {
     return std::any_of(
@@ -120,7 +154,9 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
     if (plan.cutsUsersOff) {
         out.push_back({word("users-cut-off"), Severity::Warning, plan.userImpact});
     }
-    if (const auto warning = aboutMargin(plan)) {
+    addRisks(plan, out);
+    const bool hasGate = std::ranges::count(plan.steps, StepKind::Gate, &PlanStep::kind) > 0;
+    if (const auto warning = hasGate ? aboutMargin(plan) : std::nullopt) {
         out.push_back(*warning);
     }
     if (!hasLease) {

@@ -107,6 +107,12 @@ const QStringList& stepWords()
     return list;
 }
 
+const QStringList& spanWords()
+{
+    static const QStringList list = words("none on-nodes outage spread");
+    return list;
+}
+
 const QStringList& parameterTypeWords()
 {
     static const QStringList list = words("text flag duration");
@@ -135,7 +141,8 @@ const QStringList& procedure()
 {
     static const QStringList list =
         words("format id title system platform source versions users needs-package wants-backup "
-              "capabilities stabilisation target parameters obligations checks steps undo");
+              "capabilities stabilisation target parameters obligations checks steps undo "
+              "requires method downgrade other-paths from values former-sha256");
     return list;
 }
 const QStringList& source()
@@ -145,7 +152,7 @@ const QStringList& source()
 }
 const QStringList& path()
 {
-    static const QStringList list = words("from to one-minor-at-a-time");
+    static const QStringList list = words("from to one-minor-at-a-time via");
     return list;
 }
 const QStringList& users()
@@ -160,7 +167,7 @@ const QStringList& parameter()
 }
 const QStringList& obligation()
 {
-    static const QStringList list = words("id title");
+    static const QStringList list = words("id title if-connection-lost");
     return list;
 }
 const QStringList& check()
@@ -170,7 +177,7 @@ const QStringList& check()
 }
 const QStringList& block()
 {
-    static const QStringList list = words("once each on-one repeat");
+    static const QStringList list = words("once each on-one repeat on-nodes outage spread");
     return list;
 }
 const QStringList& once()
@@ -193,13 +200,39 @@ const QStringList& repeat()
     static const QStringList list = words("times-max steps");
     return list;
 }
+const QStringList& onNodes()
+{
+    static const QStringList list = words("nodes except role fact optional steps");
+    return list;
+}
+const QStringList& spread()
+{
+    static const QStringList list = words("nodes steps");
+    return list;
+}
+const QStringList& value()
+{
+    static const QStringList list = words("id title format");
+    return list;
+}
+const QStringList& requirements()
+{
+    static const QStringList list = words("nodes-min nodes-max role fact without-fact reason");
+    return list;
+}
+const QStringList& method()
+{
+    static const QStringList list = words("keeps-cluster skips-versions");
+    return list;
+}
 const QStringList& step()
 {
-    static const QStringList list =
-        words("do title action service instructions question takes-node-away unmanaged-too "
-              "local-data-too "
-              "grace drain-limit only-with only-without when expected warn-after limit retry "
-              "point-of-no-return opens closes");
+    static const QStringList list = words(
+        "do title action service instructions question takes-node-away unmanaged-too "
+        "local-data-too "
+        "grace drain-limit only-with only-without when expected warn-after limit retry "
+        "point-of-no-return opens closes link look-for proof installs restarts capture pattern "
+        "only-if if-fact unless-fact");
     return list;
 }
 const QStringList& retry()

@@ -22,6 +22,7 @@ const QStringList& stepWords();
 /// Names of all acts that a platform can be asked for (manual is not one: a person does it).
 const QStringList& actWords();
 
+const QStringList& spanWords();          ///< in the order of Span
 const QStringList& parameterTypeWords(); ///< in the order of ParameterType
 const QStringList& systemWords();
 const QStringList& severityWords();
@@ -35,11 +36,16 @@ const QStringList& users();
 const QStringList& parameter();
 const QStringList& obligation();
 const QStringList& check();
-const QStringList& block(); ///< a block in a step list has exactly one of these
+const QStringList& block(); ///< a block in a step list has one of these; in the order of BlockKind
 const QStringList& once();
 const QStringList& each();
 const QStringList& onOne();
 const QStringList& repeat();
+const QStringList& onNodes();
+const QStringList& spread();
+const QStringList& value();
+const QStringList& requirements();
+const QStringList& method();
 const QStringList& step();
 const QStringList& retry();
 const QStringList& ofDrain(); ///< the step() fields that only a drain has

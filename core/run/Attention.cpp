@@ -63,10 +63,26 @@ constexpr Wording kWordings[] = {
     {"obligation-open", "The steps are done, but something temporary was not undone",
      "Undo it by hand, then cancel the run to end it."},
     {"not-done", "The manual step \"%2\" is not done", "Resume asks for it again."},
+    {"value-missing", "A value for \"%2\" is missing",
+     "Find it in the output or on the node, and enter it."},
+    {"fact-missing", "It is not known whether \"%2\" is needed",
+     "Check the node. Then check again, carry out the step, or skip it."},
+    {"window-closed", "The next part would not finish within the maintenance window",
+     "Continue outside the window, or cancel the run and plan the rest for another window."},
+    {"outage-refused", "The outage was not started, because a node does not answer",
+     "Check the node and its network, then resume."},
+    {"connection-lost", "The connection to %1 is lost and cannot be reopened",
+     "Restore access to the node, then resume."},
 };
 
 QString unharmedOf(const procedure::Plan& plan, const RunState& state)
 {
+    if (!state.nodesDown.empty()) {
+        return QStringLiteral("The outage continues until the stopped services are started again");
+    }
+    if (state.nodeOut && stepAt(plan, state.current).span == procedure::Span::Spread) {
+        return QStringLiteral("The product upgrades the other nodes by itself");
+    }
     if (state.nodeOut) {
         return plan.voters > 1
                    ? QStringLiteral("This run is working only on %1").arg(state.nodeOut->value)
@@ -101,6 +117,11 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
                                   .replace(QLatin1String("%2"), title);
             attention.next = QString::fromLatin1(wording.next);
         }
+    }
+    if (code == QLatin1String("operation-failed") && attention.error
+        && !attention.error->cure.isEmpty()) {
+        const QString& cure = attention.error->cure;
+        attention.next = cure.endsWith(u'.') ? cure : cure + u'.';
     }
     if (!what.isEmpty()) {
         // A gate refusal already says what cannot be done.

@@ -29,6 +29,8 @@ QString toString(Stage stage)
     case Stage::WaitReady: return QStringLiteral("wait-ready");
     case Stage::Verify: return QStringLiteral("verify");
     case Stage::Ask: return QStringLiteral("ask");
+    case Stage::Value: return QStringLiteral("value");
+    case Stage::Window: return QStringLiteral("window");
     }
     return {};
 }

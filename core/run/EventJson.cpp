@@ -132,7 +132,8 @@ QJsonObject bodyJson(const EventBody& body)
                 QJsonObject object{{QStringLiteral("run"), e.run.value},
                                    {QStringLiteral("by"), e.startedBy},
                                    {QStringLiteral("accepted"), accepted},
-                                   {QStringLiteral("checksDrain"), e.checksDrain}};
+                                   {QStringLiteral("checksDrain"), e.checksDrain},
+                                   {QStringLiteral("needsFacts"), e.needsFacts}};
                 if (!e.planHash.isEmpty()) {
                     object[QStringLiteral("planHash")] = e.planHash;
                 }
@@ -162,8 +163,12 @@ QJsonObject bodyJson(const EventBody& body)
                                   });
             },
             [](const event::Commanded& e) {
-                return QJsonObject{{QStringLiteral("command"), toString(e.command)},
+                QJsonObject object{{QStringLiteral("command"), toString(e.command)},
                                    {QStringLiteral("by"), e.by}};
+                if (e.value) {
+                    object[QStringLiteral("value")] = *e.value;
+                }
+                return object;
             },
             [](const event::Resumed& e) {
                 return QJsonObject{{QStringLiteral("by"), e.by}};
@@ -181,6 +186,7 @@ event::Started startedFrom(JsonReader& in)
     event::Started started{RunId{in.string("run")}, in.string("by"), {}, {}};
     started.planHash = in.stringOr("planHash", {});
     started.checksDrain = in.booleanOr("checksDrain", false);
+    started.needsFacts = in.booleanOr("needsFacts", false);
     const QStringList accepted = in.strings("accepted");
     started.acceptedWarnings.assign(accepted.begin(), accepted.end());
     return started;
@@ -220,6 +226,7 @@ event::Commanded commandedFrom(JsonReader& in)
         in.reject("command", QStringLiteral("the name of a command"));
     }
     commanded.by = in.string("by");
+    commanded.value = in.optionalString("value");
     return commanded;
 }
 

@@ -20,6 +20,8 @@ struct Started {
     QString planHash{}; ///< hash of the plan being run; empty in older journals
     /// False in older journals, which must replay as they ran: without StepStart::isDrainUndone.
     bool checksDrain = true;
+    /// Likewise. In those, a missing fact counts as "no", and a cancel drops every manual step.
+    bool needsFacts = true;
     bool operator==(const Started&) const = default;
 };
 /// The current snapshot. Each record's `attemptedAt` is when the last request to its node started.
@@ -61,6 +63,7 @@ struct Woke {
 struct Commanded {
     RunCommand command = RunCommand::Resume;
     QString by;
+    std::optional<QString> value{}; ///< for CommandOffer::asks
     bool operator==(const Commanded&) const = default;
 };
 /// The coordinator is back after an interruption or a failed journal write.

@@ -101,7 +101,10 @@ bool sameProgress(const RunState& left, const RunState& right)
            && left.votersSeen == right.votersSeen && left.acceptedWarnings == right.acceptedWarnings
            && left.lookAllAfterLease == right.lookAllAfterLease && left.startedBy == right.startedBy
            && left.pausedBefore == right.pausedBefore && left.postponed == right.postponed
-           && left.checksDrain == right.checksDrain;
+           && left.checksDrain == right.checksDrain && left.needsFacts == right.needsFacts
+           && left.nodesDown == right.nodesDown && left.values == right.values
+           && left.windowWaivedUntil == right.windowWaivedUntil
+           && left.conditionWaived == right.conditionWaived;
 }
 
 } // namespace quorate::run

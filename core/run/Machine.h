@@ -75,7 +75,9 @@ enum class Stage {
     WaitBack,
     WaitReady,
     Verify,
-    Ask
+    Ask,
+    Value, ///< the step is done, but the value that it captures is missing
+    Window ///< until the maintenance window opens
 };
 QString toString(Stage stage);
 
@@ -100,6 +102,7 @@ struct RunState {
     QString startedBy;
     std::vector<QString> acceptedWarnings;
     bool checksDrain = true; ///< as in event::Started
+    bool needsFacts = true;
     RunPhase phase = RunPhase::Ready;
     RunPhase returnTo = RunPhase::Running; ///< the phase before a pause or an interruption
     std::optional<TimePoint> startedAt;
@@ -132,6 +135,10 @@ struct RunState {
     bool problem = false; ///< a person ended the run because of a problem
     LeaseState lease = LeaseState::None;
     std::vector<VotersPoint> votersSeen;
+    std::vector<NodeId> nodesDown;    ///< stopped by the outage that is under way
+    std::map<StepId, QString> values; ///< by the step that captures them
+    int windowWaivedUntil = -1;       ///< a person let the steps up to this one overrun the window
+    bool conditionWaived = false; ///< a person wants the current step although a fact is missing
 
     struct Live {
         Memory memory;

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
 
 #include <algorithm>
@@ -43,7 +44,7 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
 QString skipConsequence(const Plan& plan, const PlanStep& step)
 {
     const QString node = step.node ? step.node->value : QStringLiteral("the cluster");
-    if (detail::isInstall(step)) {
+    if (detail::isInstall(step) && step.span != procedure::Span::Spread) {
         return QStringLiteral(
                    "%1 stays on its present version; versions are mixed until it is upgraded")
             .arg(node);
@@ -75,6 +76,9 @@ int countUpgraded(const Plan& plan, const RunState& state)
 QString cancelConsequence(const Plan& plan, const RunState& state)
 {
     QStringList parts;
+    if (!state.nodesDown.empty()) {
+        parts.append(QStringLiteral("The outage is ended first"));
+    }
     if (state.nodeOut) {
         parts.append(
             QStringLiteral("%1 is brought back and waited for first").arg(state.nodeOut->value));
@@ -102,7 +106,63 @@ CommandOffer cancelOffer(const Plan& plan, const RunState& state)
             state.nodeOut};
 }
 
-std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
+CommandOffer confirmOffer(const Plan& plan, const RunState& state)
+{
+    const auto* manual = std::get_if<act::Manual>(&*detail::stepAt(plan, state.current).act);
+    return {.command = RunCommand::ConfirmDone,
+            .title = QStringLiteral("It is done"),
+            .consequence = manual != nullptr
+                               ? detail::withValues(plan, state, state.current, manual->question)
+                               : QString(),
+            .asks = detail::valueAsked(plan, state)};
+}
+
+/// For pauses before a step, where only the operator can decide. Empty for any other.
+std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state,
+                                         const QString& code)
+{
+    if (code == QLatin1String("value-missing")) {
+        return {
+            {.command = RunCommand::ConfirmDone,
+             .title = QStringLiteral("Use this value"),
+             .consequence = QStringLiteral("The run continues with it, and your name is recorded"),
+             .asks = detail::valueAsked(plan, state)}};
+    }
+    if (code != QLatin1String("window-closed") && code != QLatin1String("fact-missing")) {
+        return {};
+    }
+    const PlanStep& step = detail::stepAt(plan, state.current);
+    std::vector<CommandOffer> offers{
+        {RunCommand::Resume, QStringLiteral("Check again"),
+         QStringLiteral("Everything is looked at again before anything is sent")}};
+    if (code == QLatin1String("window-closed")) {
+        offers.push_back(
+            {RunCommand::SkipStep, QStringLiteral("Continue outside the window"),
+             QStringLiteral(
+                 "This applies to the next node or outage only, and your name is recorded")});
+        return offers;
+    }
+    offers.push_back({RunCommand::RetryStep, QStringLiteral("Carry it out"),
+                      QStringLiteral("The step runs as if its condition were met")});
+    if (!step.closesObligation) {
+        offers.push_back({RunCommand::SkipStep, QStringLiteral("Skip \"%1\"").arg(step.title),
+                          skipConsequence(plan, step)});
+    }
+    return offers;
+}
+
+/// One node that cannot be restored must not keep the others down.
+bool mayLeaveToOperator(const RunState& state, const PlanStep& step, const QString& code)
+{
+    static const QStringList codes =
+        QStringLiteral("operation-failed job-lost outcome-unknown node-silent connection-lost "
+                       "limit-passed not-done")
+            .split(u' ');
+    return step.span != procedure::Span::None && codes.contains(code)
+           && (step.closesObligation || state.returnTo == RunPhase::Cancelling);
+}
+
+std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state)
 {
     std::vector<CommandOffer> offers;
     const QString code = state.attention ? state.attention->code : QString();
@@ -163,11 +223,29 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
                 ? QStringLiteral("Goes on with the next step")
                 : QStringLiteral("Everything is looked at again before anything is sent"));
     }
-    if (ending) {
-        add(RunCommand::Cancel, QStringLiteral("End now"),
-            state.nodeOut
-                ? QStringLiteral("The run ends; %1 is left as it is").arg(state.nodeOut->value)
-                : QStringLiteral("The run ends and leaves everything as it is"));
+    return offers;
+}
+
+std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
+{
+    const QString code = state.attention ? state.attention->code : QString();
+    std::vector<CommandOffer> offers = decisionOffers(plan, state, code);
+    if (offers.empty()) {
+        offers = problemOffers(plan, state);
+    }
+    if (state.current >= 0
+        && mayLeaveToOperator(state, detail::stepAt(plan, state.current), code)) {
+        offers.push_back(
+            {RunCommand::SkipStep, QStringLiteral("Go on without this step"),
+             QStringLiteral(
+                 "The remaining steps are carried out. You have to complete this one by hand")});
+    }
+    if (state.returnTo == RunPhase::Cancelling) {
+        offers.push_back(
+            {RunCommand::Cancel, QStringLiteral("End now"),
+             state.nodeOut
+                 ? QStringLiteral("The run ends; %1 is left as it is").arg(state.nodeOut->value)
+                 : QStringLiteral("The run ends and leaves everything as it is")});
     } else {
         offers.push_back(cancelOffer(plan, state));
     }
@@ -190,15 +268,16 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     if (state.live.overlay) {
         offers.push_back({RunCommand::Resume, QStringLiteral("Resume"), state.live.overlay->next});
         if (state.live.overlay->code == QLatin1String("interrupted")) {
+            if (state.stage == Stage::Ask) {
+                offers.push_back(confirmOffer(plan, state));
+            }
             offers.push_back(cancelOffer(plan, state));
         }
         return offers;
     }
     if (state.stage == Stage::Ask && state.phase != RunPhase::Paused
         && state.phase != RunPhase::Resuming) {
-        const auto* manual = std::get_if<act::Manual>(&*detail::stepAt(plan, state.current).act);
-        const QString question = manual != nullptr ? manual->question : QString();
-        offers.push_back({RunCommand::ConfirmDone, QStringLiteral("It is done"), question});
+        offers.push_back(confirmOffer(plan, state));
         offers.push_back({RunCommand::ConfirmNotDone, QStringLiteral("It is not done"),
                           QStringLiteral("The run pauses")});
     }

@@ -39,6 +39,12 @@ struct StepView {
     Millis expected{0};
     QString command{}; ///< what an action of a system definition runs
     QString output{};  ///< the end of what it has printed; untrusted
+    // Of a manual step, with captured values filled in; untrusted.
+    QString instructions{};
+    QString question{};
+    QString lookFor{};
+    QString link{}; ///< http or https
+    procedure::Span span = procedure::Span::None;
     bool operator==(const StepView&) const = default;
 };
 
@@ -61,9 +67,10 @@ QString toString(RunCommand command);
 bool answersStep(RunCommand command); ///< true if only valid for the step it was meant for
 struct CommandOffer {
     RunCommand command = RunCommand::Resume;
-    QString title;                      ///< "Pause before node-1"
-    QString consequence;                ///< one sentence
-    std::optional<NodeId> bringsBack{}; ///< the node that this command returns to service
+    QString title;                              ///< "Pause before node-1"
+    QString consequence;                        ///< one sentence
+    std::optional<NodeId> bringsBack{};         ///< the node that this command returns to service
+    std::optional<procedure::ValueSpec> asks{}; ///< the command must come with this value
     bool operator==(const CommandOffer&) const = default;
 };
 
@@ -83,6 +90,14 @@ struct VotersPoint {
     int voters = 0;
     bool known = true; ///< false: too few answers to tell quorum loss from a lost connection
     bool operator==(const VotersPoint&) const = default;
+};
+
+struct CapturedValue {
+    QString id{};
+    QString title{};
+    std::optional<NodeId> node{};
+    QString value{}; ///< untrusted
+    bool operator==(const CapturedValue&) const = default;
 };
 
 /// What lists and reminders show of a run. Stored once the run has ended.
@@ -118,6 +133,11 @@ struct RunView : RunSummary {
     std::vector<procedure::ForecastPoint> votersForecast; ///< from now on, relative to `startedAt`
     int majority = 0;
     std::vector<QString> acceptedWarnings;
+    std::vector<CapturedValue> values{};
+    std::vector<NodeId> nodesDown{}; ///< stopped by the outage that is under way
+    procedure::Window window{};
+    std::optional<TimePoint> waitsUntil{}; ///< set while the run waits for its window to open
+    QString advice{}; ///< what to do now, because a connection that cannot be reopened is silent
     bool operator==(const RunView&) const = default;
 };
 /// Marks all open obligations as closed, after a person has resolved them by hand.

@@ -181,6 +181,11 @@ QJsonObject fromSelf(const NodeSelf& self)
     out.put("secondHand", whenTrue(self.secondHand));
     out.unlessEmpty("roles", self.roles);
     out.unlessEmpty("memberKey", self.memberKey);
+    QVariantMap facts;
+    for (const auto& [name, value] : self.facts) {
+        facts[name] = value;
+    }
+    out.unlessEmpty("facts", facts);
     out.list("staged", self.stagedPackages, fromStaged);
     out.list("services", self.services, [](const ServiceState& service) {
         Writer one;
@@ -233,6 +238,10 @@ NodeSelf selfFrom(JsonReader in, JsonReader& parent)
     self.secondHand = in.booleanOr("secondHand", false);
     self.roles = in.strings("roles");
     self.memberKey = in.stringOr("memberKey", {});
+    const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
+    for (const QString& name : facts.keys()) {
+        self.facts[name] = facts.value(name).toString();
+    }
     parent.absorb(in);
     return self;
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/detail/Captured.h"
 #include "core/run/detail/Progress.h"
+#include "core/run/detail/Spans.h"
 
 #include <algorithm>
 
@@ -54,6 +56,8 @@ QString waitingFor(const RunState& state, const PlanStep& step, TimePoint now)
                                   : QStringLiteral("still missing: %1").arg(missing))
                + lastSeen(state, step, now);
     case Stage::Ask: return QStringLiteral("a person to say that it is done");
+    case Stage::Value: return QStringLiteral("a person to enter the value");
+    case Stage::Window: return QStringLiteral("the maintenance window to open");
     case Stage::Idle:
     case Stage::Between: return {};
     }
@@ -69,6 +73,13 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
     view.node = step.node;
     view.kind = step.kind;
     view.expected = step.expected;
+    view.span = step.span;
+    if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
+        view.instructions = detail::withValues(plan, state, index, manual->instructions);
+        view.question = detail::withValues(plan, state, index, manual->question);
+        view.lookFor = detail::withValues(plan, state, index, step.guide.lookFor);
+        view.link = step.guide.link;
+    }
     if (const act::Command* command = commandIn(step.act)) {
         view.command = command->run.isEmpty() ? command->check.text : command->run.text;
     }
@@ -99,11 +110,12 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
             // The Look stage is brief, and is retried until its limit.
             view.heldUpBy = state.stage == Stage::Look ? QString() : state.live.memory.missing;
         }
-        view.limitAt =
-            state.phase == RunPhase::Paused ? std::nullopt : detail::deadlineOf(plan, state);
+        view.limitAt = state.phase == RunPhase::Paused || state.stage == Stage::Window
+                           ? std::nullopt
+                           : detail::deadlineOf(plan, state);
         view.progress = state.live.progress;
-        if (step.warnAfter > Millis(0) && now - state.limitFrom > step.warnAfter
-            && !view.waitingFor.isEmpty()) {
+        if (step.warnAfter > Millis(0) && state.stage != Stage::Window
+            && now - state.limitFrom > step.warnAfter && !view.waitingFor.isEmpty()) {
             view.waitingFor +=
                 QStringLiteral(" (longer than the usual %1)").arg(toDurationText(step.warnAfter));
         }
@@ -113,17 +125,24 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
 
 Millis spent(const PlanStep& step, const RunState& state, TimePoint now)
 {
-    return std::min(step.expected, std::max(Millis(0), now - state.limitFrom));
+    return state.stage == Stage::Window
+               ? Millis(0)
+               : std::min(step.expected, std::max(Millis(0), now - state.limitFrom));
 }
 
 /// Forecasts the ready voters for the rest of the plan, at its expected pace.
 void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunView& view)
 {
     const TimePoint start = state.startedAt.value_or(now);
-    Millis at = now - start;
+    Millis at =
+        (state.current > 0 ? now : std::max(now, plan.window.earliestStart.value_or(now))) - start;
+    std::vector<NodeId> down = state.nodesDown;
     std::optional<NodeId> out = state.nodeOut;
     const auto point = [&] {
-        view.votersForecast.push_back({at, plan.voters - (out ? 1 : 0), out});
+        view.votersForecast.push_back(
+            down.empty() ? procedure::ForecastPoint{at, plan.voters - (out ? 1 : 0), out}
+                         : procedure::ForecastPoint{at, std::max(plan.voters - int(down.size()), 0),
+                                                    std::nullopt});
     };
     point();
     for (int index = std::max(state.current, 0); index < static_cast<int>(plan.steps.size());
@@ -134,6 +153,11 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
             || stepState == StepState::Failed) {
             continue;
         }
+        const std::size_t downBefore = down.size();
+        procedure::addStopped(plan, step, down);
+        if (down.size() != downBefore) {
+            point();
+        }
         if (detail::takesAway(step) && out != step.node
             && (step.when == procedure::When::Always || step.round == 1)) {
             out = step.node;
@@ -142,8 +166,9 @@ void forecastFrom(const Plan& plan, const RunState& state, TimePoint now, RunVie
         if (step.round == 1 || step.when == procedure::When::Always) {
             at += step.expected - (index == state.current ? spent(step, state, now) : Millis(0));
         }
-        if (step.kind == procedure::StepKind::WaitBack && out == step.node) {
+        if (step.endsSpan() || (step.kind == procedure::StepKind::WaitBack && out == step.node)) {
             out.reset();
+            down.clear();
             point();
         }
     }
@@ -202,6 +227,9 @@ QString leftBehind(const Plan& plan, const RunState& state)
         parts.append(
             QStringLiteral("%1, which was not seen to come back").arg(state.nodeOut->value));
     }
+    for (const NodeId& node : state.nodesDown) {
+        parts.append(QStringLiteral("%1, which was not seen to come back").arg(node.value));
+    }
     return parts.isEmpty()
                ? QStringLiteral("It leaves nothing behind")
                : QStringLiteral("It leaves behind %1").arg(parts.join(QStringLiteral("; ")));
@@ -247,6 +275,11 @@ QString sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     case RunPhase::Paused: return view.attention ? view.attention->title : QStringLiteral("Paused");
     case RunPhase::Cancelling: return QStringLiteral("Cancelling. %1").arg(at).trimmed();
     case RunPhase::Succeeded:
+        if (detail::isVersionUnverified(plan)) {
+            return QStringLiteral("Finished. The nodes report no version, so Quorate has not "
+                                  "verified that they run %1")
+                .arg(plan.targetVersion.toString());
+        }
         return isUpgraded(plan, state)
                    ? (plan.order.size() == 1 ? QStringLiteral("Finished: %1 node on %2")
                                              : QStringLiteral("Finished: %1 nodes on %2"))
@@ -259,6 +292,45 @@ QString sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
     return {};
 }
 
+/// A guided step may wait for days after its gate has passed, and a held connection may be lost at
+/// any time.
+QString adviceOf(const Plan& plan, const RunState& state)
+{
+    if (isEnded(state.phase) || !state.live.snapshot) {
+        return {};
+    }
+    if (const detail::LostConnection lost = detail::lostConnection(plan, state);
+        lost.node != nullptr) {
+        return QStringLiteral("%1 does not answer. %2").arg(lost.node->id.value, lost.advice);
+    }
+    if (state.stage != Stage::Ask || !detail::takesAway(detail::stepAt(plan, state.current))) {
+        return {};
+    }
+    for (const NodeRecord& record : state.live.snapshot->nodes) {
+        const bool isDown =
+            record.error || (record.last && record.last->self.state != NodeState::Ready);
+        if (isDown && record.id != state.nodeOut && plan.sourceVersions.contains(record.id)) {
+            return QStringLiteral(
+                       "%1 is not ready. If you have not started this step yet, wait until it is.")
+                .arg(record.id.value);
+        }
+    }
+    return {};
+}
+
+void addGuidance(const Plan& plan, const RunState& state, RunView& view)
+{
+    view.values = detail::capturedValues(plan, state);
+    view.nodesDown = state.nodesDown;
+    view.window = plan.window;
+    view.waitsUntil = state.stage == Stage::Window ? plan.window.earliestStart : std::nullopt;
+    view.advice = adviceOf(plan, state);
+    if (view.attention && view.attention->code == QLatin1String("connection-lost")
+        && !view.advice.isEmpty()) {
+        view.attention->next = detail::lostConnection(plan, state).advice;
+    }
+}
+
 } // namespace
 
 RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
@@ -269,7 +341,8 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.cluster = plan.cluster;
     view.title = plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
                      ? plan.procedureTitle
-                     : QStringLiteral("Upgrade to %1 · %2")
+                     : (plan.isDowngrade() ? QStringLiteral("Downgrade to %1 · %2")
+                                           : QStringLiteral("Upgrade to %1 · %2"))
                            .arg(plan.targetVersion.toString(), plan.procedureTitle);
     view.startedBy = state.startedBy;
     view.phase = state.live.overlay ? RunPhase::Paused : state.phase;
@@ -299,9 +372,9 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     } else if (state.stage == Stage::Ask) {
         view.attention = detail::attentionFor(plan, state, QStringLiteral("manual"), QString());
         view.attention->title = view.steps[static_cast<std::size_t>(state.current)].title;
-        const auto* manual = std::get_if<act::Manual>(&*detail::stepAt(plan, state.current).act);
-        view.attention->next = manual != nullptr ? manual->instructions : QString();
+        view.attention->next = view.steps[static_cast<std::size_t>(state.current)].instructions;
     }
+    addGuidance(plan, state, view);
     if (view.phase == RunPhase::Pausing) {
         view.pauseBefore = detail::nextToLeave(plan, state);
     }

@@ -2,7 +2,6 @@
 #include "core/simulate/Driver.h"
 
 #include "core/simulate/ModelAnswers.h"
-#include "core/simulate/ModelJobs.h"
 #include "core/simulate/ModelRules.h"
 
 #include <algorithm>
@@ -16,8 +15,6 @@ constexpr Millis kLatency = Millis(100);
 constexpr Millis kPollSlow = Seconds(10);
 constexpr Millis kAwayTime = Seconds(45);
 constexpr Millis kLeaseLife = Seconds(180);
-/// Time until a person confirms a manual step. Longer than the restart that the step may involve.
-constexpr Millis kHandTime = std::chrono::minutes(4);
 /// A run that has not ended after this many events is stuck in a loop.
 constexpr int kEventsMax = 200'000;
 
@@ -42,7 +39,8 @@ Driver::Driver(const procedure::Plan& plan, const run::detail::Guards& guards, S
     , m_replayed(m_state)
     , m_start(plan.plannedAt)
     , m_now(plan.plannedAt)
-    , m_bound(plan.plannedAt + boundOf(plan))
+    , m_bound(std::max(plan.plannedAt, plan.window.earliestStart.value_or(plan.plannedAt))
+              + boundOf(plan))
     , m_looks(plan, m_cluster)
     , m_random(m_scenario.seed)
 {}
@@ -77,43 +75,6 @@ bool Driver::isOver() const
         return true;
     }
     return waits() && !m_away && m_commands >= m_scenario.commandsMax;
-}
-
-bool Driver::waits() const
-{
-    return m_state.phase == run::RunPhase::Paused
-           || (m_state.stage == run::Stage::Ask && !isDoneByHand());
-}
-
-/// Manual steps are not simulated where they may replace an act on a package, because the model
-/// cannot tell their outcome.
-bool Driver::isDoneByHand() const
-{
-    return (!m_plan.package || m_cluster.hasDefinition()) && m_state.stage == run::Stage::Ask
-           && m_state.phase != run::RunPhase::Paused;
-}
-
-/// Starts the manual work as soon as the step asks for it. A coordinator restart neither stops nor
-/// repeats it.
-void Driver::workByHand()
-{
-    if (!isDoneByHand()) {
-        return;
-    }
-    const procedure::PlanStep& asked =
-        run::planOf(m_plan, m_state).steps[static_cast<std::size_t>(m_state.current)];
-    if (m_workedOn != m_state.current && asked.takesVoterAway) {
-        trace(QStringLiteral("a person works on %1").arg(asked.node->value));
-        m_cluster.workOn(*asked.node, m_now);
-    }
-    if (asked.node && asked.closesObligation) {
-        m_cluster.uncordon(*asked.node, m_now); // undone by hand where it cannot be automated
-    }
-    m_workedOn = m_state.current;
-    if (!m_confirming) {
-        m_confirming = true;
-        push(m_now + kHandTime, Work::Confirm);
-    }
 }
 
 Outcome Driver::run()
@@ -176,9 +137,10 @@ void Driver::handle(const Item& item)
     case Work::Confirm:
         m_confirming = false;
         if (isDoneByHand()) {
-            feed(run::event::Commanded{run::RunCommand::ConfirmDone, QStringLiteral("simulator")});
+            give(run::RunCommand::ConfirmDone);
         }
         break;
+    case Work::Cancel: give(run::RunCommand::Cancel); break;
     case Work::Ask: ask(*item.effect); break;
     case Work::Answer: feed(std::move(*item.answer)); break;
     }
@@ -300,28 +262,15 @@ void Driver::restart()
     feed(run::event::Resumed{QStringLiteral("simulator")});
 }
 
-void Driver::giveCommand()
-{
-    m_thinking = false;
-    const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
-    if (offers.empty()) {
-        return;
-    }
-    ++m_commands;
-    const run::CommandOffer& chosen = offers[m_random() % offers.size()];
-    trace(QStringLiteral("a person says: %1").arg(run::toString(chosen.command)));
-    if (chosen.command == run::RunCommand::RetryStep) {
-        ModelJobs(m_cluster).allowRerun();
-    }
-    feed(run::event::Commanded{chosen.command, QStringLiteral("simulator")});
-}
-
 void Driver::injectFor(int step)
 {
     if (step == m_lastStep) {
         return;
     }
     m_lastStep = step;
+    if (step == m_scenario.cancelAt) {
+        push(m_now + m_scenario.cancelAfter, Work::Cancel);
+    }
     for (const Fault& fault : m_scenario.faults) {
         if (fault.step == step && fault.kind != FaultKind::CoordinatorKilled) {
             trace(QStringLiteral("fault: %1 on %2").arg(toString(fault.kind), fault.node.value));
@@ -462,6 +411,21 @@ void Driver::poll()
     }
 }
 
+/// Unless a person gave up on something, a run that has ended has undone what it changed.
+void Driver::checkRestored(std::vector<QString>& violations) const
+{
+    if (!run::isEnded(m_state.phase) || m_commands > 0 || !m_cluster.hasDefinition()) {
+        return;
+    }
+    if (!m_cluster.owed().empty()) {
+        violations.push_back(QStringLiteral("not-restored"));
+    }
+    const auto isDown = [](const ModelNode& node) { return node.hasLeft && !node.serves(); };
+    if (m_scenario.faults.empty() && std::ranges::any_of(m_cluster.nodes(), isDown)) {
+        violations.push_back(QStringLiteral("left-down"));
+    }
+}
+
 Outcome Driver::outcome()
 {
     Outcome out;
@@ -483,6 +447,7 @@ Outcome Driver::outcome()
     if (m_state.phase == run::RunPhase::Succeeded) {
         std::ranges::move(ModelRules(m_cluster).checkSuccess(), std::back_inserter(out.violations));
     }
+    checkRestored(out.violations);
     out.essence = m_cluster.essence();
     out.trace = m_trace;
     return out;

@@ -27,6 +27,8 @@ struct Scenario {
     /// Poll at every interval, even if nothing can have changed. Gives the same result, but takes
     /// several times as long.
     bool asksAlways = false;
+    int cancelAt = -1; ///< the operator cancels the run `cancelAfter` this step is reached
+    Millis cancelAfter{0};
 };
 
 struct Outcome {
@@ -52,7 +54,7 @@ public:
     [[nodiscard]] const std::vector<run::JournalRecord>& records();
 
 private:
-    enum class Work { Answer, Ask, Look, Resume, Command, Confirm };
+    enum class Work { Answer, Ask, Look, Resume, Command, Confirm, Cancel };
     /// When an item is due. Ties are resolved in scheduling order.
     struct Due {
         TimePoint at{};
@@ -92,6 +94,8 @@ private:
     bool isKilledAt(int record, bool afterEffects);
     void restart();
     void giveCommand();
+    void give(run::RunCommand command); ///< if it is offered, and with the value that it asks for
+    void checkRestored(std::vector<QString>& violations) const;
     void workByHand();
     [[nodiscard]] bool waits() const;
     [[nodiscard]] bool isDoneByHand() const;

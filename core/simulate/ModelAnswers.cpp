@@ -65,6 +65,15 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.voter = true;
         self.diskTotalBytes = kDiskTotal;
         self.stagedPackages = m_cluster.staged();
+        for (const procedure::PlanStep& step :
+             m_cluster.plan().steps) { // so that the steps are done
+            if (!step.data.ifFact.isEmpty()) {
+                self.facts[step.data.ifFact] = QStringLiteral("true");
+            }
+            if (!step.data.unlessFact.isEmpty()) {
+                self.facts.try_emplace(step.data.unlessFact, QStringLiteral("false"));
+            }
+        }
     }
     answer.observedAt = now;
     self.state = node.state;
@@ -138,6 +147,7 @@ Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const Oper
                     QStringLiteral("It knows no such operation"));
     }
     OperationStatus status{id, known->state, 0.5, {}, {}};
+    status.output = known->output;
     if (known->state == OperationStatus::State::Failed) {
         status.error =
             known->isLost

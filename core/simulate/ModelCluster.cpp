@@ -12,8 +12,6 @@ namespace {
 
 /// Default duration of an act if the plan gives none.
 constexpr Millis kActNominal = Seconds(30);
-/// Time for a person to restart a machine. Our own choice; shorter than any limit on that wait.
-constexpr Millis kWork = std::chrono::minutes(3);
 /// Time from boot until a node reports ready.
 constexpr Millis kStarting = Seconds(20);
 
@@ -105,7 +103,9 @@ void ModelCluster::setState(ModelNode& node, NodeState state, TimePoint now)
     }
     m_changedAt = std::max(m_changedAt, now);
     electLeader();
-    m_marginLowest = std::min(m_marginLowest, ModelRules(*this).margin());
+    if (!m_isPlannedDown) {
+        m_marginLowest = std::min(m_marginLowest, ModelRules(*this).margin());
+    }
 }
 
 void ModelCluster::setRunning(ModelNode& node, const QString& service, bool runs, TimePoint now)
@@ -174,27 +174,6 @@ const ModelOperation* ModelCluster::operation(const QString& key) const
     return found == m_operations.rend() ? nullptr : &*found;
 }
 
-void ModelCluster::judgeLeaving(const ModelNode& leaving, TimePoint now)
-{
-    const bool isReady = leaving.serves();
-    ModelRules(*this).checkLeaving(leaving, m_violations);
-    for (const ModelNode& other : m_nodes) {
-        if (other.id != leaving.id && other.takenByUs && !isBackLongEnough(other, now)) {
-            m_violations.push_back(QStringLiteral("two-out"));
-        }
-    }
-    if (!isReady || m_leader != leaving.id || m_nodes.size() < 2) {
-        return;
-    }
-    const auto isStillToLeave = [&](const procedure::PlanStep& planned) {
-        return planned.node && planned.node != leaving.id && planned.act
-               && takesVoterAway(*planned.act) && !node(*planned.node)->hasLeft;
-    };
-    if (!leaving.hasLeft && std::ranges::any_of(m_plan->steps, isStillToLeave)) {
-        m_violations.push_back(QStringLiteral("leader-early"));
-    }
-}
-
 void ModelCluster::judgeTwice(const ModelOperation& operation)
 {
     if (isRepeatable(operation.act) || (operation.fails && !operation.isLost)) {
@@ -250,10 +229,11 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
         ModelJobs(*this).prepare(begun, now);
     }
     if (own != nullptr && takesVoterAway(act)) {
-        judgeLeaving(*own, now);
+        judgeLeaving(*own, begun.step, now);
         ModelRules(*this).checkHandover(begun, m_violations);
     }
     judgeTwice(begun);
+    judgeValues(begun);
     if (own != nullptr && !begun.fails) {
         begin(begun, now);
     }
@@ -268,19 +248,6 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
         return fail(silent(target));
     }
     return begun.id;
-}
-
-void ModelCluster::workOn(const NodeId& id, TimePoint now)
-{
-    ModelNode* own = node(id);
-    if (own == nullptr || own->dead) {
-        return;
-    }
-    judgeLeaving(*own, now);
-    setState(*own, NodeState::Restarting, now);
-    own->bootsAt = own->neverReturns ? std::nullopt : std::optional(now + kWork);
-    own->takenByUs = true;
-    own->hasLeft = true;
 }
 
 void ModelCluster::uncordon(const NodeId& id, TimePoint now)
@@ -299,6 +266,7 @@ void ModelCluster::boot(ModelNode& node, TimePoint now)
         node.verificationFailed = node.verifyFails;
     }
     node.installed.reset();
+    spreadFrom(node, now);
     setState(node, NodeState::Starting, now);
     node.readyAt = now + kStarting;
     std::erase_if(m_running, [&](std::size_t index) {
@@ -366,6 +334,9 @@ void ModelCluster::advance(TimePoint now)
     const qint64 applied = 1000 + now.time_since_epoch() / Seconds(1) % 100000;
     for (ModelNode& node : m_nodes) {
         node.applied = applied;
+        if (node.leavesAt && *node.leavesAt <= now && !node.dead) {
+            leaveBySpread(node);
+        }
         if (node.bootsAt && *node.bootsAt <= now && !node.dead) {
             boot(node, *node.bootsAt);
         }
@@ -433,6 +404,7 @@ std::optional<TimePoint> ModelCluster::changesAt(TimePoint now) const
     }
     for (const ModelNode& node : m_nodes) {
         if (!node.dead) {
+            consider(node.leavesAt);
             consider(node.bootsAt);
             consider(node.readyAt);
         }
@@ -478,6 +450,7 @@ void ModelCluster::inject(FaultKind kind, const NodeId& id, TimePoint now, Milli
         break;
     case FaultKind::AnswerLost: hit->loseNext = 1; break;
     case FaultKind::JobLost: hit->losesJob = true; break;
+    case FaultKind::NoOutput: hit->losesOutput = true; break;
     case FaultKind::CoordinatorKilled: break; // handled by the driver
     }
 }

@@ -18,6 +18,9 @@ Error silent(const ActTarget& target);
 [[nodiscard]] bool installs(const Act& act);
 [[nodiscard]] bool rebootsHost(const Act& act);
 
+/// What the model prints, and its operator types, for a captured value.
+[[nodiscard]] QString modelValue(const QString& id, const std::optional<NodeId>& node);
+
 /// One node of the model: its actual state, not what has been observed.
 struct ModelNode {
     NodeId id;
@@ -34,6 +37,8 @@ struct ModelNode {
     std::optional<TimePoint> bootsAt;
     std::optional<TimePoint> readyAt;
     std::optional<TimePoint> readySince;
+    std::optional<TimePoint> leavesAt; ///< when the product begins to upgrade it by itself
+    bool spreads = false;              ///< it passes the new version on once it runs it
     int updatesOpen = 1;
     std::optional<bool> updatesAvailable;
     bool rebootNeeded = false;
@@ -50,6 +55,7 @@ struct ModelNode {
     int failNext = 0;
     int loseNext = 0;
     bool losesJob = false;
+    bool losesOutput = false;
     bool takenByUs = false; ///< from our act until it has been back for the stabilisation time
     bool hasLeft = false;   ///< we took it out at least once
     bool upgraded = false;  ///< one of our installs succeeded on it
@@ -76,6 +82,7 @@ struct ModelOperation {
     OperationStatus::State state = OperationStatus::State::Running;
     const procedure::PlanStep* step = nullptr; ///< set only for an action of a system definition
     bool isLost = false; ///< it is reported as failed, whether or not it `fails`
+    QString output{};
 
     /// "node/run/step": the same for every attempt.
     [[nodiscard]] QString intent() const
@@ -104,8 +111,8 @@ public:
     [[nodiscard]] Result<OperationId> perform(const ActTarget& target, const Act& act,
                                               const QString& key, TimePoint now);
 
-    /// Simulates the worst case of a manual step: a person works on the node and restarts it.
-    void workOn(const NodeId& id, TimePoint now);
+    /// Simulates the worst case of a manual step: a person who takes a node away restarts it.
+    void doByHand(const procedure::PlanStep& step, TimePoint now);
     void uncordon(const NodeId& id, TimePoint now);
     void inject(FaultKind kind, const NodeId& node, TimePoint now, Millis lasting);
     [[nodiscard]] ModelNode* node(const NodeId& id);
@@ -127,6 +134,8 @@ public:
     [[nodiscard]] int majority() const { return m_majority; }
     [[nodiscard]] int marginLowest() const { return m_marginLowest; }
     [[nodiscard]] const std::vector<QString>& violations() const { return m_violations; }
+    /// The obligations whose opening step has taken effect, and whose closing step has not.
+    [[nodiscard]] const std::set<QString>& owed() const { return m_owed; }
     /// Summarises versions, states and executed acts. Equal for two runs that did the same work.
     [[nodiscard]] QString essence() const;
 
@@ -135,7 +144,13 @@ private:
 
     void end(ModelOperation& operation, TimePoint now);
     void boot(ModelNode& node, TimePoint now);
-    void judgeLeaving(const ModelNode& leaving, TimePoint now);
+    /// `step` is null for the acts of a platform without a definition.
+    void judgeLeaving(const ModelNode& leaving, const procedure::PlanStep* step, TimePoint now);
+    void judgeValues(const ModelOperation& job);
+    void workOn(ModelNode& own, const procedure::PlanStep& step, TimePoint now);
+    void settle(const procedure::PlanStep& step, TimePoint now);
+    void spreadFrom(ModelNode& first, TimePoint now);
+    void leaveBySpread(ModelNode& own);
     void judgeTwice(const ModelOperation& operation);
     void setState(ModelNode& node, NodeState state, TimePoint now);
     void setRunning(ModelNode& node, const QString& service, bool runs, TimePoint now);
@@ -156,6 +171,8 @@ private:
     std::map<QString, int>
         m_executed; ///< "node/step": non-repeatable acts that were begun and did not fail
     std::vector<QString> m_violations;
+    std::set<QString> m_owed;
+    bool m_isPlannedDown = false; ///< an outage or a spread has begun, so the margin does not count
     std::optional<NodeId> m_leader;
     qint64 m_term = 1;
     int m_majority = 1;

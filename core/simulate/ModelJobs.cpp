@@ -14,12 +14,15 @@ using Restarts = act::Command::Restarts;
 /// For a step without an expected time. Our own choice; shorter than any limit of an action.
 constexpr Millis kJobNominal = Seconds(10);
 
-bool hasRestart(const procedure::Plan& plan)
+bool isRestartedLater(const procedure::Plan& plan, const procedure::PlanStep& install)
 {
-    return std::ranges::any_of(plan.steps, [](const procedure::PlanStep& step) {
-        const act::Command* command = commandIn(step.act);
-        return command != nullptr && command->restarts != Restarts::Nothing;
-    });
+    return std::any_of(&install, plan.steps.data() + plan.steps.size(),
+                       [&install](const procedure::PlanStep& step) {
+                           const act::Command* command = commandIn(step.act);
+                           return step.node == install.node
+                                  && (command != nullptr ? command->restarts != Restarts::Nothing
+                                                         : step.guide.restarts);
+                       });
 }
 
 } // namespace
@@ -47,6 +50,10 @@ void ModelJobs::prepare(ModelOperation& job, TimePoint now)
     }
     job.step = &*step;
     job.endsAt = now + m_cluster.spread(step->expected > Millis(0) ? step->expected : kJobNominal);
+    if (!step->data.capture.isEmpty() && job.own != nullptr
+        && !std::exchange(job.own->losesOutput, false)) {
+        job.output = modelValue(step->data.capture, step->node);
+    }
     // A reboot is proved by the boot ID, so its outcome cannot be lost.
     if (job.own != nullptr && !rebootsHost(job.act) && std::exchange(job.own->losesJob, false)) {
         job.isLost = true;
@@ -57,6 +64,10 @@ void ModelJobs::prepare(ModelOperation& job, TimePoint now)
 void ModelJobs::begin(const ModelOperation& job, TimePoint now)
 {
     ModelNode& own = *job.own;
+    if (job.step->opensObligation) {
+        m_cluster.m_owed.insert(*job.step->opensObligation);
+    }
+    own.spreads = own.spreads || (installs(job.act) && job.step->span == procedure::Span::Spread);
     if (!takesVoterAway(job.act)) {
         return;
     }
@@ -73,6 +84,7 @@ void ModelJobs::begin(const ModelOperation& job, TimePoint now)
         own.upgraded = true;
     }
     m_cluster.setState(own, NodeState::Restarting, now);
+    m_cluster.settle(*job.step, now);
     own.bootsAt = own.neverReturns ? std::nullopt : std::optional(job.endsAt);
 }
 
@@ -80,9 +92,7 @@ void ModelJobs::end(const ModelOperation& job, TimePoint now)
 {
     ModelNode& own = *job.own;
     const auto& command = std::get<act::Command>(job.act);
-    if (job.step->closesObligation) {
-        own.stopped.erase(*job.step->closesObligation);
-    }
+    m_cluster.settle(*job.step, now);
     if (command.installs) {
         own.installed = m_plan.targetVersion;
         own.upgraded = own.upgraded || !job.isLost;
@@ -95,7 +105,8 @@ void ModelJobs::end(const ModelOperation& job, TimePoint now)
         return;
     }
     // If no action claims to restart anything, the package manager does it.
-    if (command.restarts == Restarts::Service || (command.installs && !hasRestart(m_plan))) {
+    if (command.restarts == Restarts::Service
+        || (command.installs && !isRestartedLater(m_plan, *job.step))) {
         m_cluster.boot(own, now);
         return;
     }

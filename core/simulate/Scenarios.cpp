@@ -18,8 +18,10 @@ bool canMatter(FaultKind kind, const PlanStep& step)
                || ((step.kind == StepKind::Manual || command != nullptr) && step.takesVoterAway);
     case FaultKind::ReturnsOld:
     case FaultKind::VerifyFails:
+        return (isAct && installs(*step.act)) || step.guide.installs.value_or(false);
     case FaultKind::DiskFull: return isAct && installs(*step.act);
     case FaultKind::JobLost: return command != nullptr;
+    case FaultKind::NoOutput: return command != nullptr && !step.data.capture.isEmpty();
     case FaultKind::OperationFails:
     case FaultKind::AnswerLost: return isAct;
     case FaultKind::Unreachable:
@@ -41,11 +43,64 @@ NodeId victim(const procedure::Plan& plan, FaultKind kind, const PlanStep& step,
     return plan.order[(index + (bystander ? 1 + shift : 0)) % plan.order.size()];
 }
 
+/// Scales a practice cluster's plan back to the vendor's durations. Model nodes take as long as
+/// real ones, so limits divided by 60 would all be exceeded.
+procedure::Plan atVendorSpeed(procedure::Plan plan)
+{
+    if (plan.speed <= 1) {
+        return plan;
+    }
+    const auto slow = [&plan](Millis& time) {
+        time = Millis(static_cast<qint64>(static_cast<double>(time.count()) * plan.speed));
+    };
+    for (procedure::PlanStep& step : plan.steps) {
+        slow(step.expected);
+        slow(step.warnAfter);
+        slow(step.limit);
+        slow(step.retry.pause);
+    }
+    slow(plan.stabilisation);
+    slow(plan.greenInterval);
+    plan.policy.freshnessMax = quorum::Policy{}.freshnessMax;
+    plan.speed = 1;
+    return plan;
+}
+
 } // namespace
+
+procedure::Plan forModel(procedure::Plan plan)
+{
+    for (procedure::ValueSpec& value : plan.values) {
+        value.format.clear();
+    }
+    for (PlanStep& step : plan.steps) {
+        step.data.pattern.clear();
+        if (!plan.estimates.empty()) { // the model varies each time by a fifth
+            step.expected = std::min(step.expected, step.limit * 4 / 5);
+        }
+    }
+    plan.plannedAt = std::max(plan.plannedAt, plan.window.earliestStart.value_or(plan.plannedAt));
+    return atVendorSpeed(std::move(plan));
+}
+
+std::vector<Scenario> cancels(const procedure::Plan& plan, quint64 seed)
+{
+    std::vector<Scenario> scenarios;
+    for (int step = 0; step < static_cast<int>(plan.steps.size()); ++step) {
+        for (const Millis after : {Millis(0), Millis(500)}) {
+            scenarios.push_back({.seed = seed, .cancelAt = step, .cancelAfter = after});
+        }
+    }
+    return scenarios;
+}
 
 std::span<const FaultKind> faultKindsOf(const procedure::Plan& plan)
 {
-    return std::span(kFaultKinds).first(kFaultKinds.size() - (plan.cluster.rules.empty() ? 1 : 0));
+    return std::span(kFaultKinds)
+        .first(kFaultKinds.size()
+               - (plan.cluster.rules.empty() ? 2
+                  : plan.values.empty()      ? 1
+                                             : 0));
 }
 
 void addKills(std::vector<Scenario>& scenarios, quint64 seed, int records)

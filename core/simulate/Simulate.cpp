@@ -21,6 +21,7 @@ QString toString(FaultKind kind)
     case FaultKind::AnswerLost: return QStringLiteral("answer-lost");
     case FaultKind::CoordinatorKilled: return QStringLiteral("coordinator-killed");
     case FaultKind::JobLost: return QStringLiteral("job-lost");
+    case FaultKind::NoOutput: return QStringLiteral("no-output");
     }
     return {};
 }
@@ -75,7 +76,9 @@ public:
             m_summary.durationP90 = m_durations[(m_durations.size() - 1) * 9 / 10];
         }
         QString margin = QStringLiteral("Lowest margin %1").arg(m_summary.marginLowest);
-        if (!m_plan.order.empty() && m_summary.marginLowest == 0) {
+        if (m_plan.hasOutage()) {
+            margin += QStringLiteral(" outside the planned outage");
+        } else if (!m_plan.order.empty() && m_summary.marginLowest == 0) {
             margin += QStringLiteral(" while a node is out");
         }
         m_summary.sentence = QStringLiteral("%1 runs with faults: %2 violations. %3.")
@@ -107,29 +110,6 @@ private:
     std::vector<Millis> m_durations;
 };
 
-/// Scales a practice cluster's plan back to the vendor's durations. Model nodes take as long as
-/// real ones, so limits divided by 60 would all be exceeded.
-procedure::Plan atVendorSpeed(procedure::Plan plan)
-{
-    if (plan.speed <= 1) {
-        return plan;
-    }
-    const auto slow = [&plan](Millis& time) {
-        time = Millis(static_cast<qint64>(static_cast<double>(time.count()) * plan.speed));
-    };
-    for (procedure::PlanStep& step : plan.steps) {
-        slow(step.expected);
-        slow(step.warnAfter);
-        slow(step.limit);
-        slow(step.retry.pause);
-    }
-    slow(plan.stabilisation);
-    slow(plan.greenInterval);
-    plan.policy.freshnessMax = quorum::Policy{}.freshnessMax;
-    plan.speed = 1;
-    return plan;
-}
-
 Summary atPlanSpeed(Summary summary, double speed)
 {
     if (speed > 1) {
@@ -145,7 +125,7 @@ Summary atPlanSpeed(Summary summary, double speed)
 Summary simulate(const procedure::Plan& asked, const Options& options, std::stop_token stop)
 {
     static const run::detail::Guards all;
-    const procedure::Plan plan = atVendorSpeed(asked);
+    const procedure::Plan plan = forModel(asked);
     Tally tally(plan);
     const Outcome plain = Driver(plan, all, Scenario{.seed = options.seed}).run();
     tally.start(plain);

@@ -19,7 +19,8 @@ enum class FaultKind {
     LeaderMoves,
     AnswerLost,        ///< the act was performed, but its response was lost
     CoordinatorKilled, ///< at a journal record; resumed from the prefix
-    JobLost ///< a job ends without recording a result; it may or may not have taken effect
+    JobLost, ///< a job ends without recording a result; it may or may not have taken effect
+    NoOutput ///< an action does not print the value that is to be captured
 };
 QString toString(FaultKind kind);
 

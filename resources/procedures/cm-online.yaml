@@ -2,7 +2,8 @@
 # CipherTrust Manager 2.11, cluster kept and serving: online, in place, one minor version at a time.
 format: 1
 id: cm-online
-title: CipherTrust Manager, online in place
+title: CipherTrust Manager, online in place (practice)
+former-sha256: 18838abec3dcdcf5af60bf5c9f7369f29cddf7fed36edd54f062fc013e17867d
 system: cm
 source:
   document: CipherTrust Manager Administration, 2.11

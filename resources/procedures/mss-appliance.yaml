@@ -2,7 +2,8 @@
 # The appliance form of Management and Security Server 14: online updates and an upgrade package, one node at a time.
 format: 1
 id: mss-appliance
-title: MSS appliance, one node at a time
+title: MSS appliance, one node at a time (practice)
+former-sha256: 3dc3bf877dc2474acf5a8c21709e67b298fca5ed47320ea7da79400a6e4f26a2
 system: mss
 source:
   document: Management and Security Server 14, Deployment Guide

@@ -2,7 +2,8 @@
 # Management and Security Server before 14: servers that stand alone, or are tied by replication.
 format: 1
 id: mss-replicated
-title: MSS before 14, one server at a time
+title: MSS before 14, one server at a time (practice)
+former-sha256: 1b123f3c1739abe36481cd9184a847faf9a5fe2145e6f7b15474872d3b550479
 system: mss
 source:
   document: Enabling and Configuring Replication, technical note 7021590

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/SimRuns.h"
 
+#include "core/procedure/Paths.h"
 #include "core/procedure/Planner.h"
 #include "core/simulate/ModelAnswers.h"
 #include "core/system/Folders.h"
@@ -34,6 +35,7 @@ std::vector<Millis> lastings(FaultKind kind)
     case FaultKind::DiskFull:
     case FaultKind::LeaderMoves:
     case FaultKind::JobLost:
+    case FaultKind::NoOutput:
     case FaultKind::AnswerLost: return {Millis(0)};
     }
     return {};
@@ -106,38 +108,84 @@ T required(Result<T> result)
     return *std::move(result);
 }
 
+/// Two versions that the procedure leads from and to.
+std::pair<Version, Version> versionsFor(const procedure::Procedure& each)
+{
+    for (const procedure::SupportedPath& path : each.paths) {
+        const Version from = path.from.from.isNull() ? Version{0, 1} : path.from.from;
+        for (const Version& to : {Version{from.major, from.minor + 1}, path.to.from,
+                                  Version{from.major, from.minor, from.patch + 1}}) {
+            if ((each.isDowngrade ? to < from : to > from) && supportsPath(each.paths, from, to)) {
+                return {from, to};
+            }
+        }
+    }
+    qFatal("%s has no path to try", qUtf8Printable(each.id.value));
+}
+
+/// Makes the node and the parameters fit whatever the blocks choose their nodes by.
+void satisfy(const std::vector<procedure::Block>& blocks, NodeSelf& self, Variables& parameters)
+{
+    for (const procedure::Block& block : blocks) {
+        self.roles.append(block.nodes.role);
+        self.facts[block.nodes.fact] = QStringLiteral("true");
+        for (const QString& parameter : {block.nodes.named, block.nodes.except}) {
+            if (!parameter.isEmpty() && block.kind != procedure::BlockKind::Spread) {
+                parameters[parameter] = QStringLiteral("node-1");
+            }
+        }
+        satisfy(block.blocks, self, parameters);
+    }
+}
+
 procedure::Plan planOfSystem(const systems::Definition& system, const procedure::Procedure& each)
 {
+    const procedure::Requirements& needs = each.requirements;
+    const int usual = system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3;
     procedure::Plan like =
-        cmPlan(system.rules.size() == 1 && ownerRule(system.rules) != nullptr ? 2 : 3);
+        cmPlan(std::min(std::max(usual, needs.nodesMin), needs.nodesMax.value_or(kNodesMax)));
     like.cluster.system = each.system;
     like.cluster.platform = each.platform;
     like.cluster.rules = system.rules;
     like.cluster.definitionSha256 = system.sha256;
-    Version target = each.paths.front().from.from;
+    const auto versions = versionsFor(each);
     for (auto& [node, version] : like.sourceVersions) {
-        version = target;
-    }
-    target = {target.major, target.minor + 1};
-    const ModelCluster model(like, like.plannedAt, 1);
-    ClusterSnapshot snapshot{.identity = like.cluster, .takenAt = like.plannedAt};
-    for (const ModelNode& node : model.nodes()) {
-        snapshot.nodes.push_back({.id = node.id,
-                                  .name = node.id.value,
-                                  .address = node.id.value,
-                                  .last = ModelAnswers(model).observe(node, like.plannedAt),
-                                  .attemptedAt = like.plannedAt});
+        version = versions.first;
+        for (const AvailabilityRule& rule : system.rules) {
+            like.roles[node].append(rule.role);
+        }
     }
     procedure::PlanOptions options;
     options.backupFolder = QStringLiteral("backups");
-    if (!each.targetFrom.isEmpty()) {
-        options.parameters[each.targetFrom] = target.toString();
+    options.variables = required(systems::settingVariables(system, {}));
+    for (const procedure::ParameterSpec& parameter : each.parameters) {
+        if (parameter.id == each.targetFrom) {
+            options.parameters[parameter.id] = versions.second.toString();
+        } else if (parameter.type == procedure::ParameterType::Text
+                   && parameter.defaultValue.isEmpty()) {
+            options.parameters[parameter.id] = like.order.front().value;
+        }
     }
-    const Package package{.manifest = {system.id, each.system, target},
+    const ModelCluster model(like, like.plannedAt, 1);
+    ClusterSnapshot snapshot{.identity = like.cluster, .takenAt = like.plannedAt};
+    for (const ModelNode& node : model.nodes()) {
+        Observation seen = ModelAnswers(model).observe(node, like.plannedAt);
+        satisfy(each.blocks, seen.self, options.parameters);
+        seen.self.roles.append(needs.role);
+        seen.self.roles.removeAll(QString());
+        seen.self.facts[needs.fact] = QStringLiteral("true");
+        seen.self.facts[needs.withoutFact] = QStringLiteral("false");
+        snapshot.nodes.push_back({.id = node.id,
+                                  .name = node.id.value,
+                                  .address = node.id.value,
+                                  .last = seen,
+                                  .attemptedAt = like.plannedAt});
+    }
+    const Package package{.manifest = {system.id, each.system, versions.second},
                           .sha256 = QByteArray(32, 'p'),
                           .files = {{.name = QStringLiteral("package.deb")}}};
-    return required(procedure::makePlan(
-        each, snapshot, each.needsPackage ? std::optional(package) : std::nullopt, options));
+    return forModel(required(procedure::makePlan(
+        each, snapshot, each.needsPackage ? std::optional(package) : std::nullopt, options)));
 }
 
 } // namespace

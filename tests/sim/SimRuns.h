@@ -14,7 +14,8 @@ inline const run::detail::Guards kAll; ///< every guard is on
 const std::vector<procedure::Plan>& simulatedPlans();
 
 /// A plan for each procedure of each shipped system definition, on three nodes, or on two where an
-/// owner is the only rule. Ends the program if one cannot be made.
+/// owner is the only rule, unless it requires another number. Ends the program if one cannot be
+/// made.
 const std::vector<procedure::Plan>& systemPlans();
 
 /// What came of many simulated runs.

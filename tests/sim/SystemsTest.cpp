@@ -44,25 +44,42 @@ TEST(Systems, EveryShippedProcedureSucceedsWithoutBreakingARule)
     for (const procedure::Plan& plan : test::systemPlans()) {
         const Outcome outcome = Driver(plan, kAll, {}).run();
         EXPECT_TRUE(outcome.phase == run::RunPhase::Succeeded && outcome.violations.empty()
-                    && outcome.marginLowest == 0)
+                    && outcome.marginLowest >= 0)
             << traceOf(plan, {});
     }
 }
 
-/// Each fault where it can matter. `./dev sim` tries each on every node at every step.
-TEST(Systems, EveryShippedProcedureSurvivesEverySingleFault)
+/// Each fault where it can matter, and a cancel at each step. `./dev sim` tries each fault on every
+/// node at every step.
+void expectSafeWithSingleFaults(int scenariosMax)
 {
     for (const procedure::Plan& plan : test::systemPlans()) {
         const Outcome plain = Driver(plan, kAll, {}).run();
-        for (const Scenario& scenario : singleFaults(plan, 1, plain.records)) {
+        std::vector<Scenario> scenarios = singleFaults(plan, 1, plain.records);
+        std::ranges::copy(cancels(plan, 1), std::back_inserter(scenarios));
+        thinOut(scenarios, std::min(scenariosMax, int(scenarios.size())));
+        for (const Scenario& scenario : scenarios) {
             const Outcome outcome = Driver(plan, kAll, scenario).run();
-            const bool isKill = scenario.faults.front().kind == FaultKind::CoordinatorKilled;
-            ASSERT_TRUE(
-                outcome.violations.empty()
-                && (!isKill || (outcome.phase == plain.phase && outcome.essence == plain.essence)))
-                << traceOf(plan, scenario);
+            const bool isKill = !scenario.faults.empty()
+                                && scenario.faults.front().kind == FaultKind::CoordinatorKilled;
+            if (!outcome.violations.empty()
+                || (scenario.faults.empty() && !run::isEnded(outcome.phase))
+                || (isKill && (outcome.phase != plain.phase || outcome.essence != plain.essence))) {
+                ADD_FAILURE() << traceOf(plan, scenario);
+                break;
+            }
         }
     }
+}
+
+TEST(Systems, EveryShippedProcedureSurvivesASampleOfSingleFaults)
+{
+    expectSafeWithSingleFaults(100);
+}
+
+TEST(Systems, EveryShippedProcedureSurvivesEverySingleFault)
+{
+    expectSafeWithSingleFaults(INT_MAX);
 }
 
 TEST(Systems, SeededFaultsAndCommandsBreakNoInvariant)

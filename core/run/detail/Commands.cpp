@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Commands.h"
 
+#include "core/run/detail/Captured.h"
+#include "core/run/detail/Spans.h"
+
 #include <algorithm>
 
 namespace quorate::run::detail {
@@ -10,13 +13,11 @@ namespace {
 /// Pauses caused by a problem with the upgrade itself. A run ended during one counts as failed.
 bool isProblem(const QString& code)
 {
-    static const QStringList problems{QStringLiteral("operation-failed"),
-                                      QStringLiteral("wrong-version"),
-                                      QStringLiteral("verification-failed"),
-                                      QStringLiteral("outcome-unknown"),
-                                      QStringLiteral("limit-passed"),
-                                      QStringLiteral("obligation-unverified"),
-                                      QStringLiteral("job-lost")};
+    static const QStringList problems{
+        QStringLiteral("operation-failed"),    QStringLiteral("wrong-version"),
+        QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
+        QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified"),
+        QStringLiteral("connection-lost"),     QStringLiteral("job-lost")};
     return problems.contains(code);
 }
 
@@ -28,6 +29,23 @@ bool goesOnByItself(const Attention& attention)
 }
 
 } // namespace
+
+Result<void> checkValue(const CommandOffer& offer, const std::optional<QString>& value)
+{
+    if (offer.asks && !value) {
+        return fail(ErrorKind::Validation, QStringLiteral("value-needed"),
+                    QStringLiteral("This step needs a value: %1").arg(offer.asks->title),
+                    QStringLiteral("Confirm it again, with the value"));
+    }
+    const QString problem = !value       ? QString()
+                            : offer.asks ? procedure::valueProblem(*offer.asks, *value)
+                                         : QStringLiteral("This step takes no value");
+    if (!problem.isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("bad-value"), problem,
+                    QStringLiteral("Correct it and confirm again"));
+    }
+    return {};
+}
 
 bool Commands::takeUp()
 {
@@ -55,9 +73,8 @@ bool Commands::obey(const event::Commanded& commanded)
         return false; // no coordinator: the run needs a Resumed event first
     }
     const std::vector<CommandOffer> offers = offersOf(m_plan, m_state);
-    const bool isOffered =
-        std::ranges::find(offers, commanded.command, &CommandOffer::command) != offers.end();
-    if (!isOffered) {
+    const auto offer = std::ranges::find(offers, commanded.command, &CommandOffer::command);
+    if (offer == offers.end() || !checkValue(*offer, commanded.value)) {
         return false;
     }
     m_flow.touch();
@@ -71,20 +88,35 @@ bool Commands::obey(const event::Commanded& commanded)
     case RunCommand::RetryStep:
         m_state.phase = m_state.returnTo;
         m_state.tries = 0;
-        m_flow.reenter(Stage::Probe);
+        m_state.conditionWaived =
+            m_state.conditionWaived || m_state.attention->code == QLatin1String("fact-missing");
+        m_flow.reenter(m_state.attention->code == QLatin1String("fact-missing") ? Stage::Look
+                                                                                : Stage::Probe);
         break;
     case RunCommand::SkipStep: skipCommanded(commanded.by); break;
-    case RunCommand::ConfirmDone:
-        m_state.phase = m_state.phase == RunPhase::Paused ? m_state.returnTo : m_state.phase;
-        m_state.attention.reset();
-        m_flow.operationSucceeded(QStringLiteral("confirmed by %1").arg(commanded.by));
-        break;
+    case RunCommand::ConfirmDone: confirmCommanded(commanded); break;
     case RunCommand::ConfirmNotDone:
         m_flow.pause(QStringLiteral("not-done"),
                      QStringLiteral("%1 says that it is not done").arg(commanded.by));
         break;
     }
     return true;
+}
+
+void Commands::confirmCommanded(const event::Commanded& commanded)
+{
+    m_state.phase = m_state.phase == RunPhase::Paused ? m_state.returnTo : m_state.phase;
+    m_state.attention.reset();
+    if (commanded.value && m_state.stage == Stage::Look) { // the step needs it, and has not begun
+        const QString id = missingValue(m_plan, m_state);
+        m_state.values[sourceOf(m_plan, m_state, m_state.current, id).key] = *commanded.value;
+        m_flow.reenter(Stage::Look);
+        return;
+    }
+    if (commanded.value) {
+        m_state.values.try_emplace(m_flow.step().id, *commanded.value);
+    }
+    m_flow.operationSucceeded(QStringLiteral("confirmed by %1").arg(commanded.by));
 }
 
 void Commands::resumeCommanded()
@@ -156,7 +188,7 @@ void Commands::cancelAtWork()
     case Stage::LookAll:
         m_state.stage = m_state.stageBefore;
         if (m_state.lease == LeaseState::Held
-            || (!m_state.nodeOut && m_state.stage != Stage::Sent)) {
+            || (!m_state.nodeOut && m_state.nodesDown.empty() && m_state.stage != Stage::Sent)) {
             cancelAtWork();
         } else {
             m_flow.takeLease(m_state.stage,
@@ -174,7 +206,13 @@ void Commands::cancelAtWork()
             drop();
         }
         return;
-    case Stage::Ask: drop(); return;
+    case Stage::Ask:
+        if (!m_state.needsFacts || !m_flow.isWantedWhenCancelling(m_state.current)) {
+            drop();
+        }
+        return;
+    case Stage::Window: drop(); return;
+    case Stage::Value: m_flow.reenter(Stage::Value); return;
     case Stage::Sent:
     case Stage::Follow:
     case Stage::Probe: m_flow.reenter(Stage::Probe); return;
@@ -184,6 +222,11 @@ void Commands::cancelAtWork()
 void Commands::skipCommanded(const QString& by)
 {
     m_state.phase = m_state.returnTo;
+    if (m_state.attention && m_state.attention->code == QLatin1String("window-closed")) {
+        m_state.windowWaivedUntil = endOfWork(m_plan, m_state.current);
+        m_flow.reenter(Stage::Look);
+        return;
+    }
     const bool accepted =
         m_state.attention && m_state.attention->code == QLatin1String("warnings-not-accepted");
     m_state.attention.reset();

@@ -5,6 +5,10 @@
 
 namespace quorate::run::detail {
 
+/// Checks the value that comes with a command. Validation errors "value-needed" and "bad-value".
+[[nodiscard]] Result<void> checkValue(const CommandOffer& offer,
+                                      const std::optional<QString>& value);
+
 /// Handles the operator's commands to a run.
 class Commands {
 public:
@@ -19,6 +23,7 @@ private:
     void resumeCommanded();
     void cancelCommanded();
     void cancelAtWork();
+    void confirmCommanded(const event::Commanded& commanded);
     void skipCommanded(const QString& by);
 
     Flow& m_flow;

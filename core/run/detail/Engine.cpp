@@ -3,7 +3,9 @@
 
 #include "core/base/Refusal.h"
 #include "core/base/Text.h"
+#include "core/run/detail/Captured.h"
 #include "core/run/detail/Commands.h"
+#include "core/run/detail/Spans.h"
 #include "core/run/detail/StepStart.h"
 #include "core/run/detail/Timing.h"
 #include "core/run/detail/Waits.h"
@@ -70,6 +72,7 @@ bool Engine::handle(const event::Started& started)
     m_state.id = started.run;
     m_state.startedBy = started.startedBy;
     m_state.checksDrain = started.checksDrain;
+    m_state.needsFacts = started.needsFacts;
     m_state.acceptedWarnings = started.acceptedWarnings;
     m_state.startedAt = m_flow.now();
     m_state.phase = RunPhase::Running;
@@ -91,7 +94,7 @@ bool Engine::handle(const event::Observed& observed)
     if (everyNodeWasAsked(*observed.snapshot)) {
         countVoters();
     }
-    if (m_state.phase == RunPhase::Paused || pausesForHostKey()) {
+    if (m_state.phase == RunPhase::Paused || pausesForHostKey() || pausesForConnection()) {
         return true;
     }
     switch (m_state.stage) {
@@ -111,6 +114,8 @@ bool Engine::handle(const event::Observed& observed)
     case Stage::Follow:
     case Stage::Probe:
     case Stage::RetryPause:
+    case Stage::Value:
+    case Stage::Window:
     case Stage::Ask: break;
     }
     m_flow.checkDeadline();
@@ -171,7 +176,10 @@ bool Engine::handle(const event::Followed& followed)
     m_state.live.memory.missing = status.heldUpBy;
     switch (status.state) {
     case OperationStatus::State::Running: again(); break;
-    case OperationStatus::State::Succeeded: m_flow.operationSucceeded(status.message); break;
+    case OperationStatus::State::Succeeded:
+        m_flow.capture(status.output);
+        m_flow.operationSucceeded(status.message);
+        break;
     case OperationStatus::State::Failed:
         m_flow.failOperation(status.error.value_or(
             makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
@@ -189,7 +197,7 @@ bool Engine::handle(const event::Probed& probed)
         return false;
     }
     const auto again = [this] {
-        m_flow.request(effect::Probe{m_flow.target(), *m_flow.step().act,
+        m_flow.request(effect::Probe{m_flow.target(), actWithValues(m_plan, m_state),
                                      keyOf(m_state, m_flow.step()), m_state.before, m_state.serial,
                                      pollPause(m_plan)});
     };
@@ -340,6 +348,23 @@ bool Engine::pausesForHostKey()
         }
     }
     return false;
+}
+
+bool Engine::pausesForConnection()
+{
+    if (m_state.stage != Stage::Look && m_state.stage != Stage::Follow
+        && m_state.stage != Stage::Probe) {
+        return false;
+    }
+    const NodeRecord* lost = lostConnection(m_plan, m_state).node;
+    if (lost == nullptr || m_flow.step().node != lost->id
+        || m_flow.step().kind != procedure::StepKind::Act || isReboot(m_flow.step())
+        || lost->attemptedAt < m_state.stageSince
+        || m_flow.now() - lost->failingSince.value_or(m_flow.now()) < kHeldSilenceMax) {
+        return false;
+    }
+    m_flow.pause(QStringLiteral("connection-lost"), QString(), lost->error);
+    return true;
 }
 
 void Engine::countVoters()

@@ -33,6 +33,7 @@ private:
     bool isWaitedFor(int serial, Stage stage) const;
     void countVoters();
     bool pausesForHostKey();
+    bool pausesForConnection();
     void renewLeaseIfDue();
 
     Flow& m_flow;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/run/detail/Flow.h"
 
+#include "core/run/detail/Captured.h"
+#include "core/run/detail/Spans.h"
 #include "core/run/detail/Timing.h"
 
 #include <algorithm>
@@ -42,6 +44,7 @@ void Flow::enterStep(int index)
     m_state.limitFrom = m_at;
     m_state.tries = 0;
     m_state.generation = 0;
+    m_state.conditionWaived = false;
     m_state.newKey = false;
     m_state.operation.reset();
     m_state.before.reset();
@@ -72,7 +75,7 @@ void Flow::reenter(Stage stage)
     m_state.limitFrom = m_at;
     m_state.live.memory.back = {};
     const bool sent = stage == Stage::Sent || stage == Stage::Follow || stage == Stage::Probe
-                      || stage == Stage::RetryPause;
+                      || stage == Stage::RetryPause || stage == Stage::Value;
     if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && stage != Stage::Between
         && !sent && !isWantedWhenCancelling(m_state.current)) {
         finishStep(StepState::Skipped, QStringLiteral("the run was cancelled"));
@@ -93,6 +96,8 @@ void Flow::reenter(Stage stage)
     case Stage::Probe:
     case Stage::RetryPause: startProbe(Millis(0)); return;
     case Stage::Ask: enterStage(Stage::Ask); return;
+    case Stage::Value: operationSucceeded(progress().result); return;
+    case Stage::Window: lookIn(Stage::Look); return;
     }
 }
 
@@ -125,8 +130,8 @@ void Flow::finishStep(StepState outcome, const QString& result)
     if (!done.startedAt) {
         done.startedAt = m_at;
     }
-    if (outcome != StepState::Done && done.attempts > 0 && commandIn(step().act) != nullptr
-        && restarts(step())) {
+    if (outcome != StepState::Done && done.attempts > 0
+        && (commandIn(step().act) != nullptr || step().guide.restarts) && restarts(step())) {
         m_state.bootIdBeforeReboot.clear(); // a restart that was given up is not waited for
     }
     m_state.stage = Stage::Between;
@@ -135,15 +140,32 @@ void Flow::finishStep(StepState outcome, const QString& result)
     touch();
 }
 
+/// A cancelled outage restarts the nodes that it has installed, and waits for all of them.
+bool Flow::isWantedInSpan(int index) const
+{
+    const procedure::PlanStep& candidate = stepAt(m_plan, index);
+    if (candidate.span == procedure::Span::Spread) {
+        return candidate.endsSpan() && m_state.nodeOut;
+    }
+    const bool completesInstall =
+        candidate.node && (restarts(candidate) || candidate.kind == StepKind::WaitBack)
+        && !isInstall(candidate)
+        && std::ranges::count(doneNodes(m_plan, m_state), *candidate.node) > 0;
+    return (candidate.endsSpan() || completesInstall) && hasStopped(m_plan, m_state, index);
+}
+
 bool Flow::isWantedWhenCancelling(int index) const
 {
     const procedure::PlanStep& candidate = stepAt(m_plan, index);
-    if (candidate.closesObligation) {
+    if (candidate.closesObligation && m_guards.restores) {
         for (const ObligationView& obligation : m_state.obligations) {
             if (obligation.id == *candidate.closesObligation && obligation.isOpen()) {
                 return true;
             }
         }
+    }
+    if (candidate.span == procedure::Span::Outage || candidate.span == procedure::Span::Spread) {
+        return isWantedInSpan(index);
     }
     if (!m_state.nodeOut || candidate.node != m_state.nodeOut) {
         return false;
@@ -151,7 +173,7 @@ bool Flow::isWantedWhenCancelling(int index) const
     if (candidate.kind == StepKind::WaitBack) {
         return true;
     }
-    if (candidate.kind != StepKind::Act || !candidate.act) {
+    if ((candidate.kind != StepKind::Act && !candidate.guide.restarts) || !candidate.act) {
         return false;
     }
     return std::holds_alternative<act::Resume>(*candidate.act)
@@ -233,6 +255,9 @@ void Flow::limitPassed()
     case Stage::Look:
         if (step().kind == StepKind::Gate || takesAway(step())) {
             stop("gate-unknown");
+        } else if (m_state.phase != RunPhase::Cancelling
+                   && beginsOutage(m_plan, m_state, m_state.current)) {
+            stop("outage-refused");
         } else {
             stop(step().kind == StepKind::Checks ? "checks-failed" : "node-silent");
         }
@@ -252,7 +277,9 @@ void Flow::limitPassed()
     case Stage::Idle:
     case Stage::Between:
     case Stage::RetryPause:
+    case Stage::Value:
     case Stage::Ask: return;
+    case Stage::Window: lookIn(Stage::Look); return;
     }
 }
 
@@ -312,8 +339,8 @@ bool Flow::foundJob(ProbeOutcome outcome)
 void Flow::startProbe(Millis after)
 {
     enterStage(Stage::Probe);
-    request(effect::Probe{target(), *step().act, keyOf(m_state, step()), m_state.before,
-                          m_state.serial, after});
+    request(effect::Probe{target(), actWithValues(m_plan, m_state), keyOf(m_state, step()),
+                          m_state.before, m_state.serial, after});
 }
 
 void Flow::failOperation(const Error& error)
@@ -342,9 +369,25 @@ void Flow::failOperation(const Error& error)
     pause(isLost ? error.code : QStringLiteral("operation-failed"), error.message, error);
 }
 
+void Flow::capture(const QString& output)
+{
+    const auto value =
+        step().data.capture.isEmpty() ? std::nullopt : valueIn(m_plan, step(), output);
+    if (value) {
+        // A postponed node repeats its turn, and would then read what this run has set.
+        m_state.values.try_emplace(step().id, *value);
+    }
+}
+
 void Flow::operationSucceeded(const QString& text)
 {
     progress().result = text;
+    if (!step().data.capture.isEmpty() && !m_state.values.contains(step().id)
+        && m_state.phase != RunPhase::Cancelling && m_guards.values) {
+        enterStage(Stage::Value);
+        pause(QStringLiteral("value-missing"), valueAsked(m_plan, m_state)->title);
+        return;
+    }
     if (step().closesObligation && step().act
         && std::holds_alternative<act::StopService>(*step().act)) {
         enterStage(Stage::Verify);
@@ -364,13 +407,18 @@ void Flow::openObligation()
         std::ranges::find(m_state.obligations, *step().opensObligation, &ObligationView::id);
     if (found != m_state.obligations.end() && !found->openedAt) {
         found->openedAt = m_at;
+        found->title = withValues(m_plan, m_state, m_state.current, found->title);
+    } else if (found != m_state.obligations.end() && m_state.needsFacts) {
+        found->closedAt.reset(); // it is opened again, in a later round
     }
 }
 
-/// Finishes the step and closes its obligation, if any.
+/// Finishes the step and closes its obligation, if any, unless a proof follows.
 void Flow::closeObligation()
 {
-    if (step().closesObligation) {
+    const int next = m_state.current + 1;
+    if (step().closesObligation
+        && (next == std::ssize(m_plan.steps) || !stepAt(m_plan, next).isProof)) {
         const auto found =
             std::ranges::find(m_state.obligations, *step().closesObligation, &ObligationView::id);
         if (found != m_state.obligations.end() && found->openedAt) {

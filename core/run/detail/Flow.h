@@ -34,6 +34,8 @@ public:
     /// act.
     bool foundJob(ProbeOutcome outcome);
     void failOperation(const Error& error);
+    /// Keeps the value that the current step captures, if the output has it.
+    void capture(const QString& output);
     void operationSucceeded(const QString& text);
     void openObligation();
     void closeObligation();
@@ -58,6 +60,7 @@ public:
 
 private:
     void limitPassed();
+    bool isWantedInSpan(int index) const;
 
     const Guards& m_guards;
     const procedure::Plan& m_made;

@@ -21,6 +21,10 @@ struct Guards {
     bool limits = true;       ///< every wait ends
     bool rules = true;        ///< the gate counts the roles of availability rules
     bool handover = true;     ///< a leader leaves only after its handover has taken effect
+    bool outageEnds = true;   ///< the run leaves an outage only when every node is back
+    bool restores = true;     ///< a cancelled run closes its obligations
+    bool values = true;       ///< a missing value pauses the run
+    bool window = true;       ///< nothing is begun outside the maintenance window
 };
 
 [[nodiscard]] Transition stepWith(const Guards& guards, const procedure::Plan& plan, RunState state,

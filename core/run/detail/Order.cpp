@@ -10,12 +10,18 @@ namespace {
 using procedure::Plan;
 using procedure::StepKind;
 
+/// The node in whose turn the step is, if it is in one.
+std::optional<NodeId> turnOf(const procedure::PlanStep& step)
+{
+    return step.span == procedure::Span::None ? step.node : std::nullopt;
+}
+
 /// The first step of `node`'s turn since it was last known to be back. Steps from there on are
 /// repeated.
 int firstOfTurn(const Plan& plan, int current, const NodeId& node)
 {
     int first = current;
-    while (first > 0 && stepAt(plan, first - 1).node == node
+    while (first > 0 && turnOf(stepAt(plan, first - 1)) == node
            && stepAt(plan, first - 1).kind != StepKind::WaitBack) {
         --first;
     }
@@ -27,7 +33,7 @@ int nextNodesStep(const Plan& plan, int from, const NodeId& node)
 {
     int index = from;
     while (index < static_cast<int>(plan.steps.size())
-           && (!stepAt(plan, index).node || stepAt(plan, index).node == node)) {
+           && turnOf(stepAt(plan, index)).value_or(node) == node) {
         ++index;
     }
     return index;
@@ -44,7 +50,7 @@ int afterOnOne(const Plan& plan, int first, int next)
         const NodeId& node = *stepAt(plan, from).node;
         return std::ranges::count(plan.steps.begin() + from,
                                   plan.steps.begin() + nextNodesStep(plan, from, node), node,
-                                  &procedure::PlanStep::node);
+                                  turnOf);
     };
     return first + static_cast<int>(std::max<std::ptrdiff_t>(countOwn(first) - countOwn(next), 0));
 }
@@ -54,7 +60,7 @@ int endOfTurns(const Plan& made, int from)
 {
     const auto size = static_cast<int>(made.steps.size());
     const auto isLasts = [&made](int index) {
-        return stepAt(made, index).node == made.order.back();
+        return turnOf(stepAt(made, index)) == made.order.back();
     };
     int end = from;
     while (end < size && !isLasts(end)) {

@@ -18,7 +18,8 @@ const PlanStep& stepAt(const Plan& plan, int index)
 
 bool takesAway(const PlanStep& step)
 {
-    if (step.kind != StepKind::Act && step.kind != StepKind::Manual) {
+    if ((step.kind != StepKind::Act && step.kind != StepKind::Manual)
+        || step.span == procedure::Span::Outage) {
         return false;
     }
     return step.node.has_value()
@@ -51,10 +52,30 @@ bool isInstall(const PlanStep& step)
     if (const act::Command* command = commandIn(step.act)) {
         return command->installs;
     }
+    if (step.guide.installs) {
+        return *step.guide.installs;
+    }
     // If the platform cannot install, a manual step with the same condition takes its place.
     const bool byHand = step.kind == StepKind::Manual && step.when == procedure::When::NotOnTarget;
     return step.node
            && (byHand || (step.act && std::holds_alternative<act::InstallPackage>(*step.act)));
+}
+
+std::vector<NodeId> installedBy(const Plan& plan, const PlanStep& step)
+{
+    return step.node && step.span != procedure::Span::Spread ? std::vector{*step.node} : plan.order;
+}
+
+bool isHeld(const RunState& state, const NodeId& node)
+{
+    return state.nodeOut == node || std::ranges::count(state.nodesDown, node) > 0;
+}
+
+bool isVersionUnverified(const Plan& plan)
+{
+    return std::ranges::count(plan.warnings, QLatin1String("version-unverified"),
+                              &procedure::PlanWarning::id)
+           > 0;
 }
 
 bool takesBackup(const PlanStep& step)
@@ -75,7 +96,7 @@ bool restarts(const PlanStep& step)
 {
     const act::Command* command = commandIn(step.act);
     return command != nullptr ? command->restarts != act::Command::Restarts::Nothing
-                              : isReboot(step);
+                              : isReboot(step) || step.guide.restarts;
 }
 
 bool followsHandover(const Plan& plan, int index)
@@ -123,14 +144,18 @@ std::optional<TimePoint> deadlineOf(const Plan& plan, const RunState& state)
     case Stage::Idle:
     case Stage::Between:
     case Stage::RetryPause:
+    case Stage::Value:
     case Stage::Ask: return std::nullopt;
+    case Stage::Window: return plan.window.earliestStart;
     case Stage::Lease:
         // The lease is stored on the cluster, so it is unavailable while the only node restarts.
-        return state.stageSince + (state.nodeOut ? probeLimit(plan, state) : lookLimit(plan));
+        return state.stageSince
+               + (state.nodeOut || !state.nodesDown.empty() ? probeLimit(plan, state)
+                                                            : lookLimit(plan));
     case Stage::LookAll: return state.stageSince + lookLimit(plan);
     case Stage::Look: {
         const PlanStep& step = stepAt(plan, state.current);
-        const bool mayBeAway = step.node && state.nodeOut == step.node;
+        const bool mayBeAway = step.node && isHeld(state, *step.node);
         return state.stageSince
                + (mayBeAway ? std::max(lookLimit(plan), stepLimit(plan, step)) : lookLimit(plan));
     }
@@ -164,7 +189,11 @@ std::vector<NodeId> doneNodes(const Plan& plan, const RunState& state)
         const StepProgress& progress = progressAt(state, index);
         if (isInstall(stepAt(plan, index))
             && (progress.state == StepState::Done || progress.onTarget)) {
-            nodes.push_back(*stepAt(plan, index).node);
+            for (const NodeId& node : installedBy(plan, stepAt(plan, index))) {
+                if (std::ranges::count(nodes, node) == 0) {
+                    nodes.push_back(node);
+                }
+            }
         }
     }
     return nodes;
@@ -209,7 +238,7 @@ QString leftOutText(const Plan& plan, const RunState& state, int index)
     const act::Command* command = commandIn(planned.act);
     const bool isWork =
         command != nullptr && command->takesNodeAway && !command->installs && !command->handsOver;
-    if ((isWork || isOfUpdates(planned)) && planned.node) {
+    if ((isWork || planned.isProof || isOfUpdates(planned)) && planned.node) {
         return QStringLiteral("\"%1\" left out on %2").arg(planned.title, planned.node->value);
     }
     const bool scales = planned.act && std::holds_alternative<act::ScaleCluster>(*planned.act);
@@ -238,9 +267,11 @@ QStringList leftOut(const Plan& plan, const RunState& state)
     QStringList parts;
     for (int index = 0; index < sizeOf(plan); ++index) {
         const PlanStep& planned = stepAt(plan, index);
-        if (isInstall(planned) && plan.installs() && !old.contains(planned.node->value)
-            && std::ranges::find(done, *planned.node) == done.end()) {
-            old.append(planned.node->value);
+        for (const NodeId& node : isInstall(planned) && plan.installs() ? installedBy(plan, planned)
+                                                                        : std::vector<NodeId>()) {
+            if (!old.contains(node.value) && std::ranges::find(done, node) == done.end()) {
+                old.append(node.value);
+            }
         }
         if (const QString text = leftOutText(plan, state, index); !text.isEmpty()) {
             parts.append(text);
@@ -265,6 +296,9 @@ std::optional<NodeId> nextToLeave(const Plan& plan, const RunState& state)
 {
     for (int index = std::max(state.current, 0); index < sizeOf(plan); ++index) {
         const PlanStep& later = stepAt(plan, index);
+        if (later.span == procedure::Span::Outage) {
+            break;
+        }
         const bool begun =
             index == state.current && state.stage != Stage::Look && state.stage != Stage::Between;
         if (takesAway(later) && later.node != state.nodeOut && !begun) {

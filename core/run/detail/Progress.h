@@ -7,11 +7,19 @@ namespace quorate::run::detail {
 
 /// Read-only queries about a plan and a run's position in it.
 const procedure::PlanStep& stepAt(const procedure::Plan& plan, int index);
+/// Whether the step takes its node away after a gate. False in an outage.
 bool takesAway(const procedure::PlanStep& step);
 /// True if this step is a drain, or a gate after which only a drain takes the node away (up to the
 /// next gate).
 bool drainsOnly(const procedure::Plan& plan, int index);
 bool isInstall(const procedure::PlanStep& step);
+/// The nodes that an install step upgrades: its own, or all of them in a spread or at cluster
+/// level.
+std::vector<NodeId> installedBy(const procedure::Plan& plan, const procedure::PlanStep& step);
+/// Whether this run has taken the node out, after a gate or in an outage.
+bool isHeld(const RunState& state, const NodeId& node);
+/// Whether the plan was made for nodes that report no version.
+bool isVersionUnverified(const procedure::Plan& plan);
 bool takesBackup(const procedure::PlanStep& step);
 /// Whether the node is back only once its boot id has changed.
 bool restarts(const procedure::PlanStep& step);

@@ -3,7 +3,10 @@
 
 #include "core/domain/FindStaged.h"
 #include "core/procedure/Checks.h"
+#include "core/run/detail/Captured.h"
+#include "core/run/detail/Conditions.h"
 #include "core/run/detail/Order.h"
+#include "core/run/detail/Spans.h"
 #include "core/run/detail/Waits.h"
 
 #include <algorithm>
@@ -11,8 +14,8 @@
 
 namespace quorate::run::detail {
 
+using procedure::Span;
 using procedure::StepKind;
-using procedure::When;
 
 namespace {
 
@@ -58,7 +61,7 @@ const Observation* StepStart::freshOwn() const
 
 void StepStart::judgeLook()
 {
-    if (!isConditionJudged()) {
+    if (waitsForWindow() || !Conditions(m_flow, freshOwn()).areMet() || !mayBeginOutage()) {
         return;
     }
     switch (m_flow.step().kind) {
@@ -79,60 +82,52 @@ void StepStart::judgeLook()
     }
 }
 
-/// True when the step is to be carried out now; false when it waits for an answer, or was skipped.
-bool StepStart::isConditionJudged()
+bool StepStart::waitsForWindow()
 {
-    const auto skip = [this](const QString& why) {
-        m_flow.finishStep(StepState::Skipped, why);
-        m_flow.nextStep();
-        return false;
-    };
-    if (m_flow.step().closesObligation) {
-        const auto found = std::ranges::find(m_state.obligations, *m_flow.step().closesObligation,
-                                             &ObligationView::id);
-        if (found != m_state.obligations.end() && !found->openedAt) {
-            return skip(QStringLiteral("nothing to undo"));
-        }
-    }
-    const bool holdsItOut = m_flow.step().node && m_state.nodeOut == m_flow.step().node;
-    if (m_flow.step().when == When::Always || !m_flow.step().node
-        || (m_flow.step().kind == StepKind::WaitBack && holdsItOut)) {
-        return true; // always wait for a node that we took out
-    }
-    const Observation* own = freshOwn();
-    if (own == nullptr) {
-        m_state.live.memory.missing =
-            QStringLiteral("%1 has not answered").arg(m_flow.step().node->value);
+    const std::optional<TimePoint>& start = m_plan.window.earliestStart;
+    if (!start || m_flow.now() >= *start || m_state.current > 0 || !m_flow.guards().window) {
         return false;
     }
-    switch (m_flow.step().when) {
-    case When::Always: return true;
-    case When::UpdatesAvailable:
-        return own->self.updatesAvailable.value_or(false)
-               || skip(areUpdatesLookedFor(m_plan, m_state, *m_flow.step().node)
-                           ? QStringLiteral("no updates are offered")
-                           : QStringLiteral("nobody has looked for updates"));
-    case When::RebootNeeded:
-        return own->self.rebootNeeded.value_or(false)
-               || skip(QStringLiteral("no restart is needed"));
-    case When::NotOnTarget:
-        // An action that failed half-way can leave the new version running, with its work
-        // unfinished.
-        if (own->self.version == m_plan.targetVersion
-            && (commandIn(m_flow.step().act) == nullptr || m_flow.progress().attempts == 0)) {
-            m_flow.progress().onTarget = true;
-            return skip(QStringLiteral("it is on %1 already").arg(m_plan.targetVersion.toString()));
-        }
-        return true;
-    case When::Leader: return own->self.leader || skip(QStringLiteral("it is not the leader"));
-    case When::RestartedSinceGate: {
-        const auto atGate = m_state.bootIdAtGate.find(*m_flow.step().node);
-        const bool restarted =
-            atGate != m_state.bootIdAtGate.end() && atGate->second != own->self.bootId;
-        return restarted || skip(QStringLiteral("it has not restarted"));
-    }
-    }
+    m_flow.enterStage(Stage::Window);
     return true;
+}
+
+/// Pauses the run unless the work that begins here is expected to end within the window.
+bool StepStart::fitsWindow()
+{
+    const std::optional<TimePoint>& end = m_plan.window.latestEnd;
+    if (!end || m_state.nodeOut || m_state.current <= m_state.windowWaivedUntil
+        || !m_flow.guards().window) {
+        return true;
+    }
+    const Millis needed = timeToEndOfWork(m_plan, m_state.current);
+    if (m_flow.now() + needed <= *end) {
+        return true;
+    }
+    m_flow.pause(
+        QStringLiteral("window-closed"),
+        m_flow.now() >= *end
+            ? QStringLiteral("the window ended %1 ago").arg(toDurationText(m_flow.now() - *end))
+            : QStringLiteral("it is expected to take %1, and %2 remain")
+                  .arg(toDurationText(needed), toDurationText(*end - m_flow.now())));
+    return false;
+}
+
+/// An outage has no gate, but it must not begin while a node cannot be stopped or started.
+bool StepStart::mayBeginOutage()
+{
+    if (m_state.phase == RunPhase::Cancelling || !beginsOutage(m_plan, m_state, m_state.current)) {
+        return true;
+    }
+    QStringList silent;
+    for (const NodeRecord& record : m_state.live.snapshot->nodes) {
+        if (!record.address.isEmpty()
+            && (!record.isReachable() || record.attemptedAt < m_state.stageSince)) {
+            silent.append(QStringLiteral("%1 has not answered").arg(record.id.value));
+        }
+    }
+    m_state.live.memory.missing = silent.join(QStringLiteral(", "));
+    return silent.isEmpty() && fitsWindow();
 }
 
 void StepStart::judgeChecks()
@@ -222,7 +217,7 @@ bool StepStart::isOutdated()
 
 void StepStart::judgeGate()
 {
-    if (isOutdated()) {
+    if (isOutdated() || !fitsWindow()) {
         return;
     }
     QString sentence;
@@ -271,7 +266,7 @@ bool StepStart::mayLeave(QString* sentence)
     }
     request.outageAccepted = m_plan.voters == 1; // the plan and its forecast announced the outage
     // Reordering does not help a node that is already out.
-    if (m_flow.guards().leaderLast && m_state.nodeOut != leaving
+    if (m_flow.guards().leaderLast && m_state.nodeOut != leaving && m_flow.step().span == Span::None
         && std::ranges::find(m_state.postponed, leaving) == m_state.postponed.end()) {
         request.stillToLeave = stillToLeave(m_plan, m_state, leaving);
     }
@@ -358,15 +353,20 @@ void StepStart::prepareAct()
             QStringLiteral("%1 has not answered").arg(m_flow.step().node->value);
         return;
     }
-    if (takesAway(m_flow.step()) && m_flow.guards().gateAgain && !mayLeave(nullptr)) {
+    if (takesAway(m_flow.step())
+        && (!fitsWindow() || (m_flow.guards().gateAgain && !mayLeave(nullptr)))) {
         return;
     }
     if (takesAway(m_flow.step()) && own != nullptr && isDrainUndone(*own)) {
         m_flow.pause(QStringLiteral("drain-undone"), QString());
         return;
     }
+    // A spread has to begin on a standby node.
+    const bool startsOnOwner = m_flow.step().span == Span::Spread && m_plan.order.size() > 1
+                               && ownerRule(m_plan.cluster.rules) != nullptr;
     if (takesAway(m_flow.step()) && own != nullptr && own->self.leader && m_plan.voters > 1
-        && m_flow.guards().handover && followsHandover(m_plan, m_state.current)) {
+        && m_flow.guards().handover
+        && (followsHandover(m_plan, m_state.current) || startsOnOwner)) {
         m_flow.pause(QStringLiteral("still-leader"), QString());
         return;
     }
@@ -402,7 +402,9 @@ void StepStart::send()
     if (takesAway(sending)) {
         m_state.nodeOut = sending.node;
     }
-    if (sending.act && own != nullptr) {
+    if (sending.span == Span::Outage) {
+        procedure::addStopped(m_plan, sending, m_state.nodesDown);
+    } else if (sending.act && own != nullptr) {
         m_state.installedInHold = m_state.installedInHold || isInstall(sending)
                                   || std::holds_alternative<act::InstallUpdates>(*sending.act);
         if (restarts(sending)) {
@@ -417,8 +419,8 @@ void StepStart::send()
         return;
     }
     m_flow.enterStage(Stage::Sent);
-    m_flow.request(
-        effect::Perform{m_flow.target(), *sending.act, keyOf(m_state, sending), m_state.serial});
+    m_flow.request(effect::Perform{m_flow.target(), actWithValues(m_plan, m_state),
+                                   keyOf(m_state, sending), m_state.serial});
 }
 
 } // namespace quorate::run::detail

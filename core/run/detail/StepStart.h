@@ -17,7 +17,9 @@ public:
 
 private:
     const Observation* freshOwn() const;
-    bool isConditionJudged();
+    bool waitsForWindow();
+    bool fitsWindow();
+    bool mayBeginOutage();
     void judgeChecks();
     [[nodiscard]] bool isOutdated();
     [[nodiscard]] bool isDrainUndone(const Observation& own) const;

@@ -25,6 +25,10 @@ constexpr Millis kStepLimitMin = Seconds(15);
 constexpr Millis kPoll = Seconds(2);
 constexpr Millis kPollMin = Millis(250);
 
+/// How long a connection that cannot be reopened may be silent before the run pauses. Our own
+/// choice: three poll timeouts.
+constexpr Millis kHeldSilenceMax = Seconds(30);
+
 /// A system definition's jobs often take under a second, and a held connection makes a poll cheap.
 constexpr Millis kPollOverSsh = Millis(500);
 

@@ -5,6 +5,71 @@
 
 namespace quorate::run::detail {
 
+namespace {
+
+/// Whether a node may still run its old version although its install step is done. That is so
+/// unless a job on the node has proved the installation.
+bool mayStillInstall(const procedure::Plan& plan, const procedure::PlanStep& wait)
+{
+    return wait.span == procedure::Span::Spread
+           || std::ranges::any_of(plan.steps, [&wait](const procedure::PlanStep& step) {
+                  const act::Command* command = commandIn(step.act);
+                  return command != nullptr ? wait.span == procedure::Span::Outage
+                                                  && command->installs && !command->isJob
+                                            : step.guide.installs.value_or(false);
+              });
+}
+
+void addErrors(const NodeRecord& record, quorum::BackReading& reading)
+{
+    for (const Condition& condition : record.last->self.conditions) {
+        if (condition.severity == Severity::Error) {
+            reading.missing.append(
+                QStringLiteral("%1 reports: %2").arg(record.id.value, condition.text));
+        }
+    }
+}
+
+/// During an outage the other nodes and the availability rules say nothing about this one.
+quorum::BackReading readAlone(const NodeRecord* record, const quorum::BackCriteria& criteria)
+{
+    quorum::BackReading reading;
+    if (record == nullptr || !record->isReachable()
+        || record->last->self.state != NodeState::Ready) {
+        reading.missing.append(QStringLiteral("%1 is not ready").arg(criteria.node.value));
+        return reading;
+    }
+    if (const Version& version = record->last->self.version;
+        criteria.version && version != *criteria.version) {
+        reading.wrongVersion = true;
+        reading.missing.append(QStringLiteral("version is %1, expected %2")
+                                   .arg(version.toString(), criteria.version->toString()));
+    }
+    addErrors(*record, reading);
+    reading.green = reading.missing.isEmpty();
+    return reading;
+}
+
+QString readyText(const NodeRecord* record)
+{
+    if (record == nullptr || !record->last) {
+        return {};
+    }
+    const Version& version = record->last->self.version;
+    return version.isNull() ? QStringLiteral("ready")
+                            : QStringLiteral("ready on %1").arg(version.toString());
+}
+
+} // namespace
+
+void Waits::releaseNode()
+{
+    m_state.bootIdAtGate.erase(m_state.nodeOut.value_or(NodeId{}));
+    m_state.nodeOut.reset();
+    m_state.installedInHold = false;
+    m_state.bootIdBeforeReboot.clear();
+}
+
 void Waits::judgeWaitBack()
 {
     const NodeId node = *m_flow.step().node;
@@ -16,14 +81,18 @@ void Waits::judgeWaitBack()
     if (m_state.nodeOut == m_flow.step().node) {
         criteria.bootIdBefore = m_state.bootIdBeforeReboot;
     }
-    if (!m_flow.guards().versionCheck) {
+    const NodeRecord* record = m_state.live.snapshot->node(node);
+    const bool hasNoVersion =
+        record != nullptr && record->last && record->last->self.version.isNull();
+    if (!m_flow.guards().versionCheck || (hasNoVersion && isVersionUnverified(m_plan))) {
         criteria.version.reset();
     }
-    const NodeRecord* record = m_state.live.snapshot->node(node);
     const bool fresh =
         record != nullptr && record->attemptedAt && *record->attemptedAt >= m_state.stageSince;
     const bool answered = fresh && record->isReachable();
-    const quorum::BackReading back = quorum::readBack(m_flow.reading(), criteria);
+    const quorum::BackReading back = m_flow.step().span == procedure::Span::Outage
+                                         ? readAlone(record, criteria)
+                                         : quorum::readBack(m_flow.reading(), criteria);
     m_state.live.memory.missing = fresh ? back.missing.join(QStringLiteral(", "))
                                         : QStringLiteral("an answer of %1").arg(node.value);
     if (!m_flow.guards().waitBack) {
@@ -36,7 +105,8 @@ void Waits::judgeWaitBack()
         const bool restarted = answered
                                && (criteria.bootIdBefore.isEmpty()
                                    || record->last->self.bootId != criteria.bootIdBefore);
-        if (back.wrongVersion && restarted) {
+        if (back.wrongVersion && restarted
+            && (!criteria.bootIdBefore.isEmpty() || !mayStillInstall(m_plan, m_flow.step()))) {
             m_flow.pause(QStringLiteral("wrong-version"), m_state.live.memory.missing);
             return;
         }
@@ -56,16 +126,31 @@ void Waits::judgeWaitBack()
         }
     }
     if (m_state.nodeOut == m_flow.step().node) {
-        m_state.nodeOut.reset();
-        m_state.installedInHold = false;
-        m_state.bootIdBeforeReboot.clear();
-        m_state.bootIdAtGate.erase(node);
+        releaseNode();
     }
-    m_flow.finishStep(StepState::Done,
-                      record != nullptr && record->last
-                          ? QStringLiteral("ready on %1").arg(record->last->self.version.toString())
-                          : QString());
+    std::erase(m_state.nodesDown, node);
+    m_flow.finishStep(StepState::Done, readyText(record));
     m_flow.nextStep();
+}
+
+void Waits::readSpanEnd(const quorum::Assessment& now, quorum::BackReading& reading) const
+{
+    const std::vector<NodeId> done = doneNodes(m_plan, m_state);
+    for (const NodeRecord& record : m_state.live.snapshot->nodes) {
+        if (!record.isReachable()) {
+            continue;
+        }
+        addErrors(record, reading);
+        if (record.last->self.state == NodeState::Ready && record.last->self.version.isNull()
+            && std::ranges::count(done, record.id) > 0 && !isVersionUnverified(m_plan)) {
+            reading.missing.append(QStringLiteral("the version of %1").arg(record.id.value));
+        }
+    }
+    if (now.ready == now.voters && now.state == quorum::ClusterState::Unknown) {
+        reading.missing.append(QStringLiteral("agreement among the nodes"));
+    }
+    reading.wrongVersion =
+        reading.wrongVersion && now.ready == now.voters && !mayStillInstall(m_plan, m_flow.step());
 }
 
 void Waits::judgeWaitReady()
@@ -106,6 +191,10 @@ void Waits::judgeWaitReady()
             observedAt = std::min(observedAt, record.last->observedAt);
         }
     }
+    const bool endsSpan = m_flow.step().endsSpan();
+    if (endsSpan) {
+        readSpanEnd(now, reading);
+    }
     reading.green = reading.missing.isEmpty();
     m_state.live.memory.missing = reading.missing.join(QStringLiteral(", "));
     if (reading.wrongVersion && m_flow.isRoundComplete()) {
@@ -117,7 +206,12 @@ void Waits::judgeWaitReady()
     criteria.greenInterval = m_plan.greenInterval;
     m_state.live.memory.back =
         quorum::advance(m_state.live.memory.back, reading, observedAt, criteria);
-    if (quorum::isBack(m_state.live.memory.back, criteria)) {
+    if (quorum::isBack(m_state.live.memory.back, criteria)
+        || (endsSpan && !m_flow.guards().outageEnds)) {
+        if (endsSpan) {
+            releaseNode();
+            m_state.nodesDown.clear();
+        }
         m_flow.finishStep(StepState::Done,
                           (now.rules.empty() ? QStringLiteral("%1 of %2 voters ready")
                                              : QStringLiteral("%1 of %2 nodes ready"))

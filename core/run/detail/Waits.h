@@ -17,6 +17,10 @@ public:
     void judgeVerify();    ///< a service has stopped
 
 private:
+    /// Adds what the end of an outage or a spread needs beyond ready nodes.
+    void readSpanEnd(const quorum::Assessment& now, quorum::BackReading& reading) const;
+    void releaseNode();
+
     Flow& m_flow;
     const procedure::Plan& m_plan = m_flow.plan();
     RunState& m_state = m_flow.state();

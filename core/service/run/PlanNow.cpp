@@ -3,6 +3,7 @@
 
 #include "core/service/change/BackupChanges.h"
 #include "core/service/cluster/StatusWords.h"
+#include "core/service/run/Estimates.h"
 
 #include <QDir>
 
@@ -36,6 +37,20 @@ QString backupFolderOf(const Context& context, const PlanRequest& request,
     return backupFolder(context.home, {.id = request.cluster, .name = clusterName});
 }
 
+procedure::PlanOptions optionsFor(const Context& context, ClusterService& service,
+                                  const PlanRequest& request, const procedure::Procedure& procedure)
+{
+    procedure::PlanOptions options = optionsOf(service);
+    options.policy.reserve = request.reserve;
+    options.backupFolder = backupFolderOf(context, request, service.status()->identity.name);
+    options.parameters = request.parameters;
+    options.window = request.window;
+    if (options.speed <= 1) { // at a higher speed, polling dominates what is measured
+        options.estimates = estimatesFor(context.store.journal(), request.cluster, procedure);
+    }
+    return options;
+}
+
 /// Resolves node names to ids.
 Result<std::vector<NodeId>> idsOf(std::vector<NodeId> nodes, const ClusterSnapshot& snapshot)
 {
@@ -65,16 +80,29 @@ Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& 
         return fail(shared->second);
     }
     const StatusPtr status = service.status();
-    procedure::PlanOptions options = optionsOf(service);
-    options.policy.reserve = request.reserve;
-    options.backupFolder = backupFolderOf(context, request, status->identity.name);
-    options.parameters = request.parameters;
+    procedure::PlanOptions options = optionsFor(context, service, request, *found);
     auto nodes = idsOf(request.nodes, *status->snapshot);
     if (!nodes) {
         return fail(std::move(nodes).error());
     }
     options.nodes = *std::move(nodes);
     return procedure::makePlan(*found, *status->snapshot, request.package, options);
+}
+
+std::vector<procedure::Method> compareNow(const Context& context, const ProcedureLibrary& library,
+                                          ClusterService& service, const PlanRequest& request)
+{
+    const StatusPtr status = service.status();
+    std::vector<procedure::Method> methods;
+    for (const procedure::Procedure& each : library.procedures) {
+        if (each.system == status->identity.system
+            && (each.platform.isEmpty() || each.platform == status->identity.platform)) {
+            methods.push_back(
+                procedure::describeMethod(each, *status->snapshot, request.package,
+                                          optionsFor(context, service, request, each)));
+        }
+    }
+    return methods;
 }
 
 Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,

@@ -11,6 +11,12 @@ namespace quorate::service {
                                               const ProcedureLibrary& library,
                                               ClusterService& service, const PlanRequest& request);
 
+/// Describes each procedure that is for the cluster's system and platform.
+[[nodiscard]] std::vector<procedure::Method> compareNow(const Context& context,
+                                                        const ProcedureLibrary& library,
+                                                        ClusterService& service,
+                                                        const PlanRequest& request);
+
 /// Checks that a plan from any source still matches what would be planned now. Fails like
 /// procedure::judgePlan.
 [[nodiscard]] Result<void> judgePlanNow(const ProcedureLibrary& library, ClusterService& service,

@@ -48,6 +48,12 @@ public:
     /// never. A command that answers a step (run::answersStep) applies only to the step that view()
     /// shows; at any other it fails with "other-step".
     [[nodiscard]] virtual Result<void> command(const RunId& id, run::RunCommand command) = 0;
+    /// ConfirmDone with the value that its offer asks for. Validation error "bad-value". Without a
+    /// value, `command` fails with "value-needed".
+    [[nodiscard]] virtual Result<void> answer(const RunId& id, const QString& /*value*/)
+    {
+        return command(id, run::RunCommand::ConfirmDone);
+    }
     /// Withdraws the commands forwarded to another process that it has not picked up yet. Returns
     /// false if there are none.
     [[nodiscard]] virtual Result<bool> withdraw(const RunId& id) = 0;

@@ -37,8 +37,12 @@ bool stagesPackage(const procedure::Plan& plan)
 }
 
 /// Describes a command for the activity log.
-QString doneText(run::RunCommand command)
+QString doneText(run::RunCommand command, const std::optional<run::Attention>& answered)
 {
+    if (command == run::RunCommand::SkipStep && answered
+        && answered->code == QLatin1String("window-closed")) {
+        return QStringLiteral("continued outside the maintenance window");
+    }
     switch (command) {
     case run::RunCommand::Resume: return QStringLiteral("resumed");
     case run::RunCommand::Pause: return QStringLiteral("asked to pause");
@@ -48,20 +52,6 @@ QString doneText(run::RunCommand command)
     case run::RunCommand::ConfirmDone: return QStringLiteral("the step was confirmed as done");
     case run::RunCommand::ConfirmNotDone:
         return QStringLiteral("the step was reported as not done");
-    }
-    return {};
-}
-
-/// Why a queued command is stale; empty if it is not. Uses the absolute age, in case the clock was
-/// set back.
-QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
-{
-    if (wish.number <= wishesBefore) {
-        return QStringLiteral("it was sent to the run's previous coordinator");
-    }
-    if (std::chrono::abs(wish.age) >= kTakenUpLimit) {
-        return QStringLiteral("it was requested %1 ago")
-            .arg(toDurationText(std::chrono::abs(wish.age)));
     }
     return {};
 }
@@ -99,7 +89,8 @@ RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, 
 
 RunServiceImpl::~RunServiceImpl() { m_context.hasActiveRun = {}; }
 
-Result<void> RunServiceImpl::command(const RunId& id, run::RunCommand command)
+Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
+                                  const std::optional<QString>& value)
 {
     Entry* entry = m_book.entryOf(id);
     if (!entry) {
@@ -116,19 +107,19 @@ Result<void> RunServiceImpl::command(const RunId& id, run::RunCommand command)
                    ? fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
                           QStringLiteral("Run %1 is being released").arg(id.value),
                           QStringLiteral("Ask again in a moment"))
-                   : driven->second.runner->command(command, m_context.actor());
+                   : driven->second.runner->command(command, m_context.actor(), value);
     }
     if (entry->row.ended) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
                     QStringLiteral("Run %1 has ended: %2").arg(id.value, entry->row.outcome));
     }
     if (m_book.isDrivenElsewhere(id)) {
-        return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command);
+        return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command, value);
     }
     if (!entry->view && entry->problem) {
         return m_book.commandUnreadable(*entry, command);
     }
-    return takeOver(entry->row, command);
+    return takeOver(entry->row, command, value);
 }
 
 void RunServiceImpl::onRunnerChanged(const RunId& id)
@@ -277,7 +268,8 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
     return &driven;
 }
 
-Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command)
+Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command,
+                                      const std::optional<QString>& value)
 {
     auto plan = procedure::planFromYaml(row.planYaml, QStringLiteral("run %1").arg(row.id.value));
     if (!plan) {
@@ -286,16 +278,17 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
     const RunViewPtr seen = view(row.id);
     const StepId step = seen ? run::currentStepId(*seen) : StepId{};
     if (!stagesPackage(*plan) || !plan->package) {
-        return takeOverNow(row, *plan, std::nullopt, command, step);
+        return takeOverNow(row, *plan, std::nullopt, command, value, step);
     }
     // Re-read the package first; later errors are reported through `commandFailed`.
     deliver(inspectPlanned(m_pool, m_context, m_registry, *plan->package, row.cluster), this,
-            [this, row, plan = *plan, command, step](Result<Package> package) {
+            [this, row, plan = *plan, command, value, step](Result<Package> package) {
                 std::optional<Package> file;
                 if (package && package->sha256 == plan.package->sha256) {
                     file = *std::move(package);
                 }
-                if (auto taken = takeOverNow(row, plan, std::move(file), command, step); !taken) {
+                if (auto taken = takeOverNow(row, plan, std::move(file), command, value, step);
+                    !taken) {
                     Q_EMIT commandFailed(row.id, taken.error());
                 }
             });
@@ -304,7 +297,7 @@ Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand 
 
 Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedure::Plan& plan,
                                          std::optional<Package> package, run::RunCommand command,
-                                         const StepId& step)
+                                         const std::optional<QString>& value, const StepId& step)
 {
     auto driven = drive(row, plan, std::move(package));
     if (!driven) {
@@ -312,6 +305,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     }
     Runner& runner = *(*driven)->runner;
     Result<void> taken = runner.load(&m_book.replays());
+    const std::optional<run::Attention> answered = runner.state().attention;
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
                      QStringLiteral("other-step"), // another process has advanced the run
@@ -319,7 +313,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
                      QStringLiteral("Look at the run again"));
     }
     if (taken) {
-        taken = runner.command(command, m_context.actor());
+        taken = runner.command(command, m_context.actor(), value);
     }
     if (!taken) {
         m_driven.erase(row.id);
@@ -328,7 +322,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     auto noted = m_context.store.log().addActivity(
         m_context.actor(), row.cluster, QStringLiteral("run"),
         QStringLiteral("%1 (run %2): %3")
-            .arg(shortTitle(row.title), row.id.value, doneText(command)));
+            .arg(shortTitle(row.title), row.id.value, doneText(command, answered)));
     onRunnerChanged(row.id);
     return noted;
 }
@@ -357,7 +351,7 @@ Async<bool> RunServiceImpl::leave(RunId id)
         return driven->second.left.emplace_back().future(); // its runner releases the lease
     }
     if (driven == m_driven.end() || driven->second.leaving
-        || driven->second.runner->view().phase != run::RunPhase::Paused) {
+        || !driven->second.runner->view().attention) {
         return ready<bool>(
             fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
                  QStringLiteral("Run %1 is not waiting for a person here").arg(id.value)));
@@ -373,117 +367,6 @@ Async<bool> RunServiceImpl::leave(RunId id)
                 out.resolve(given);
             });
     return out.future();
-}
-
-Result<void> RunServiceImpl::askElsewhere(const RunId& id, run::RunCommand command)
-{
-    const Entry* entry = m_book.entryOf(id);
-    const StepId step = entry && entry->view ? run::currentStepId(*entry->view) : StepId{};
-    const auto number = m_context.store.journal().addRunCommand(id, run::toString(command), step,
-                                                                m_context.actor());
-    if (!number) {
-        return fail(number.error());
-    }
-    m_asked[id].push_back(*number);
-    return {};
-}
-
-Result<bool> RunServiceImpl::withdraw(const RunId& id)
-{
-    bool waited = false;
-    for (const qint64 number : std::exchange(m_asked[id], {})) {
-        const auto removed = m_context.store.journal().removeRunCommand(number);
-        if (!removed) {
-            return removed; // the command still expires after kTakenUpLimit
-        }
-        waited = waited || *removed;
-    }
-    return waited;
-}
-
-void RunServiceImpl::takeCommands()
-{
-    std::vector<RunId> ids; // a copy: a command may change the list of runs
-    for (const auto& [id, driven] : m_driven) {
-        if (!driven.leaving) {
-            ids.push_back(id);
-        }
-    }
-    for (const RunId& id : ids) {
-        const auto wishes = m_context.store.journal().takeRunCommands(id);
-        if (!wishes) {
-            qWarning("%s", qUtf8Printable(describe(wishes.error())));
-            return;
-        }
-        for (const store::RunCommandRow& wish : *wishes) {
-            takeWish(id, wish);
-        }
-        pauseIfReadOnly(id);
-    }
-}
-
-/// Read-only mode must stop all changes to the cluster, including those made by a run.
-void RunServiceImpl::pauseIfReadOnly(const RunId& id)
-{
-    const Entry* entry = m_book.entryOf(id);
-    const auto driven = m_driven.find(id);
-    if (!entry || driven == m_driven.end()) {
-        return;
-    }
-    const ClusterService* cluster = m_registry.service(entry->row.cluster);
-    const std::vector<run::CommandOffer> offers = driven->second.runner->view().offers;
-    if (!cluster || !cluster->status()->readOnly
-        || std::ranges::find(offers, run::RunCommand::Pause, &run::CommandOffer::command)
-               == offers.end()) {
-        return;
-    }
-    const ClusterId where = entry->row.cluster;
-    auto done = driven->second.runner->command(run::RunCommand::Pause, m_context.actor());
-    if (done) {
-        done = m_context.store.log().addActivity(
-            m_context.actor(), where, QStringLiteral("run"),
-            QStringLiteral("Run %1 pauses: its cluster is read-only now").arg(id.value));
-    }
-    if (!done) {
-        qWarning("%s", qUtf8Printable(describe(done.error())));
-    }
-}
-
-/// The sender may have exited, so a refused command is logged to the activity.
-void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
-{
-    const auto driven = m_driven.find(id);
-    QString refusal = QStringLiteral("the run was being released");
-    if (driven != m_driven.end() && !driven->second.leaving) {
-        const run::RunView view = driven->second.runner->view();
-        const auto offer =
-            std::ranges::find(view.offers, wish.command, [](const run::CommandOffer& each) {
-                return run::toString(each.command);
-            });
-        refusal = staleness(wish, driven->second.wishesBefore);
-        if (refusal.isEmpty() && offer == view.offers.end()) {
-            refusal = QStringLiteral("it was not possible then");
-        }
-        if (refusal.isEmpty() && run::answersStep(offer->command)
-            && run::currentStepId(view) != wish.step) {
-            refusal = QStringLiteral("the run was at another step by then");
-        }
-        if (refusal.isEmpty()) {
-            const auto done = driven->second.runner->command(offer->command, wish.actor);
-            refusal = done ? QString() : describe(done.error());
-        }
-    }
-    const Entry* entry = m_book.entryOf(id);
-    if (refusal.isEmpty() || !entry) {
-        return;
-    }
-    const auto noted = m_context.store.log().addActivity(
-        wish.actor, entry->row.cluster, QStringLiteral("run"),
-        QStringLiteral("Run %1: \"%2\", asked by %3, was not carried out: %4")
-            .arg(id.value, wish.command, wish.actor, refusal));
-    if (!noted) {
-        qWarning("%s", qUtf8Printable(describe(noted.error())));
-    }
 }
 
 } // namespace quorate::service

@@ -33,7 +33,14 @@ public:
     {
         return m_admission.start(std::move(request));
     }
-    [[nodiscard]] Result<void> command(const RunId& id, run::RunCommand command) override;
+    [[nodiscard]] Result<void> command(const RunId& id, run::RunCommand command) override
+    {
+        return give(id, command, std::nullopt);
+    }
+    [[nodiscard]] Result<void> answer(const RunId& id, const QString& value) override
+    {
+        return give(id, run::RunCommand::ConfirmDone, value);
+    }
     [[nodiscard]] Result<bool> withdraw(const RunId& id) override;
     [[nodiscard]] Async<bool> leave(RunId id) override;
     [[nodiscard]] Result<void> confirmRestored(const RunId& id) override
@@ -72,17 +79,21 @@ private:
         std::vector<Resolver<bool>> left{}; ///< resolved once the run has ended and holds nothing
     };
 
+    [[nodiscard]] Result<void> give(const RunId& id, run::RunCommand command,
+                                    const std::optional<QString>& value);
     [[nodiscard]] Result<RunId> begin(const StartRequest& request, std::optional<Package> package);
     [[nodiscard]] Result<Driven*> drive(const store::RunRow& row, procedure::Plan plan,
                                         std::optional<Package> package);
-    [[nodiscard]] Result<void> takeOver(const store::RunRow& row, run::RunCommand command);
+    [[nodiscard]] Result<void> takeOver(const store::RunRow& row, run::RunCommand command,
+                                        const std::optional<QString>& value);
     [[nodiscard]] Result<void> takeOverNow(const store::RunRow& row, const procedure::Plan& plan,
                                            std::optional<Package> package, run::RunCommand command,
-                                           const StepId& step);
+                                           const std::optional<QString>& value, const StepId& step);
     void onRunnerChanged(const RunId& id);
     void onRunnerEnded(const RunId& id);
     void forget(const RunId& id);
-    [[nodiscard]] Result<void> askElsewhere(const RunId& id, run::RunCommand command);
+    [[nodiscard]] Result<void> askElsewhere(const RunId& id, run::RunCommand command,
+                                            const std::optional<QString>& value);
     void takeCommands();
     void pauseIfReadOnly(const RunId& id);
     void takeWish(const RunId& id, const store::RunCommandRow& wish);

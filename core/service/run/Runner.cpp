@@ -2,8 +2,8 @@
 #include "core/service/run/Runner.h"
 
 #include "core/base/Log.h"
-#include "core/platform/LeaseRefusal.h"
 #include "core/procedure/Planner.h"
+#include "core/run/detail/Commands.h"
 #include "core/service/run/RunLog.h"
 
 #include <QPointer>
@@ -33,8 +33,6 @@ Error notOffered(run::RunCommand command)
         QStringLiteral("\"%1\" is not possible now").arg(run::toString(command)),
         QStringLiteral("Look at the run again: what is possible depends on where it stands"));
 }
-
-constexpr Millis kLeaseLifeMin = Seconds(1);
 
 } // namespace
 
@@ -130,26 +128,32 @@ Result<void> Runner::resume(const QString& by)
     return {};
 }
 
-Result<void> Runner::command(run::RunCommand command, const QString& by)
+Result<void> Runner::command(run::RunCommand command, const QString& by,
+                             const std::optional<QString>& value)
 {
     noticeGap();
+    const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
+    const auto offer = std::ranges::find(offers, command, &run::CommandOffer::command);
+    if (offer == offers.end()) {
+        return fail(notOffered(command));
+    }
+    if (auto checked = run::detail::checkValue(*offer, value); !checked) {
+        return checked;
+    }
     if (m_state.live.overlay || m_old) {
-        return takeUp(command, by);
+        return takeUp(command, by, value);
     }
     m_journalError.reset();
-    if (!feed(run::event::Commanded{command, by})) {
+    if (!feed(run::event::Commanded{command, by, value})) {
         return fail(m_journalError.value_or(notOffered(command)));
     }
     return {};
 }
 
 /// Every command first needs the lease and fresh observations.
-Result<void> Runner::takeUp(run::RunCommand command, const QString& by)
+Result<void> Runner::takeUp(run::RunCommand command, const QString& by,
+                            const std::optional<QString>& value)
 {
-    const std::vector<run::CommandOffer> offers = run::offersOf(m_plan, m_state);
-    if (std::ranges::find(offers, command, &run::CommandOffer::command) == offers.end()) {
-        return fail(notOffered(command));
-    }
     const bool ending = m_state.returnTo == run::RunPhase::Cancelling;
     const QString reason = m_state.attention ? m_state.attention->code : QString();
     const int step = m_state.current;
@@ -159,8 +163,8 @@ Result<void> Runner::takeUp(run::RunCommand command, const QString& by)
     if (command == run::RunCommand::Cancel && !(ending && m_state.pausedBefore)) {
         return this->command(command, by); // allowed while resuming
     }
-    if (m_state.pausedBefore) {
-        m_wish = Wish{command, by, reason, step};
+    if (m_state.pausedBefore || command == run::RunCommand::ConfirmDone) {
+        m_wish = Wish{command, by, reason, step, value};
     }
     return {};
 }
@@ -174,11 +178,15 @@ bool Runner::takeWish()
     const Wish wish = *std::exchange(m_wish, std::nullopt);
     const bool same = m_state.attention && m_state.attention->code == wish.reason
                       && (m_state.current == wish.step || !run::answersStep(wish.command));
-    if (m_state.phase != run::RunPhase::Paused
-        || (!same && wish.command != run::RunCommand::Cancel)) {
+    const bool confirmsGuidedStep =
+        wish.command == run::RunCommand::ConfirmDone && m_state.stage == run::Stage::Ask
+        && m_state.current == wish.step && m_state.phase != run::RunPhase::Paused;
+    if (!confirmsGuidedStep
+        && (m_state.phase != run::RunPhase::Paused
+            || (!same && wish.command != run::RunCommand::Cancel))) {
         return false; // the reason or step has changed: the operator must decide again
     }
-    feed(run::event::Commanded{wish.command, wish.by});
+    feed(run::event::Commanded{wish.command, wish.by, wish.value});
     return true;
 }
 
@@ -382,117 +390,6 @@ void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> 
         });
     }
     feed(run::event::Observed{snapshot()});
-}
-
-void Runner::start(const run::effect::Perform& effect)
-{
-    const auto report = [this, serial = effect.serial](Result<OperationId> answer) {
-        feed(run::event::Performed{serial, std::move(answer)});
-    };
-    const auto* staging = std::get_if<act::StagePackage>(&effect.act);
-    if (staging == nullptr || !m_package || !effect.target.node) {
-        // Stopping the runner does not stop the act: it continues and is found again on resume.
-        whenAnswered(
-            m_platform.perform(effect.target, effect.act, platform::IdempotencyKey{effect.key},
-                               m_platform.capabilities().canStop(effect.act) ? std::stop_token()
-                                                                             : m_stop.get_token()),
-            report);
-        return;
-    }
-    // Staging is not a node operation. Once it ends, the node itself reports the package as
-    // verified.
-    whenAnswered(m_platform.stage(*m_package, {*effect.target.node}, {}, m_stop.get_token()),
-                 [report, key = effect.key](const Result<std::vector<StagedPackage>>& staged) {
-                     report(staged ? Result<OperationId>(OperationId{key})
-                                   : Result<OperationId>(fail(staged.error())));
-                 });
-}
-
-void Runner::start(const run::effect::Follow& effect)
-{
-    later(effect.after, [this, effect] {
-        whenAnswered(m_platform.follow(effect.target, effect.operation, m_stop.get_token()),
-                     [this, serial = effect.serial](Result<OperationStatus> answer) {
-                         feed(run::event::Followed{serial, std::move(answer)});
-                     });
-    });
-}
-
-void Runner::start(const run::effect::Probe& effect)
-{
-    later(effect.after, [this, effect] {
-        whenAnswered(m_platform.probe(effect.target, effect.act,
-                                      platform::IdempotencyKey{effect.key}, effect.before,
-                                      m_stop.get_token()),
-                     [this, serial = effect.serial](Result<ProbeOutcome> answer) {
-                         feed(run::event::Probed{serial, std::move(answer)});
-                     });
-    });
-}
-
-void Runner::start(const run::effect::AcquireLease& effect)
-{
-    later(effect.after, [this, effect] {
-        // A process that resumes a run has not fetched its permissions yet.
-        whenAnswered(m_platform.prepare(m_stop.get_token()),
-                     [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
-    });
-}
-
-void Runner::acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked)
-{
-    const platform::Capabilities able = m_platform.capabilities();
-    if (!asked) {
-        feed(run::event::LeaseAnswered{false, fail(asked.error())});
-    } else if (const auto refusal = platform::leaseRefusal(able)) {
-        feed(run::event::LeaseAnswered{false, fail(*refusal)});
-    } else if (!able.lease) {
-        feed(run::event::LeaseAnswered{false, std::optional<TimePoint>()});
-    } else {
-        whenAnswered(
-            m_platform.acquireLease(leaseOwnerOf(m_state, m_home), effect.note, m_stop.get_token()),
-            [this, askedAt = m_clock.now()](Result<platform::Lease> answer) {
-                feedLease(false, askedAt, std::move(answer));
-            });
-    }
-}
-
-void Runner::start(const run::effect::RenewLease&)
-{
-    whenAnswered(m_platform.renewLease(leaseOwnerOf(m_state, m_home), m_stop.get_token()),
-                 [this, askedAt = m_clock.now()](Result<platform::Lease> answer) {
-                     feedLease(true, askedAt, std::move(answer));
-                 });
-}
-
-void Runner::feedLease(bool renewal, TimePoint askedAt, Result<platform::Lease> answer)
-{
-    Result<std::optional<TimePoint>> until = std::optional<TimePoint>();
-    if (answer) {
-        // The cluster's clock may differ from ours, so count the lease lifetime from our request,
-        // which precedes the grant.
-        if (!renewal) {
-            m_leaseLife = std::clamp(Millis(answer->expiresAt - answer->acquiredAt), kLeaseLifeMin,
-                                     platform::kLeaseLife);
-        }
-        until = askedAt + m_leaseLife;
-    } else {
-        until = fail(std::move(answer).error());
-    }
-    feed(run::event::LeaseAnswered{renewal, std::move(until)});
-}
-
-void Runner::start(const run::effect::ReleaseLease&)
-{
-    if (!m_platform.capabilities().lease) {
-        return;
-    }
-    m_releasing = true;
-    deliver(giveLeaseBack(), this, [this](const Result<bool>& given) {
-        m_releasing = false;
-        m_leaseLeft = !given;
-        report();
-    });
 }
 
 } // namespace quorate::service

@@ -56,7 +56,8 @@ public:
     /// Accepts only commands that the view offers; otherwise Precondition "not-offered". A run that
     /// was only loaded is resumed first. The command is then applied if the run pauses again at the
     /// same step for the same reason.
-    [[nodiscard]] Result<void> command(run::RunCommand command, const QString& by);
+    [[nodiscard]] Result<void> command(run::RunCommand command, const QString& by,
+                                       const std::optional<QString>& value = {});
     /// Releases the lease without ending the run, so that the driver can detach while the run waits
     /// for a person. No events may be fed afterwards.
     [[nodiscard]] Async<bool> giveLeaseBack();
@@ -85,10 +86,12 @@ private:
         QString by{};
         QString reason{}; ///< the code of the attention that it answers
         int step = -1;    ///< the step that it answers
+        std::optional<QString> value{};
     };
     bool feed(run::EventBody body);
     bool takeWish();
-    [[nodiscard]] Result<void> takeUp(run::RunCommand command, const QString& by);
+    [[nodiscard]] Result<void> takeUp(run::RunCommand command, const QString& by,
+                                      const std::optional<QString>& value);
     bool record(const run::Transition& transition);
     void startEffects(const std::vector<run::Effect>& effects);
     void start(const run::effect::LookNow& effect);

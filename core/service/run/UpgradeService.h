@@ -6,7 +6,7 @@
 #include "core/package/PackageFile.h"
 #include "core/platform/Platform.h"
 #include "core/procedure/Checks.h"
-#include "core/procedure/Planner.h"
+#include "core/procedure/Methods.h"
 #include "core/simulate/Simulate.h"
 
 #include <QObject>
@@ -22,6 +22,7 @@ struct PlanRequest {
     std::map<QString, QString> parameters{}; ///< procedure parameters that differ from the defaults
     std::vector<NodeId>
         nodes{}; ///< ids or names; empty: all. Only for procedures without a package
+    procedure::Window window{};
 };
 
 /// The files of one package, and what the operator knows about them. For a package in our own
@@ -60,6 +61,12 @@ public:
     /// Refreshes the status and runs the procedure's preflight checks.
     [[nodiscard]] virtual Async<std::vector<procedure::CheckResult>> check(PlanRequest request) = 0;
     [[nodiscard]] virtual Async<procedure::Plan> plan(PlanRequest request) = 0;
+    /// Refreshes the status and describes every procedure of the cluster's system. Ignores the
+    /// request's procedure.
+    [[nodiscard]] virtual Async<std::vector<procedure::Method>> compare(const PlanRequest&)
+    {
+        return ready<std::vector<procedure::Method>>(std::vector<procedure::Method>());
+    }
     [[nodiscard]] virtual Async<simulate::Summary>
     simulate(procedure::Plan plan, simulate::Options options, std::stop_token stop) = 0;
     /// Sends nothing if `procedure::judgePackage` refuses the package or the cluster is

@@ -286,6 +286,27 @@ Async<procedure::Plan> UpgradeServiceImpl::plan(PlanRequest request)
     return out.future();
 }
 
+Async<std::vector<procedure::Method>> UpgradeServiceImpl::compare(const PlanRequest& request)
+{
+    using Methods = std::vector<procedure::Method>;
+    auto service = serviceOf(request.cluster);
+    if (!service) {
+        return ready<Methods>(fail(std::move(service).error()));
+    }
+    const Resolver<Methods> out;
+    auto fresh = andThen((*service)->platform().prepare({}),
+                         [cluster = *service](bool) { return cluster->refresh(); });
+    deliver(std::move(fresh), this, [this, out, request](const Result<StatusPtr>& status) {
+        ClusterService* cluster = m_registry.service(request.cluster);
+        if (!status || !cluster) {
+            out.resolve(fail(status ? unknownCluster(request.cluster) : status.error()));
+        } else {
+            out.resolve(compareNow(m_context, library(), *cluster, request));
+        }
+    });
+    return out.future();
+}
+
 Async<simulate::Summary>
 UpgradeServiceImpl::simulate(procedure::Plan plan, simulate::Options options, std::stop_token stop)
 {

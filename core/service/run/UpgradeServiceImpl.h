@@ -36,6 +36,8 @@ public:
                                               std::stop_token stop) override;
     [[nodiscard]] Async<std::vector<procedure::CheckResult>> check(PlanRequest request) override;
     [[nodiscard]] Async<procedure::Plan> plan(PlanRequest request) override;
+    [[nodiscard]] Async<std::vector<procedure::Method>>
+    compare(const PlanRequest& request) override;
     [[nodiscard]] Async<simulate::Summary> simulate(procedure::Plan plan, simulate::Options options,
                                                     std::stop_token stop) override;
     [[nodiscard]] Async<std::vector<StagedPackage>> stage(ClusterId cluster, Package package,

@@ -1,10 +1,10 @@
-# Quorate plan: CipherTrust Manager, online in place, to 2.11.0
+# Quorate plan: CipherTrust Manager, online in place (practice), to 2.11.0
 format: 1
-hash: d0f2d502904bd2a6371d24cdb97be513fb87e79691afe980d9fedc5ff7133cf2
+hash: "6df2645abf7b1510ceaa9769e7d6013af77e40e6922cf242465740a682304344"
 procedure:
   id: cm-online
-  title: "CipherTrust Manager, online in place"
-  sha256: "18838abec3dcdcf5af60bf5c9f7369f29cddf7fed36edd54f062fc013e17867d"
+  title: "CipherTrust Manager, online in place (practice)"
+  sha256: f2097c90f8f15b952592b72719ccb08f3a5961d484f8881089c6c2dff32f917d
 cluster:
   id: c1
   name: practice

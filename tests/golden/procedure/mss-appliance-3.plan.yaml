@@ -1,10 +1,10 @@
-# Quorate plan: MSS appliance, one node at a time, to 14.2.0
+# Quorate plan: MSS appliance, one node at a time (practice), to 14.2.0
 format: 1
-hash: ef1c79bfa6f785faefc6f530b350a61bb3bea31bd6ec6fbde01efdf9e9d343e8
+hash: "0d973c4095a9fab5c5cabbd835d459047795ed71bf68e7b60365a913920b1531"
 procedure:
   id: mss-appliance
-  title: "MSS appliance, one node at a time"
-  sha256: "3dc3bf877dc2474acf5a8c21709e67b298fca5ed47320ea7da79400a6e4f26a2"
+  title: "MSS appliance, one node at a time (practice)"
+  sha256: "8d7b9c989424324623f579c468a6a5f021d932ddd65af13610d294ae7f6adbfe"
 cluster:
   id: c1
   name: practice

@@ -1,10 +1,10 @@
-# Quorate plan: MSS before 14, one server at a time, to 13.2.0
+# Quorate plan: MSS before 14, one server at a time (practice), to 13.2.0
 format: 1
-hash: "5fbdad3af97f35f80cd703565d30c6a2addc5ffcb8fbb126ffa6c59784a6c0ec"
+hash: "52f5fac78a651632f9142c7c272db21728cb9ab789c5b94e76bd898b256cb915"
 procedure:
   id: mss-replicated
-  title: "MSS before 14, one server at a time"
-  sha256: "1b123f3c1739abe36481cd9184a847faf9a5fe2145e6f7b15474872d3b550479"
+  title: "MSS before 14, one server at a time (practice)"
+  sha256: "34e01210208501f86e09fe0e0e094c5bd3871b1679a3404100cdf98d3890399a"
 cluster:
   id: c1
   name: practice

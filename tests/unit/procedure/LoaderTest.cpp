@@ -143,7 +143,13 @@ TEST(ProcedureSchema, HasTheFieldsOfTheLoaderAndNoOthers)
     EXPECT_EQ(of("each"), sorted(field::each()));
     EXPECT_EQ(of("on-one"), sorted(field::onOne()));
     EXPECT_EQ(of("repeat"), sorted(field::repeat()));
-    EXPECT_EQ(sorted(of("onceBlock") + of("eachBlock") + of("onOneBlock") + of("repeatBlock")),
+    EXPECT_EQ(of("on-nodes"), sorted(field::onNodes()));
+    EXPECT_EQ(of("spread"), sorted(field::spread()));
+    EXPECT_EQ(of("value"), sorted(field::value()));
+    EXPECT_EQ(of("requirements"), sorted(field::requirements()));
+    EXPECT_EQ(of("method"), sorted(field::method()));
+    EXPECT_EQ(sorted(of("onceBlock") + of("eachBlock") + of("onOneBlock") + of("repeatBlock")
+                     + of("onNodesBlock") + of("outageBlock") + of("spreadBlock")),
               sorted(field::block()));
 }
 

@@ -2,6 +2,7 @@
 // What one process asks of the one that drives a run comes true in time and in order, or never.
 #include "core/procedure/Planner.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
+#include "core/service/run/Estimates.h"
 #include "core/service/run/RunServiceImpl.h"
 #include "core/service/run/Runner.h"
 #include "tests/support/TempDir.h"
@@ -287,6 +288,72 @@ TEST_F(RunWishesByHand, NameTheStepThatWhoeverAsksSees)
     const auto wishes = store->journal().takeRunCommands(kRun);
     ASSERT_EQ(wishes->size(), 1U);
     EXPECT_EQ(wishes->front().step, plan.steps[1].id);
+}
+
+/// The first step by hand asks for a number.
+class RunWishesWithValue : public RunWishesByHand {
+protected:
+    RunWishesWithValue()
+    {
+        plan.values = {{text("limit"), text("The limit"), text("n=[0-9]+")}};
+        plan.steps[1].data.capture = text("limit");
+    }
+    void reachTheQuestion()
+    {
+        resume();
+        ASSERT_TRUE(test::waitUntil([this] { return isOffered(RunCommand::ConfirmDone); }));
+    }
+    void expectAnswerToArrive(RunService& service)
+    {
+        EXPECT_EQ(service.command(kRun, RunCommand::ConfirmDone).error().code,
+                  text("value-needed"));
+        EXPECT_EQ(service.answer(kRun, text("many")).error().code, text("bad-value"));
+        ASSERT_TRUE(service.answer(kRun, text("n=40")));
+        ASSERT_TRUE(test::waitUntil([this] { return !runs->view(kRun)->values.empty(); }));
+        EXPECT_EQ(runs->view(kRun)->values.front().value, text("n=40"));
+    }
+};
+
+TEST_F(RunWishesWithValue, ItReachesTheProcessThatDrivesTheRun)
+{
+    reachTheQuestion();
+    RunServiceImpl other(*context, *registry, pool, store->journal());
+    expectAnswerToArrive(other);
+}
+
+TEST_F(RunWishesWithValue, ItCanBeGivenDaysAfterTheRunWasLeft)
+{
+    reachTheQuestion();
+    ASSERT_TRUE(test::waitFor(runs->leave(kRun)));
+    time.clock.set(time.clock.now() + std::chrono::days(3));
+    expectAnswerToArrive(*runs);
+}
+
+TEST_F(RunWishes, ASuccessfulRunGivesTheEstimatesOfTheNext)
+{
+    procedure::Procedure procedure;
+    procedure.id = plan.procedure;
+    EXPECT_TRUE(estimatesFor(store->journal(), plan.cluster.id, procedure).empty());
+    test::ModelPlatform platform(plan, time);
+    Runner runner(Runner::Options{.platform = platform,
+                                  .journal = store->journal(),
+                                  .clock = time.clock,
+                                  .scheduler = time.scheduler(),
+                                  .nodes = {},
+                                  .package = {}},
+                  plan, kRun);
+    ASSERT_TRUE(runner.resume(text("ops1@here")));
+    do {
+        test::drainEvents();
+    } while (!run::isEnded(runner.state().phase) && !runner.state().attention && time.next());
+    ASSERT_TRUE(store->journal().endRun(kRun, run::toString(runner.state().phase)));
+
+    const procedure::Estimates estimates =
+        estimatesFor(store->journal(), plan.cluster.id, procedure);
+    ASSERT_EQ(estimates.size(), 4U);
+    EXPECT_EQ(estimates.at(text("Gate")), Seconds(1));
+    EXPECT_GE(estimates.at(text("Install")), Seconds(48)); // the model takes 48 to 72 s
+    EXPECT_TRUE(estimatesFor(store->journal(), ClusterId{text("other")}, procedure).empty());
 }
 
 TEST_F(RunWishes, AreTakenBackByWhoHasGivenUpWaiting)

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+#include <optional>
+
+namespace quorate::procedure {
+
+/// What a manual step has beyond its instructions.
+struct Guide {
+    QString link{}; ///< http or https
+    QString lookFor{};
+    std::optional<bool> installs{}; ///< nullopt: if the step's condition is NotOnTarget
+    bool restarts = false;
+    bool operator==(const Guide&) const = default;
+};
+
+/// The captured values and polled facts that a step produces or depends on, by name.
+struct StepData {
+    QString capture{};
+    QString pattern{}; ///< finds the value in the output; empty: the last line
+    QString onlyIf{};
+    QString ifFact{};
+    QString unlessFact{};
+    QStringList uses{}; ///< the values in its commands and texts; set by the planner
+    bool operator==(const StepData&) const = default;
+};
+
+/// The nodes of an `on-nodes` block.
+struct NodeChoice {
+    enum class Which { All, First, Others, Leader, Followers, Named };
+    Which which = Which::All;
+    QString named{};  ///< the parameter that names the node
+    QString except{}; ///< a parameter that names a node to leave out
+    QString role{};
+    QString fact{};
+    bool isOptional = false; ///< no node needs to have the role or fact, or to lead
+    bool operator==(const NodeChoice&) const = default;
+};
+
+/// The clusters that a procedure is for.
+struct Requirements {
+    int nodesMin = 1;
+    std::optional<int> nodesMax{};
+    QString role{};        ///< at least one node reports it
+    QString fact{};        ///< true on every node
+    QString withoutFact{}; ///< false on every node
+    QString reason{};      ///< the procedure's own explanation of a refusal
+    bool operator==(const Requirements&) const = default;
+};
+
+} // namespace quorate::procedure

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/procedure/Values.h"
+
+#include "core/base/VisibleText.h"
+
+#include <QRegularExpression>
+
+namespace quorate::procedure {
+
+QString valueProblem(const ValueSpec& spec, const QString& text)
+{
+    if (text.size() > kCapturedMax) {
+        return QStringLiteral("\"%1\" must have at most %2 characters")
+            .arg(spec.title, QString::number(kCapturedMax));
+    }
+    if (visibleLines(text) != text) {
+        return QStringLiteral("\"%1\" must not contain control characters").arg(spec.title);
+    }
+    if (spec.format.isEmpty()) {
+        return text.isEmpty() ? QStringLiteral("\"%1\" must not be empty").arg(spec.title)
+                              : QString();
+    }
+    const QRegularExpression format(QRegularExpression::anchoredPattern(spec.format),
+                                    QRegularExpression::DotMatchesEverythingOption);
+    return format.match(text).hasMatch()
+               ? QString()
+               : QStringLiteral("\"%1\" must match the pattern %2").arg(spec.title, spec.format);
+}
+
+bool isAffirmative(const QString& text)
+{
+    const QString lower = text.trimmed().toLower();
+    return !lower.isEmpty() && lower != QLatin1String("no") && lower != QLatin1String("false");
+}
+
+} // namespace quorate::procedure

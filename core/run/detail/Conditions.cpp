@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/run/detail/Conditions.h"
+
+#include "core/run/detail/Captured.h"
+#include "core/run/detail/Timing.h"
+
+#include <algorithm>
+
+namespace quorate::run::detail {
+
+using procedure::When;
+
+bool Conditions::skip(const QString& why)
+{
+    m_flow.finishStep(StepState::Skipped, why);
+    m_flow.nextStep();
+    return false;
+}
+
+/// `whyItWasSkipped` is for older journals, in which a missing fact skipped the step.
+bool Conditions::lacks(const QString& fact, const QString& whyItWasSkipped)
+{
+    if (!m_state.needsFacts) {
+        return skip(whyItWasSkipped);
+    }
+    const QString what = QStringLiteral("%1 does not report %2").arg(m_own->node.value, fact);
+    // A node that is still starting may report it in a moment.
+    if (m_own->self.state == NodeState::Ready
+        || m_flow.now() - m_state.stageSince >= lookLimit(m_plan) / 2) {
+        m_flow.pause(QStringLiteral("fact-missing"), what);
+    } else {
+        m_state.live.memory.missing = what;
+    }
+    return false;
+}
+
+bool Conditions::isNotOnTarget()
+{
+    Version version = m_own->self.version;
+    if (version.isNull() && m_state.needsFacts && m_flow.progress().attempts == 0) {
+        // A service that this run has stopped reports no version, and some systems never do.
+        const bool isExpected = isHeld(m_state, m_own->node) || isVersionUnverified(m_plan);
+        if (!isExpected || !m_plan.sourceVersions.contains(m_own->node)) {
+            return lacks(QStringLiteral("its version"), {});
+        }
+        version = m_plan.sourceVersions.at(m_own->node);
+    }
+    // An action that failed half-way can leave the new version running, with its work unfinished.
+    if (version == m_plan.targetVersion
+        && (commandIn(m_step.act) == nullptr || m_flow.progress().attempts == 0)) {
+        m_flow.progress().onTarget = true;
+        return skip(QStringLiteral("it is on %1 already").arg(m_plan.targetVersion.toString()));
+    }
+    return true;
+}
+
+bool Conditions::meetsWhen()
+{
+    const NodeSelf& self = m_own->self;
+    switch (m_step.when) {
+    case When::Always: return true;
+    case When::UpdatesAvailable: {
+        const QString none = QStringLiteral("no updates are offered");
+        if (!self.updatesAvailable.value_or(false)
+            && !areUpdatesLookedFor(m_plan, m_state, *m_step.node)) {
+            return skip(QStringLiteral("nobody has looked for updates")); // the run ends as failed
+        }
+        return self.updatesAvailable ? *self.updatesAvailable || skip(none)
+                                     : lacks(QStringLiteral("whether updates are available"), none);
+    }
+    case When::RebootNeeded: {
+        const QString none = QStringLiteral("no restart is needed");
+        return self.rebootNeeded ? *self.rebootNeeded || skip(none)
+                                 : lacks(QStringLiteral("whether it needs a reboot"), none);
+    }
+    case When::NotOnTarget: return isNotOnTarget();
+    case When::Leader: return self.leader || skip(QStringLiteral("it is not the leader"));
+    case When::RestartedSinceGate: {
+        const QString none = QStringLiteral("it has not restarted");
+        const auto atGate = m_state.bootIdAtGate.find(*m_step.node);
+        if (atGate == m_state.bootIdAtGate.end()) {
+            return skip(none);
+        }
+        return atGate->second != self.bootId
+               || (self.bootId.isEmpty() ? lacks(QStringLiteral("a boot ID"), none) : skip(none));
+    }
+    }
+    return true;
+}
+
+bool Conditions::meetsFact(const QString& name, bool wanted)
+{
+    if (name.isEmpty() || m_flow.progress().attempts > 0) {
+        return true;
+    }
+    const auto found = m_own->self.facts.find(name);
+    if (found == m_own->self.facts.end()) {
+        return lacks(QStringLiteral("the fact \"%1\"").arg(name), {});
+    }
+    return procedure::isAffirmative(found->second) == wanted
+           || skip((wanted ? QStringLiteral("\"%1\" is false on this node")
+                           : QStringLiteral("\"%1\" is true on this node"))
+                       .arg(name));
+}
+
+bool Conditions::hasValues()
+{
+    if (const QString& id = m_step.data.onlyIf; !id.isEmpty()) {
+        const ValueSource source = sourceOf(m_plan, m_state, m_state.current, id);
+        if (source.value ? !procedure::isAffirmative(*source.value) : source.wasSkipped) {
+            return skip(QStringLiteral("it is not needed"));
+        }
+    }
+    if (const auto missing = valueAsked(m_plan, m_state); missing && m_flow.guards().values) {
+        m_flow.pause(QStringLiteral("value-missing"), missing->title);
+        return false;
+    }
+    return true;
+}
+
+bool Conditions::areMet()
+{
+    if (m_step.closesObligation) {
+        const auto found =
+            std::ranges::find(m_state.obligations, *m_step.closesObligation, &ObligationView::id);
+        if (found != m_state.obligations.end() && !found->openedAt) {
+            return skip(QStringLiteral("nothing to undo"));
+        }
+    }
+    if (m_step.isProof
+        && m_state.steps[static_cast<std::size_t>(m_state.current) - 1].state != StepState::Done) {
+        return skip(QStringLiteral("there is nothing to verify"));
+    }
+    if (m_step.kind == procedure::StepKind::WaitBack && m_step.node
+        && m_state.nodeOut == m_step.node) {
+        return true; // always wait for a node that we took out
+    }
+    const bool hasCondition = m_step.when != When::Always || !m_step.data.ifFact.isEmpty()
+                              || !m_step.data.unlessFact.isEmpty();
+    if (!hasCondition || !m_step.node || m_state.conditionWaived) {
+        return hasValues();
+    }
+    if (m_own == nullptr) {
+        m_state.live.memory.missing = QStringLiteral("%1 has not answered").arg(m_step.node->value);
+        return false;
+    }
+    return meetsFact(m_step.data.ifFact, true) && meetsFact(m_step.data.unlessFact, false)
+           && meetsWhen() && hasValues();
+}
+
+} // namespace quorate::run::detail

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Outages, spreads, guided steps, captured values, routes and windows, from the loader to the plan.
+#include "core/domain/ControlPlane.h"
+#include "core/procedure/Methods.h"
+#include "core/procedure/Paths.h"
+#include "tests/support/Test.h"
+#include "tests/unit/procedure/OutageSamples.h"
+#include "tests/unit/procedure/Samples.h"
+
+namespace quorate::test {
+namespace {
+
+template <typename T>
+std::string refusalText(const Result<T>& result)
+{
+    return result
+               ? "accepted"
+               : (result.error().code + u' ' + result.error().message + u' ' + result.error().cure)
+                     .toStdString();
+}
+
+template <typename T>
+testing::AssertionResult isRefusedWith(const Result<T>& result, const char* part)
+{
+    return refusalText(result).find(part) != std::string::npos
+               ? testing::AssertionSuccess()
+               : testing::AssertionFailure() << refusalText(result);
+}
+
+std::string nodesAt(const Result<procedure::Plan>& plan, const char* title)
+{
+    if (!plan) {
+        return refusalText(plan);
+    }
+    QStringList nodes;
+    for (const procedure::PlanStep& step : plan->steps) {
+        if (step.title == key(title)) {
+            nodes.append(step.node.value_or(NodeId{}).value);
+        }
+    }
+    return nodes.join(u' ').toStdString();
+}
+
+bool warnsOf(const procedure::Plan& plan, const char* id)
+{
+    return std::ranges::count(plan.warnings, key(id), &procedure::PlanWarning::id) == 1;
+}
+
+TEST(OutageLoader, NamesEachMistake)
+{
+    const std::vector<std::pair<TextEdits, const char*>> mistakes{
+        {{{"cut-off: true", "cut-off: false"}}, "needs users: cut-off: true"},
+        {{{"opens: backend, ", ""}}, "must open an obligation"},
+        {{{"closes: backend, ", ""}}, "\"backend\" is still open"},
+        {{{"do: wait-all-ready,", "do: checks,"}}, "cannot pass during an outage"},
+        {{{"        - {do: wait-all-ready, title: Wait, expected: 1 min, limit: 10 min}\n", ""}},
+         "must end with a wait-all-ready"},
+        {{{"        - {do: wait-all-ready",
+           "              - {do: wait-back, title: B, limit: 1 h}\n        - {do: wait-all-ready"}},
+         "before the others are started"},
+        {{{"action: read", "action: stop"}}, "takes a voter away"},
+        {{{"title: Read,", "title: Read, opens: limit,"}}, "opened and closed in on-nodes"},
+        {{{"Set {max-jobs} to 0.", "Run {commands}."}}, "before a step has captured it"},
+        {{{"capture: max-jobs", "capture: other"}}, "is not in values"},
+        {{{"limit=(\\S*)", "limit=\\S*"}}, "needs a group"},
+        {{{"'[0-9]+'", "'[0-9'"}}, "not a regular expression"},
+        {{{"id: commands", "id: primary"}}, "is taken"},
+        {{{"https://{first", "file://{first"}}, "must start with https://"},
+        {{{":9443/", ":9443/{max-jobs}"}}, "must not contain a captured value"},
+        {{{"proof: has-limit", "proof: stop"}}, "has only a check"},
+        {{{"closes: limit,", "closes: limit, only-if: commands,"}},
+         "must not depend on a captured value"},
+        {{{"nodes: first", "nodes: $nobody"}}, "must name a text parameter"}};
+    EXPECT_TRUE(isRefusedWith(outageProcedure(), "accepted"));
+    for (const auto& [edits, expected] : mistakes) {
+        EXPECT_TRUE(isRefusedWith(outageProcedure(edits), expected)) << expected;
+    }
+    EXPECT_TRUE(isRefusedWith(spreadProcedure({{"do: gate", "do: checks"}}), "no gate stands"));
+    EXPECT_TRUE(
+        isRefusedWith(spreadProcedure({{"installs: true", "installs: false"}}), "must install"));
+}
+
+TEST(OutagePlan, SurvivesItsTextAndAsksForConsent)
+{
+    procedure::PlanOptions options;
+    options.window = {appSnapshot().takenAt, appSnapshot().takenAt + std::chrono::minutes(20)};
+    options.estimates = {{key("Stop"), Seconds(7)}};
+    const auto plan = appPlan(outageProcedure(), options);
+    ASSERT_TRUE(plan) << refusalText(plan);
+    const auto read = procedure::planFromYaml(toYaml(*plan), key("plan.yaml"));
+    ASSERT_TRUE(read) << refusalText(read);
+    EXPECT_TRUE(*read == *plan);
+    EXPECT_TRUE(plan->cutsUsersOff && warnsOf(*plan, "outage") && warnsOf(*plan, "held-connection")
+                && warnsOf(*plan, "window-too-short"));
+    EXPECT_EQ(plan->steps[1].guide.link, key("https://node-2.test:9443/"));
+    EXPECT_EQ(plan->steps[2].expected, Seconds(7));
+    EXPECT_EQ(std::ranges::min(forecast(*plan), {}, &procedure::ForecastPoint::ready).ready, 0);
+    EXPECT_EQ(forecast(*plan).back().ready, 3);
+
+    options.window.latestEnd = appSnapshot().takenAt;
+    EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure(), options), "bad-window"));
+    EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure({{"https://{first", "https://a@{first"}})),
+                              "not a valid web address"));
+}
+
+TEST(OutagePlan, ChoosesNodes)
+{
+    procedure::PlanOptions options;
+    options.parameters[key("primary")] = key("node-3");
+    ClusterSnapshot snapshot = appSnapshot();
+    const auto readOn = [&](const char* choice) {
+        return nodesAt(appPlan(outageProcedure({{"nodes: first", choice}}), options, snapshot),
+                       "Read");
+    };
+    EXPECT_EQ(readOn("nodes: all"), "node-2 node-3 node-1");
+    EXPECT_EQ(readOn("nodes: others"), "node-3 node-1");
+    EXPECT_EQ(readOn("nodes: leader"), "node-1");
+    EXPECT_EQ(readOn("nodes: followers"), "node-2 node-3");
+    EXPECT_EQ(readOn("nodes: $primary"), "node-3");
+    EXPECT_EQ(readOn("except: $primary"), "node-2 node-1");
+    EXPECT_TRUE(readOn("role: portal").starts_with("wrong-cluster"));
+    EXPECT_TRUE(readOn("fact: oracle").starts_with("nodes-unknown"));
+    EXPECT_EQ(nodesAt(appPlan(spreadProcedure(), options), "Install"), "node-3");
+
+    snapshot.nodes[1].last->self.version = kNew; // it is stopped with the others all the same
+    EXPECT_EQ(nodesAt(appPlan(outageProcedure(), {}, snapshot), "Stop"), "node-3 node-2");
+    snapshot.nodes[0].last->self.state = NodeState::NotReady;
+    EXPECT_TRUE(readOn("nodes: all").starts_with("nodes-unknown")); // it may be a back end
+}
+
+TEST(OutagePlan, RefusesToLeaveANodeStopped)
+{
+    EXPECT_TRUE(
+        isRefusedWith(appPlan(outageProcedure({{"role: back end # again", "nodes: first"}})),
+                      "\"backend/node-3\", and no later step closes it"));
+}
+
+TEST(Routes, TheRefusalNamesEveryHop)
+{
+    EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure(), {}, appSnapshot(), {14, 4, 2}),
+                              "Upgrade in 3 steps: 14.1.0 → 14.2.0 → 14.3.0 → 14.4.2"));
+    const auto version = [](const char* text) { return Version::parseVendor(key(text)).value(); };
+    const auto range = [](const char* text) { return VersionRange::parse(key(text)).value(); };
+    const std::vector<procedure::SupportedPath> paths{
+        {range(">=6.0 <7.0"), range(">=6.0 <7.0"), false, version("6.5R9")},
+        {range(">=6.5 <8.0"), range(">=7.0 <8.0")}};
+    EXPECT_EQ(routeBetween(paths, version("6.0R3.1"), version("7.1R2")),
+              (std::vector{version("6.5R9"), version("7.1R2")}));
+    EXPECT_TRUE(routeBetween(paths, version("5.0"), version("7.1R2")).empty());
+
+    const auto unlisted = appPlan(outageProcedure({{"undo:", "other-paths: warn\nundo:"}}), {},
+                                  appSnapshot(), {14, 4, 2});
+    EXPECT_TRUE(unlisted && warnsOf(*unlisted, "unsupported-path"));
+}
+
+TEST(Routes, OnlyADowngradeGoesBack)
+{
+    const auto downgrade = outageProcedure({{"undo:", "downgrade: true\nundo:"}});
+    const auto plan = appPlan(downgrade, {}, appSnapshot(), {14, 0, 0});
+    EXPECT_TRUE(plan && plan->isDowngrade() && warnsOf(*plan, "downgrade"));
+    EXPECT_TRUE(isRefusedWith(appPlan(downgrade), "package-not-older"));
+    EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure(), {}, appSnapshot(), {14, 0, 0}),
+                              "package-not-newer"));
+}
+
+TEST(Methods, SayWhyTheyDoNotFit)
+{
+    const auto method = [](const char* head, const std::optional<Package>& package) {
+        return describeMethod(outageProcedure({{"undo:", head}}).value(), appSnapshot(), package,
+                              {});
+    };
+    const Package package = samplePackage(appSnapshot().identity.system, kOld, kNew);
+    const procedure::Method fitting = method("method: {keeps-cluster: false}\nundo:", package);
+    EXPECT_TRUE(fitting.fits() && !fitting.servesUsers && fitting.keepsCluster == false
+                && !fitting.skipsVersions);
+    EXPECT_EQ(fitting.duration, std::chrono::minutes(35));
+    EXPECT_TRUE(method("undo:", std::nullopt).needsInput);
+    const procedure::Method single =
+        method("requires: {nodes-max: 1, reason: Alone.}\nundo:", std::nullopt);
+    ASSERT_FALSE(single.fits() || single.needsInput);
+    EXPECT_EQ(single.refusal->cure, key("Alone."));
+}
+
+TEST(Methods, NoneFitsAControlPlaneThatAProviderRuns)
+{
+    ClusterSnapshot snapshot = appSnapshot();
+    snapshot.nodes.front().last->self.conditions.push_back({kManagedControlPlane});
+    EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure(), {}, snapshot), "control-plane-managed"));
+}
+
+TEST(FormerTitle, KeepsItsPlansValidButNothingElse)
+{
+    const procedure::Procedure now = shippedProcedure(key("mss-appliance"));
+    const ClusterSnapshot snapshot = sampleSnapshot(SystemKind::Mss, 3, kOld);
+    const Package package = samplePackage(SystemKind::Mss, kOld, kNew);
+    procedure::Plan plan = makePlan(now, snapshot, package, sampleOptions()).value();
+    plan.procedureTitle = key("MSS appliance, one node at a time");
+    EXPECT_TRUE(
+        isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
+    plan.procedureSha256 = now.formerSha256;
+    EXPECT_TRUE(judgePlan(plan, &now, snapshot, package, sampleOptions()));
+    plan.steps.pop_back();
+    EXPECT_TRUE(
+        isRefusedWith(judgePlan(plan, &now, snapshot, package, sampleOptions()), "plan-outdated"));
+}
+
+} // namespace
+} // namespace quorate::test
