@@ -147,7 +147,8 @@ copy_definition() {
 
 # ---------------------------------------------------------------------------------------------------- guided steps
 
-readonly lab_names=(--connect-to host-1::10.78.0.11: --connect-to host-2::10.78.0.12:) # for curl on this machine
+# Options with which curl on this machine finds the hosts.
+readonly lab_names=(--connect-to host-1::10.78.0.11: --connect-to host-2::10.78.0.12: --connect-to host-3::10.78.0.13:)
 
 # Connects to a product's stand-in. Such a cluster starts read-only.
 connect_stand_in() { # system [options…]
@@ -173,6 +174,7 @@ keep_operating() { # function [number of the next guided step]
     id=$(guided_step "$guided")
     [[ -n $id ]] || break
     step=$(run_json | jq --arg id "$id" '.stepList[] | select(.id == $id)')
+    [[ ! $(jq -r .state <<<"$step") =~ done|skipped ]] || continue # announced twice, or dropped by a cancel
     instructions=$(jq -r .instructions <<<"$step") link=$(jq -r .link <<<"$step") value= walks_away=
     note "operator: $(jq -r .title <<<"$step")"
     [[ -z $link ]] || lab in curl --noproxy '*' -ks -m 20 -o /dev/null "${lab_names[@]}" "$link" ||

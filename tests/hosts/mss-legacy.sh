@@ -9,7 +9,6 @@ readonly master=10.78.0.11
 operator() { # title address
   local host=${2#10.78.0.1} slave
   case $1 in
-    "${stop_at:-}") walks_away=1 ;;
     'Disable replication'*) on "$host" 'webstation role standalone' ;;
     Upgrade*) on "$host" "webstation upgrade ${1##* }" || walks_away=1 ;;
     'Make the master'*) for slave in $(tail -n +2 <<<"$hosts"); do import "$slave" "$host"; done ;;
@@ -69,7 +68,7 @@ case_installer_fails() {
   ctl_wait && fail "the run went on"
   expect_phase paused
   on 2 'echo 12.4.0 >/MSSData/version; systemctl start nginx'
-  stop_at='Upgrade 10.78.0.12 to 12.4.1' operate operator run cancel || true
+  operate operator run cancel
   expect_equal "installations" "$(events install)" 2
   expect_replicating 12.4.0
 }
@@ -84,7 +83,7 @@ case_replicate() {
   ctl_wait && fail "the run went on"
   expect_phase paused
   import 1 3
-  operate operator run retry
+  operate operator run resume
   expect_replicating 12.4.0
 }
 

@@ -12,8 +12,9 @@ operator() { # title host
     "${stop_at:-}") walks_away=1 ;;
     'Install the online updates'* | 'Install the new updates'*) on "$2" 'appliance-console update-now' ;;
     'Install the upgrade'*) on "$2" 'appliance-console upgrade' ;;
-    # The step is confirmed while the node is still Ready.
-    Reboot*) on "$2" 'systemd-run -q --on-active=12 --timer-property=AccuracySec=100ms appliance-console reboot' ;;
+    # This node stays Ready for longer than the stabilisation time after the step is confirmed.
+    'Reboot host-1') on 1 'systemd-run -q --on-active=15 --timer-property=AccuracySec=100ms appliance-console reboot' ;;
+    Reboot*) on "$2" 'systemd-run -q appliance-console reboot' ;;
     Check*) if [[ $(on "$2" 'appliance-console updates') == 0 ]]; then value=no; else value=yes; fi ;;
     'Start SSH'*) on "$2" 'appliance-console start-ssh' ;;
     'Stop SSH'*) on "$2" 'appliance-console stop-ssh' ;;
@@ -121,7 +122,7 @@ join_node() { # linux|vm
   await "host-2 to join" on 1 'cspctl status | grep -x "host-2 Ready"'
   operate operator run retry
   expect_vendor_order
-  hosts=$(seq 2)
+  hosts=$(seq 2) home=$folder/second-console
   connect "mss-$1" "${with_kubeconfig[@]}"
 }
 case_linux_join() { join_node linux; }

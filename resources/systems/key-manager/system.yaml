@@ -78,8 +78,6 @@ licences:
 actions:
   verify-fallback-port:
     check: |
-      [ -n "$second_ssh_port" ] ||
-        { echo "No second SSH server is set. Connect with the setting second-ssh-port, or plan with console-access."; exit 1; }
       listeners=$(ss -Hltnp "sport = :$second_ssh_port")
       case $listeners in
         *ssh-server-g3* | *ssh-servant*) echo "Port $second_ssh_port belongs to Tectia, which the upgrade stops."; exit 1 ;;
