@@ -32,8 +32,10 @@ QRegularExpressionMatch partsOf(const QString& line)
 
 QString lineOf(const RowReader& lines)
 {
-    // Truncating a log that is open leaves zero bytes.
-    return decoded(lines.cells().front()).remove(QChar::Null).trimmed().left(kMessageMax);
+    // Truncating an open log leaves zero bytes; copying one leaves colours and no-break spaces.
+    static const QRegularExpression debris(QStringLiteral(R"(\x00+|\x1b\[[\d;]*m)"));
+    QString line = decoded(lines.cells().front()).remove(debris).replace(QChar::Nbsp, u' ');
+    return line.trimmed().left(kMessageMax);
 }
 
 /// The time of day at the end of a stamp, which syslog may have prefixed.

@@ -5,6 +5,7 @@
 #include "core/metering/Workbook.h"
 
 #include <QBuffer>
+#include <QHash>
 #include <QRegularExpression>
 
 namespace quorate::metering {
@@ -146,6 +147,25 @@ Result<void> readTextFile(QIODevice& device, const ReadOptions& options, detail:
     return done;
 }
 
+/// Two spellings of one product would split its peak.
+void noteSpellings(detail::Collector& into)
+{
+    const NameTable& products = into.reading().names.tables[field::Product];
+    QHash<QString, QString> spellings;
+    for (quint32 id = 1; id < products.size(); ++id) {
+        const QString name = products.text(id);
+        const QString key = name.normalized(QString::NormalizationForm_KC).toCaseFolded();
+        QString& first = spellings[key.endsWith(u'.') ? key.chopped(1) : key];
+        if (!first.isEmpty()) {
+            into.addNote(QStringLiteral("Names that are spelled almost alike, such as \"%1\" and "
+                                        "\"%2\", count as different products")
+                             .arg(first, name));
+            return;
+        }
+        first = name;
+    }
+}
+
 } // namespace
 
 Result<Reading> readUsage(QIODevice& device, const ReadOptions& options)
@@ -156,6 +176,7 @@ Result<Reading> readUsage(QIODevice& device, const ReadOptions& options)
         !done) {
         return fail(std::move(done).error());
     }
+    noteSpellings(collector);
     return reading;
 }
 

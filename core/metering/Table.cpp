@@ -6,6 +6,7 @@
 #include "core/metering/Workbook.h"
 
 #include <QBuffer>
+#include <QDate>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -178,10 +179,15 @@ private:
             const QString text = decoded(cells[std::size_t(m_head.count)]);
             auto count = parseCount(text);
             count = count ? count : parseCount(QString(text).remove(padding));
+            if (!count && text.contains(u'e', Qt::CaseInsensitive)) {
+                count = parseCount(QString::number(text.toDouble(), 'g', 12));
+            }
             if (!count) {
                 return countTrouble(text);
             }
             session.count = *count;
+        } else if (m_head.count >= 0 && m_uncounted++ == 0) {
+            m_into.addNote(QStringLiteral("Rows without a number of licences count as one"));
         }
         if (m_head.isOfSessions()) {
             m_into.add(session);
@@ -219,7 +225,12 @@ private:
         if (const auto colon = date.find(':'); colon != std::string_view::npos) {
             date = date.substr(0, date.find_last_of(" T", colon)); // databases add midnight
         }
-        return text.assign(date).append(1, ' ').append(cells[std::size_t(clock)]);
+        text.assign(date);
+        if (const auto day = parseTime(date); day && day->local) { // a spreadsheet's day number
+            text =
+                QDate(1970, 1, 1).addDays(*day->local / kDayMs).toString(Qt::ISODate).toStdString();
+        }
+        return text.append(1, ' ').append(cells[std::size_t(clock)]);
     }
 
     [[nodiscard]] bool isHeadAgain(const std::vector<std::string_view>& cells) const
@@ -297,6 +308,7 @@ private:
     std::map<std::string, TableEvent, std::less<>> m_eventOf;
     std::vector<Session> m_events; ///< check-outs have no end
     qint64 m_ignored = 0;
+    qint64 m_uncounted = 0;
 };
 
 /// Returns a reader positioned after the header.

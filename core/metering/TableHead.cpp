@@ -207,7 +207,7 @@ bool holdsDays(Samples samples, int column)
 {
     return holds(samples, column, [](const QString& cell) {
         const auto time = parseTime(cell.toStdString());
-        return time && time->clock <= 0 && !time->utc && !time->local;
+        return time && time->clock <= 0 && !time->utc && time->local.value_or(0) % kDayMs == 0;
     });
 }
 
@@ -267,15 +267,16 @@ private:
 
     /// Pairs the column with a spare one of the same meaning, or with the next one, if one of the
     /// two has dates and the other times of day.
-    void pairUp(int meaning, int& date, int& clock)
+    void pairUp(int meaning, int& date, int& clock, bool byPlace)
     {
         for (auto at = m_spare.begin(); date >= 0 && clock < 0 && at != m_spare.end(); ++at) {
             const auto [other, otherMeaning] = *at;
-            if ((otherMeaning == meaning || other == date + 1) && holdsClocks(m_samples, other)
-                && holdsDays(m_samples, date)) {
+            const bool isNeighbour = byPlace && otherMeaning != Start && otherMeaning != End;
+            if ((otherMeaning == meaning || (isNeighbour && other == date + 1))
+                && holdsClocks(m_samples, other) && holdsDays(m_samples, date)) {
                 clock = other;
-            } else if ((otherMeaning == meaning || other == date - 1) && holdsDays(m_samples, other)
-                       && holdsClocks(m_samples, date)) {
+            } else if ((otherMeaning == meaning || (isNeighbour && other == date - 1))
+                       && holdsDays(m_samples, other) && holdsClocks(m_samples, date)) {
                 clock = std::exchange(date, other);
             }
             if (clock >= 0) {
@@ -292,8 +293,11 @@ private:
             m_spare.emplace(std::exchange(head.time, -1), Start);
         }
         const bool isOfStart = head.start >= 0;
-        pairUp(isOfStart ? Start : Time, isOfStart ? head.start : head.time, head.startClock);
-        pairUp(End, head.end, head.endClock);
+        for (const bool byPlace : {false, true}) {
+            pairUp(isOfStart ? Start : Time, isOfStart ? head.start : head.time, head.startClock,
+                   byPlace);
+            pairUp(End, head.end, head.endClock, byPlace);
+        }
         if (head.startClock >= 0 && head.endClock < 0 && holdsClocks(m_samples, head.end)) {
             head.endClock = std::exchange(head.end, -1);
         }

@@ -63,9 +63,9 @@ void addPoolFindings(UsageVerdict& verdict)
     QStringList unknown;
     QStringList others;
     for (const PoolUse& use : verdict.pools) {
-        if (use.state() == PoolState::Unknown) {
+        if (use.fullestLicences == 0) {
             unknown.append(use.name);
-        } else if (use.state() != PoolState::Enough) {
+        } else if (use.state() > PoolState::Unknown) {
             if (verdict.findings.size() < kNamedMax) {
                 verdict.findings.append(findingOf(use));
             } else {
@@ -81,8 +81,10 @@ void addPoolFindings(UsageVerdict& verdict)
             QStringLiteral("The number of licences is unknown for %1").arg(someOf(unknown)));
     }
     if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
-        verdict.findings.append(
-            QStringLiteral("None of the %1 pools was nearly full").arg(verdict.pools.size()));
+        if (verdict.pools.front().state() == PoolState::Enough) {
+            verdict.findings.append(
+                QStringLiteral("None of the %1 pools was nearly full").arg(verdict.pools.size()));
+        }
         verdict.findings.append(findingOf(verdict.pools.front()));
     }
 }
@@ -197,6 +199,9 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report)
         groupOf[usage.names().text(field::Pool, groups->names[at][0])] = at;
     }
     const PeakTable table = peaks(usage, *groups, {bounds.begin(), bounds.end()});
+    UsageReport unfiltered = report;
+    unfiltered.selection.only.clear();
+    const Coverage coverage = coverageOf(unfiltered);
     std::vector<PoolUse> all;
     for (const auto& [pool, number] : groupOf) {
         const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
@@ -212,6 +217,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report)
                 use.fullestLicences = size;
             }
         }
+        use.mayBeFuller = coverage.isIncomplete || coverage.crowded.contains(pool);
         all.push_back(use);
     }
     std::ranges::sort(all, {}, &PoolUse::name);
@@ -226,7 +232,8 @@ Coverage coverageOf(const UsageReport& report)
     const auto pools = report.selection.only.find(field::Pool);
     qint64 lines = 0;
     QStringList files;
-    QStringList crowded;
+    Coverage coverage;
+    QStringList& crowded = coverage.crowded;
     for (const Caveat& caveat : usage.caveats()) {
         if (caveat.from >= until || caveat.until < from) {
             continue;
@@ -238,7 +245,6 @@ Coverage coverageOf(const UsageReport& report)
             crowded.append(caveat.pool);
         }
     }
-    Coverage coverage;
     QStringList& warnings = coverage.warnings;
     const bool hasNoData = usage.spans().empty() ? usage.isEmpty() : usage.isGap(from, until);
     if (hasNoData) {

@@ -24,7 +24,12 @@ struct PoolUse {
     /// If the pool was resized, the peak and size of the stretch in which it was fullest.
     int fullestPeak = 0;
     int fullestLicences = 0;
-    [[nodiscard]] PoolState state() const { return poolState(fullestPeak, fullestLicences); }
+    bool mayBeFuller = false; ///< data is missing, so the pool cannot be called large enough
+    [[nodiscard]] PoolState state() const
+    {
+        return std::max(poolState(fullestPeak, fullestLicences),
+                        mayBeFuller ? PoolState::Unknown : PoolState::Enough);
+    }
     bool operator==(const PoolUse&) const = default;
 };
 /// Every pool, by name. How full a pool is does not depend on the selection's filters.
@@ -34,6 +39,7 @@ struct PoolUse {
 struct Coverage {
     bool isIncomplete = false; ///< there is no data, or some could not be read
     QStringList warnings{};    ///< also names gaps, reservations and queues
+    QStringList crowded{};     ///< pools that reservations filled, or that had a queue
 };
 [[nodiscard]] Coverage coverageOf(const UsageReport& report);
 

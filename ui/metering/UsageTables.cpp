@@ -73,7 +73,8 @@ PoolLook lookOf(const report::PoolUse& use)
                             : PoolLook{Glyph::Ring, Tone::Unknown, tr("no use recorded")};
     case report::PoolState::Unknown: break;
     }
-    return {Glyph::Ring, Tone::Unknown, tr("size not known")};
+    return {Glyph::Ring, Tone::Unknown,
+            use.licences > 0 ? tr("data incomplete") : tr("size not known")};
 }
 
 QString licencesText(const report::PoolUse& use)

@@ -207,7 +207,7 @@ TEST_F(ServerFiles, LogLinesAreReadInTheirManyShapes)
 {
     const ImportedFile file = take(
         startOn("8:00:00", "3")
-        + "8:01:00 (acme) OUT: Mesh a@corp.example@pc1  [north]\n"
+        + "\x1b[1m8:01:00\xc2\xa0(acme) OUT: Mesh a@corp.example@pc1  [north]\n"
           "8:02:00 (acme) OUT: \"Mesh\" Eva Berg@pc2 [71] (2 licenses) ^^^ 1.0 eva 192.0.2.1 ^^^\n"
           "8:03:00 (acme) UPGRADE: \"Mesh\" Eva Berg@pc2 (2->90000000 licenses)\n"
           "8:04:00 (acme) DENIED: Mesh c@pc3  [north] (No seat is free. (-4,342))\n"

@@ -31,6 +31,7 @@ TEST_F(TableFiles, JoinDatesAndTimesOfDay)
                "Time\na,P,2024-06-03,22:10:00,2024-06-04,01:00:00\n",
                "user;product;Startzeit;Startdatum;Endzeit;Enddatum\na;P;22:10;03.06.2024;01:00;04."
                "06.2024\n",
+               "user,product,end date,start time,end time,start date\na,P,45447,22:10,1:00,45446\n",
                "date,user,product,start,end\n2024-06-03,a,P,10:10 PM,1:00 AM\n",
                "user,product,start,time,end,time\na,P,2024-06-03 00:00:00,22:10,2024-06-04 "
                "00:00:00,1:00\n",
@@ -80,6 +81,9 @@ TEST_F(TableFiles, TellRepeatedRowsFromSessionsThatLookAlike)
     const ImportedFile file = take("id,user,product,start,end\n1" + rest + '2' + rest + '2' + rest);
     EXPECT_EQ(peaks(), "P 2/0");
     EXPECT_TRUE(mentions(file.reading.notes, "not counted again: 1"));
+    EXPECT_TRUE(
+        mentions(take("id,user,product,start,end\n1" + rest + '2' + rest.toLower()).reading.notes,
+                 "spelled almost alike"));
 }
 
 TEST_F(TableFiles, ReadOurOwnExportBack)

@@ -69,6 +69,7 @@ TEST_F(UsageVerdicts, AreNotGoodWhileAnythingIsMissing)
     take(kCountedHead + use("Term", 1) + "b,Term,soon,,1\n", "june.csv");
     EXPECT_EQ(verdict().level, Level::Unknown);
     EXPECT_TRUE(mentions(verdict().findings, "could not be imported: 1 (from june.csv)"));
+    EXPECT_EQ(verdict().pools.at(0).state(), PoolState::Unknown);
     take(kCountedHead + use("Term", 1), "other.csv");
     EXPECT_TRUE(verdict().coverage.isIncomplete);
     take(kCountedHead + use("Term", 1), "june.csv");
