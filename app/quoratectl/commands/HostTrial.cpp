@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/commands/HostTrial.h"
 
+#include "core/platform/feature/Metering.h"
 #include "core/platform/feature/Trials.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace quorate::ctl {
@@ -55,6 +57,19 @@ void printTrial(const platform::Trial& trial)
     print(trial.observation ? verdictOf(*trial.observation) : trial.observation.error().message);
 }
 
+QJsonArray sessionsJson(const std::vector<platform::LiveSession>& sessions)
+{
+    QJsonArray list;
+    for (const platform::LiveSession& each : sessions) {
+        list.append(QJsonObject{{QStringLiteral("id"), each.id},
+                                {QStringLiteral("user"), each.user},
+                                {QStringLiteral("address"), each.address},
+                                {QStringLiteral("host"), each.host},
+                                {QStringLiteral("since"), toIso(each.since)}});
+    }
+    return list;
+}
+
 /// Polls one host once, or several times over the same connection.
 class HostTrial final : public QObject {
 public:
@@ -74,12 +89,26 @@ public:
             platform::askOffered<platform::Trials>(*m_platform, ask),
             [this, since = m_session.now()](const platform::Trial& trial) {
                 m_times.push_back(m_session.now() - since);
-                m_left-- > 0 ? poll() : finish(trial);
+                m_left-- > 0 ? poll() : askSessions(trial);
             });
     }
 
 private:
-    void finish(const platform::Trial& trial)
+    using Sessions = Result<std::vector<platform::LiveSession>>;
+
+    /// No other command reaches a definition's `sessions`.
+    void askSessions(const platform::Trial& trial)
+    {
+        const auto metering = m_platform->offered<platform::Metering>();
+        if (!metering) {
+            finish(trial, std::nullopt);
+            return;
+        }
+        deliver((*metering)->sessionsNow({}), this,
+                [this, trial](const Sessions& sessions) { finish(trial, sessions); });
+    }
+
+    void finish(const platform::Trial& trial, const std::optional<Sessions>& sessions)
     {
         m_times.erase(m_times.begin()); // it includes the login
         std::ranges::sort(m_times);
@@ -95,12 +124,21 @@ private:
                  {QStringLiteral("ready"), isReady},
                  {QStringLiteral("verdict"), trial.observation ? verdictOf(*trial.observation)
                                                                : trial.observation.error().message},
+                 {QStringLiteral("sessions"),
+                  sessions && *sessions ? QJsonValue(sessionsJson(**sessions)) : QJsonValue()},
                  {QStringLiteral("medianPollMs"), median}});
         } else {
             printTrial(trial);
+            if (sessions && *sessions) {
+                print(QStringLiteral("Active sessions: %1").arg((*sessions)->size()));
+            }
             if (!median.isNull()) {
                 print(QStringLiteral("Median poll time: %1 ms").arg(median.toInteger()));
             }
+        }
+        if (sessions && !*sessions) {
+            printError(QStringLiteral("The active sessions cannot be read: %1")
+                           .arg(sessions->error().message));
         }
         m_session.end(isReady ? kDone : kRefused);
     }
