@@ -21,6 +21,10 @@ std::optional<Mistake> mistakeAt(const QString& text, qsizetype at)
         return Mistake{at, QStringLiteral("%1 is not allowed here").arg(name),
                        QStringLiteral("Replace it with an ordinary space")};
     }
+    if (here == u'`') {
+        return Mistake{at, QStringLiteral("a Markdown code fence is not part of the file"),
+                       QStringLiteral("Remove the lines with backticks")};
+    }
     if (here == u'/' || here == u'#') {
         return Mistake{at, QStringLiteral("JSON does not allow comments"),
                        QStringLiteral("Remove the comment")};
@@ -85,6 +89,10 @@ QString oddSpaceName(QChar character)
 Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& limits)
 {
     const QByteArray utf8 = asPlainUtf8(bytes);
+    if (utf8.trimmed().isEmpty()) {
+        return fail(ErrorKind::Validation, QStringLiteral("not-json"),
+                    QStringLiteral("the file is empty"));
+    }
     auto object = parseJsonObject(utf8, limits);
     if (object || !object.error().message.startsWith(QLatin1String("Not JSON"))) {
         return object; // within the limits from here on

@@ -356,6 +356,9 @@ Refusal explained(Refusal refusal, const QByteArray& text, int reach)
     static const QRegularExpression structure(
         QStringLiteral("^([\\t\\p{Z}\\p{Cf}-]*)([\\w-]+:[\\p{Z}\\p{Cf}]?)?"));
     const QList<QByteArray> lines = text.split('\n');
+    if (lines.value(refusal.line - 1).startsWith("```")) {
+        return {refusal.line, 1, QStringLiteral("a Markdown code fence is not part of the file")};
+    }
     for (const int line : {refusal.line, refusal.line - reach, refusal.line + reach}) {
         const QString head = structure.match(QString::fromUtf8(lines.value(line - 1))).captured();
         for (int at = 0; at < head.size(); ++at) {

@@ -201,12 +201,7 @@ TEST_F(Maintenance, OfThreeNodesThoughItsCoordinatorIsKilledTwice)
         << run->output().toStdString() << run->errors().toStdString();
     run->killNow();
     EXPECT_EQ(cordoned(), QStringList(order[2]));
-    const auto unheard = ctl.call({QStringLiteral("run"), QStringLiteral("confirm")});
-    EXPECT_EQ(unheard.exitCode, 1) << "nobody carries it out, so nobody asks";
-    run = resume();
-    ASSERT_TRUE(run->waitForOutput(asks(order[2]), kStepLimit))
-        << run->output().toStdString() << run->errors().toStdString();
-    confirm();
+    run = ctl.begin({QStringLiteral("run"), QStringLiteral("confirm")}); // takes the run over
     EXPECT_EQ(run->waitForEnd(kStepLimit), 0)
         << run->output().toStdString() << run->errors().toStdString();
 

@@ -47,6 +47,8 @@ TEST(TypedClusterFile, AMistakeIsNamedWithItsLineAndColumn)
               "line 3, column 1: a no-break space is not allowed here");
     EXPECT_EQ(said("\"mss\"", "\xe2\x80\x9cmss\xe2\x80\x9d"),
               "line 2, column 12: JSON allows only straight double quotation marks");
+    EXPECT_EQ(said("{\"format", "```json\n{\"format"),
+              "line 1, column 1: a Markdown code fence is not part of the file");
     EXPECT_TRUE(said("\"mss\",", "\"mss\"").starts_with("line 2, column 18: "));
 }
 
