@@ -52,10 +52,13 @@ case_online_in_three_hops() {
   expect_json '[.methods[] | select(.fits).id] == ["ciphertrust-rebuild"]' methods $(package_options $v11) --param version=2.11.0
   refused plan --procedure ciphertrust-online $(package_options $v11) --backup-folder backups
   expect_output '2\.9.*2\.10.*2\.11'
+  note "the first hop locks the database for nearly as long as the vendor allows"
+  stand_in 1 '{"migration_seconds": 28}' >/dev/null
   for version in $v9 $v10 $v11; do
     prepare online "$version"
     ctl upgrade --plan plan.yaml --yes
     expect_version "$version"
+    stand_in 1 '{"migration_seconds": 1}' >/dev/null
   done
   expect_history $(printf 'backup:1 backup-key:1 install:1 reboot:1 install:2 reboot:2 %.0s' 1 2 3)
 }
@@ -89,6 +92,15 @@ case_single() {
   expect_version $v11
 }
 
+# The disk has the 12 GB that the check before the start asks for.
+case_more_space_for_a_new_database() {
+  start_managers 1 2.15.0+12000 2.16.0+12500
+  prepare single 2.16.0+12500
+  refused upgrade --plan plan.yaml --yes $(accepting users-cut-off outage single-node)
+  expect_stop operation-failed 'needs 35000 MB'
+  expect_history backup:1 backup-key:1
+}
+
 case_downgrade() {
   start_managers 1 $v11 $v10
   refused plan --procedure ciphertrust-single $(package_options $v10) --backup-folder backups
@@ -101,11 +113,15 @@ case_downgrade() {
   repair 1 install
   ctl_start run retry
   await_guided 'Set up the appliance again'
+  note "the operator leaves the run, connects again and confirms"
+  kill -TERM "$driver"
+  await "the first interrupt" grep -q 'Ctrl-C again' driver.log
   kill -TERM "$driver"
   ctl_wait || true
   stand_in 1 "$(jq -Rc '{password: .}' lab/password)" >/dev/null
   connect_managers --accept-certificate "$(served_fingerprint 1)"
-  ctl run confirm
+  refused run confirm # the interrupt has asked for a pause
+  ctl run resume
   expect_history backup:1 backup-key:1 install:1 install:1
   expect_version $v10
 }
@@ -115,6 +131,7 @@ cmupdate() {
   local command
   command=$(current_step instructions | grep -o 'cmupdate [a-z]* --identities.*')
   command=${command/KEY/$folder/lab/key}
+  command=${command/--nodes host-/--nodes 10.78.0.1} # this machine does not resolve the hosts' names
   # shellcheck disable=SC2086
   lab in "$source_dir"/tests/lab/stand-ins/ciphertrust/${command/ARCHIVE/$(archive $v11)} <<<y
 }
@@ -201,7 +218,7 @@ case_panes() {
   expect_output '2\.10\.0\+7973'
   ctl service list
   expect_output nae-kmip
-  ctl product licences
+  refused product licences # one has expired
   expect_output 'KMIP clients.*2040-01-31'
   expect_output 'DDC.*2020-01-31'
   ctl backup take host-2 --backup-folder backups --yes

@@ -132,7 +132,7 @@ case_old_release_in_two_hops() {
 }
 
 case_panes() {
-  start_gateways 2 active-passive 22.6R2.3 --setting utc-offset=+02:00
+  start_gateways 2 active-passive 22.6R2.3
   ctl service list
   expect_output gateway
   ctl product licences
@@ -140,9 +140,20 @@ case_panes() {
   ctl backup take "$(address_of 1)" --backup-folder backups --yes
   expect_export 1
   note "the second page holds one session, as an object in place of a list"
-  ctl meter sessions --open --csv --zone UTC
-  expect_equal "sessions" "$(grep -c 'user[0-9]' "$output")" 201
-  expect_output "user200.*$(date -u -d "$(stand_in 1 | jq -r .signed_in) +0200" +%H:%M)"
+  expect_json "(.sessions | map(.id) | unique | length) == 201 and (.sessions[200] | .user == \"user200\" and .host == \"host-1\"
+    and (.since | startswith(\"$(date -u -d "$(stand_in 1 | jq -r .signed_in) +0200" +%FT%T)\")))" \
+    system try pulse-secure "$(address_of 1)" --setting utc-offset=+02:00 --ca lab/ca.crt --user admin --password-stdin <lab/password
+
+  note "the operator replaces the certificate"
+  issue_new_certificate
+  ctl_start cert apply new.crt new.key --yes
+  await "the instructions" grep -q 'Device Certificates' driver.log
+  for host in $hosts; do
+    lab put "$host" /etc/nginx/tls new.crt new.key
+    on "$host" 'cd /etc/nginx/tls; mv new.crt server.crt; mv new.key server.key; systemctl restart nginx'
+  done
+  ctl_wait
+  expect_new_certificate
 
   note "status codes"
   stand_in 2 '{"code": 4098}' >/dev/null

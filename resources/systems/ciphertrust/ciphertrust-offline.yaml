@@ -80,7 +80,7 @@ steps:
   - on-one:
       steps:
         - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
-        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
         - do: run
           action: read-audit-store
           title: Check where audit records are stored
@@ -115,8 +115,8 @@ steps:
           title: Run cmupdate prepare
           instructions: >-
             KEY is the private key of ksadmin (separate several with commas), and ARCHIVE is the upgrade file. The upload can
-            take long; the file grows in /home/ksadmin on each node. Correct any problem that is reported, and run the command
-            again. If the signature cannot be verified, download the archive again. Run:
+            take long; the file grows in the home folder of ksadmin on each node. Correct any problem that is reported, and run
+            the command again. If the signature cannot be verified, download the archive again. Run:
             cmupdate prepare --identities KEY --nodes {first-address} --file ARCHIVE --all
           look-for: "Before you answer y, check that cmupdate lists exactly these nodes: {nodes}. Its log is in the current folder."
           question: Did cmupdate prepare finish without a problem?

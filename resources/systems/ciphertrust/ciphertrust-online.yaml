@@ -85,8 +85,8 @@ steps:
   - each:
       steps:
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
-        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
         - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
         - do: run
           action: install

@@ -89,8 +89,8 @@ checks:
 steps:
   - on-nodes:
       steps:
-        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
         - {do: run, action: read-addresses, title: Record the node's addresses, capture: addresses, expected: 2 s, limit: 2 min}
   - once:
       steps:
@@ -162,7 +162,7 @@ steps:
         - {do: wait-all-ready, title: Wait until every node is ready, expected: 3 min, warn-after: 15 min, limit: 30 min}
   - on-nodes:
       steps:
-        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 2 min}
+        - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
   - once:
       steps:
         - do: manual

@@ -67,7 +67,7 @@ steps:
   - on-one:
       steps:
         - {do: run, action: take-backup, title: Download a backup and its key, expected: 2 min, limit: 2 h}
-        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 2 s, limit: 2 min}
+        - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
   - outage:
       steps:
         - on-nodes:

@@ -119,7 +119,7 @@ actions:
             as $others
           | if $others != [] then error("\($others | join(", ")). Rejoin such a member, or remove it if it is obsolete.")
             else .ok and (.json.resources | length) == ($nodes | split(" ") | length) end
-    check-timeout: 30 s
+    check-timeout: 5 min
 
   # The archive is on the disk already, so it is not counted.
   enough-space:
@@ -134,7 +134,7 @@ actions:
       fi
       free=$(df -Pk / | awk 'NR == 2 { print $4 }')
       [ "$free" -ge "$need" ] ||
-        { echo "Version $target_version needs $((need * 1024 / 1000000)) MB of free space, and / has $((free * 1024 / 1000000)) MB."; exit 1; }
+        { echo "Version $target_version needs $(((need + 1) * 1024 / 1000000)) MB of free space, and / has $((free * 1024 / 1000000)) MB."; exit 1; }
     check-timeout: 2 s
 
   # The script's exit status is not documented, so its last lines must report the success too. It writes a log to the

@@ -283,6 +283,7 @@ def minor(version: str) -> int:
 @route("POST", "/stand-in/begin")
 def begin_installation(request: Request) -> Reply:
     version = request.body["version"]
+    seconds = state.get("migration_seconds", 3)
     others = [call_peer(peer["host"], "state") for peer in peers()]
     if state["id"] and not state.get("api_off"):
         if minor(version) - minor(state["version"]) > 1:
@@ -292,13 +293,13 @@ def begin_installation(request: Request) -> Reply:
         if not all(other and other["services"] == "started" and not other.get("needs_reboot") for other in others):
             notice("it was upgraded before its peers operated normally")
         if all(other and other["version"] != version for other in others):
-            tell_peers(locked_until=time.time() + 3)
+            tell_peers(locked_until=time.time() + seconds)
     update(services="error", installing=True)
     trace("install")
     if has_fault("install"):
         update(services="started", installing=False)
         return 500, "The database migration failed.\n"
-    time.sleep(3)
+    time.sleep(seconds)
     update(services="starting")
     time.sleep(1)
     update(services="started", installing=False, version=version, needs_reboot=True)

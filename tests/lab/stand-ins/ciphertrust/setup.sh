@@ -28,8 +28,8 @@ start_manager() { # host version
   # The machine's own disk may be smaller than an appliance's, so df prints what the test chooses.
   verb_run "$1" sh -es <<'SCRIPT'
 useradd -m -s /bin/bash -p '*' ksadmin
-cp -r /home/admin/.ssh /home/ksadmin/
-chown -R ksadmin: /home/ksadmin
+cp -r ~admin/.ssh ~ksadmin/
+chown -R ksadmin: ~ksadmin
 chmod 755 /opt/keysecure/ks_upgrade.sh
 ln /opt/keysecure/ks_upgrade.sh /opt/keysecure/ks_downgrade.sh
 echo 'ksadmin ALL=(root) NOPASSWD: /opt/keysecure/ks_upgrade.sh, /opt/keysecure/ks_downgrade.sh, /usr/sbin/reboot' \
