@@ -74,7 +74,7 @@ void expectSafeWithSingleFaults(int scenariosMax)
 
 TEST(Systems, EveryShippedProcedureSurvivesASampleOfSingleFaults)
 {
-    expectSafeWithSingleFaults(100);
+    expectSafeWithSingleFaults(30);
 }
 
 TEST(Systems, EveryShippedProcedureSurvivesEverySingleFault)
