@@ -322,7 +322,9 @@ TEST_F(Home, TheGuideIsWholeAndFindsWhatIsAskedFor)
     const auto* text = guide->findChild<QTextBrowser*>(QStringLiteral("guideText"));
     const int all = pages->count();
     const QDir folder(test::sourcePath(QStringLiteral("docs/guide")));
-    const QStringList files = folder.entryList({QStringLiteral("*.md")});
+    const QStringList files =
+        folder.entryList({QStringLiteral("*.md")})
+        + QDir(test::sourcePath(QStringLiteral("docs/systems"))).entryList(QDir::Files);
     EXPECT_GE(files.size(), 9);
     for (const QString& file : files) {
         EXPECT_TRUE(QFile::exists(QStringLiteral(":/quorate/guide/") + file))
