@@ -562,7 +562,7 @@
         </message>
         <message>
             <source>%1 was not-ready for %2</source>
-            <translation>%1 war %2 lang nicht bereit</translation>
+            <translation>%1 war nicht bereit, Dauer: %2</translation>
         </message>
         <message>
             <source>%1 has been not-ready for %2</source>
@@ -879,8 +879,8 @@
             <translation>%1 (Stammzertifikat, nicht gesendet)</translation>
         </message>
         <message>
-            <source>No answer</source>
-            <translation>Keine Antwort</translation>
+            <source>Not checked</source>
+            <translation>Nicht geprüft</translation>
         </message>
         <message>
             <source>Protocol</source>
@@ -955,6 +955,14 @@
             <translation>Server, die einander &amp;vertrauen…</translation>
         </message>
         <message>
+            <source>&amp;Add a trusted CA…</source>
+            <translation>Vertrauenswürdige CA &amp;hinzufügen…</translation>
+        </message>
+        <message>
+            <source>Remo&amp;ve a trusted CA</source>
+            <translation>Vertrauenswürdige CA ent&amp;fernen</translation>
+        </message>
+        <message>
             <source>Exchange…</source>
             <translation>Austauschen…</translation>
         </message>
@@ -979,8 +987,8 @@
             <translation>%1 alt</translation>
         </message>
         <message>
-            <source>%1 Still waiting for %2.</source>
-            <translation>%1 Warten auf %2 dauert noch an.</translation>
+            <source>Certificates have not been checked yet.</source>
+            <translation>Die Zertifikate wurden noch nicht geprüft.</translation>
         </message>
         <message>
             <source>Endpoints of your own</source>
@@ -993,6 +1001,26 @@
         <message>
             <source>Watch these</source>
             <translation>Diese überwachen</translation>
+        </message>
+        <message>
+            <source>Certificate checks will trust every server certificate that these have issued. Connections to clusters are not affected.</source>
+            <translation>Zertifikatsprüfungen vertrauen dann jedem Serverzertifikat, das diese CAs ausgestellt haben. Verbindungen zu Clustern sind nicht betroffen.</translation>
+        </message>
+        <message>
+            <source>Add a trusted CA</source>
+            <translation>Vertrauenswürdige CA hinzufügen</translation>
+        </message>
+        <message>
+            <source>Trust these certificates</source>
+            <translation>Diesen Zertifikaten vertrauen</translation>
+        </message>
+        <message>
+            <source>Authorities to trust</source>
+            <translation>Vertrauenswürdige Zertifizierungsstellen</translation>
+        </message>
+        <message>
+            <source>All files (*)</source>
+            <translation>Alle Dateien (*)</translation>
         </message>
         <message>
             <source>Save expiry dates as a calendar</source>
@@ -1013,6 +1041,30 @@
         <message>
             <source>its authority %1 expires first</source>
             <translation>seine Zertifizierungsstelle %1 läuft früher ab</translation>
+        </message>
+        <message>
+            <source>Valid</source>
+            <translation>Gültig</translation>
+        </message>
+        <message>
+            <source>Expiring</source>
+            <translation>Läuft ab</translation>
+        </message>
+        <message>
+            <source>Not trusted</source>
+            <translation>Nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>Not yet valid</source>
+            <translation>Noch nicht gültig</translation>
+        </message>
+        <message>
+            <source>Revoked</source>
+            <translation>Widerrufen</translation>
+        </message>
+        <message>
+            <source>Expired</source>
+            <translation>Abgelaufen</translation>
         </message>
         <message>
             <source>Endpoint</source>
@@ -1043,40 +1095,16 @@
             <translation>Läuft ab in</translation>
         </message>
         <message>
+            <source>Status</source>
+            <translation>Status</translation>
+        </message>
+        <message>
             <source>Certificate</source>
             <translation>Zertifikat</translation>
         </message>
         <message>
             <source>Issued by</source>
             <translation>Ausgestellt von</translation>
-        </message>
-        <message>
-            <source>Nobody has looked yet.</source>
-            <translation>Noch hat niemand nachgesehen.</translation>
-        </message>
-        <message>
-            <source>%1 ended</source>
-            <translation>%1 abgelaufen</translation>
-        </message>
-        <message>
-            <source>%1 with a problem</source>
-            <translation>%1 mit einem Problem</translation>
-        </message>
-        <message>
-            <source>%1 expiring within %2 days</source>
-            <translation>%1, die innerhalb von %2 Tagen ablaufen</translation>
-        </message>
-        <message>
-            <source>%1 without an answer</source>
-            <translation>%1 ohne Antwort</translation>
-        </message>
-        <message>
-            <source>All %1 certificates are valid for more than %2 days.</source>
-            <translation>Alle %1 Zertifikate sind noch länger als %2 Tage gültig.</translation>
-        </message>
-        <message>
-            <source>Of %1 certificates: %2.</source>
-            <translation>Von %1 Zertifikaten: %2.</translation>
         </message>
         <message>
             <source>The signing request for %1 is ready</source>
@@ -1105,10 +1133,6 @@
         <message>
             <source>Name</source>
             <translation>Name</translation>
-        </message>
-        <message>
-            <source>Valid</source>
-            <translation>Gültig</translation>
         </message>
         <message>
             <source>%1 to %2 (%3 d)</source>
@@ -1179,8 +1203,8 @@
             <translation>Bericht speichern</translation>
         </message>
         <message>
-            <source>Former certificate…</source>
-            <translation>Früheres Zertifikat…</translation>
+            <source>Roll back…</source>
+            <translation>Zurücksetzen…</translation>
         </message>
         <message>
             <source>Stop watching</source>
@@ -1195,18 +1219,6 @@
             <translation>Anwenden</translation>
         </message>
         <message>
-            <source>Go back to the former certificate</source>
-            <translation>Zum früheren Zertifikat zurückkehren</translation>
-        </message>
-        <message>
-            <source>Go back</source>
-            <translation>Zurückkehren</translation>
-        </message>
-        <message>
-            <source>Every endpoint of %1 serves the certificate from before the last exchange again.</source>
-            <translation>Jeder Endpunkt von %1 liefert wieder das Zertifikat von vor dem letzten Austausch.</translation>
-        </message>
-        <message>
             <source>Asking every endpoint</source>
             <translation>Jeder Endpunkt wird gefragt</translation>
         </message>
@@ -1217,10 +1229,6 @@
         <message>
             <source>Sending</source>
             <translation>Wird gesendet</translation>
-        </message>
-        <message>
-            <source>%1 of %2 endpoints serve it.</source>
-            <translation>%1 von %2 Endpunkten liefern es aus.</translation>
         </message>
         <message>
             <source>Nothing is sent before you have seen what it changes.</source>
@@ -1251,12 +1259,12 @@
             <translation>Zertifikat, Zwischenzertifikate oder Schlüssel</translation>
         </message>
         <message>
-            <source>All files (*)</source>
-            <translation>Alle Dateien (*)</translation>
+            <source>Certificates (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx *.jks *.jceks *.zip *.key)</source>
+            <translation>Zertifikate (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx *.jks *.jceks *.zip *.key)</translation>
         </message>
         <message>
-            <source>Certificates (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx *.key)</source>
-            <translation>Zertifikate (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx *.key)</translation>
+            <source>It will serve %1</source>
+            <translation>Er liefert dann %1 aus</translation>
         </message>
         <message>
             <source>Used by %1</source>
@@ -1267,8 +1275,16 @@
             <translation>%1 ein anderes Zertifikat geben</translation>
         </message>
         <message>
-            <source>Every endpoint serves it within minutes. No node restarts.</source>
-            <translation>Jeder Endpunkt liefert es innerhalb von Minuten aus. Kein Knoten startet neu.</translation>
+            <source>Every endpoint of %1 will serve %2</source>
+            <translation>Jeder Endpunkt von %1 liefert dann %2 aus</translation>
+        </message>
+        <message>
+            <source>Restore the previous certificate</source>
+            <translation>Das vorherige Zertifikat wiederherstellen</translation>
+        </message>
+        <message>
+            <source>Restore previous certificate</source>
+            <translation>Vorheriges Zertifikat wiederherstellen</translation>
         </message>
         <message>
             <source>Save the rehearsal</source>
@@ -1285,6 +1301,22 @@
         <message>
             <source>serves it</source>
             <translation>liefert es aus</translation>
+        </message>
+        <message>
+            <source>serves the previous certificate</source>
+            <translation>liefert das vorherige Zertifikat aus</translation>
+        </message>
+        <message>
+            <source>rolled back, but not trusted</source>
+            <translation>zurückgesetzt, aber nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>serves it, but is not trusted</source>
+            <translation>liefert es aus, ist aber nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>not rolled back yet</source>
+            <translation>noch nicht zurückgesetzt</translation>
         </message>
         <message>
             <source>still serves the former one</source>
@@ -1307,8 +1339,16 @@
             <translation>selbst signiert</translation>
         </message>
         <message>
-            <source>With the candidate</source>
-            <translation>Mit dem Kandidaten</translation>
+            <source>Result</source>
+            <translation>Ergebnis</translation>
+        </message>
+        <message>
+            <source>The server also has a second certificate, %1</source>
+            <translation>Der Server hat außerdem ein zweites Zertifikat, %1</translation>
+        </message>
+        <message>
+            <source>Add the endpoint to the certificate list to check both</source>
+            <translation>Nehmen Sie den Endpunkt in die Zertifikatsliste auf, um beide zu prüfen</translation>
         </message>
         <message>
             <source>The file is encrypted</source>
@@ -1375,10 +1415,6 @@
             <translation>Zu beurteilende Zertifikate</translation>
         </message>
         <message>
-            <source>Authorities to trust</source>
-            <translation>Vertrauenswürdige Zertifizierungsstellen</translation>
-        </message>
-        <message>
             <source>the system's</source>
             <translation>die des Systems</translation>
         </message>
@@ -1389,22 +1425,6 @@
         <message>
             <source>Asking the endpoint</source>
             <translation>Der Endpunkt wird gefragt</translation>
-        </message>
-        <message>
-            <source>Clients trust a server with it.</source>
-            <translation>Clients vertrauen einem Server damit.</translation>
-        </message>
-        <message>
-            <source>Clients trust a server with it as %1.</source>
-            <translation>Clients vertrauen einem Server damit als %1.</translation>
-        </message>
-        <message>
-            <source>Clients do not trust a server with it.</source>
-            <translation>Clients vertrauen einem Server damit nicht.</translation>
-        </message>
-        <message>
-            <source>Clients do not trust a server with it as %1.</source>
-            <translation>Clients vertrauen einem Server damit nicht als %1.</translation>
         </message>
         <message>
             <source>New signing request</source>
@@ -2104,6 +2124,14 @@ SHA-256 %4</translation>
         <message>
             <source>namespace %1</source>
             <translation>Namespace %1</translation>
+        </message>
+        <message>
+            <source>Nothing proves that the listed voters are all there are.</source>
+            <translation>Nichts belegt, dass die Liste der Stimmberechtigten vollständig ist.</translation>
+        </message>
+        <message>
+            <source>Confirm…</source>
+            <translation>Bestätigen…</translation>
         </message>
         <message>
             <source>Etcd can't be asked directly: %1</source>
@@ -2864,8 +2892,8 @@ SHA-256 %4</translation>
             <translation>Hosts über SSH…</translation>
         </message>
         <message>
-            <source>For etcd, Patroni, keepalived or a system that you define yourself. Quorate uses your own SSH client, keys and known hosts.</source>
-            <translation>Für etcd, Patroni, keepalived oder ein selbst definiertes System. Quorate verwendet Ihren SSH-Client, Ihre Schlüssel und Ihre bekannten Hosts.</translation>
+            <source>For MSS, Key Manager, CipherTrust, Connect Secure, etcd and others. Quorate uses your own SSH client, keys and known hosts.</source>
+            <translation>Für MSS, Key Manager, CipherTrust, Connect Secure, etcd und andere. Quorate verwendet Ihren eigenen SSH-Client, Ihre Schlüssel und Ihre bekannten Hosts.</translation>
         </message>
         <message>
             <source>Choose a cluster file or a kubeconfig</source>
@@ -2980,6 +3008,18 @@ SHA-256 %4</translation>
             <translation>Version %1</translation>
         </message>
         <message>
+            <source>%1, answer %2, status %3:</source>
+            <translation>%1, Antwort %2, Status %3:</translation>
+        </message>
+        <message>
+            <source>%1, answer %2:</source>
+            <translation>%1, Antwort %2:</translation>
+        </message>
+        <message>
+            <source>%1, result of jq:</source>
+            <translation>%1, Ergebnis von jq:</translation>
+        </message>
+        <message>
             <source>System</source>
             <translation>System</translation>
         </message>
@@ -3012,8 +3052,44 @@ SHA-256 %4</translation>
             <translation>SSH-Konfiguration wählen</translation>
         </message>
         <message>
+            <source>Show the raw answers</source>
+            <translation>Rohantworten anzeigen</translation>
+        </message>
+        <message>
+            <source>Raw answers</source>
+            <translation>Rohantworten</translation>
+        </message>
+        <message>
+            <source>User of the product's API</source>
+            <translation>Benutzer der Produkt-API</translation>
+        </message>
+        <message>
+            <source>CA that signed the hosts' HTTPS certificates</source>
+            <translation>CA, die die HTTPS-Zertifikate der Hosts signiert hat</translation>
+        </message>
+        <message>
+            <source>Optional; otherwise you verify each fingerprint</source>
+            <translation>Optional; andernfalls prüfen Sie jeden Fingerabdruck</translation>
+        </message>
+        <message>
+            <source>Choose a CA certificate</source>
+            <translation>CA-Zertifikat auswählen</translation>
+        </message>
+        <message>
+            <source>Saved in the keychain; if empty, you are asked when it is needed</source>
+            <translation>Wird im Schlüsselbund gespeichert; wenn leer, werden Sie bei Bedarf gefragt</translation>
+        </message>
+        <message>
             <source>%1 (invalid definition)</source>
             <translation>%1 (ungültige Definition)</translation>
+        </message>
+        <message>
+            <source>This definition was tested only against stand-ins, never against the product itself. Test the hosts first, and compare the result with the product's own console. The cluster starts read-only; you can allow changes in the Cluster menu.</source>
+            <translation>Diese Definition wurde nur mit Nachbildungen getestet, nie mit dem Produkt selbst. Testen Sie zuerst die Hosts, und vergleichen Sie das Ergebnis mit der Konsole des Produkts. Der Cluster ist zunächst schreibgeschützt; Änderungen können Sie im Menü „Cluster“ erlauben.</translation>
+        </message>
+        <message>
+            <source>A secret is needed to continue</source>
+            <translation>Zum Fortfahren wird ein Geheimnis benötigt</translation>
         </message>
         <message>
             <source>Continue connecting to %1?</source>
@@ -3322,12 +3398,28 @@ SHA-256 %4</translation>
             <translation>Endzeit</translation>
         </message>
         <message>
+            <source>time of day of the start</source>
+            <translation>Uhrzeit des Beginns</translation>
+        </message>
+        <message>
+            <source>time of day of the end</source>
+            <translation>Uhrzeit des Endes</translation>
+        </message>
+        <message>
             <source>duration</source>
             <translation>Dauer</translation>
         </message>
         <message>
-            <source>time of a denial</source>
-            <translation>Zeit einer Abweisung</translation>
+            <source>time of an event or denial</source>
+            <translation>Zeit eines Ereignisses oder einer Ablehnung</translation>
+        </message>
+        <message>
+            <source>kind of event</source>
+            <translation>Art des Ereignisses</translation>
+        </message>
+        <message>
+            <source>number of licences</source>
+            <translation>Anzahl der Lizenzen</translation>
         </message>
         <message>
             <source>user</source>
@@ -3384,6 +3476,10 @@ SHA-256 %4</translation>
         <message>
             <source>End time</source>
             <translation>Endzeit</translation>
+        </message>
+        <message>
+            <source>Licences</source>
+            <translation>Lizenzen</translation>
         </message>
         <message>
             <source>Which column has what?</source>
@@ -3474,12 +3570,16 @@ SHA-256 %4</translation>
             <translation>%1 seitdem beendet</translation>
         </message>
         <message>
-            <source>%1 not readable, the first in line %2: %3</source>
-            <translation>%1 nicht lesbar, zuerst in Zeile %2: %3</translation>
+            <source>%1 not readable</source>
+            <translation>%1 nicht lesbar</translation>
         </message>
         <message>
             <source>%1 left out, because they are older than what is kept</source>
             <translation>%1 ausgelassen, weil sie älter sind als das, was aufgehoben wird</translation>
+        </message>
+        <message>
+            <source>In line %1: %2</source>
+            <translation>In Zeile %1: %2</translation>
         </message>
         <message>
             <source>When it is used</source>
@@ -3502,8 +3602,8 @@ SHA-256 %4</translation>
             <translation>Noch ist keine Nutzung bekannt.</translation>
         </message>
         <message>
-            <source>Import data from other programs: CSV or TSV files, FlexNet logs, or lmstat output.</source>
-            <translation>Importieren Sie, was andere Programme aufgezeichnet haben: CSV- oder TSV-Dateien, FlexNet-Protokolle oder die Ausgabe von lmstat.</translation>
+            <source>Import data from other programs: CSV, TSV or Excel files, FlexNet logs, or lmstat output.</source>
+            <translation>Daten aus anderen Programmen importieren: CSV-, TSV- oder Excel-Dateien, FlexNet-Protokolle oder Ausgaben von lmstat.</translation>
         </message>
         <message>
             <source>Import…</source>
@@ -3518,8 +3618,8 @@ SHA-256 %4</translation>
             <translation>Nutzungsdaten importieren</translation>
         </message>
         <message>
-            <source>Tables and logs (*.csv *.tsv *.txt *.log)</source>
-            <translation>Tabellen und Protokolle (*.csv *.tsv *.txt *.log)</translation>
+            <source>Tables and logs (*.csv *.tsv *.txt *.log *.xlsx *.gz)</source>
+            <translation>Tabellen und Protokolle (*.csv *.tsv *.txt *.log *.xlsx *.gz)</translation>
         </message>
         <message>
             <source>How are the dates written?</source>
@@ -3536,6 +3636,18 @@ SHA-256 %4</translation>
         <message>
             <source>Year first</source>
             <translation>Jahr zuerst</translation>
+        </message>
+        <message>
+            <source>The log has no dates</source>
+            <translation>Das Protokoll enthält kein Datum</translation>
+        </message>
+        <message>
+            <source>Date of its first line (YYYY-MM-DD)</source>
+            <translation>Datum der ersten Zeile (JJJJ-MM-TT)</translation>
+        </message>
+        <message>
+            <source>Enter a date such as 2024-03-15.</source>
+            <translation>Geben Sie ein Datum wie 2024-03-15 ein.</translation>
         </message>
         <message>
             <source>Peak in use at once</source>
@@ -3624,6 +3736,10 @@ SHA-256 %4</translation>
         <message>
             <source>in use</source>
             <translation>in Gebrauch</translation>
+        </message>
+        <message>
+            <source>%1 (%2 licences)</source>
+            <translation>%1 (%2 Lizenzen)</translation>
         </message>
         <message>
             <source>Since</source>
@@ -3862,6 +3978,10 @@ SHA-256 %4</translation>
             <translation>kam sofort hinein</translation>
         </message>
         <message>
+            <source>exceeded</source>
+            <translation>überschritten</translation>
+        </message>
+        <message>
             <source>full</source>
             <translation>voll</translation>
         </message>
@@ -3874,8 +3994,20 @@ SHA-256 %4</translation>
             <translation>genug</translation>
         </message>
         <message>
+            <source>no use recorded</source>
+            <translation>keine Nutzung erfasst</translation>
+        </message>
+        <message>
+            <source>data incomplete</source>
+            <translation>Daten unvollständig</translation>
+        </message>
+        <message>
             <source>size not known</source>
             <translation>Größe nicht bekannt</translation>
+        </message>
+        <message>
+            <source>%1 (%2 when fullest)</source>
+            <translation>%1 (%2 bei höchster Auslastung)</translation>
         </message>
         <message>
             <source>no. %1</source>
@@ -3888,10 +4020,6 @@ SHA-256 %4</translation>
         <message>
             <source>Peak</source>
             <translation>Spitze</translation>
-        </message>
-        <message>
-            <source>Licences</source>
-            <translation>Lizenzen</translation>
         </message>
         <message>
             <source>From</source>
@@ -3958,34 +4086,6 @@ SHA-256 %4</translation>
             <translation>d. MMMM yyyy</translation>
         </message>
         <message>
-            <source>Only what the filter lets through is counted</source>
-            <translation>Gezählt wird nur, was zum Filter passt</translation>
-        </message>
-        <message>
-            <source>A forecast needs eight full weeks of data.</source>
-            <translation>Eine Vorhersage braucht Daten aus acht ganzen Wochen.</translation>
-        </message>
-        <message>
-            <source>All %1 were in use in the last whole week.</source>
-            <translation>In der letzten vollen Woche waren alle %1 belegt.</translation>
-        </message>
-        <message>
-            <source>There is no steady growth to make a forecast from.</source>
-            <translation>Es gibt kein stetiges Wachstum, aus dem sich eine Vorhersage ableiten ließe.</translation>
-        </message>
-        <message>
-            <source>At the present growth %1 are enough for a long time.</source>
-            <translation>Beim jetzigen Wachstum reichen %1 noch lange.</translation>
-        </message>
-        <message>
-            <source>At current growth, %1 will fall short around %2 (between %3 and %4).</source>
-            <translation>Beim jetzigen Wachstum reichen %1 etwa ab %2 nicht mehr (zwischen %3 und %4).</translation>
-        </message>
-        <message>
-            <source>Nobody used anything in this selection.</source>
-            <translation>In dieser Auswahl hat niemand etwas genutzt.</translation>
-        </message>
-        <message>
             <source>dddd d MMMM yyyy, HH:mm</source>
             <translation>dddd, d. MMMM yyyy, HH:mm</translation>
         </message>
@@ -3994,20 +4094,12 @@ SHA-256 %4</translation>
             <translation>Spitze %1 von %2 Lizenzen am %3.</translation>
         </message>
         <message>
-            <source>Peak %1 on %2. The number of licences is unknown; set it under Pools.</source>
-            <translation>Spitze %1 am %2. Wie viele Lizenzen es gibt, ist nicht bekannt; geben Sie es unter „Pools“ an.</translation>
+            <source>Peak %1 on %2.</source>
+            <translation>Spitze %1 am %2.</translation>
         </message>
         <message>
-            <source>True denials: %1 that day, %2 in all.</source>
-            <translation>Echte Abweisungen: %1 an diesem Tag, %2 insgesamt.</translation>
-        </message>
-        <message>
-            <source>True denials: %1.</source>
-            <translation>Echte Abweisungen: %1.</translation>
-        </message>
-        <message>
-            <source>Pools that were full: %1.</source>
-            <translation>Pools, die voll waren: %1.</translation>
+            <source>Set the number of licences under Pools.</source>
+            <translation>Legen Sie die Anzahl der Lizenzen unter „Pools“ fest.</translation>
         </message>
         <message>
             <source>Before %1 there are only sums for each hour; %2 sessions and %3 denials were deleted.</source>
@@ -4223,6 +4315,10 @@ SHA-256 %4</translation>
             <translation>Wo</translation>
         </message>
         <message>
+            <source>On this computer</source>
+            <translation>Auf diesem Computer</translation>
+        </message>
+        <message>
             <source>Here and on the node</source>
             <translation>Hier und auf dem Knoten</translation>
         </message>
@@ -4257,6 +4353,42 @@ SHA-256 %4</translation>
         <message>
             <source>Take a backup</source>
             <translation>Sicherung erstellen</translation>
+        </message>
+        <message>
+            <source>Expires soon</source>
+            <translation>Läuft bald ab</translation>
+        </message>
+        <message>
+            <source>Not valid</source>
+            <translation>Ungültig</translation>
+        </message>
+        <message>
+            <source>Never</source>
+            <translation>Nie</translation>
+        </message>
+        <message>
+            <source>Not reported</source>
+            <translation>Nicht gemeldet</translation>
+        </message>
+        <message>
+            <source>Licence</source>
+            <translation>Lizenz</translation>
+        </message>
+        <message>
+            <source>Expires</source>
+            <translation>Ablauf</translation>
+        </message>
+        <message>
+            <source>Count</source>
+            <translation>Anzahl</translation>
+        </message>
+        <message>
+            <source>No node reports a licence.</source>
+            <translation>Kein Knoten meldet eine Lizenz.</translation>
+        </message>
+        <message>
+            <source>The licences have not been read yet.</source>
+            <translation>Die Lizenzen wurden noch nicht gelesen.</translation>
         </message>
         <message>
             <source>What %1 logged in the last 15 minutes</source>
@@ -4708,12 +4840,24 @@ SHA-256 %4</translation>
             <translation>Durch einen Befehl, ein Programm mit seinen Argumenten. Es bekommt die Benachrichtigung als JSON auf seiner Eingabe:</translation>
         </message>
         <message>
-            <source>By a webhook. The same JSON is posted to this https address:</source>
-            <translation>Durch einen Webhook. Dasselbe JSON wird an diese https-Adresse gesendet:</translation>
+            <source>By a webhook. The alert is posted to this https address:</source>
+            <translation>Per Webhook. Die Meldung wird an diese https-Adresse gesendet:</translation>
         </message>
         <message>
             <source>Try it</source>
             <translation>Ausprobieren</translation>
+        </message>
+        <message>
+            <source>Webhook format</source>
+            <translation>Webhook-Format</translation>
+        </message>
+        <message>
+            <source>Generic JSON</source>
+            <translation>Allgemeines JSON</translation>
+        </message>
+        <message>
+            <source>Integration key</source>
+            <translation>Integrationsschlüssel</translation>
         </message>
         <message>
             <source>Sending a test alert…</source>
@@ -4722,6 +4866,10 @@ SHA-256 %4</translation>
         <message>
             <source>The command succeeded.</source>
             <translation>Der Befehl ist gut zu Ende gegangen.</translation>
+        </message>
+        <message>
+            <source>Teams accepted it, but does not report whether it was posted. Check the channel.</source>
+            <translation>Teams hat die Meldung angenommen, teilt aber nicht mit, ob sie veröffentlicht wurde. Sehen Sie im Kanal nach.</translation>
         </message>
         <message>
             <source>The webhook accepted it.</source>
@@ -4762,6 +4910,30 @@ SHA-256 %4</translation>
         <message>
             <source>Then nodes can be restarted and upgraded from here. Each change still asks first.</source>
             <translation>Dann lassen sich Knoten von hier aus neu starten und aktualisieren. Vor jeder Änderung wird weiterhin gefragt.</translation>
+        </message>
+        <message>
+            <source>Voters of %1</source>
+            <translation>Stimmberechtigte von %1</translation>
+        </message>
+        <message>
+            <source>Withdraw the confirmation</source>
+            <translation>Bestätigung zurückziehen</translation>
+        </message>
+        <message>
+            <source>Confirm the voters</source>
+            <translation>Stimmberechtigte bestätigen</translation>
+        </message>
+        <message>
+            <source>Not now</source>
+            <translation>Nicht jetzt</translation>
+        </message>
+        <message>
+            <source>These nodes are confirmed as the only voters: %1. Without the confirmation, none of them can be restarted from here.</source>
+            <translation>Diese Knoten sind als einzige Stimmberechtigte bestätigt: %1. Ohne die Bestätigung kann keiner von ihnen von hier aus neu gestartet werden.</translation>
+        </message>
+        <message>
+            <source>These nodes are marked as voters: %1. Without etcd's client certificate, Quorate cannot see whether etcd has other members, such as one left behind by a deleted node. If it has, restarting a node can stop the cluster. Confirm only if you know that it has none. The confirmation is recorded, and becomes void when the control-plane nodes change.</source>
+            <translation>Diese Knoten sind als stimmberechtigt gekennzeichnet: %1. Ohne das Client-Zertifikat von etcd kann Quorate nicht erkennen, ob etcd weitere Mitglieder hat, etwa eines, das von einem gelöschten Knoten übrig ist. In diesem Fall kann der Neustart eines Knotens den Cluster anhalten. Bestätigen Sie nur, wenn Sie wissen, dass es keine weiteren gibt. Die Bestätigung wird protokolliert und verfällt, wenn sich die Control-Plane-Knoten ändern.</translation>
         </message>
         <message>
             <source>Maintenance lease of %1</source>
@@ -4966,6 +5138,10 @@ SHA-256 %4</translation>
         <message>
             <source>Maintenance &amp;lease…</source>
             <translation>&amp;Wartungssperre…</translation>
+        </message>
+        <message>
+            <source>&amp;Voters…</source>
+            <translation>Stimm&amp;berechtigte…</translation>
         </message>
         <message>
             <source>&amp;Forget this cluster…</source>
@@ -5275,12 +5451,156 @@ SHA-256 %4</translation>
     <context>
         <name>ui/upgrade</name>
         <message>
+            <source>Open in browser</source>
+            <translation>Im Browser öffnen</translation>
+        </message>
+        <message>
+            <source>Your task</source>
+            <translation>Ihre Aufgabe</translation>
+        </message>
+        <message>
+            <source>Instructions</source>
+            <translation>Anleitung</translation>
+        </message>
+        <message>
+            <source>What to look for</source>
+            <translation>Worauf Sie achten</translation>
+        </message>
+        <message>
+            <source>To confirm</source>
+            <translation>Zu bestätigen</translation>
+        </message>
+        <message>
+            <source>Guided step on %1</source>
+            <translation>Angeleiteter Schritt auf %1</translation>
+        </message>
+        <message>
+            <source>Guided step</source>
+            <translation>Angeleiteter Schritt</translation>
+        </message>
+        <message>
             <source>cluster</source>
             <translation>Cluster</translation>
         </message>
         <message>
             <source>limit %1</source>
             <translation>Grenze %1</translation>
+        </message>
+        <message>
+            <source>Choose a method first.</source>
+            <translation>Wählen Sie zuerst ein Verfahren.</translation>
+        </message>
+        <message>
+            <source>Enter the version to install first.</source>
+            <translation>Geben Sie zuerst die zu installierende Version ein.</translation>
+        </message>
+        <message>
+            <source>The maintenance window must end after it starts, and in the future.</source>
+            <translation>Das Wartungsfenster muss nach seinem Beginn und in der Zukunft enden.</translation>
+        </message>
+        <message>
+            <source>Does not fit: %1 %2</source>
+            <translation>Passt nicht: %1 %2</translation>
+        </message>
+        <message>
+            <source>Users are served</source>
+            <translation>Benutzer können weiterarbeiten</translation>
+        </message>
+        <message>
+            <source>Users are cut off</source>
+            <translation>Benutzer werden getrennt</translation>
+        </message>
+        <message>
+            <source>Keeps the cluster</source>
+            <translation>Behält den Cluster bei</translation>
+        </message>
+        <message>
+            <source>Rebuilds the cluster</source>
+            <translation>Baut den Cluster neu auf</translation>
+        </message>
+        <message>
+            <source>Can skip versions</source>
+            <translation>Kann Versionen überspringen</translation>
+        </message>
+        <message>
+            <source>One version at a time</source>
+            <translation>Eine Version nach der anderen</translation>
+        </message>
+        <message>
+            <source>About %1, based on earlier runs</source>
+            <translation>Etwa %1, nach früheren Läufen</translation>
+        </message>
+        <message>
+            <source>About %1</source>
+            <translation>Etwa %1</translation>
+        </message>
+        <message>
+            <source>Methods for this system</source>
+            <translation>Verfahren für dieses System</translation>
+        </message>
+        <message>
+            <source>There is no procedure for this system.</source>
+            <translation>Für dieses System gibt es kein Verfahren.</translation>
+        </message>
+        <message>
+            <source>Put a procedure into the procedures folder of Quorate's home, and start Quorate again.</source>
+            <translation>Legen Sie ein Verfahren in den Ordner „procedures“ von Quorate und starten Sie Quorate neu.</translation>
+        </message>
+        <message>
+            <source>One of your own procedures can't be used. %1 %2</source>
+            <translation>Eines Ihrer eigenen Verfahren ist nicht verwendbar. %1 %2</translation>
+        </message>
+        <message>
+            <source>What it means</source>
+            <translation>Was es bedeutet</translation>
+        </message>
+        <message>
+            <source>Choices</source>
+            <translation>Auswahl</translation>
+        </message>
+        <message>
+            <source>Maintenance window</source>
+            <translation>Wartungsfenster</translation>
+        </message>
+        <message>
+            <source>Optional, in this computer's local time. The run pauses instead of starting a node that would not finish in time.</source>
+            <translation>Optional, in der Ortszeit dieses Computers. Der Lauf pausiert, statt mit einem Knoten zu beginnen, der nicht rechtzeitig fertig würde.</translation>
+        </message>
+        <message>
+            <source>Earliest start</source>
+            <translation>Frühester Beginn</translation>
+        </message>
+        <message>
+            <source>Latest end</source>
+            <translation>Spätestes Ende</translation>
+        </message>
+        <message>
+            <source>Choose</source>
+            <translation>Wählen Sie</translation>
+        </message>
+        <message>
+            <source>one of the methods above</source>
+            <translation>eines der Verfahren oben</translation>
+        </message>
+        <message>
+            <source>For versions</source>
+            <translation>Für Versionen</translation>
+        </message>
+        <message>
+            <source>Steady for</source>
+            <translation>Stabil für</translation>
+        </message>
+        <message>
+            <source>%1 after each node</source>
+            <translation>%1 nach jedem Knoten</translation>
+        </message>
+        <message>
+            <source>Way back</source>
+            <translation>Rückweg</translation>
+        </message>
+        <message>
+            <source>Source</source>
+            <translation>Quelle</translation>
         </message>
         <message>
             <source>next</source>
@@ -5335,6 +5655,10 @@ SHA-256 %4</translation>
             <translation>Knoten außer Betrieb</translation>
         </message>
         <message>
+            <source>outage</source>
+            <translation>Ausfallzeit</translation>
+        </message>
+        <message>
             <source>only on the leader</source>
             <translation>nur auf dem führenden Knoten</translation>
         </message>
@@ -5363,12 +5687,36 @@ SHA-256 %4</translation>
             <translation>beim Bereitstellen</translation>
         </message>
         <message>
-            <source>Result</source>
-            <translation>Ergebnis</translation>
-        </message>
-        <message>
             <source>Found</source>
             <translation>Gefunden</translation>
+        </message>
+        <message>
+            <source>This plan downgrades to %1.</source>
+            <translation>Dieser Plan führt ein Downgrade auf %1 durch.</translation>
+        </message>
+        <message>
+            <source>This plan upgrades to %1.</source>
+            <translation>Dieser Plan führt ein Upgrade auf %1 durch.</translation>
+        </message>
+        <message>
+            <source>It takes about %1.</source>
+            <translation>Er dauert etwa %1.</translation>
+        </message>
+        <message>
+            <source>Based on earlier runs on this cluster, it takes about %1.</source>
+            <translation>Nach früheren Läufen auf diesem Cluster dauert er etwa %1.</translation>
+        </message>
+        <message>
+            <source>It includes a planned outage.</source>
+            <translation>Er enthält eine geplante Ausfallzeit.</translation>
+        </message>
+        <message>
+            <source>The earliest start is %1.</source>
+            <translation>Frühester Beginn ist %1.</translation>
+        </message>
+        <message>
+            <source>The latest end is %1.</source>
+            <translation>Spätestes Ende ist %1.</translation>
         </message>
         <message>
             <source>Forecast</source>
@@ -5395,10 +5743,6 @@ SHA-256 %4</translation>
             <translation>Bevor Sie starten</translation>
         </message>
         <message>
-            <source>Simulation</source>
-            <translation>Simulation</translation>
-        </message>
-        <message>
             <source>The plan</source>
             <translation>Der Plan</translation>
         </message>
@@ -5419,16 +5763,8 @@ SHA-256 %4</translation>
             <translation>Wartet auf den Plan.</translation>
         </message>
         <message>
-            <source>Target</source>
-            <translation>Ziel</translation>
-        </message>
-        <message>
             <source>Order</source>
             <translation>Reihenfolge</translation>
-        </message>
-        <message>
-            <source>Takes about</source>
-            <translation>Dauert etwa</translation>
         </message>
         <message>
             <source>Plan</source>
@@ -5523,12 +5859,24 @@ SHA-256 %4</translation>
             <translation>endet etwa %1</translation>
         </message>
         <message>
+            <source>maintenance window until %1</source>
+            <translation>Wartungsfenster bis %1</translation>
+        </message>
+        <message>
             <source>run %1</source>
             <translation>Lauf %1</translation>
         </message>
         <message>
+            <source>The run starts when the maintenance window opens at %1. Keep Quorate running until then.</source>
+            <translation>Der Lauf startet mit dem Beginn des Wartungsfensters (%1). Lassen Sie Quorate bis dahin geöffnet.</translation>
+        </message>
+        <message>
             <source>When it ended</source>
             <translation>Stand am Ende</translation>
+        </message>
+        <message>
+            <source>Planned outage</source>
+            <translation>Geplante Ausfallzeit</translation>
         </message>
         <message>
             <source>Working on %1</source>
@@ -5537,6 +5885,14 @@ SHA-256 %4</translation>
         <message>
             <source>None</source>
             <translation>Keine</translation>
+        </message>
+        <message>
+            <source>Keep the run</source>
+            <translation>Lauf beibehalten</translation>
+        </message>
+        <message>
+            <source>Save and continue</source>
+            <translation>Speichern und fortfahren</translation>
         </message>
         <message>
             <source>Mark as restored</source>
@@ -5661,14 +6017,6 @@ SHA-256 %4</translation>
         <message>
             <source>Choose a package first.</source>
             <translation>Wählen Sie zuerst ein Paket.</translation>
-        </message>
-        <message>
-            <source>Choose a method first.</source>
-            <translation>Wählen Sie zuerst ein Verfahren.</translation>
-        </message>
-        <message>
-            <source>Enter the version to install first.</source>
-            <translation>Geben Sie zuerst die zu installierende Version ein.</translation>
         </message>
         <message>
             <source>Run the checks first.</source>
@@ -5877,58 +6225,6 @@ SHA-256 %4</translation>
         <message>
             <source>Notes</source>
             <translation>Hinweise</translation>
-        </message>
-        <message>
-            <source>Methods for this system</source>
-            <translation>Verfahren für dieses System</translation>
-        </message>
-        <message>
-            <source>There is no procedure for this system.</source>
-            <translation>Für dieses System gibt es kein Verfahren.</translation>
-        </message>
-        <message>
-            <source>Put a procedure into the procedures folder of Quorate's home, and start Quorate again.</source>
-            <translation>Legen Sie ein Verfahren in den Ordner „procedures“ von Quorate und starten Sie Quorate neu.</translation>
-        </message>
-        <message>
-            <source>One of your own procedures can't be used. %1 %2</source>
-            <translation>Eines Ihrer eigenen Verfahren ist nicht verwendbar. %1 %2</translation>
-        </message>
-        <message>
-            <source>What it means</source>
-            <translation>Was es bedeutet</translation>
-        </message>
-        <message>
-            <source>Choices</source>
-            <translation>Auswahl</translation>
-        </message>
-        <message>
-            <source>Choose</source>
-            <translation>Wählen Sie</translation>
-        </message>
-        <message>
-            <source>one of the methods above</source>
-            <translation>eines der Verfahren oben</translation>
-        </message>
-        <message>
-            <source>For versions</source>
-            <translation>Für Versionen</translation>
-        </message>
-        <message>
-            <source>Steady for</source>
-            <translation>Stabil für</translation>
-        </message>
-        <message>
-            <source>%1 after each node</source>
-            <translation>%1 nach jedem Knoten</translation>
-        </message>
-        <message>
-            <source>Way back</source>
-            <translation>Rückweg</translation>
-        </message>
-        <message>
-            <source>Source</source>
-            <translation>Quelle</translation>
         </message>
         <message>
             <source>Run the checks again</source>
@@ -6188,6 +6484,14 @@ SHA-256 %4</translation>
             <translation>Installieren Sie auf allen dasselbe</translation>
         </message>
         <message>
+            <source>Its certificate cannot be read</source>
+            <translation>Sein Zertifikat kann nicht gelesen werden</translation>
+        </message>
+        <message>
+            <source>Not all certificates were checked</source>
+            <translation>Nicht alle Zertifikate wurden geprüft</translation>
+        </message>
+        <message>
             <source>Certificate of %1 expires</source>
             <translation>Zertifikat von %1 läuft ab</translation>
         </message>
@@ -6358,6 +6662,14 @@ Ausgeliefert von %2</translation>
             <translation>Setzen Sie das des Servers an den Anfang und hinter jedes seinen Aussteller</translation>
         </message>
         <message>
+            <source>The chain does not need %1 from %2, whose expiry date is %3, but older clients may rely on it</source>
+            <translation>Die Kette benötigt %1 von %2 (Ablaufdatum %3) nicht, aber ältere Clients sind möglicherweise darauf angewiesen</translation>
+        </message>
+        <message>
+            <source>Remove or replace it</source>
+            <translation>Entfernen oder ersetzen Sie es</translation>
+        </message>
+        <message>
             <source>There is a private key, but no certificate</source>
             <translation>Es gibt einen privaten Schlüssel, aber kein Zertifikat</translation>
         </message>
@@ -6366,12 +6678,16 @@ Ausgeliefert von %2</translation>
             <translation>Fügen Sie das Zertifikat hinzu, das zu ihm gehört</translation>
         </message>
         <message>
-            <source>There is neither a certificate nor a key in it</source>
-            <translation>Darin ist weder ein Zertifikat noch ein Schlüssel</translation>
+            <source>The folder %1 is empty or cannot be read</source>
+            <translation>Der Ordner %1 ist leer oder nicht lesbar</translation>
         </message>
         <message>
-            <source>Look for the right file</source>
-            <translation>Suchen Sie die richtige Datei</translation>
+            <source>Only the first %1 entries of %2 are read</source>
+            <translation>Nur die ersten %1 Einträge von %2 werden gelesen</translation>
+        </message>
+        <message>
+            <source>Read fewer at once</source>
+            <translation>Lesen Sie weniger auf einmal</translation>
         </message>
         <message>
             <source>%1 holds no certificate to trust</source>
@@ -6382,16 +6698,40 @@ Ausgeliefert von %2</translation>
             <translation>Nennen Sie die Datei mit dem Zertifikat der Zertifizierungsstelle</translation>
         </message>
         <message>
+            <source>A certificate in the key store is damaged</source>
+            <translation>Ein Zertifikat im Schlüsselspeicher ist beschädigt</translation>
+        </message>
+        <message>
+            <source>Get it again from its source</source>
+            <translation>Beschaffen Sie es erneut von seiner Quelle</translation>
+        </message>
+        <message>
+            <source>The key store is damaged or incomplete</source>
+            <translation>Der Schlüsselspeicher ist beschädigt oder unvollständig</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not a host name or an IP address</source>
+            <translation>„%1“ ist weder ein Hostname noch eine IP-Adresse</translation>
+        </message>
+        <message>
+            <source>Enter the name or URL that clients connect to</source>
+            <translation>Geben Sie den Namen oder die URL ein, mit der sich Clients verbinden</translation>
+        </message>
+        <message>
+            <source>There are %1 server certificates, and only %2 was checked</source>
+            <translation>Es gibt %1 Serverzertifikate, und nur %2 wurde geprüft</translation>
+        </message>
+        <message>
+            <source>To check another one, name its host or supply it alone</source>
+            <translation>Um ein anderes zu prüfen, nennen Sie seinen Host oder übergeben Sie es allein</translation>
+        </message>
+        <message>
             <source>Copy the whole text again from its source</source>
             <translation>Kopieren Sie den ganzen Text noch einmal von dort, woher er kam</translation>
         </message>
         <message>
-            <source>It is a key store in a form that only Java reads (JKS)</source>
-            <translation>Das ist ein Schlüsselspeicher in einer Form, die nur Java liest (JKS)</translation>
-        </message>
-        <message>
-            <source>Make a PKCS#12 file of it: keytool -importkeystore -srckeystore FILE -destkeystore NEW.p12 -deststoretype PKCS12</source>
-            <translation>Machen Sie eine PKCS#12-Datei daraus: keytool -importkeystore -srckeystore DATEI -destkeystore NEU.p12 -deststoretype PKCS12</translation>
+            <source>Part of it is cut off</source>
+            <translation>Ein Teil davon ist abgeschnitten</translation>
         </message>
         <message>
             <source>A block of the text has no end</source>
@@ -6410,10 +6750,6 @@ Ausgeliefert von %2</translation>
             <translation>Lassen Sie ihn weg oder suchen Sie die richtige Datei</translation>
         </message>
         <message>
-            <source>private key</source>
-            <translation>privater Schlüssel</translation>
-        </message>
-        <message>
             <source>This is a signing request, not a certificate</source>
             <translation>Das ist eine Zertifikatsanforderung, kein Zertifikat</translation>
         </message>
@@ -6428,6 +6764,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Use one of RSA, EC or Ed25519</source>
             <translation>Verwenden Sie RSA, EC oder Ed25519</translation>
+        </message>
+        <message>
+            <source>private key</source>
+            <translation>privater Schlüssel</translation>
         </message>
         <message>
             <source>The %1 is encrypted</source>
@@ -6450,20 +6790,12 @@ Ausgeliefert von %2</translation>
             <translation>Nur die ersten %1 Zertifikate und %2 Schlüssel werden gelesen</translation>
         </message>
         <message>
-            <source>Read fewer at once</source>
-            <translation>Lesen Sie weniger auf einmal</translation>
-        </message>
-        <message>
             <source>It is encrypted with a cipher that is broken and that new programs refuse</source>
             <translation>Es ist mit einem Verfahren verschlüsselt, das gebrochen ist und das neue Programme ablehnen</translation>
         </message>
         <message>
             <source>Export it again with a modern one, such as AES-256</source>
             <translation>Exportieren Sie es noch einmal mit einem heutigen, etwa AES-256</translation>
-        </message>
-        <message>
-            <source>Use a file in PEM, DER, PKCS#7 or PKCS#12 format</source>
-            <translation>Nehmen Sie eine Datei in der Form PEM, DER, PKCS#7 oder PKCS#12</translation>
         </message>
         <message>
             <source>Its password is hashed with more than %1 rounds</source>
@@ -6474,12 +6806,20 @@ Ausgeliefert von %2</translation>
             <translation>Exportieren Sie es noch einmal mit weniger</translation>
         </message>
         <message>
-            <source>It is over %1 MB, too large for a certificate</source>
-            <translation>Es hat mehr als %1 MB; so groß ist kein Zertifikat</translation>
-        </message>
-        <message>
             <source>name not covered</source>
             <translation>Name nicht abgedeckt</translation>
+        </message>
+        <message>
+            <source>not checked, because it does not answer</source>
+            <translation>nicht geprüft, weil er nicht antwortet</translation>
+        </message>
+        <message>
+            <source>cannot be verified without %1</source>
+            <translation>kann ohne %1 nicht geprüft werden</translation>
+        </message>
+        <message>
+            <source>Both chains name %1 as their root, but that cannot be verified without its certificate</source>
+            <translation>Beide Ketten nennen %1 als Wurzel, aber ohne deren Zertifikat lässt sich das nicht prüfen</translation>
         </message>
         <message>
             <source>trusted by system roots</source>
@@ -6498,8 +6838,32 @@ Ausgeliefert von %2</translation>
             <translation>alle, die jetzt vertrauen, hören damit auf, außer wer %1 vertraut</translation>
         </message>
         <message>
-            <source>requires trust in %1</source>
-            <translation>vertrauen wird nur, wer %1 vertraut</translation>
+            <source>The new %1 is not the one in use today, despite its name; clients must be given the new one</source>
+            <translation>Die neue CA %1 ist trotz ihres Namens nicht die heute verwendete; die Clients müssen die neue erhalten</translation>
+        </message>
+        <message>
+            <source>Clients that trust only %1 will reject it</source>
+            <translation>Clients, die nur %1 vertrauen, werden es ablehnen</translation>
+        </message>
+        <message>
+            <source>%1 from %2 will not be served, because it has expired or belongs to another chain</source>
+            <translation>%1 von %2 wird nicht ausgeliefert, weil es abgelaufen ist oder zu einer anderen Kette gehört</translation>
+        </message>
+        <message>
+            <source>The cross-certificate for %1 is served today but is missing here; clients that trust only %2 need it</source>
+            <translation>Das Cross-Zertifikat für %1 wird heute ausgeliefert, fehlt hier aber; Clients, die nur %2 vertrauen, benötigen es</translation>
+        </message>
+        <message>
+            <source>%1 serves both an EC and an RSA certificate, and only one is being replaced</source>
+            <translation>%1 liefert ein EC- und ein RSA-Zertifikat aus, und nur eines wird ersetzt</translation>
+        </message>
+        <message>
+            <source>No endpoint is known to serve this certificate, so the effect on clients was not checked</source>
+            <translation>Es ist kein Endpunkt bekannt, der dieses Zertifikat ausliefert; die Auswirkung auf Clients wurde daher nicht geprüft</translation>
+        </message>
+        <message>
+            <source>Clients that do not trust %1 will get a certificate error</source>
+            <translation>Clients, die %1 nicht vertrauen, erhalten einen Zertifikatsfehler</translation>
         </message>
         <message>
             <source>%1 is not its CN, which this product asks for</source>
@@ -6586,12 +6950,164 @@ Ausgeliefert von %2</translation>
             <translation>Geben Sie eine Passphrase dafür an</translation>
         </message>
         <message>
+            <source>A CRL or OCSP response lists %1 as revoked, but its signature could not be verified</source>
+            <translation>Eine CRL oder OCSP-Antwort führt %1 als widerrufen, aber ihre Signatur konnte nicht geprüft werden</translation>
+        </message>
+        <message>
+            <source>Add the issuer's certificate, or ask the CA</source>
+            <translation>Fügen Sie das Zertifikat des Ausstellers hinzu, oder fragen Sie die CA</translation>
+        </message>
+        <message>
+            <source>The certificate of %1 was revoked on %2</source>
+            <translation>Das Zertifikat von %1 wurde am %2 widerrufen</translation>
+        </message>
+        <message>
+            <source>Replace it, using a new key</source>
+            <translation>Ersetzen Sie es, und verwenden Sie einen neuen Schlüssel</translation>
+        </message>
+        <message>
+            <source>The CRL or OCSP response for %1 expired on %2</source>
+            <translation>Die CRL oder OCSP-Antwort für %1 ist am %2 abgelaufen</translation>
+        </message>
+        <message>
+            <source>Get a current one from the CA</source>
+            <translation>Beschaffen Sie eine aktuelle von der CA</translation>
+        </message>
+        <message>
+            <source>Not checked: %1 (%2).</source>
+            <translation>Nicht geprüft: %1 (%2).</translation>
+        </message>
+        <message>
+            <source>still waiting for %1</source>
+            <translation>%1 stehen noch aus</translation>
+        </message>
+        <message>
+            <source>No certificate was checked.</source>
+            <translation>Es wurde kein Zertifikat geprüft.</translation>
+        </message>
+        <message>
+            <source>Certificates checked: %1.</source>
+            <translation>Geprüfte Zertifikate: %1.</translation>
+        </message>
+        <message>
+            <source>Expired: %1.</source>
+            <translation>Abgelaufen: %1.</translation>
+        </message>
+        <message>
+            <source>Revoked: %1.</source>
+            <translation>Widerrufen: %1.</translation>
+        </message>
+        <message>
+            <source>Not yet valid: %1.</source>
+            <translation>Noch nicht gültig: %1.</translation>
+        </message>
+        <message>
+            <source>Not trusted: %1.</source>
+            <translation>Nicht vertrauenswürdig: %1.</translation>
+        </message>
+        <message>
+            <source>Expiring soon: %1.</source>
+            <translation>Laufen bald ab: %1.</translation>
+        </message>
+        <message>
+            <source>None expires before %1.</source>
+            <translation>Keines läuft vor dem %1 ab.</translation>
+        </message>
+        <message>
+            <source>None expires soon.</source>
+            <translation>Keines läuft bald ab.</translation>
+        </message>
+        <message>
+            <source>Trusted as a TLS server</source>
+            <translation>Als TLS-Server vertraut</translation>
+        </message>
+        <message>
+            <source>Trusted as a TLS server for %1</source>
+            <translation>Als TLS-Server für %1 vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>Not trusted as a TLS server</source>
+            <translation>Als TLS-Server nicht vertraut</translation>
+        </message>
+        <message>
+            <source>Not trusted as a TLS server for %1</source>
+            <translation>Als TLS-Server für %1 nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>It cannot be applied.</source>
+            <translation>Es kann nicht angewendet werden.</translation>
+        </message>
+        <message>
+            <source>It can be applied, but clients of %1 of %2 endpoints will reject it.</source>
+            <translation>Es kann angewendet werden, aber die Clients von %1 der %2 Endpunkte werden es ablehnen.</translation>
+        </message>
+        <message>
+            <source>It can be applied, but read the warnings first.</source>
+            <translation>Es kann angewendet werden, aber lesen Sie zuerst die Warnungen.</translation>
+        </message>
+        <message>
+            <source>It can be applied.</source>
+            <translation>Es kann angewendet werden.</translation>
+        </message>
+        <message>
+            <source>It is over %1 MB, too large for a certificate</source>
+            <translation>Es hat mehr als %1 MB; so groß ist kein Zertifikat</translation>
+        </message>
+        <message>
+            <source>Look for the right file</source>
+            <translation>Suchen Sie die richtige Datei</translation>
+        </message>
+        <message>
+            <source>There is neither a certificate nor a key in it</source>
+            <translation>Darin ist weder ein Zertifikat noch ein Schlüssel</translation>
+        </message>
+        <message>
+            <source>Use a file in PEM, DER, PKCS#7, PKCS#12, JKS, JCEKS or ZIP format</source>
+            <translation>Verwenden Sie eine Datei im Format PEM, DER, PKCS#7, PKCS#12, JKS, JCEKS oder ZIP</translation>
+        </message>
+        <message>
+            <source>Its contents are nested too deeply</source>
+            <translation>Der Inhalt ist zu tief verschachtelt</translation>
+        </message>
+        <message>
+            <source>Unpack it first</source>
+            <translation>Entpacken Sie die Datei zuerst</translation>
+        </message>
+        <message>
+            <source>It mixes text with binary data that was not read</source>
+            <translation>Die Datei mischt Text mit Binärdaten, die nicht gelesen wurden</translation>
+        </message>
+        <message>
+            <source>Unpack it, or keep them in separate files</source>
+            <translation>Entpacken Sie sie, oder verwenden Sie getrennte Dateien</translation>
+        </message>
+        <message>
+            <source>The archive is too large to read in full</source>
+            <translation>Das Archiv ist zu groß, um es ganz zu lesen</translation>
+        </message>
+        <message>
+            <source>The entry %1 is encrypted or damaged</source>
+            <translation>Der Eintrag %1 ist verschlüsselt oder beschädigt</translation>
+        </message>
+        <message>
+            <source>The archive is damaged or incomplete</source>
+            <translation>Das Archiv ist beschädigt oder unvollständig</translation>
+        </message>
+        <message>
             <source>unknown key</source>
             <translation>unbekannter Schlüssel</translation>
         </message>
         <message>
             <source>(without a name)</source>
             <translation>(ohne Namen)</translation>
+        </message>
+        <message>
+            <source>%1 (self-signed, expires %2, SHA-256 %3)</source>
+            <translation>%1 (selbstsigniert, läuft ab am %2, SHA-256 %3)</translation>
+        </message>
+        <message>
+            <source>%1 (issued by %2, expires %3, SHA-256 %4)</source>
+            <translation>%1 (ausgestellt von %2, läuft ab am %3, SHA-256 %4)</translation>
         </message>
     </context>
     <context>
@@ -7000,6 +7516,70 @@ Ausgeliefert von %2</translation>
             <source>Put the lower version first</source>
             <translation>Setzen Sie die niedrigere Version an den Anfang</translation>
         </message>
+        <message>
+            <source>%1 is not allowed here</source>
+            <translation>%1 ist hier nicht erlaubt</translation>
+        </message>
+        <message>
+            <source>Replace it with an ordinary space</source>
+            <translation>Ersetzen Sie es durch ein normales Leerzeichen</translation>
+        </message>
+        <message>
+            <source>a Markdown code fence is not part of the file</source>
+            <translation>eine Markdown-Codemarkierung gehört nicht in die Datei</translation>
+        </message>
+        <message>
+            <source>Remove the lines with backticks</source>
+            <translation>Entfernen Sie die Zeilen mit Backticks</translation>
+        </message>
+        <message>
+            <source>JSON does not allow comments</source>
+            <translation>JSON erlaubt keine Kommentare</translation>
+        </message>
+        <message>
+            <source>Remove the comment</source>
+            <translation>Entfernen Sie den Kommentar</translation>
+        </message>
+        <message>
+            <source>JSON allows only straight double quotation marks</source>
+            <translation>JSON erlaubt nur gerade doppelte Anführungszeichen</translation>
+        </message>
+        <message>
+            <source>Replace it with &quot;</source>
+            <translation>Ersetzen Sie es durch &quot;</translation>
+        </message>
+        <message>
+            <source>JSON does not allow a trailing comma</source>
+            <translation>JSON erlaubt kein abschließendes Komma</translation>
+        </message>
+        <message>
+            <source>Remove the comma</source>
+            <translation>Entfernen Sie das Komma</translation>
+        </message>
+        <message>
+            <source>a no-break space</source>
+            <translation>ein geschütztes Leerzeichen</translation>
+        </message>
+        <message>
+            <source>an invisible character (U+%1)</source>
+            <translation>ein unsichtbares Zeichen (U+%1)</translation>
+        </message>
+        <message>
+            <source>the file is empty</source>
+            <translation>die Datei ist leer</translation>
+        </message>
+        <message>
+            <source>Not JSON</source>
+            <translation>Kein JSON</translation>
+        </message>
+        <message>
+            <source>Correct the file at this place</source>
+            <translation>Berichtigen Sie die Datei an dieser Stelle</translation>
+        </message>
+        <message>
+            <source>line %1, column %2: %3</source>
+            <translation>Zeile %1, Spalte %2: %3</translation>
+        </message>
     </context>
     <context>
         <name>core/language</name>
@@ -7011,14 +7591,6 @@ Ausgeliefert von %2</translation>
     <context>
         <name>core/metering</name>
         <message>
-            <source>The log names no date, only times of day</source>
-            <translation>Das Protokoll nennt kein Datum, nur Uhrzeiten</translation>
-        </message>
-        <message>
-            <source>Give the date of its first line: --date 2024-03-15</source>
-            <translation>Geben Sie das Datum der ersten Zeile an: --date 2024-03-15</translation>
-        </message>
-        <message>
             <source>%1 licences were returned that were checked out before the log starts</source>
             <translation>%1 Lizenzen wurden zurückgegeben, die vor Beginn des Protokolls genommen wurden</translation>
         </message>
@@ -7027,32 +7599,72 @@ Ausgeliefert von %2</translation>
             <translation>%1 Sitzungen wurden abgeschnitten, als der Lizenzserver neu startete; sie enden dort</translation>
         </message>
         <message>
-            <source>Times name no zone; they were read as %1 (--zone)</source>
-            <translation>Zeiten nennen keine Zeitzone; sie wurden als %1 gelesen (--zone)</translation>
+            <source>%1 is not a number of licences from 1 to %2</source>
+            <translation>%1 ist keine Lizenzanzahl von 1 bis %2</translation>
         </message>
         <message>
-            <source>started on</source>
-            <translation>gestartet am</translation>
+            <source>The date %1 in line %2 can be read in more than one way, and no other date of the file shows which</source>
+            <translation>Das Datum %1 in Zeile %2 lässt sich auf mehr als eine Art lesen, und kein anderes Datum der Datei zeigt, welche gilt</translation>
         </message>
         <message>
-            <source>It names no user@machine</source>
-            <translation>Es nennt kein user@machine</translation>
+            <source>Use --dates dmy (day first), mdy (month first) or ymd (year first)</source>
+            <translation>Geben Sie --dates dmy (Tag zuerst), mdy (Monat zuerst) oder ymd (Jahr zuerst) an</translation>
         </message>
         <message>
-            <source>License server status:</source>
-            <translation>Status des Lizenzservers:</translation>
+            <source>The gzip file is damaged or incomplete</source>
+            <translation>Die gzip-Datei ist beschädigt oder unvollständig</translation>
         </message>
         <message>
-            <source>, start </source>
-            <translation>, Beginn </translation>
+            <source>Copy it again from its source</source>
+            <translation>Kopieren Sie sie erneut von ihrer Quelle</translation>
         </message>
         <message>
-            <source>It is not a readable lmstat line</source>
-            <translation>Das ist keine lesbare Zeile von lmstat</translation>
+            <source>The gzip file expands to more than 4 GiB</source>
+            <translation>Die gzip-Datei ist entpackt größer als 4 GiB</translation>
         </message>
         <message>
-            <source>Its date or its number of licences is wrong</source>
-            <translation>Das Datum oder die Zahl der Lizenzen ist falsch</translation>
+            <source>Decompress it, then import the result</source>
+            <translation>Entpacken Sie sie, und importieren Sie das Ergebnis</translation>
+        </message>
+        <message>
+            <source>%1 is not a line of a FlexNet log</source>
+            <translation>%1 ist keine Zeile eines FlexNet-Protokolls</translation>
+        </message>
+        <message>
+            <source>%1 does not name a feature and a user@machine</source>
+            <translation>%1 nennt kein Feature und keinen Benutzer@Rechner</translation>
+        </message>
+        <message>
+            <source>The log names no date, only times of day</source>
+            <translation>Das Protokoll nennt kein Datum, nur Uhrzeiten</translation>
+        </message>
+        <message>
+            <source>Give the date of its first line: --date 2024-03-15</source>
+            <translation>Geben Sie das Datum der ersten Zeile an: --date 2024-03-15</translation>
+        </message>
+        <message>
+            <source>Requests that waited in the queue, which count as neither use nor denials: %1</source>
+            <translation>Anfragen in der Warteschlange, die weder als Nutzung noch als Ablehnung zählen: %1</translation>
+        </message>
+        <message>
+            <source>Unknown server messages that were ignored: %1. The first is in line %2: %3</source>
+            <translation>Unbekannte Servermeldungen, die ignoriert wurden: %1. Die erste steht in Zeile %2: %3</translation>
+        </message>
+        <message>
+            <source>The date jumps ahead in line %1, so events just before it may be dated too early</source>
+            <translation>Das Datum springt in Zeile %1 vor; Ereignisse kurz davor sind möglicherweise zu früh datiert</translation>
+        </message>
+        <message>
+            <source>%1 is not a known kind of event</source>
+            <translation>%1 ist keine bekannte Ereignisart</translation>
+        </message>
+        <message>
+            <source>lmstat reported an error: %1</source>
+            <translation>lmstat hat einen Fehler gemeldet: %1</translation>
+        </message>
+        <message>
+            <source>%1 is not a readable lmstat line</source>
+            <translation>%1 ist keine lesbare Zeile von lmstat</translation>
         </message>
         <message>
             <source>The output of lmstat has no line &quot;status on&quot; with its date</source>
@@ -7063,6 +7675,26 @@ Ausgeliefert von %2</translation>
             <translation>Behalten Sie alles, was lmstat -a ausgibt, von der ersten Zeile an</translation>
         </message>
         <message>
+            <source>%1: lmstat also lists %2 reserved licences and %3 queued requests, which do not count as use</source>
+            <translation>%1: lmstat nennt außerdem %2 reservierte Lizenzen und %3 wartende Anfragen, die nicht als Nutzung zählen</translation>
+        </message>
+        <message>
+            <source>Some lines do not show where the user name ends, so the machine was guessed; the first is line %1</source>
+            <translation>Einige Zeilen zeigen nicht, wo der Benutzername endet, daher wurde der Rechner geschätzt; die erste ist Zeile %1</translation>
+        </message>
+        <message>
+            <source>The server does not serve some features of its licence file; they were ignored</source>
+            <translation>Der Server stellt einige Features seiner Lizenzdatei nicht bereit; sie wurden ignoriert</translation>
+        </message>
+        <message>
+            <source>%1 has no valid start time</source>
+            <translation>%1 hat keine gültige Startzeit</translation>
+        </message>
+        <message>
+            <source>lmstat counts %1 licences of %2 in use, but lists users for %3</source>
+            <translation>lmstat zählt %1 belegte Lizenzen von %2, nennt aber Benutzer für %3</translation>
+        </message>
+        <message>
             <source>There are more than %1 groups</source>
             <translation>Es gibt mehr als %1 Gruppen</translation>
         </message>
@@ -7071,8 +7703,32 @@ Ausgeliefert von %2</translation>
             <translation>Gruppieren Sie nach etwas, worin sich weniger Sitzungen unterscheiden, oder wählen Sie weniger aus</translation>
         </message>
         <message>
-            <source>licence log</source>
-            <translation>Lizenzprotokoll</translation>
+            <source>Sentinel RMS</source>
+            <translation>Sentinel RMS</translation>
+        </message>
+        <message>
+            <source>Import a table (CSV, TSV or .xlsx), a FlexNet debug log or lmstat output; text files may be compressed with gzip</source>
+            <translation>Importieren Sie eine Tabelle (CSV, TSV oder .xlsx), ein FlexNet-Debugprotokoll oder eine Ausgabe von lmstat; Textdateien dürfen mit gzip komprimiert sein</translation>
+        </message>
+        <message>
+            <source>The file is an .xls workbook or an encrypted workbook, which is not supported</source>
+            <translation>Die Datei ist eine .xls-Arbeitsmappe oder eine verschlüsselte Arbeitsmappe; das wird nicht unterstützt</translation>
+        </message>
+        <message>
+            <source>The file is binary, in a format that is not supported</source>
+            <translation>Die Datei hat ein Binärformat, das nicht unterstützt wird</translation>
+        </message>
+        <message>
+            <source>The file is output of the %1 licence server, which is not supported</source>
+            <translation>Die Datei stammt vom Lizenzserver %1, der nicht unterstützt wird</translation>
+        </message>
+        <message>
+            <source>The file is JSON, XML or HTML, which is not supported</source>
+            <translation>Die Datei ist JSON, XML oder HTML; das wird nicht unterstützt</translation>
+        </message>
+        <message>
+            <source>The format of the file is not recognised</source>
+            <translation>Das Format der Datei wurde nicht erkannt</translation>
         </message>
         <message>
             <source>The file is empty</source>
@@ -7081,6 +7737,26 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Export it again; the last export may have failed</source>
             <translation>Exportieren Sie sie noch einmal; der letzte Export ist vielleicht fehlgeschlagen</translation>
+        </message>
+        <message>
+            <source>No columns with the times of sessions were found</source>
+            <translation>Es wurden keine Spalten mit Sitzungszeiten gefunden</translation>
+        </message>
+        <message>
+            <source>Sheet %1: %2</source>
+            <translation>Blatt %1: %2</translation>
+        </message>
+        <message>
+            <source>licence log</source>
+            <translation>Lizenzprotokoll</translation>
+        </message>
+        <message>
+            <source>Names that are spelled almost alike, such as &quot;%1&quot; and &quot;%2&quot;, count as different products</source>
+            <translation>Fast gleich geschriebene Namen wie „%1“ und „%2“ zählen als verschiedene Produkte</translation>
+        </message>
+        <message>
+            <source>Times name no zone; they were read as %1 (--zone)</source>
+            <translation>Zeiten nennen keine Zeitzone; sie wurden als %1 gelesen (--zone)</translation>
         </message>
         <message>
             <source>%1 times fall in the hour that repeats when clocks go back in %2; the first was used</source>
@@ -7111,6 +7787,14 @@ Ausgeliefert von %2</translation>
             <translation>Ein Anführungszeichen wird nie geschlossen</translation>
         </message>
         <message>
+            <source>Events that are neither use nor denials were ignored: %1</source>
+            <translation>Ereignisse, die weder Nutzung noch Ablehnung sind, wurden ignoriert: %1</translation>
+        </message>
+        <message>
+            <source>Rows without a number of licences count as one</source>
+            <translation>Zeilen ohne Lizenzanzahl zählen als eine Lizenz</translation>
+        </message>
+        <message>
             <source>It has %1 columns, the header has %2</source>
             <translation>Sie hat %1 Spalten und der Kopf %2</translation>
         </message>
@@ -7135,20 +7819,20 @@ Ausgeliefert von %2</translation>
             <translation>Datumsangaben wurden als %1 gelesen, denn in Zeile %2 steht %3</translation>
         </message>
         <message>
-            <source>The date %1 in line %2 can be read in more than one way, and no other date of the file shows which</source>
-            <translation>Das Datum %1 in Zeile %2 lässt sich auf mehr als eine Art lesen, und kein anderes Datum der Datei zeigt, welche gilt</translation>
+            <source>These columns were not imported: %1 (--column)</source>
+            <translation>Diese Spalten wurden nicht importiert: %1 (--column)</translation>
         </message>
         <message>
-            <source>Use --dates dmy (day first), mdy (month first) or ymd (year first)</source>
-            <translation>Geben Sie --dates dmy (Tag zuerst), mdy (Monat zuerst) oder ymd (Jahr zuerst) an</translation>
+            <source>The column &quot;%1&quot; was read as the number of licences that each row holds (--column)</source>
+            <translation>Die Spalte „%1“ wurde als Anzahl der Lizenzen je Zeile gelesen (--column)</translation>
+        </message>
+        <message>
+            <source>table of events</source>
+            <translation>Ereignistabelle</translation>
         </message>
         <message>
             <source>Columns were mapped as in the last file with this header: %1 (--column)</source>
             <translation>Die Spalten wurden wie bei der letzten Datei mit diesem Kopf genommen: %1 (--column)</translation>
-        </message>
-        <message>
-            <source>Not kept: %1. Keep a column with --column NAME=COLUMN</source>
-            <translation>Nicht übernommen: %1. Eine Spalte übernehmen Sie mit --column NAME=COLUMN</translation>
         </message>
         <message>
             <source>There is no encoding &quot;%1&quot;</source>
@@ -7157,6 +7841,42 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Name it like UTF-8, UTF-16, windows-1252 or windows-1251</source>
             <translation>Nennen Sie sie wie UTF-8, UTF-16, windows-1252 oder windows-1251</translation>
+        </message>
+        <message>
+            <source>The file cannot be read to its end: %1</source>
+            <translation>Die Datei kann nicht bis zum Ende gelesen werden: %1</translation>
+        </message>
+        <message>
+            <source>Line %1 is too long: the limit is 1 MiB</source>
+            <translation>Zeile %1 ist zu lang: Die Grenze liegt bei 1 MiB</translation>
+        </message>
+        <message>
+            <source>Check that this is the right file and that it has line breaks</source>
+            <translation>Prüfen Sie, ob es die richtige Datei ist und ob sie Zeilenumbrüche hat</translation>
+        </message>
+        <message>
+            <source>The workbook is damaged or incomplete</source>
+            <translation>Die Arbeitsmappe ist beschädigt oder unvollständig</translation>
+        </message>
+        <message>
+            <source>Save it again, or save it as CSV</source>
+            <translation>Speichern Sie sie erneut oder als CSV</translation>
+        </message>
+        <message>
+            <source>The workbook is too large: the limit is 128 MiB of text in 256 sheets</source>
+            <translation>Die Arbeitsmappe ist zu groß: Die Grenze liegt bei 128 MiB Text in 256 Blättern</translation>
+        </message>
+        <message>
+            <source>Save its sheets as CSV</source>
+            <translation>Speichern Sie ihre Blätter als CSV</translation>
+        </message>
+        <message>
+            <source>The file is a ZIP archive, but not an .xlsx workbook</source>
+            <translation>Die Datei ist ein ZIP-Archiv, aber keine .xlsx-Arbeitsmappe</translation>
+        </message>
+        <message>
+            <source>Extract the archive, or save the spreadsheet as .xlsx or CSV</source>
+            <translation>Entpacken Sie das Archiv, oder speichern Sie die Tabelle als .xlsx oder CSV</translation>
         </message>
         <message>
             <source>There is no period &quot;%1&quot;</source>
@@ -7220,6 +7940,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Check that it is up, and its port</source>
             <translation>Prüfen Sie, ob er läuft, und seinen Port</translation>
+        </message>
+        <message>
+            <source>The certificate of the proxy %1 is not trusted</source>
+            <translation>Das Zertifikat des Proxys %1 ist nicht vertrauenswürdig</translation>
+        </message>
+        <message>
+            <source>It must name the proxy, and its authority must be among those that are trusted for the server</source>
+            <translation>Es muss den Proxy nennen, und seine CA muss zu denen gehören, denen für den Server vertraut wird</translation>
         </message>
         <message>
             <source>The proxy %1 answered with status %2</source>
@@ -7498,8 +8226,8 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ ist kein Endpunkt</translation>
         </message>
         <message>
-            <source>Write HOST:PORT, or postgresql://HOST, smtp://HOST, ldap://HOST</source>
-            <translation>Schreiben Sie HOST:PORT oder postgresql://HOST, smtp://HOST, ldap://HOST</translation>
+            <source>Write HOST:PORT, or a URL that begins with https://, postgresql://, smtp:// or ldap://</source>
+            <translation>Schreiben Sie HOST:PORT oder eine URL, die mit https://, postgresql://, smtp:// oder ldap:// beginnt</translation>
         </message>
         <message>
             <source>No address of %1 was found in time</source>
@@ -7824,6 +8552,10 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ ist kein Feld; die Felder sind %2</translation>
         </message>
         <message>
+            <source>at most %1 flags, numbers or texts</source>
+            <translation>höchstens %1 Wahrheitswerte, Zahlen oder Texte</translation>
+        </message>
+        <message>
             <source>a version such as 3.5.16, because the node is ready</source>
             <translation>eine Version wie 3.5.16, weil der Knoten bereit ist</translation>
         </message>
@@ -7844,10 +8576,6 @@ Ausgeliefert von %2</translation>
             <translation>Es kam keine Antwort, und keine Prüfung belegt die Ausführung: %1</translation>
         </message>
         <message>
-            <source>The request failed with HTTP status %1</source>
-            <translation>Die Anfrage schlug mit dem HTTP-Status %1 fehl</translation>
-        </message>
-        <message>
             <source>The command exited with status %1</source>
             <translation>Der Befehl endete mit dem Status %1</translation>
         </message>
@@ -7862,6 +8590,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Quorate was interrupted, and no check proves that it was done</source>
             <translation>Quorate wurde unterbrochen, und keine Prüfung belegt die Ausführung</translation>
+        </message>
+        <message>
+            <source>The SHA-256 of %1 differs after the download</source>
+            <translation>Der SHA-256 von %1 weicht nach dem Herunterladen ab</translation>
         </message>
         <message>
             <source>&quot;%1&quot; is not the name of a backup</source>
@@ -7884,6 +8616,22 @@ Ausgeliefert von %2</translation>
             <translation>%1, Port %2</translation>
         </message>
         <message>
+            <source>users who open %1 directly</source>
+            <translation>Benutzer, die %1 direkt öffnen</translation>
+        </message>
+        <message>
+            <source>The certificate is sent to one node after another. The nodes offer no dry run</source>
+            <translation>Das Zertifikat wird nacheinander an jeden Knoten gesendet. Die Knoten bieten keinen Probelauf an</translation>
+        </message>
+        <message>
+            <source>The current key cannot be read from the nodes, so keep your own copy to roll back</source>
+            <translation>Der aktuelle Schlüssel kann nicht von den Knoten gelesen werden; bewahren Sie zum Zurücksetzen eine eigene Kopie auf</translation>
+        </message>
+        <message>
+            <source>If the current certificate is pinned, connect again afterwards to accept the new one</source>
+            <translation>Wenn das aktuelle Zertifikat angeheftet ist, verbinden Sie sich danach erneut, um das neue anzunehmen</translation>
+        </message>
+        <message>
             <source>%1 has held the maintenance lease for %2 (%3)</source>
             <translation>%1 hält die Wartungssperre seit %2 (%3)</translation>
         </message>
@@ -7902,6 +8650,18 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Check the free space and the permissions on the nodes</source>
             <translation>Prüfen Sie den freien Platz und die Rechte auf den Knoten</translation>
+        </message>
+        <message>
+            <source>a date or a time such as 2027-01-31T10:00:00Z</source>
+            <translation>ein Datum oder eine Zeit wie 2027-01-31T10:00:00Z</translation>
+        </message>
+        <message>
+            <source>The jq program did not produce a list</source>
+            <translation>Das jq-Programm hat keine Liste erzeugt</translation>
+        </message>
+        <message>
+            <source>The licences of %1 cannot be read: %2</source>
+            <translation>Die Lizenzen von %1 können nicht gelesen werden: %2</translation>
         </message>
         <message>
             <source>Services on hosts over SSH are restarted by a procedure, not redeployed</source>
@@ -7932,6 +8692,14 @@ Ausgeliefert von %2</translation>
             <translation>Listen Sie die Knoten auf, um ihre Namen zu sehen</translation>
         </message>
         <message>
+            <source>No second SSH port is set for %1</source>
+            <translation>Für %1 ist kein zweiter SSH-Port festgelegt</translation>
+        </message>
+        <message>
+            <source>Connect the cluster again with that setting</source>
+            <translation>Verbinden Sie den Cluster mit dieser Einstellung neu</translation>
+        </message>
+        <message>
             <source>Another job is still running on %1, in %2</source>
             <translation>Auf %1 läuft noch ein anderer Job, in %2</translation>
         </message>
@@ -7940,12 +8708,16 @@ Ausgeliefert von %2</translation>
             <translation>Warten Sie sein Ende ab, und versuchen Sie es dann erneut</translation>
         </message>
         <message>
-            <source>Nothing was started, because the job cannot be recorded on %1; its disk may be full: %2</source>
-            <translation>Nichts wurde gestartet, weil sich der Job auf %1 nicht aufzeichnen lässt; vielleicht ist die Platte voll: %2</translation>
+            <source>Nothing was started, because the disk that holds %2 on %1 is full</source>
+            <translation>Es wurde nichts gestartet, weil der Datenträger mit %2 auf %1 voll ist</translation>
         </message>
         <message>
             <source>Free some space on the node, then try again</source>
             <translation>Schaffen Sie Platz auf dem Knoten, und versuchen Sie es dann erneut</translation>
+        </message>
+        <message>
+            <source>Nothing was started, because the job cannot be recorded on %1; its disk may be full: %2</source>
+            <translation>Nichts wurde gestartet, weil sich der Job auf %1 nicht aufzeichnen lässt; vielleicht ist die Platte voll: %2</translation>
         </message>
         <message>
             <source>The job was not seen to start on %1: %2</source>
@@ -8016,10 +8788,6 @@ Ausgeliefert von %2</translation>
             <translation>Die Einstellung „kubeconfig“ muss der absolute Pfad einer Datei auf diesem Computer sein</translation>
         </message>
         <message>
-            <source>Connect the cluster again with that setting</source>
-            <translation>Verbinden Sie den Cluster mit dieser Einstellung neu</translation>
-        </message>
-        <message>
             <source>Use a kubeconfig that contains its credentials</source>
             <translation>Verwenden Sie eine Kubeconfig, die ihre Zugangsdaten enthält</translation>
         </message>
@@ -8032,8 +8800,40 @@ Ausgeliefert von %2</translation>
             <translation>Geben Sie nur Control-Plane-Hosts an, mit ihren Knotennamen</translation>
         </message>
         <message>
+            <source>The download for %1 is not complete base64 text</source>
+            <translation>Der Download für %1 ist kein vollständiger Base64-Text</translation>
+        </message>
+        <message>
+            <source>Check the free space and the permissions of that folder</source>
+            <translation>Prüfen Sie den freien Platz und die Rechte dieses Ordners</translation>
+        </message>
+        <message>
             <source>Check the host and the route to it</source>
             <translation>Prüfen Sie den Host und die Route dorthin</translation>
+        </message>
+        <message>
+            <source>The list has more than %1 pages or 16 MiB</source>
+            <translation>Die Liste hat mehr als %1 Seiten oder 16 MiB</translation>
+        </message>
+        <message>
+            <source>The answer is not the expected one</source>
+            <translation>Die Antwort ist nicht die erwartete</translation>
+        </message>
+        <message>
+            <source>The expected answer did not come within %1</source>
+            <translation>Die erwartete Antwort kam nicht innerhalb von %1</translation>
+        </message>
+        <message>
+            <source>The answer has no value for &quot;%1&quot;</source>
+            <translation>Die Antwort enthält keinen Wert für „%1“</translation>
+        </message>
+        <message>
+            <source>The download of %1 is empty</source>
+            <translation>Der Download von %1 ist leer</translation>
+        </message>
+        <message>
+            <source>The request %1 failed with HTTP status %2</source>
+            <translation>Die Anfrage %1 ist mit dem HTTP-Status %2 fehlgeschlagen</translation>
         </message>
         <message>
             <source>The package was not staged on %1: %2</source>
@@ -8072,12 +8872,48 @@ Ausgeliefert von %2</translation>
             <translation>Prüfen Sie die Einstellungen des Clusters und die Systemdefinition</translation>
         </message>
         <message>
+            <source>The next page of %1 is on another server</source>
+            <translation>Die nächste Seite von %1 liegt auf einem anderen Server</translation>
+        </message>
+        <message>
+            <source>The HTTPS port of %1 is not a port number</source>
+            <translation>Der HTTPS-Port von %1 ist keine Portnummer</translation>
+        </message>
+        <message>
+            <source>The cluster was connected without an API account</source>
+            <translation>Der Cluster wurde ohne API-Konto verbunden</translation>
+        </message>
+        <message>
+            <source>Connect it again with one</source>
+            <translation>Verbinden Sie ihn erneut mit einem Konto</translation>
+        </message>
+        <message>
+            <source>Password of %1:</source>
+            <translation>Passwort von %1:</translation>
+        </message>
+        <message>
+            <source>%1 refused the sign-in of %2</source>
+            <translation>%1 hat die Anmeldung von %2 abgelehnt</translation>
+        </message>
+        <message>
+            <source>Check the account, then connect again. Until then, the password is not sent again</source>
+            <translation>Prüfen Sie das Konto, und verbinden Sie sich erneut. Bis dahin wird das Passwort nicht noch einmal gesendet</translation>
+        </message>
+        <message>
+            <source>%1 answered the sign-in without a token</source>
+            <translation>%1 hat die Anmeldung ohne Token beantwortet</translation>
+        </message>
+        <message>
+            <source>Use an account without a second factor, and check the sign-in of the system definition</source>
+            <translation>Verwenden Sie ein Konto ohne zweiten Faktor, und prüfen Sie die Anmeldung in der Systemdefinition</translation>
+        </message>
+        <message>
             <source>The cluster does not tell which of its nodes serve the API (a hosted control plane?)</source>
             <translation>Der Cluster sagt nicht, welche seiner Knoten die API bedienen (eine gehostete Control Plane?)</translation>
         </message>
         <message>
-            <source>Quorate needs a control plane of its own nodes</source>
-            <translation>Quorate braucht eine Control Plane auf eigenen Knoten</translation>
+            <source>Ask for the right to read the Endpoints &quot;kubernetes&quot; in the namespace default</source>
+            <translation>Beantragen Sie das Recht, die Endpoints „kubernetes“ im Namespace default zu lesen</translation>
         </message>
         <message>
             <source>%1 answers, but its etcd has no contact with a majority, so that it cannot list the nodes of its cluster</source>
@@ -8090,6 +8926,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>not listed</source>
             <translation>nicht aufgeführt</translation>
+        </message>
+        <message>
+            <source>control plane</source>
+            <translation>Control Plane</translation>
+        </message>
+        <message>
+            <source>it is run by the cluster's provider</source>
+            <translation>sie wird vom Anbieter des Clusters betrieben</translation>
         </message>
         <message>
             <source>The kubeconfig names %1, which is no node's own address (a load balancer?): each node's API server is asked at its internal address</source>
@@ -8276,6 +9120,14 @@ Ausgeliefert von %2</translation>
             <translation>Tun Sie es am Knoten selbst</translation>
         </message>
         <message>
+            <source>The cluster's provider runs the control plane</source>
+            <translation>Der Anbieter des Clusters betreibt die Control Plane</translation>
+        </message>
+        <message>
+            <source>Use the provider's console to change it</source>
+            <translation>Ändern Sie sie in der Konsole des Anbieters</translation>
+        </message>
+        <message>
             <source>%1 takes no new work</source>
             <translation>%1 nimmt keine neue Arbeit an</translation>
         </message>
@@ -8460,6 +9312,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 ist leer: %2 Pods sind weg</translation>
         </message>
         <message>
+            <source>%1 is drained: %2 pods have gone, but these replacements ignore the cordon and run there again: %3</source>
+            <translation>%1 ist geleert: %2 Pods sind beendet, aber diese Ersatz-Pods ignorieren die Sperre und laufen wieder dort: %3</translation>
+        </message>
+        <message>
             <source>client certificate</source>
             <translation>Client-Zertifikat</translation>
         </message>
@@ -8506,6 +9362,22 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca</source>
             <translation>Verbinden Sie den Cluster noch einmal mit --etcd-cert, --etcd-key und --etcd-ca</translation>
+        </message>
+        <message>
+            <source>Etcd has not confirmed that the member is gone</source>
+            <translation>Etcd hat nicht bestätigt, dass das Mitglied entfernt ist</translation>
+        </message>
+        <message>
+            <source>Look at the members of etcd, and try again</source>
+            <translation>Sehen Sie sich die Mitglieder von etcd an und versuchen Sie es erneut</translation>
+        </message>
+        <message>
+            <source>It is not clear which etcd member belongs to %1. It may be one of these: %2</source>
+            <translation>Es ist unklar, welches etcd-Mitglied zu %1 gehört. In Frage kommen: %2</translation>
+        </message>
+        <message>
+            <source>Check etcd's member list, then give the member's name instead of the node's</source>
+            <translation>Prüfen Sie die Mitgliederliste von etcd, und nennen Sie dann das Mitglied statt des Knotens</translation>
         </message>
         <message>
             <source>Without %1 only %2 of %3 etcd members are healthy, and %4 are needed</source>
@@ -8604,16 +9476,12 @@ Ausgeliefert von %2</translation>
             <translation>Etcd lässt ihn nicht mit abstimmen: %1</translation>
         </message>
         <message>
-            <source>Look at the members of etcd, and try again</source>
-            <translation>Sehen Sie sich die Mitglieder von etcd an und versuchen Sie es erneut</translation>
+            <source>Etcd did not remove the member: %1</source>
+            <translation>Etcd hat das Mitglied nicht entfernt: %1</translation>
         </message>
         <message>
-            <source>it has no JSON gateway on this address</source>
-            <translation>es hat unter dieser Adresse kein JSON-Gateway</translation>
-        </message>
-        <message>
-            <source>Etcd serves it on its client address unless --enable-grpc-gateway is off</source>
-            <translation>Etcd bietet es unter seiner Client-Adresse an, außer wenn --enable-grpc-gateway aus ist</translation>
+            <source>it refuses every request</source>
+            <translation>es lehnt jede Anfrage ab</translation>
         </message>
         <message>
             <source>The answer of etcd cannot be read: %1</source>
@@ -8622,6 +9490,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Check that the address is one of etcd's client addresses</source>
             <translation>Prüfen Sie, ob die Adresse eine der Client-Adressen von etcd ist</translation>
+        </message>
+        <message>
+            <source>it is not a gRPC response</source>
+            <translation>es ist keine gRPC-Antwort</translation>
+        </message>
+        <message>
+            <source>it is incomplete</source>
+            <translation>sie ist unvollständig</translation>
         </message>
         <message>
             <source>a member has no id</source>
@@ -8636,16 +9512,8 @@ Ausgeliefert von %2</translation>
             <translation>es sagt nicht, welches Mitglied es ist</translation>
         </message>
         <message>
-            <source>it says nothing of its health</source>
-            <translation>es sagt nichts über seine Gesundheit</translation>
-        </message>
-        <message>
             <source>The client certificate expired on %1; renew it in the kubeconfig</source>
             <translation>Das Client-Zertifikat ist am %1 abgelaufen; erneuern Sie es in der kubeconfig</translation>
-        </message>
-        <message>
-            <source>Name the proxy as http://host:port or socks5://host:port</source>
-            <translation>Nennen Sie den Proxy als http://host:port oder socks5://host:port</translation>
         </message>
         <message>
             <source>The proxy-url is not an address</source>
@@ -8654,6 +9522,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>A proxy reached by %1 is not supported</source>
             <translation>Ein Proxy, der über %1 erreicht wird, wird nicht unterstützt</translation>
+        </message>
+        <message>
+            <source>Name the proxy as http://host:port, https://host:port or socks5://host:port</source>
+            <translation>Geben Sie den Proxy als http://host:port, https://host:port oder socks5://host:port an</translation>
         </message>
         <message>
             <source>The list has more than %1 objects, or no end</source>
@@ -9000,10 +9872,6 @@ Ausgeliefert von %2</translation>
             <translation>Kodieren Sie die PEM-Datei noch einmal (base64 -w0 DATEI) oder nennen Sie die Datei im Feld ohne -data</translation>
         </message>
         <message>
-            <source>Correct the file at this place</source>
-            <translation>Berichtigen Sie die Datei an dieser Stelle</translation>
-        </message>
-        <message>
             <source>cluster %1: %2</source>
             <translation>Cluster %1: %2</translation>
         </message>
@@ -9070,6 +9938,18 @@ Ausgeliefert von %2</translation>
         <message>
             <source>: it holds no certificate in PEM form</source>
             <translation>: enthält kein Zertifikat in PEM-Form</translation>
+        </message>
+        <message>
+            <source>the auth-provider &quot;oidc&quot; has no id-token yet</source>
+            <translation>der auth-provider „oidc“ hat noch kein id-token</translation>
+        </message>
+        <message>
+            <source>Run any kubectl command, which fetches one</source>
+            <translation>Führen Sie einen beliebigen kubectl-Befehl aus, der eines abruft</translation>
+        </message>
+        <message>
+            <source>Quorate does not refresh the OIDC id-token. When it expires, run any kubectl command and connect again, or use an exec plug-in such as kubelogin</source>
+            <translation>Quorate erneuert das OIDC-id-token nicht. Wenn es abläuft, führen Sie einen kubectl-Befehl aus und verbinden sich erneut, oder verwenden Sie ein exec-Plug-in wie kubelogin</translation>
         </message>
         <message>
             <source>the auth-provider &quot;%1&quot; is of a kind that clients no longer support</source>
@@ -9188,6 +10068,18 @@ Ausgeliefert von %2</translation>
             <translation>Er hatte eine Weile nicht geantwortet</translation>
         </message>
         <message>
+            <source>not confirmed by its cluster</source>
+            <translation>von seinem Cluster nicht bestätigt</translation>
+        </message>
+        <message>
+            <source>it has no API server, so its state is that of its kubelet</source>
+            <translation>er hat keinen API-Server, daher gilt der Zustand seines Kubelets</translation>
+        </message>
+        <message>
+            <source>etcd is slow</source>
+            <translation>etcd ist langsam</translation>
+        </message>
+        <message>
             <source>it is short of memory</source>
             <translation>ihm fehlt Arbeitsspeicher</translation>
         </message>
@@ -9224,12 +10116,8 @@ Ausgeliefert von %2</translation>
             <translation>er nimmt keine neue Arbeit an (gesperrt)</translation>
         </message>
         <message>
-            <source>etcd's client certificate</source>
-            <translation>dem Client-Zertifikat für etcd</translation>
-        </message>
-        <message>
-            <source>etcd member </source>
-            <translation>etcd-Mitglied </translation>
+            <source>etcd's client certificate or a confirmed list of voters</source>
+            <translation>das Client-Zertifikat von etcd oder eine bestätigte Liste der Stimmberechtigten</translation>
         </message>
         <message>
             <source>it cannot list the nodes: those that serve the API are counted as voters</source>
@@ -9238,6 +10126,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>the API server does not list its own node</source>
             <translation>der API-Server führt seinen eigenen Knoten nicht auf</translation>
+        </message>
+        <message>
+            <source>its API server is slow to respond</source>
+            <translation>sein API-Server antwortet langsam</translation>
         </message>
         <message>
             <source>nothing says which nodes hold etcd: those that serve the API are counted as its voters</source>
@@ -9334,6 +10226,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The API server gives a lease without a name</source>
             <translation>Der API-Server liefert eine Lease ohne Namen</translation>
+        </message>
+        <message>
+            <source>etcd member </source>
+            <translation>etcd-Mitglied </translation>
         </message>
         <message>
             <source>&quot;%1&quot; is not a node of this cluster</source>
@@ -9526,10 +10422,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>all users of the cluster</source>
             <translation>alle Benutzer des Clusters</translation>
-        </message>
-        <message>
-            <source>users who open %1 directly</source>
-            <translation>Benutzer, die %1 direkt öffnen</translation>
         </message>
         <message>
             <source>The cluster asks for a password</source>
@@ -9783,6 +10675,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 hat %2 frei, %3 nötig</translation>
         </message>
         <message>
+            <source>must be within the range of to</source>
+            <translation>muss im Bereich von to liegen</translation>
+        </message>
+        <message>
             <source>must have 1 to %1 entries</source>
             <translation>muss 1 bis %1 Einträge haben</translation>
         </message>
@@ -9815,6 +10711,10 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ muss ein Parameter vom Typ %2 sein</translation>
         </message>
         <message>
+            <source>must name a parameter, such as $running-version</source>
+            <translation>muss einen Parameter nennen, etwa $running-version</translation>
+        </message>
+        <message>
             <source>must be 10 s to 60 min</source>
             <translation>muss 10 s bis 60 min sein</translation>
         </message>
@@ -9839,6 +10739,86 @@ Ausgeliefert von %2</translation>
             <translation>Geben Sie der Kopie in %1 eine eigene ID</translation>
         </message>
         <message>
+            <source>is not a regular expression: %1</source>
+            <translation>ist kein regulärer Ausdruck: %1</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is not in values</source>
+            <translation>„%1“ steht nicht in values</translation>
+        </message>
+        <message>
+            <source>uses &quot;%1&quot; before a step has captured it</source>
+            <translation>verwendet „%1“, bevor ein Schritt den Wert erfasst hat</translation>
+        </message>
+        <message>
+            <source>&quot;{%1}&quot; is not in parameters</source>
+            <translation>„{%1}“ steht nicht unter parameters</translation>
+        </message>
+        <message>
+            <source>must not contain a captured value</source>
+            <translation>darf keinen erfassten Wert enthalten</translation>
+        </message>
+        <message>
+            <source>must name an action of this system that has only a check</source>
+            <translation>muss eine Aktion dieses Systems nennen, die nur einen check hat</translation>
+        </message>
+        <message>
+            <source>must start with https:// or http://</source>
+            <translation>muss mit https:// oder http:// beginnen</translation>
+        </message>
+        <message>
+            <source>installs a version, so the procedure needs a package or a target</source>
+            <translation>installiert eine Version, daher braucht das Verfahren ein Paket oder target</translation>
+        </message>
+        <message>
+            <source>needs takes-node-away: true</source>
+            <translation>benötigt takes-node-away: true</translation>
+        </message>
+        <message>
+            <source>needs a group, and a run step with capture</source>
+            <translation>benötigt eine Gruppe und einen run-Schritt mit capture</translation>
+        </message>
+        <message>
+            <source>only for run and manual</source>
+            <translation>nur für run und manual</translation>
+        </message>
+        <message>
+            <source>must end with a wait-all-ready that is always done</source>
+            <translation>muss mit einem wait-all-ready enden, das immer ausgeführt wird</translation>
+        </message>
+        <message>
+            <source>stops something during an outage, so it must open an obligation</source>
+            <translation>hält während einer Ausfallzeit etwas an und muss daher eine Verpflichtung öffnen</translation>
+        </message>
+        <message>
+            <source>cannot pass during an outage; put it before the block</source>
+            <translation>kann während einer Ausfallzeit nicht bestehen; setzen Sie den Schritt vor den Block</translation>
+        </message>
+        <message>
+            <source>waits for one node before the others are started; put it in a later block</source>
+            <translation>wartet auf einen Knoten, bevor die anderen gestartet sind; setzen Sie den Schritt in einen späteren Block</translation>
+        </message>
+        <message>
+            <source>must be the last step of the outage, outside of on-nodes</source>
+            <translation>muss der letzte Schritt der Ausfallzeit sein, außerhalb von on-nodes</translation>
+        </message>
+        <message>
+            <source>waits while the obligation &quot;%1&quot; is still open</source>
+            <translation>wartet, während die Verpflichtung „%1“ noch offen ist</translation>
+        </message>
+        <message>
+            <source>cannot be done while the product upgrades the other nodes</source>
+            <translation>ist nicht möglich, während das Produkt die anderen Knoten aktualisiert</translation>
+        </message>
+        <message>
+            <source>must install, because it takes the node away in a spread</source>
+            <translation>muss installieren, weil der Schritt den Knoten in einem spread herausnimmt</translation>
+        </message>
+        <message>
+            <source>must follow a step that installs and takes the node away</source>
+            <translation>muss auf einen Schritt folgen, der installiert und den Knoten herausnimmt</translation>
+        </message>
+        <message>
             <source>takes a node away and does not wait for it: the last such step needs a wait-back after it that is always done</source>
             <translation>nimmt einen Knoten weg und wartet nicht auf ihn: Nach dem letzten solchen Schritt braucht es ein wait-back, das immer ausgeführt wird</translation>
         </message>
@@ -9859,6 +10839,14 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ wird geschlossen, bevor es geöffnet ist</translation>
         </message>
         <message>
+            <source>&quot;%1&quot; must be both opened and closed in on-nodes blocks</source>
+            <translation>„%1“ muss in on-nodes-Blöcken sowohl geöffnet als auch geschlossen werden</translation>
+        </message>
+        <message>
+            <source>must not depend on a captured value</source>
+            <translation>darf nicht von einem erfassten Wert abhängen</translation>
+        </message>
+        <message>
             <source>&quot;%1&quot; has to be opened and closed in the same each, or both outside of any</source>
             <translation>„%1“ muss im selben each geöffnet und geschlossen werden, oder beides außerhalb</translation>
         </message>
@@ -9869,6 +10857,18 @@ Ausgeliefert von %2</translation>
         <message>
             <source>cuts the users of %1 off, and users: cut-off is not true</source>
             <translation>schneidet die Benutzer von %1 ab, und users: cut-off ist nicht true</translation>
+        </message>
+        <message>
+            <source>follows the wait-all-ready that must end this block</source>
+            <translation>folgt auf das wait-all-ready, das diesen Block beenden muss</translation>
+        </message>
+        <message>
+            <source>needs an each, on-nodes, outage or spread block</source>
+            <translation>benötigt einen Block each, on-nodes, outage oder spread</translation>
+        </message>
+        <message>
+            <source>ends this block, so it must always be done</source>
+            <translation>beendet diesen Block und muss daher immer ausgeführt werden</translation>
         </message>
         <message>
             <source>no step opens the obligation &quot;%1&quot;</source>
@@ -9887,20 +10887,12 @@ Ausgeliefert von %2</translation>
             <translation>der Parameter „%1“ ist von einer anderen Art</translation>
         </message>
         <message>
-            <source>&quot;{%1}&quot; is not in parameters</source>
-            <translation>„{%1}“ steht nicht unter parameters</translation>
-        </message>
-        <message>
             <source>needs a system that has a definition</source>
             <translation>braucht ein System mit einer Definition</translation>
         </message>
         <message>
             <source>needs a package, but needs-package is false</source>
             <translation>braucht ein Paket, aber needs-package ist false</translation>
-        </message>
-        <message>
-            <source>installs a version, so the procedure needs a package or a target</source>
-            <translation>installiert eine Version, daher braucht das Verfahren ein Paket oder target</translation>
         </message>
         <message>
             <source>takes a backup, so wants-backup must be true</source>
@@ -9927,6 +10919,10 @@ Ausgeliefert von %2</translation>
             <translation>wird an einem Knoten beurteilt: nur in each oder on-one</translation>
         </message>
         <message>
+            <source>depends on a fact of a node, so it needs a block with nodes</source>
+            <translation>hängt von einer Eigenschaft eines Knotens ab und benötigt daher einen Block mit Knoten</translation>
+        </message>
+        <message>
             <source>takes a voter away: it may only stand in each</source>
             <translation>nimmt einen Stimmberechtigten weg: darf nur in each stehen</translation>
         </message>
@@ -9947,8 +10943,12 @@ Ausgeliefert von %2</translation>
             <translation>muss mindestens einen Schritt haben</translation>
         </message>
         <message>
-            <source>a block has one of once, each, on-one or repeat, and nothing beside it</source>
-            <translation>ein Block hat eines von once, each, on-one oder repeat und sonst nichts daneben</translation>
+            <source>must name a text parameter, such as $primary</source>
+            <translation>muss einen Textparameter nennen, etwa $primary</translation>
+        </message>
+        <message>
+            <source>an outage may contain only steps and on-nodes blocks</source>
+            <translation>ein outage darf nur Schritte und on-nodes-Blöcke enthalten</translation>
         </message>
         <message>
             <source>a repeat may not stand inside another</source>
@@ -9961,6 +10961,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>repeat may only stand in each</source>
             <translation>repeat darf nur in each stehen</translation>
+        </message>
+        <message>
+            <source>needs users: cut-off: true, and a system that has a definition</source>
+            <translation>benötigt users: cut-off: true und ein System mit einer Definition</translation>
+        </message>
+        <message>
+            <source>a block has one of once, each, on-one or repeat, and nothing beside it</source>
+            <translation>ein Block hat eines von once, each, on-one oder repeat und sonst nichts daneben</translation>
         </message>
         <message>
             <source>must be a block: </source>
@@ -9977,6 +10985,70 @@ Ausgeliefert von %2</translation>
         <message>
             <source>one ready node</source>
             <translation>einem bereiten Knoten</translation>
+        </message>
+        <message>
+            <source>%1 does not report the fact &quot;%2&quot;</source>
+            <translation>%1 meldet die Eigenschaft „%2“ nicht</translation>
+        </message>
+        <message>
+            <source>Make sure that the node can be polled, then plan again</source>
+            <translation>Stellen Sie sicher, dass der Knoten abgefragt werden kann, und planen Sie erneut</translation>
+        </message>
+        <message>
+            <source>%1 is not ready, so it is not known whether it has the role &quot;%2&quot;</source>
+            <translation>%1 ist nicht bereit; daher ist unbekannt, ob er die Rolle „%2“ hat</translation>
+        </message>
+        <message>
+            <source>Bring the node back, then plan again</source>
+            <translation>Nehmen Sie den Knoten wieder in Betrieb, und planen Sie erneut</translation>
+        </message>
+        <message>
+            <source>The parameter &quot;%1&quot; must name a node of this cluster</source>
+            <translation>Der Parameter „%1“ muss einen Knoten dieses Clusters nennen</translation>
+        </message>
+        <message>
+            <source>Choose one of %1</source>
+            <translation>Wählen Sie einen von diesen: %1</translation>
+        </message>
+        <message>
+            <source>%1 needs a node that reports &quot;%2&quot;, and there is none</source>
+            <translation>%1 benötigt einen Knoten, der „%2“ meldet, und es gibt keinen</translation>
+        </message>
+        <message>
+            <source>Connect every node of the cluster, or choose another procedure</source>
+            <translation>Verbinden Sie alle Knoten des Clusters, oder wählen Sie ein anderes Verfahren</translation>
+        </message>
+        <message>
+            <source>it needs at least %1 nodes, and the cluster has %2</source>
+            <translation>es benötigt mindestens %1 Knoten, und der Cluster hat %2</translation>
+        </message>
+        <message>
+            <source>the cluster has %1 nodes, and the maximum is %2</source>
+            <translation>der Cluster hat %1 Knoten, und das Maximum ist %2</translation>
+        </message>
+        <message>
+            <source>no node reports the role &quot;%1&quot;</source>
+            <translation>kein Knoten meldet die Rolle „%1“</translation>
+        </message>
+        <message>
+            <source>%1 reports &quot;%2&quot; as %3</source>
+            <translation>%1 meldet „%2“ als %3</translation>
+        </message>
+        <message>
+            <source>%1 needs exactly one node that reports itself as the leader</source>
+            <translation>%1 benötigt genau einen Knoten, der sich als Leader meldet</translation>
+        </message>
+        <message>
+            <source>Check the state of the cluster, or choose another procedure</source>
+            <translation>Prüfen Sie den Zustand des Clusters, oder wählen Sie ein anderes Verfahren</translation>
+        </message>
+        <message>
+            <source>%1 does not fit this cluster: %2</source>
+            <translation>%1 passt nicht zu diesem Cluster: %2</translation>
+        </message>
+        <message>
+            <source>Choose another procedure</source>
+            <translation>Wählen Sie ein anderes Verfahren</translation>
         </message>
         <message>
             <source>must be a text of at most %1 characters</source>
@@ -10115,6 +11187,22 @@ Ausgeliefert von %2</translation>
             <translation>Räumen Sie einen solchen Knoten einzeln und geben Sie ihn wieder frei</translation>
         </message>
         <message>
+            <source>The nodes do not report their version, so the parameter &quot;%1&quot; must give it</source>
+            <translation>Die Knoten melden ihre Version nicht; daher muss der Parameter „%1“ sie angeben</translation>
+        </message>
+        <message>
+            <source>Copy it from the product's console</source>
+            <translation>Übernehmen Sie sie aus der Konsole des Produkts</translation>
+        </message>
+        <message>
+            <source>The path to %1 is not a listed one. Check the release notes. %2.</source>
+            <translation>Der Pfad zu %1 ist nicht aufgeführt. Lesen Sie die Versionshinweise. %2.</translation>
+        </message>
+        <message>
+            <source>The nodes do not report their version. Only you can verify that the upgrade has taken effect.</source>
+            <translation>Die Knoten melden ihre Version nicht. Nur Sie können prüfen, ob das Upgrade wirksam ist.</translation>
+        </message>
+        <message>
             <source>The parameter &quot;%1&quot; must be the exact version to install</source>
             <translation>Der Parameter „%1“ muss die genaue zu installierende Version sein</translation>
         </message>
@@ -10183,6 +11271,14 @@ Ausgeliefert von %2</translation>
             <translation>Planen Sie, ohne Knoten auszuwählen</translation>
         </message>
         <message>
+            <source>The maintenance window ends at %1, which is in the past or not after its start</source>
+            <translation>Das Wartungsfenster endet %1; das liegt in der Vergangenheit oder nicht nach seinem Beginn</translation>
+        </message>
+        <message>
+            <source>Plan again with a later end</source>
+            <translation>Planen Sie erneut mit einem späteren Ende</translation>
+        </message>
+        <message>
             <source>%1 needs &quot;%2&quot;, which this platform cannot do by machine</source>
             <translation>%1 braucht „%2“, was diese Plattform nicht maschinell tun kann</translation>
         </message>
@@ -10215,16 +11311,16 @@ Ausgeliefert von %2</translation>
             <translation>nichts bekannt</translation>
         </message>
         <message>
-            <source>Choose another procedure</source>
-            <translation>Wählen Sie ein anderes Verfahren</translation>
-        </message>
-        <message>
             <source>The definition of %1 has changed since this cluster was opened</source>
             <translation>Die Definition von %1 wurde geändert, seit dieser Cluster geöffnet wurde</translation>
         </message>
         <message>
             <source>Connect the cluster again, and accept the new definition</source>
             <translation>Verbinden Sie den Cluster neu, und akzeptieren Sie die neue Definition</translation>
+        </message>
+        <message>
+            <source>Use the provider's tools to maintain it</source>
+            <translation>Warten Sie sie mit den Werkzeugen des Anbieters</translation>
         </message>
         <message>
             <source>%1 installs a package, and none is chosen</source>
@@ -10235,12 +11331,32 @@ Ausgeliefert von %2</translation>
             <translation>Wählen Sie die Paketdatei</translation>
         </message>
         <message>
+            <source>Choose a version that these paths lead to</source>
+            <translation>Wählen Sie eine Version, zu der diese Pfade führen</translation>
+        </message>
+        <message>
+            <source>Upgrade to a version in between first</source>
+            <translation>Aktualisieren Sie zuerst auf eine Version dazwischen</translation>
+        </message>
+        <message>
+            <source>Upgrade in %1 steps: %2</source>
+            <translation>Führen Sie das Upgrade in %1 Schritten durch: %2</translation>
+        </message>
+        <message>
             <source>Every node runs %1 already</source>
             <translation>Jeder Knoten hat schon %1</translation>
         </message>
         <message>
+            <source>%1 is newer than what runs on %2</source>
+            <translation>%1 ist neuer als die Version auf %2</translation>
+        </message>
+        <message>
             <source>%1 is older than what runs on %2</source>
             <translation>%1 ist älter als das, was auf %2 läuft</translation>
+        </message>
+        <message>
+            <source>Choose an older package, or a procedure that upgrades</source>
+            <translation>Wählen Sie ein älteres Paket oder ein Verfahren für ein Upgrade</translation>
         </message>
         <message>
             <source>Choose a newer package; going back is never done by an upgrade</source>
@@ -10249,10 +11365,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>%1 cannot be reached from %2. Supported paths: %3</source>
             <translation>%1 ist von %2 aus nicht erreichbar. Unterstützte Pfade: %3</translation>
-        </message>
-        <message>
-            <source>Upgrade to a version in between first</source>
-            <translation>Aktualisieren Sie zuerst auf eine Version dazwischen</translation>
         </message>
         <message>
             <source>%1 cannot be reached from %2. Tested paths: %3. The package accepts: %4</source>
@@ -10279,6 +11391,18 @@ Ausgeliefert von %2</translation>
             <translation>Sagen Sie in ein oder zwei Sätzen, was zu tun ist</translation>
         </message>
         <message>
+            <source>The link of &quot;%1&quot; would be %2, which is not a valid web address</source>
+            <translation>Der Link von „%1“ wäre %2, und das ist keine gültige Webadresse</translation>
+        </message>
+        <message>
+            <source>Check the parameters and the cluster's settings</source>
+            <translation>Prüfen Sie die Parameter und die Einstellungen des Clusters</translation>
+        </message>
+        <message>
+            <source>Verify: %1</source>
+            <translation>Prüfen: %1</translation>
+        </message>
+        <message>
             <source>stable for %1 ms</source>
             <translation>stabil für %1 ms</translation>
         </message>
@@ -10301,6 +11425,30 @@ Ausgeliefert von %2</translation>
         <message>
             <source>a person's answer</source>
             <translation>die Antwort einer Person</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; opens the obligation &quot;%2&quot;, and no later step closes it</source>
+            <translation>„%1“ öffnet die Verpflichtung „%2“, und kein späterer Schritt schließt sie</translation>
+        </message>
+        <message>
+            <source>Correct the procedure so that both steps run on the same nodes</source>
+            <translation>Korrigieren Sie das Verfahren so, dass beide Schritte auf denselben Knoten laufen</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; must have at most %2 characters</source>
+            <translation>„%1“ darf höchstens %2 Zeichen haben</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; must not contain control characters</source>
+            <translation>„%1“ darf keine Steuerzeichen enthalten</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; must not be empty</source>
+            <translation>„%1“ darf nicht leer sein</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; must match the pattern %2</source>
+            <translation>„%1“ muss dem Muster %2 entsprechen</translation>
         </message>
         <message>
             <source>An availability rule has no node to spare, so the run will stop before it takes such a node out.</source>
@@ -10333,6 +11481,22 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Data that pods keep on their node (emptyDir) is lost.</source>
             <translation>Daten, die Pods auf ihrem Knoten halten (emptyDir), gehen verloren.</translation>
+        </message>
+        <message>
+            <source>This plan has an outage: nodes are stopped without a quorum check, and all of them may be down at once.</source>
+            <translation>Dieser Plan enthält eine Ausfallzeit: Knoten werden ohne Quorumprüfung angehalten, und alle können gleichzeitig außer Betrieb sein.</translation>
+        </message>
+        <message>
+            <source>This plan installs an older version, %1.</source>
+            <translation>Dieser Plan installiert eine ältere Version, %1.</translation>
+        </message>
+        <message>
+            <source>For a part of the run, a lost connection cannot be reopened. Make sure that you have a second way into each node, and do not close Quorate or let this computer sleep.</source>
+            <translation>Während eines Teils des Laufs kann eine verlorene Verbindung nicht wiederhergestellt werden. Stellen Sie sicher, dass Sie einen zweiten Zugang zu jedem Knoten haben. Schließen Sie Quorate nicht, und verhindern Sie den Ruhezustand dieses Computers.</translation>
+        </message>
+        <message>
+            <source>The run is expected to take %1, but the maintenance window lasts %2. It will pause before work that would not finish in time.</source>
+            <translation>Der Lauf dauert voraussichtlich %1, das Wartungsfenster aber nur %2. Er pausiert vor Arbeiten, die nicht rechtzeitig fertig würden.</translation>
         </message>
         <message>
             <source>This system cannot hold a maintenance lease. Make sure that nobody else changes the cluster.</source>
@@ -10391,12 +11555,12 @@ Ausgeliefert von %2</translation>
             <translation>die Datei hat mehr als %1 Werte</translation>
         </message>
         <message>
-            <source>a field's name must be a text</source>
-            <translation>der Name eines Feldes muss ein Text sein</translation>
+            <source>only ordinary spaces are allowed here</source>
+            <translation>hier sind nur normale Leerzeichen erlaubt</translation>
         </message>
         <message>
-            <source>the file is empty</source>
-            <translation>die Datei ist leer</translation>
+            <source>a field's name must be a text</source>
+            <translation>der Name eines Feldes muss ein Text sein</translation>
         </message>
         <message>
             <source>the file must be a list of fields (name: value)</source>
@@ -10405,6 +11569,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>the file has more than one document</source>
             <translation>die Datei hat mehr als ein Dokument</translation>
+        </message>
+        <message>
+            <source>a tab</source>
+            <translation>ein Tabulator</translation>
+        </message>
+        <message>
+            <source>%1 is not allowed here; use ordinary spaces</source>
+            <translation>%1 ist hier nicht erlaubt; verwenden Sie normale Leerzeichen</translation>
         </message>
         <message>
             <source>the file is larger than %1 bytes</source>
@@ -11541,6 +12713,18 @@ Ausgeliefert von %2</translation>
             <translation>: %1. Verbinden Sie neu, und geben Sie jedes Mitglied einmal an.</translation>
         </message>
         <message>
+            <source>The provider's control plane is ready</source>
+            <translation>Die Control Plane des Anbieters ist bereit</translation>
+        </message>
+        <message>
+            <source>The provider's control plane is not ready</source>
+            <translation>Die Control Plane des Anbieters ist nicht bereit</translation>
+        </message>
+        <message>
+            <source>. Its voters cannot be seen from here.</source>
+            <translation>. Ihre Stimmberechtigten sind von hier aus nicht sichtbar.</translation>
+        </message>
+        <message>
             <source>%1 of %2 voters ready</source>
             <translation>%1 von %2 Stimmberechtigten bereit</translation>
         </message>
@@ -11872,24 +13056,28 @@ Ausgeliefert von %2</translation>
             <translation>Echte Abweisung</translation>
         </message>
         <message>
-            <source>The data covers %1 full weeks; a forecast needs eight</source>
-            <translation>Es gibt Daten aus %1 ganzen Wochen; eine Vorhersage braucht acht</translation>
+            <source>There were enough licences</source>
+            <translation>Die Lizenzen haben ausgereicht</translation>
         </message>
         <message>
-            <source>All licences are in use at peak times already</source>
-            <translation>Zu Spitzenzeiten sind schon alle Lizenzen in Gebrauch</translation>
+            <source>This data cannot show whether there were enough licences</source>
+            <translation>Diese Daten zeigen nicht, ob die Lizenzen ausgereicht haben</translation>
         </message>
         <message>
-            <source>The weekly peaks show no steady growth to make a forecast from</source>
-            <translation>Die wöchentlichen Spitzen zeigen kein stetiges Wachstum, aus dem sich eine Vorhersage ableiten ließe</translation>
+            <source>Warning: licences were scarce</source>
+            <translation>Warnung: Die Lizenzen waren knapp</translation>
         </message>
         <message>
-            <source>At current growth, %1 licences will last longer than the period the data covers</source>
-            <translation>Beim jetzigen Wachstum reichen %1 Lizenzen länger, als die Daten zurückreichen</translation>
+            <source>Critical: licences ran out</source>
+            <translation>Kritisch: Die Lizenzen haben nicht ausgereicht</translation>
         </message>
         <message>
-            <source>At current growth, %1 licences will fall short around %2 (between %3 and %4)</source>
-            <translation>Beim jetzigen Wachstum reichen %1 Lizenzen etwa ab %2 nicht mehr (zwischen %3 und %4)</translation>
+            <source>With %1 licences: %2 denials on %3 days</source>
+            <translation>Mit %1 Lizenzen: %2 Abweisungen an %3 Tagen</translation>
+        </message>
+        <message>
+            <source>, from %1 on</source>
+            <translation>, ab %1</translation>
         </message>
         <message>
             <source>Filtered by %1: %2</source>
@@ -11900,8 +13088,20 @@ Ausgeliefert von %2</translation>
             <translation>Vor dem %1 gibt es nur Summen für jede Stunde; %2 Sitzungen und %3 Abweisungen wurden gelöscht</translation>
         </message>
         <message>
+            <source>Licences of different pools cannot be added up</source>
+            <translation>Lizenzen verschiedener Pools können nicht addiert werden</translation>
+        </message>
+        <message>
+            <source>Choose one pool first</source>
+            <translation>Wählen Sie zuerst einen Pool</translation>
+        </message>
+        <message>
             <source>Use of licences</source>
             <translation>Nutzung der Lizenzen</translation>
+        </message>
+        <message>
+            <source>Most in use at once in all pools together; each pool has its own limit</source>
+            <translation>Höchste gleichzeitige Nutzung in allen Pools zusammen; jeder Pool hat seine eigene Grenze</translation>
         </message>
         <message>
             <source>Most in use at once, from the first to the last hour</source>
@@ -11924,20 +13124,88 @@ Ausgeliefert von %2</translation>
             <translation>Spitze %1, am %2</translation>
         </message>
         <message>
-            <source>The number of licences is unknown: quoratectl meter pools POOL --licences N</source>
-            <translation>Wie viele Lizenzen es gibt, ist nicht bekannt: quoratectl meter pools POOL --licences N</translation>
-        </message>
-        <message>
             <source>%1 sessions have no end; they count as in use up to the end of the data</source>
             <translation>%1 Sitzungen haben kein Ende; sie zählen bis zum Ende der Daten als in Gebrauch</translation>
         </message>
         <message>
-            <source>With %1 licences: %2 denials on %3 days</source>
-            <translation>Mit %1 Lizenzen: %2 Abweisungen an %3 Tagen</translation>
+            <source>%1: peak %2 of %3 licences (exceeded)</source>
+            <translation>%1: Spitze %2 von %3 Lizenzen (überschritten)</translation>
         </message>
         <message>
-            <source>, from %1 on</source>
-            <translation>, ab %1</translation>
+            <source>%1: peak %2 of %3 licences (full)</source>
+            <translation>%1: Spitze %2 von %3 Lizenzen (voll)</translation>
+        </message>
+        <message>
+            <source>%1: peak %2 of %3 licences (nearly full)</source>
+            <translation>%1: Spitze %2 von %3 Lizenzen (fast voll)</translation>
+        </message>
+        <message>
+            <source>%1: peak %2 of %3 licences</source>
+            <translation>%1: Spitze %2 von %3 Lizenzen</translation>
+        </message>
+        <message>
+            <source>Also short of licences: %1</source>
+            <translation>Ebenfalls knapp: %1</translation>
+        </message>
+        <message>
+            <source>The number of licences is unknown for %1</source>
+            <translation>Die Anzahl der Lizenzen ist unbekannt für %1</translation>
+        </message>
+        <message>
+            <source>None of the %1 pools was nearly full</source>
+            <translation>Keiner der %1 Pools war fast voll</translation>
+        </message>
+        <message>
+            <source>%1: all %2 licences were in use in the last full week of data</source>
+            <translation>%1: In der letzten vollen Woche der Daten waren alle %2 Lizenzen belegt</translation>
+        </message>
+        <message>
+            <source>%1: at current growth, %2 licences will fall short around %3 (between %4 and %5)</source>
+            <translation>%1: Beim aktuellen Wachstum reichen %2 Lizenzen etwa ab %3 nicht mehr aus (zwischen %4 und %5)</translation>
+        </message>
+        <message>
+            <source>The data covers %1 full weeks; a forecast needs eight</source>
+            <translation>Es gibt Daten aus %1 ganzen Wochen; eine Vorhersage braucht acht</translation>
+        </message>
+        <message>
+            <source>The weekly peaks show no steady growth to make a forecast from</source>
+            <translation>Die wöchentlichen Spitzen zeigen kein stetiges Wachstum, aus dem sich eine Vorhersage ableiten ließe</translation>
+        </message>
+        <message>
+            <source>At current growth, %1 licences will last longer than the period the data covers</source>
+            <translation>Beim jetzigen Wachstum reichen %1 Lizenzen länger, als die Daten zurückreichen</translation>
+        </message>
+        <message>
+            <source>There is no usage data for this period</source>
+            <translation>Für diesen Zeitraum gibt es keine Nutzungsdaten</translation>
+        </message>
+        <message>
+            <source>Usage may be higher than shown. Lines that could not be imported: %1 (from %2)</source>
+            <translation>Die Nutzung kann höher sein als angezeigt. Zeilen, die nicht importiert werden konnten: %1 (aus %2)</translation>
+        </message>
+        <message>
+            <source>Recent usage could not be read from %1</source>
+            <translation>Die jüngste Nutzung konnte nicht von %1 gelesen werden</translation>
+        </message>
+        <message>
+            <source>There is no usage data for %1 days of this period</source>
+            <translation>Für %1 Tage dieses Zeitraums gibt es keine Nutzungsdaten</translation>
+        </message>
+        <message>
+            <source>Reservations filled the pool or users had to queue for %1</source>
+            <translation>Reservierungen haben den Pool gefüllt oder Benutzer mussten warten bei %1</translation>
+        </message>
+        <message>
+            <source>No licence was in use in this selection</source>
+            <translation>In dieser Auswahl war keine Lizenz belegt</translation>
+        </message>
+        <message>
+            <source>True denials: %1</source>
+            <translation>Echte Ablehnungen: %1</translation>
+        </message>
+        <message>
+            <source>Only what the filter lets through is counted</source>
+            <translation>Gezählt wird nur, was zum Filter passt</translation>
         </message>
         <message>
             <source>%1 of step %2</source>
@@ -12319,6 +13587,50 @@ Ausgeliefert von %2</translation>
             <translation>Beim Fortsetzen wird wieder danach gefragt.</translation>
         </message>
         <message>
+            <source>A value for &quot;%2&quot; is missing</source>
+            <translation>Ein Wert für „%2“ fehlt</translation>
+        </message>
+        <message>
+            <source>Find it in the output or on the node, and enter it.</source>
+            <translation>Suchen Sie ihn in der Ausgabe oder auf dem Knoten, und geben Sie ihn ein.</translation>
+        </message>
+        <message>
+            <source>It is not known whether &quot;%2&quot; is needed</source>
+            <translation>Es ist unbekannt, ob „%2“ nötig ist</translation>
+        </message>
+        <message>
+            <source>Check the node. Then check again, carry out the step, or skip it.</source>
+            <translation>Prüfen Sie den Knoten. Wiederholen Sie dann die Prüfung, führen Sie den Schritt aus, oder überspringen Sie ihn.</translation>
+        </message>
+        <message>
+            <source>The next part would not finish within the maintenance window</source>
+            <translation>Der nächste Teil würde nicht innerhalb des Wartungsfensters fertig</translation>
+        </message>
+        <message>
+            <source>Continue outside the window, or cancel the run and plan the rest for another window.</source>
+            <translation>Fahren Sie außerhalb des Fensters fort, oder brechen Sie den Lauf ab und planen Sie den Rest für ein anderes Fenster.</translation>
+        </message>
+        <message>
+            <source>The outage was not started, because a node does not answer</source>
+            <translation>Die Ausfallzeit wurde nicht begonnen, weil ein Knoten nicht antwortet</translation>
+        </message>
+        <message>
+            <source>The connection to %1 is lost and cannot be reopened</source>
+            <translation>Die Verbindung zu %1 ist verloren und kann nicht wiederhergestellt werden</translation>
+        </message>
+        <message>
+            <source>Restore access to the node, then resume.</source>
+            <translation>Stellen Sie den Zugang zum Knoten wieder her, und setzen Sie den Lauf fort.</translation>
+        </message>
+        <message>
+            <source>The outage continues until the stopped services are started again</source>
+            <translation>Die Ausfallzeit dauert an, bis die angehaltenen Dienste wieder gestartet sind</translation>
+        </message>
+        <message>
+            <source>The product upgrades the other nodes by itself</source>
+            <translation>Das Produkt aktualisiert die anderen Knoten selbst</translation>
+        </message>
+        <message>
             <source>This run is working only on %1</source>
             <translation>Dieser Lauf arbeitet nur an %1</translation>
         </message>
@@ -12403,6 +13715,10 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ wird auf %2 ausgelassen</translation>
         </message>
         <message>
+            <source>The outage is ended first</source>
+            <translation>Zuerst wird die Ausfallzeit beendet</translation>
+        </message>
+        <message>
             <source>%1 is brought back and waited for first</source>
             <translation>%1 wird zuerst zurückgebracht und abgewartet</translation>
         </message>
@@ -12421,6 +13737,46 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Cancel the run</source>
             <translation>Lauf abbrechen</translation>
+        </message>
+        <message>
+            <source>It is done</source>
+            <translation>Es ist erledigt</translation>
+        </message>
+        <message>
+            <source>Use this value</source>
+            <translation>Diesen Wert verwenden</translation>
+        </message>
+        <message>
+            <source>The run continues with it, and your name is recorded</source>
+            <translation>Der Lauf wird damit fortgesetzt, und Ihr Name wird protokolliert</translation>
+        </message>
+        <message>
+            <source>Check again</source>
+            <translation>Erneut prüfen</translation>
+        </message>
+        <message>
+            <source>Everything is looked at again before anything is sent</source>
+            <translation>Alles wird neu angesehen, bevor etwas gesendet wird</translation>
+        </message>
+        <message>
+            <source>Continue outside the window</source>
+            <translation>Außerhalb des Fensters fortfahren</translation>
+        </message>
+        <message>
+            <source>This applies to the next node or outage only, and your name is recorded</source>
+            <translation>Das gilt nur für den nächsten Knoten oder die nächste Ausfallzeit, und Ihr Name wird protokolliert</translation>
+        </message>
+        <message>
+            <source>Carry it out</source>
+            <translation>Schritt ausführen</translation>
+        </message>
+        <message>
+            <source>The step runs as if its condition were met</source>
+            <translation>Der Schritt läuft, als wäre seine Bedingung erfüllt</translation>
+        </message>
+        <message>
+            <source>Skip &quot;%1&quot;</source>
+            <translation>„%1“ überspringen</translation>
         </message>
         <message>
             <source>Retry &quot;%1&quot;</source>
@@ -12443,10 +13799,6 @@ Ausgeliefert von %2</translation>
             <translation>Sie haben den Schritt von Hand abgeschlossen; die laufende Version wird trotzdem geprüft, und Ihr Name wird festgehalten</translation>
         </message>
         <message>
-            <source>Skip &quot;%1&quot;</source>
-            <translation>„%1“ überspringen</translation>
-        </message>
-        <message>
             <source>Run it again</source>
             <translation>Erneut ausführen</translation>
         </message>
@@ -12457,10 +13809,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The run goes on as if the node had said so; your name is recorded</source>
             <translation>Der Lauf geht weiter, als hätte der Knoten es gesagt; Ihr Name wird festgehalten</translation>
-        </message>
-        <message>
-            <source>Check again</source>
-            <translation>Erneut prüfen</translation>
         </message>
         <message>
             <source>The checks run again</source>
@@ -12503,8 +13851,12 @@ Ausgeliefert von %2</translation>
             <translation>Geht mit dem nächsten Schritt weiter</translation>
         </message>
         <message>
-            <source>Everything is looked at again before anything is sent</source>
-            <translation>Alles wird neu angesehen, bevor etwas gesendet wird</translation>
+            <source>Go on without this step</source>
+            <translation>Ohne diesen Schritt fortfahren</translation>
+        </message>
+        <message>
+            <source>The remaining steps are carried out. You have to complete this one by hand</source>
+            <translation>Die übrigen Schritte werden ausgeführt. Diesen müssen Sie von Hand erledigen</translation>
         </message>
         <message>
             <source>End now</source>
@@ -12517,10 +13869,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The run ends and leaves everything as it is</source>
             <translation>Der Lauf endet und lässt alles, wie es ist</translation>
-        </message>
-        <message>
-            <source>It is done</source>
-            <translation>Es ist erledigt</translation>
         </message>
         <message>
             <source>It is not done</source>
@@ -12595,6 +13943,14 @@ Ausgeliefert von %2</translation>
             <translation>dass eine Person sagt, dass es erledigt ist</translation>
         </message>
         <message>
+            <source>a person to enter the value</source>
+            <translation>die Eingabe des Werts</translation>
+        </message>
+        <message>
+            <source>the maintenance window to open</source>
+            <translation>den Beginn des Wartungsfensters</translation>
+        </message>
+        <message>
             <source> (longer than the usual %1)</source>
             <translation> (länger als die üblichen %1)</translation>
         </message>
@@ -12655,6 +14011,10 @@ Ausgeliefert von %2</translation>
             <translation>Wird abgebrochen. %1</translation>
         </message>
         <message>
+            <source>Finished. The nodes report no version, so Quorate has not verified that they run %1</source>
+            <translation>Fertig. Die Knoten melden keine Version; daher hat Quorate nicht geprüft, ob %1 auf ihnen läuft</translation>
+        </message>
+        <message>
             <source>Finished: %1 node on %2</source>
             <translation>Fertig: %1 Knoten auf %2</translation>
         </message>
@@ -12667,6 +14027,18 @@ Ausgeliefert von %2</translation>
             <translation>Abgebrochen. %1</translation>
         </message>
         <message>
+            <source>%1 does not answer. %2</source>
+            <translation>%1 antwortet nicht. %2</translation>
+        </message>
+        <message>
+            <source>%1 is not ready. If you have not started this step yet, wait until it is.</source>
+            <translation>%1 ist nicht bereit. Wenn Sie diesen Schritt noch nicht begonnen haben, warten Sie, bis der Knoten bereit ist.</translation>
+        </message>
+        <message>
+            <source>Downgrade to %1 · %2</source>
+            <translation>Downgrade auf %1 · %2</translation>
+        </message>
+        <message>
             <source>Upgrade to %1 · %2</source>
             <translation>Upgrade auf %1 · %2</translation>
         </message>
@@ -12675,12 +14047,28 @@ Ausgeliefert von %2</translation>
             <translation>Deshalb lässt sich der Lauf nicht sauber abbrechen. Beheben Sie das und setzen Sie fort, oder beenden Sie den Lauf jetzt und lassen Sie den Knoten, wie er ist.</translation>
         </message>
         <message>
-            <source>confirmed by %1</source>
-            <translation>bestätigt von %1</translation>
+            <source>This step needs a value: %1</source>
+            <translation>Dieser Schritt benötigt einen Wert: %1</translation>
+        </message>
+        <message>
+            <source>Confirm it again, with the value</source>
+            <translation>Bestätigen Sie ihn erneut, mit dem Wert</translation>
+        </message>
+        <message>
+            <source>This step takes no value</source>
+            <translation>Dieser Schritt nimmt keinen Wert an</translation>
+        </message>
+        <message>
+            <source>Correct it and confirm again</source>
+            <translation>Korrigieren Sie ihn, und bestätigen Sie erneut</translation>
         </message>
         <message>
             <source>%1 says that it is not done</source>
             <translation>%1 sagt, dass es nicht erledigt ist</translation>
+        </message>
+        <message>
+            <source>confirmed by %1</source>
+            <translation>bestätigt von %1</translation>
         </message>
         <message>
             <source>given up: the run was ended by a person</source>
@@ -12701,6 +14089,78 @@ Ausgeliefert von %2</translation>
         <message>
             <source>skipped by %1</source>
             <translation>übersprungen von %1</translation>
+        </message>
+        <message>
+            <source>%1 does not report %2</source>
+            <translation>%1 meldet nicht: %2</translation>
+        </message>
+        <message>
+            <source>its version</source>
+            <translation>seine Version</translation>
+        </message>
+        <message>
+            <source>it is on %1 already</source>
+            <translation>er hat schon %1</translation>
+        </message>
+        <message>
+            <source>no updates are offered</source>
+            <translation>keine Aktualisierungen werden angeboten</translation>
+        </message>
+        <message>
+            <source>nobody has looked for updates</source>
+            <translation>niemand hat nach Aktualisierungen gesucht</translation>
+        </message>
+        <message>
+            <source>whether updates are available</source>
+            <translation>ob Updates verfügbar sind</translation>
+        </message>
+        <message>
+            <source>no restart is needed</source>
+            <translation>kein Neustart ist nötig</translation>
+        </message>
+        <message>
+            <source>whether it needs a reboot</source>
+            <translation>ob er einen Neustart benötigt</translation>
+        </message>
+        <message>
+            <source>it is not the leader</source>
+            <translation>er führt nicht</translation>
+        </message>
+        <message>
+            <source>it has not restarted</source>
+            <translation>er hat nicht neu gestartet</translation>
+        </message>
+        <message>
+            <source>a boot ID</source>
+            <translation>eine Boot-ID</translation>
+        </message>
+        <message>
+            <source>the fact &quot;%1&quot;</source>
+            <translation>die Eigenschaft „%1“</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is false on this node</source>
+            <translation>„%1“ trifft auf diesen Knoten nicht zu</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; is true on this node</source>
+            <translation>„%1“ trifft auf diesen Knoten zu</translation>
+        </message>
+        <message>
+            <source>it is not needed</source>
+            <translation>er ist nicht nötig</translation>
+        </message>
+        <message>
+            <source>nothing to undo</source>
+            <translation>nichts zurückzunehmen</translation>
+        </message>
+        <message>
+            <source>there is nothing to verify</source>
+            <translation>es gibt nichts zu prüfen</translation>
+        </message>
+        <message>
+            <source>%1 has not answered</source>
+            <translation>%1 hat nicht geantwortet</translation>
         </message>
         <message>
             <source>found done when asked</source>
@@ -12767,36 +14227,12 @@ Ausgeliefert von %2</translation>
             <translation>%1 nicht aktualisiert</translation>
         </message>
         <message>
-            <source>nothing to undo</source>
-            <translation>nichts zurückzunehmen</translation>
+            <source>the window ended %1 ago</source>
+            <translation>das Fenster endete vor %1</translation>
         </message>
         <message>
-            <source>%1 has not answered</source>
-            <translation>%1 hat nicht geantwortet</translation>
-        </message>
-        <message>
-            <source>no updates are offered</source>
-            <translation>keine Aktualisierungen werden angeboten</translation>
-        </message>
-        <message>
-            <source>nobody has looked for updates</source>
-            <translation>niemand hat nach Aktualisierungen gesucht</translation>
-        </message>
-        <message>
-            <source>no restart is needed</source>
-            <translation>kein Neustart ist nötig</translation>
-        </message>
-        <message>
-            <source>it is on %1 already</source>
-            <translation>er hat schon %1</translation>
-        </message>
-        <message>
-            <source>it is not the leader</source>
-            <translation>er führt nicht</translation>
-        </message>
-        <message>
-            <source>it has not restarted</source>
-            <translation>er hat nicht neu gestartet</translation>
+            <source>it is expected to take %1, and %2 remain</source>
+            <translation>er dauert voraussichtlich %1, und es bleiben %2</translation>
         </message>
         <message>
             <source>not every node was asked yet</source>
@@ -12835,12 +14271,20 @@ Ausgeliefert von %2</translation>
             <translation>Der Plan sagt nicht, was dieser Schritt tut</translation>
         </message>
         <message>
+            <source>ready on %1</source>
+            <translation>bereit mit %1</translation>
+        </message>
+        <message>
             <source>an answer of %1</source>
             <translation>eine Antwort von %1</translation>
         </message>
         <message>
-            <source>ready on %1</source>
-            <translation>bereit mit %1</translation>
+            <source>the version of %1</source>
+            <translation>die Version von %1</translation>
+        </message>
+        <message>
+            <source>agreement among the nodes</source>
+            <translation>Einigkeit unter den Knoten</translation>
         </message>
         <message>
             <source>an answer of every node</source>
@@ -12959,6 +14403,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Give it as https://host/path, without a user or password</source>
             <translation>Geben Sie sie als https://host/pfad an, ohne Benutzer und Passwort</translation>
+        </message>
+        <message>
+            <source>PagerDuty needs an integration key of 32 characters</source>
+            <translation>PagerDuty benötigt einen Integrationsschlüssel mit 32 Zeichen</translation>
+        </message>
+        <message>
+            <source>Copy it from the service's Events API v2 integration</source>
+            <translation>Kopieren Sie ihn aus der Events-API-v2-Integration des Dienstes</translation>
         </message>
         <message>
             <source>The command names no program</source>
@@ -13181,6 +14633,26 @@ Ausgeliefert von %2</translation>
             <translation>%1, gesehen von %2</translation>
         </message>
         <message>
+            <source>endpoints of %1</source>
+            <translation>Endpunkte von %1</translation>
+        </message>
+        <message>
+            <source>No TLS endpoint is known</source>
+            <translation>Es ist kein TLS-Endpunkt bekannt</translation>
+        </message>
+        <message>
+            <source>It could not be asked for a second certificate (EC or RSA): %1</source>
+            <translation>Ein zweites Zertifikat (EC oder RSA) konnte nicht abgefragt werden: %1</translation>
+        </message>
+        <message>
+            <source>The cluster did not list its endpoints in time</source>
+            <translation>Der Cluster hat seine Endpunkte nicht rechtzeitig genannt</translation>
+        </message>
+        <message>
+            <source>This port is often behind a firewall; check from a computer that can reach it</source>
+            <translation>Dieser Port liegt oft hinter einer Firewall; prüfen Sie von einem Computer aus, der ihn erreicht</translation>
+        </message>
+        <message>
             <source>Choose a folder of your own</source>
             <translation>Wählen Sie einen eigenen Ordner</translation>
         </message>
@@ -13249,6 +14721,14 @@ Ausgeliefert von %2</translation>
             <translation>läuft innerhalb von %1 Tagen ab</translation>
         </message>
         <message>
+            <source>There is no root certificate in it</source>
+            <translation>Es ist kein Wurzelzertifikat enthalten</translation>
+        </message>
+        <message>
+            <source>Add the self-signed certificate at the top of the chain</source>
+            <translation>Fügen Sie das selbstsignierte Zertifikat an der Spitze der Kette hinzu</translation>
+        </message>
+        <message>
             <source>The certificate of %1 %2</source>
             <translation>Das Zertifikat von %1 %2</translation>
         </message>
@@ -13257,8 +14737,20 @@ Ausgeliefert von %2</translation>
             <translation>%1 Zertifikate laufen bald ab, das erste davon %2: %3</translation>
         </message>
         <message>
-            <source>Exchange the certificate %1</source>
-            <translation>Zertifikat %1 austauschen</translation>
+            <source>the former certificate</source>
+            <translation>das frühere Zertifikat</translation>
+        </message>
+        <message>
+            <source>The previous certificate has already been restored. Another rollback would reinstall the withdrawn one, %1</source>
+            <translation>Das vorherige Zertifikat wurde bereits wiederhergestellt. Erneutes Zurücksetzen würde das zurückgezogene wieder installieren, %1</translation>
+        </message>
+        <message>
+            <source>Nothing was changed. To use that one again, apply its files</source>
+            <translation>Es wurde nichts geändert. Um es wieder zu verwenden, wenden Sie seine Dateien an</translation>
+        </message>
+        <message>
+            <source>That certificate has expired, so clients will reject it</source>
+            <translation>Dieses Zertifikat ist abgelaufen; Clients werden es ablehnen</translation>
         </message>
         <message>
             <source>This cluster is not known here any more</source>
@@ -13305,6 +14797,10 @@ Ausgeliefert von %2</translation>
             <translation>Nichts wurde gesendet. Verwenden Sie ein Zertifikat ohne dies</translation>
         </message>
         <message>
+            <source>Replace certificate %1 with %2</source>
+            <translation>Zertifikat %1 durch %2 ersetzen</translation>
+        </message>
+        <message>
             <source>The current pair cannot be saved for rollback: %1</source>
             <translation>Das bisherige Paar lässt sich nicht für den Rückweg aufbewahren: %1</translation>
         </message>
@@ -13313,12 +14809,12 @@ Ausgeliefert von %2</translation>
             <translation>Nichts wurde gesendet. Nennen Sie einen Ordner, in dem es aufbewahrt wird</translation>
         </message>
         <message>
-            <source>%1 of %2 places serve the certificate of %3</source>
-            <translation>%1 von %2 Stellen liefern das Zertifikat von %3 aus</translation>
+            <source>The previous certificate has changed since you confirmed</source>
+            <translation>Das vorherige Zertifikat hat sich seit Ihrer Bestätigung geändert</translation>
         </message>
         <message>
-            <source>the former certificate</source>
-            <translation>das frühere Zertifikat</translation>
+            <source>Roll certificate %1 back to %2</source>
+            <translation>Zertifikat %1 auf %2 zurücksetzen</translation>
         </message>
         <message>
             <source>%1 shows a certificate for %2: give it one for %1, or write the name by which the others reach it</source>
@@ -13375,6 +14871,30 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Add that file, with its passphrase</source>
             <translation>Fügen Sie diese Datei mit ihrer Passphrase hinzu</translation>
+        </message>
+        <message>
+            <source>The cluster has accepted %1. No endpoint is known, so none was checked.</source>
+            <translation>Der Cluster hat %1 angenommen. Es ist kein Endpunkt bekannt, daher wurde keiner geprüft.</translation>
+        </message>
+        <message>
+            <source>No endpoint has answered yet.</source>
+            <translation>Noch hat kein Endpunkt geantwortet.</translation>
+        </message>
+        <message>
+            <source>%1 of %2 endpoints serve the previous certificate, %3.</source>
+            <translation>%1 von %2 Endpunkten liefern das vorherige Zertifikat aus, %3.</translation>
+        </message>
+        <message>
+            <source>%1 of %2 endpoints serve %3.</source>
+            <translation>%1 von %2 Endpunkten liefern %3 aus.</translation>
+        </message>
+        <message>
+            <source>Rolled back.</source>
+            <translation>Zurückgesetzt.</translation>
+        </message>
+        <message>
+            <source>This computer does not trust it.</source>
+            <translation>Dieser Computer vertraut ihm nicht.</translation>
         </message>
         <message>
             <source>No service of this cluster has settings for a web server in front</source>
@@ -13849,6 +15369,38 @@ Ausgeliefert von %2</translation>
             <translation>Die Wartungssperre liegt im Namespace %1, vorher in %2</translation>
         </message>
         <message>
+            <source>Withdrew the confirmation of the voters</source>
+            <translation>Bestätigung der Stimmberechtigten zurückgezogen</translation>
+        </message>
+        <message>
+            <source>There is no list of voters to confirm: either the cluster reports its voters itself, or it is not responding normally</source>
+            <translation>Es gibt keine Liste der Stimmberechtigten zu bestätigen: Entweder meldet der Cluster sie selbst, oder er antwortet nicht normal</translation>
+        </message>
+        <message>
+            <source>Check the cluster's status</source>
+            <translation>Prüfen Sie den Status des Clusters</translation>
+        </message>
+        <message>
+            <source>The nodes marked as voters are %1, not %2</source>
+            <translation>Als stimmberechtigt gekennzeichnet sind %1, nicht %2</translation>
+        </message>
+        <message>
+            <source>Name exactly these nodes. If etcd has other members, connect with etcd's client certificate instead</source>
+            <translation>Nennen Sie genau diese Knoten. Wenn etcd weitere Mitglieder hat, verbinden Sie sich stattdessen mit dem Client-Zertifikat von etcd</translation>
+        </message>
+        <message>
+            <source>the voters were confirmed by %1 on %2, not read from etcd</source>
+            <translation>die Stimmberechtigten wurden von %1 am %2 bestätigt und nicht aus etcd gelesen</translation>
+        </message>
+        <message>
+            <source>Confirmed that these are all the voters: %1</source>
+            <translation>Bestätigt, dass dies alle Stimmberechtigten sind: %1</translation>
+        </message>
+        <message>
+            <source>The confirmation of the voters is void, because the control-plane nodes changed</source>
+            <translation>Die Bestätigung der Stimmberechtigten ist verfallen, weil sich die Control-Plane-Knoten geändert haben</translation>
+        </message>
+        <message>
             <source>The cluster file lists no nodes</source>
             <translation>Die Clusterdatei nennt keine Knoten</translation>
         </message>
@@ -13971,6 +15523,26 @@ Ausgeliefert von %2</translation>
         <message>
             <source>List every host of the cluster</source>
             <translation>Geben Sie alle Hosts des Clusters an</translation>
+        </message>
+        <message>
+            <source>%1 contains no certificate</source>
+            <translation>%1 enthält kein Zertifikat</translation>
+        </message>
+        <message>
+            <source>Choose a PEM file with the certificate of the CA</source>
+            <translation>Wählen Sie eine PEM-Datei mit dem Zertifikat der CA</translation>
+        </message>
+        <message>
+            <source>The system %1 has no secret &quot;%2&quot;</source>
+            <translation>Das System %1 hat kein Geheimnis „%2“</translation>
+        </message>
+        <message>
+            <source>Connect without it</source>
+            <translation>Verbinden Sie ohne sie</translation>
+        </message>
+        <message>
+            <source>The definition of %1 was tested only against stand-ins, never against the product itself.</source>
+            <translation>Die Definition von %1 wurde nur mit Nachbildungen getestet, nie mit dem Produkt selbst.</translation>
         </message>
         <message>
             <source>The SSH configuration %1 does not exist</source>
@@ -14145,12 +15717,44 @@ Ausgeliefert von %2</translation>
             <translation>Diese Programmfassung schreibt keine Berichte</translation>
         </message>
         <message>
+            <source>it was sent to the run's previous coordinator</source>
+            <translation>darum wurde gebeten, wer den Lauf vorher ausführte</translation>
+        </message>
+        <message>
+            <source>it was requested %1 ago</source>
+            <translation>darum wurde vor %1 gebeten</translation>
+        </message>
+        <message>
+            <source>Run %1 pauses: its cluster is read-only now</source>
+            <translation>Lauf %1 hält an: Sein Cluster wird jetzt nur gelesen</translation>
+        </message>
+        <message>
+            <source>the run was being released</source>
+            <translation>der Lauf wurde gerade abgegeben</translation>
+        </message>
+        <message>
+            <source>it was not possible then</source>
+            <translation>es war in dem Moment nicht möglich</translation>
+        </message>
+        <message>
+            <source>the run was at another step by then</source>
+            <translation>der Lauf war inzwischen bei einem anderen Schritt</translation>
+        </message>
+        <message>
+            <source>Run %1: &quot;%2&quot;, asked by %3, was not carried out: %4</source>
+            <translation>Lauf %1: „%2“, von %3 erbeten, wurde nicht ausgeführt: %4</translation>
+        </message>
+        <message>
             <source>Run %1 cannot be read here, and another program is running it</source>
             <translation>Lauf %1 ist hier nicht lesbar, und ein anderes Programm führt ihn aus</translation>
         </message>
         <message>
             <source>Use that one, or end it first</source>
             <translation>Verwenden Sie jenes oder beenden Sie es zuerst</translation>
+        </message>
+        <message>
+            <source>continued outside the maintenance window</source>
+            <translation>außerhalb des Wartungsfensters fortgesetzt</translation>
         </message>
         <message>
             <source>asked to pause</source>
@@ -14171,14 +15775,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>the step was reported as not done</source>
             <translation>der Schritt wurde als nicht erledigt angegeben</translation>
-        </message>
-        <message>
-            <source>it was sent to the run's previous coordinator</source>
-            <translation>darum wurde gebeten, wer den Lauf vorher ausführte</translation>
-        </message>
-        <message>
-            <source>it was requested %1 ago</source>
-            <translation>darum wurde vor %1 gebeten</translation>
         </message>
         <message>
             <source>Run %1 is being released</source>
@@ -14227,26 +15823,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Run %1 is not waiting for a person here</source>
             <translation>Lauf %1 wartet hier nicht auf eine Person</translation>
-        </message>
-        <message>
-            <source>Run %1 pauses: its cluster is read-only now</source>
-            <translation>Lauf %1 hält an: Sein Cluster wird jetzt nur gelesen</translation>
-        </message>
-        <message>
-            <source>the run was being released</source>
-            <translation>der Lauf wurde gerade abgegeben</translation>
-        </message>
-        <message>
-            <source>it was not possible then</source>
-            <translation>es war in dem Moment nicht möglich</translation>
-        </message>
-        <message>
-            <source>the run was at another step by then</source>
-            <translation>der Lauf war inzwischen bei einem anderen Schritt</translation>
-        </message>
-        <message>
-            <source>Run %1: &quot;%2&quot;, asked by %3, was not carried out: %4</source>
-            <translation>Lauf %1: „%2“, von %3 erbeten, wurde nicht ausgeführt: %4</translation>
         </message>
         <message>
             <source>&quot;%1&quot; is not possible now</source>
@@ -14350,6 +15926,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Lowest margin %1</source>
             <translation>Kleinster Spielraum %1</translation>
+        </message>
+        <message>
+            <source> outside the planned outage</source>
+            <translation> außerhalb der geplanten Ausfallzeit</translation>
         </message>
         <message>
             <source> while a node is out</source>
@@ -14566,12 +16146,24 @@ Ausgeliefert von %2</translation>
             <translation>Beenden Sie das andere Programm oder versuchen Sie es gleich noch einmal</translation>
         </message>
         <message>
+            <source>The database %1 denies access: %2</source>
+            <translation>Die Datenbank %1 verweigert den Zugriff: %2</translation>
+        </message>
+        <message>
             <source>The disk of the store %1 is full</source>
             <translation>Die Platte des Speichers %1 ist voll</translation>
         </message>
         <message>
             <source>Free some space</source>
             <translation>Schaffen Sie Platz</translation>
+        </message>
+        <message>
+            <source>The store %1 is damaged (%2)</source>
+            <translation>Der Speicher %1 ist beschädigt (%2)</translation>
+        </message>
+        <message>
+            <source>Restore the file from a backup. Without a backup, rename it and connect your clusters again; their history stays in the renamed file</source>
+            <translation>Stellen Sie die Datei aus einer Sicherung wieder her. Ohne Sicherung benennen Sie sie um und verbinden Ihre Cluster erneut; deren Verlauf bleibt in der umbenannten Datei</translation>
         </message>
         <message>
             <source>The store %1 failed: %2</source>
@@ -14630,6 +16222,14 @@ Ausgeliefert von %2</translation>
             <translation>Stellen Sie sie aus einer Sicherung wieder her</translation>
         </message>
         <message>
+            <source>Rows that repeat another row exactly were not counted again: %1</source>
+            <translation>Zeilen, die eine andere Zeile genau wiederholen, wurden nicht erneut gezählt: %1</translation>
+        </message>
+        <message>
+            <source>The file has no usage that could be read</source>
+            <translation>Die Datei enthält keine lesbare Nutzung</translation>
+        </message>
+        <message>
             <source>Sessions have at most %1 attributes</source>
             <translation>Sitzungen haben höchstens %1 Merkmale</translation>
         </message>
@@ -14657,28 +16257,76 @@ Ausgeliefert von %2</translation>
             <translation>braucht SSH, aber ssh.shell ist none</translation>
         </message>
         <message>
-            <source>must start with http://, https:// or a variable, and contain no spaces</source>
-            <translation>muss mit http://, https:// oder einer Variablen beginnen und darf keine Leerzeichen enthalten</translation>
+            <source>a url that starts with / needs the field https</source>
+            <translation>eine url, die mit / beginnt, benötigt das Feld https</translation>
+        </message>
+        <message>
+            <source>only the requests of an action can save a file</source>
+            <translation>nur die Anfragen einer Aktion können eine Datei speichern</translation>
+        </message>
+        <message>
+            <source>the answer of a poll cannot be a poll</source>
+            <translation>die Antwort einer Abfrage kann selbst keine Abfrage sein</translation>
+        </message>
+        <message>
+            <source>the secret &quot;%1&quot; can only be sent in a request whose url starts with /</source>
+            <translation>das Geheimnis „%1“ kann nur in einer Anfrage gesendet werden, deren url mit / beginnt</translation>
         </message>
         <message>
             <source>give either run or request, not both</source>
             <translation>geben Sie entweder run oder request an, nicht beides</translation>
         </message>
         <message>
+            <source>must be a user name</source>
+            <translation>muss ein Benutzername sein</translation>
+        </message>
+        <message>
             <source>needs ssh.shell to be sh</source>
             <translation>verlangt, dass ssh.shell sh ist</translation>
+        </message>
+        <message>
+            <source>must be a port number or a variable</source>
+            <translation>muss eine Portnummer oder eine Variable sein</translation>
+        </message>
+        <message>
+            <source>each needs a url that starts with /, and takes neither node nor jq</source>
+            <translation>jede benötigt eine url, die mit / beginnt, und erlaubt weder node noch jq</translation>
+        </message>
+        <message>
+            <source>must list statuses from 300 to 499</source>
+            <translation>muss Statuscodes von 300 bis 499 aufzählen</translation>
+        </message>
+        <message>
+            <source>missing; give run or request</source>
+            <translation>fehlt; geben Sie run oder request an</translation>
+        </message>
+        <message>
+            <source>must have the form https://$address:PORT/PATH</source>
+            <translation>muss die Form https://$address:PORT/PATH haben</translation>
+        </message>
+        <message>
+            <source>each needs a url that starts with /, because of the key</source>
+            <translation>jede benötigt wegen des Schlüssels eine url, die mit / beginnt</translation>
+        </message>
+        <message>
+            <source>give either requests or instructions</source>
+            <translation>geben Sie entweder requests oder instructions an</translation>
+        </message>
+        <message>
+            <source>needs https or tls-endpoints</source>
+            <translation>benötigt https oder tls-endpoints</translation>
+        </message>
+        <message>
+            <source>needs the field https, and cannot have a default</source>
+            <translation>benötigt das Feld https und darf keinen Standardwert haben</translation>
         </message>
         <message>
             <source>looks like a secret, but settings are stored in plain text; read secrets from a file on the node</source>
             <translation>sieht nach einem Geheimnis aus, aber Einstellungen werden im Klartext gespeichert; lesen Sie Geheimnisse aus einer Datei auf dem Knoten</translation>
         </message>
         <message>
-            <source>give either poll or observe, not both</source>
-            <translation>geben Sie entweder poll oder observe an, nicht beides</translation>
-        </message>
-        <message>
-            <source>missing; give run or request</source>
-            <translation>fehlt; geben Sie run oder request an</translation>
+            <source>needs SSH, but ssh.on-demand is true</source>
+            <translation>benötigt SSH, aber ssh.on-demand ist true</translation>
         </message>
         <message>
             <source>must be a name of at most %1 characters, without commas</source>
@@ -14697,10 +16345,6 @@ Ausgeliefert von %2</translation>
             <translation>muss mindestens eine Regel enthalten</translation>
         </message>
         <message>
-            <source>is not a regular expression: %1</source>
-            <translation>ist kein regulärer Ausdruck: %1</translation>
-        </message>
-        <message>
             <source>must have a group in parentheses</source>
             <translation>muss eine Gruppe in Klammern enthalten</translation>
         </message>
@@ -14717,6 +16361,10 @@ Ausgeliefert von %2</translation>
             <translation>fehlt; geben Sie run, request oder check an</translation>
         </message>
         <message>
+            <source>must be a command, in a health gate of a system with ssh.hold</source>
+            <translation>muss ein Befehl sein, in einer Zustandsprüfung eines Systems mit ssh.hold</translation>
+        </message>
+        <message>
             <source>must be a command, because the action is one</source>
             <translation>muss ein Befehl sein, weil die Aktion einer ist</translation>
         </message>
@@ -14731,22 +16379,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>must be a plain file name, in an action that runs in a shell</source>
             <translation>muss ein einfacher Dateiname sein, in einer Aktion, die in einer Shell läuft</translation>
-        </message>
-        <message>
-            <source>The system %1 has no setting &quot;%2&quot;</source>
-            <translation>Das System %1 hat keine Einstellung „%2“</translation>
-        </message>
-        <message>
-            <source>Connect without it</source>
-            <translation>Verbinden Sie ohne sie</translation>
-        </message>
-        <message>
-            <source>Its settings are %1</source>
-            <translation>Seine Einstellungen sind %1</translation>
-        </message>
-        <message>
-            <source>The setting &quot;%1&quot; is longer than %2 characters</source>
-            <translation>Die Einstellung „%1“ ist länger als %2 Zeichen</translation>
         </message>
         <message>
             <source>%1: system: must be &quot;%2&quot;, the id of its definition</source>
@@ -14799,6 +16431,58 @@ Ausgeliefert von %2</translation>
         <message>
             <source>its output is too large</source>
             <translation>seine Ausgabe ist zu groß</translation>
+        </message>
+        <message>
+            <source>must give a text for each name, and names must match %1</source>
+            <translation>muss für jeden Namen einen Text angeben, und Namen müssen %1 entsprechen</translation>
+        </message>
+        <message>
+            <source>cannot be combined with poll</source>
+            <translation>kann nicht mit poll kombiniert werden</translation>
+        </message>
+        <message>
+            <source>must start with /, http://, https:// or a variable, and contain no spaces</source>
+            <translation>muss mit /, http://, https:// oder einer Variablen beginnen und darf keine Leerzeichen enthalten</translation>
+        </message>
+        <message>
+            <source>repeats the request, so it needs GET or HEAD and no expect</source>
+            <translation>wiederholt die Anfrage und benötigt daher GET oder HEAD und kein expect</translation>
+        </message>
+        <message>
+            <source>needs until</source>
+            <translation>benötigt until</translation>
+        </message>
+        <message>
+            <source>needs save</source>
+            <translation>benötigt save</translation>
+        </message>
+        <message>
+            <source>must be a plain file name, in a request without until or pages</source>
+            <translation>muss ein einfacher Dateiname sein, in einer Anfrage ohne until oder pages</translation>
+        </message>
+        <message>
+            <source>give either request or a list of requests</source>
+            <translation>geben Sie entweder request oder eine Liste requests an</translation>
+        </message>
+        <message>
+            <source>The setting &quot;%1&quot; is a secret</source>
+            <translation>Die Einstellung „%1“ ist ein Geheimnis</translation>
+        </message>
+        <message>
+            <source>Enter it as a secret, so that it goes to the keychain</source>
+            <translation>Geben Sie sie als Geheimnis ein, damit sie im Schlüsselbund gespeichert wird</translation>
+        </message>
+        <message>
+            <source>The system %1 has no setting &quot;%2&quot;</source>
+            <translation>Das System %1 hat keine Einstellung „%2“</translation>
+        </message>
+        <message>
+            <source>Its settings are %1</source>
+            <translation>Seine Einstellungen sind %1</translation>
+        </message>
+        <message>
+            <source>The setting &quot;%1&quot; is longer than %2 characters</source>
+            <translation>Die Einstellung „%1“ ist länger als %2 Zeichen</translation>
         </message>
     </context>
     <context>
@@ -14858,6 +16542,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>where the maintenance lease is kept (default: the context's namespace, or as it was)</source>
             <translation>wo die Wartungssperre liegt (Vorgabe: der Namespace des Kontexts, oder wie bisher)</translation>
+        </message>
+        <message>
+            <source>read a secret setting of the system definition from this file (may be repeated)</source>
+            <translation>eine geheime Einstellung der Systemdefinition aus dieser Datei lesen (wiederholbar)</translation>
         </message>
         <message>
             <source>show the commands of a new or changed system definition, and accept them</source>
@@ -15020,6 +16708,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Bei einem verbundenen Cluster ändert quoratectl cluster lease-namespace NAME den Namespace</translation>
         </message>
         <message>
+            <source>No value was given for &quot;%1&quot;; give one with --secret ID=FILE</source>
+            <translation>Für „%1“ wurde kein Wert angegeben; geben Sie ihn mit --secret ID=FILE an</translation>
+        </message>
+        <message>
             <source>The host key of %1 is not known; it is %2</source>
             <translation>Der Hostschlüssel von %1 ist nicht bekannt; er lautet %2</translation>
         </message>
@@ -15096,12 +16788,36 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>wie viele Sicherungen auf jedem Knoten bleiben (Vorgabe 3)</translation>
         </message>
         <message>
+            <source>The list names no endpoint</source>
+            <translation>Die Liste nennt keinen Endpunkt</translation>
+        </message>
+        <message>
+            <source>Write one HOST:PORT or URL on each line</source>
+            <translation>Schreiben Sie in jede Zeile ein HOST:PORT oder eine URL</translation>
+        </message>
+        <message>
+            <source>%1, line %2</source>
+            <translation>%1, Zeile %2</translation>
+        </message>
+        <message>
             <source>Standard output is for --json already</source>
             <translation>Die Standardausgabe ist schon für --json</translation>
         </message>
         <message>
             <source>Name a file instead of &quot;-&quot;</source>
             <translation>Nennen Sie statt „-“ eine Datei</translation>
+        </message>
+        <message>
+            <source>&quot;%1&quot; matches %2 of your CAs</source>
+            <translation>„%1“ passt zu %2 Ihrer CAs</translation>
+        </message>
+        <message>
+            <source>Give the SHA-256 fingerprint of one of them</source>
+            <translation>Geben Sie den SHA-256-Fingerabdruck einer davon an</translation>
+        </message>
+        <message>
+            <source>No CA has been added</source>
+            <translation>Es wurde keine CA hinzugefügt</translation>
         </message>
         <message>
             <source>Show what every endpoint serves, earliest expiry first</source>
@@ -15124,6 +16840,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>die Tabelle dort als CSV schreiben; „-“ ist die Standardausgabe</translation>
         </message>
         <message>
+            <source>Add your own CAs to those that certificate checks trust, and list them</source>
+            <translation>Eigene CAs für Zertifikatsprüfungen als vertrauenswürdig hinzufügen und auflisten</translation>
+        </message>
+        <message>
+            <source>stop trusting the CA with this name or SHA-256 fingerprint</source>
+            <translation>der CA mit diesem Namen oder SHA-256-Fingerabdruck nicht mehr vertrauen</translation>
+        </message>
+        <message>
             <source>Standard input cannot be read</source>
             <translation>Die Standardeingabe ist nicht lesbar</translation>
         </message>
@@ -15144,6 +16868,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>einem anderen Zertifikat</translation>
         </message>
         <message>
+            <source>These files hold no certificate: %1</source>
+            <translation>Diese Dateien enthalten kein Zertifikat: %1</translation>
+        </message>
+        <message>
             <source>%1 serves by %2%3:</source>
             <translation>%1 bedient mit %2%3:</translation>
         </message>
@@ -15152,8 +16880,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>, und verlangt ein Client-Zertifikat</translation>
         </message>
         <message>
-            <source>%1 does not: %2</source>
-            <translation>%1 tut es nicht: %2</translation>
+            <source>Its root on this computer is %1</source>
+            <translation>Seine Wurzel auf diesem Computer ist %1</translation>
         </message>
         <message>
             <source>--host is empty</source>
@@ -15162,14 +16890,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Name the host, or leave --host out</source>
             <translation>Nennen Sie den Host, oder lassen Sie --host weg</translation>
-        </message>
-        <message>
-            <source>Trusted as a TLS server</source>
-            <translation>Als TLS-Server vertraut</translation>
-        </message>
-        <message>
-            <source>Not trusted as a TLS server</source>
-            <translation>Als TLS-Server nicht vertraut</translation>
         </message>
         <message>
             <source>  %1, until %2, issued by %3</source>
@@ -15348,6 +17068,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>wofür er da ist: production, staging, test oder practice</translation>
         </message>
         <message>
+            <source>confirm that these are all the voters (see: cluster voters)</source>
+            <translation>bestätigen, dass dies alle Stimmberechtigten sind (siehe: cluster voters)</translation>
+        </message>
+        <message>
             <source>the system that the hosts run (see: system list)</source>
             <translation>das System, das auf den Hosts läuft (siehe: system list)</translation>
         </message>
@@ -15424,24 +17148,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>abgelehnt  %1</translation>
         </message>
         <message>
-            <source>It can be applied. Nothing was changed</source>
-            <translation>Es lässt sich anwenden. Nichts wurde geändert</translation>
-        </message>
-        <message>
-            <source>It cannot be applied. Nothing was changed</source>
-            <translation>Es lässt sich nicht anwenden. Nichts wurde geändert</translation>
-        </message>
-        <message>
-            <source>The cluster has the certificate of %1</source>
-            <translation>Der Cluster hat das Zertifikat von %1</translation>
-        </message>
-        <message>
-            <source>. No endpoint is known that serves it</source>
-            <translation>. Kein Endpunkt ist bekannt, der es ausliefert</translation>
-        </message>
-        <message>
-            <source>%1 of %2 endpoints serve %3</source>
-            <translation>%1 von %2 Endpunkten liefern %3 aus</translation>
+            <source>still serves another certificate</source>
+            <translation>liefert noch ein anderes Zertifikat aus</translation>
         </message>
         <message>
             <source>This product takes a certificate only by hand</source>
@@ -15452,8 +17160,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Es wird beobachtet, bis jeder Endpunkt es ausliefert</translation>
         </message>
         <message>
-            <source>  %1 of %2 endpoints serve the new one</source>
-            <translation>  %1 von %2 Endpunkten liefern das neue aus</translation>
+            <source>  %1 of %2 endpoints serve it</source>
+            <translation>  %1 von %2 Endpunkten liefern es aus</translation>
         </message>
         <message>
             <source> Type yes to continue:</source>
@@ -15464,8 +17172,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Auf %1 Endpunkte anwenden?</translation>
         </message>
         <message>
-            <source>Go back to the former certificate?</source>
-            <translation>Zum früheren Zertifikat zurückkehren?</translation>
+            <source>Nothing was changed.</source>
+            <translation>Es wurde nichts geändert.</translation>
+        </message>
+        <message>
+            <source>The rollback installs %1.</source>
+            <translation>Das Zurücksetzen installiert %1.</translation>
+        </message>
+        <message>
+            <source>Restore %1?</source>
+            <translation>%1 wiederherstellen?</translation>
         </message>
         <message>
             <source>keep the current pair there for rollback, not in the keychain</source>
@@ -15530,6 +17246,46 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>write the report of the run there when it has ended</source>
             <translation>den Bericht des Laufs dorthin schreiben, wenn er beendet ist</translation>
+        </message>
+        <message>
+            <source>it runs version %1</source>
+            <translation>er läuft mit Version %1</translation>
+        </message>
+        <message>
+            <source>it is the leader</source>
+            <translation>er führt</translation>
+        </message>
+        <message>
+            <source>its roles are %1</source>
+            <translation>seine Rollen sind %1</translation>
+        </message>
+        <message>
+            <source>Answer %1</source>
+            <translation>Antwort %1</translation>
+        </message>
+        <message>
+            <source>Answer %1: no response</source>
+            <translation>Antwort %1: keine Reaktion</translation>
+        </message>
+        <message>
+            <source>Answer %1: status %2</source>
+            <translation>Antwort %1: Status %2</translation>
+        </message>
+        <message>
+            <source>Result of jq</source>
+            <translation>Ergebnis von jq</translation>
+        </message>
+        <message>
+            <source>Active sessions: %1</source>
+            <translation>Aktive Sitzungen: %1</translation>
+        </message>
+        <message>
+            <source>Median poll time: %1 ms</source>
+            <translation>Median der Abfragedauer: %1 ms</translation>
+        </message>
+        <message>
+            <source>The active sessions cannot be read: %1</source>
+            <translation>Die aktiven Sitzungen können nicht gelesen werden: %1</translation>
         </message>
         <message>
             <source>There is no such node: %1</source>
@@ -15672,8 +17428,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>keine Namen von Benutzern, Rechnern und Adressen zeigen</translation>
         </message>
         <message>
-            <source>Import usage data: CSV, TSV, a FlexNet log or lmstat output</source>
-            <translation>Übernehmen, wer was genutzt hat: CSV, TSV, ein FlexNet-Protokoll oder die Ausgabe von lmstat</translation>
+            <source>Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output</source>
+            <translation>Nutzungsdaten importieren: CSV, TSV, XLSX, ein FlexNet-Protokoll oder eine Ausgabe von lmstat</translation>
         </message>
         <message>
             <source>of dates like 01/02/2024: dmy, mdy or ymd</source>
@@ -15916,6 +17672,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>  Warnung %1: %2</translation>
         </message>
         <message>
+            <source>%1 needs a date and a time, not &quot;%2&quot;</source>
+            <translation>%1 benötigt ein Datum und eine Uhrzeit, nicht „%2“</translation>
+        </message>
+        <message>
+            <source>Write it like &quot;2027-03-31 22:00&quot; for local time, or 2027-03-31T22:00Z for UTC</source>
+            <translation>Schreiben Sie &quot;2027-03-31 22:00&quot; für Ortszeit oder 2027-03-31T22:00Z für UTC</translation>
+        </message>
+        <message>
             <source>%1 succeeded, %2 waited for a person, %3 failed; about %4, nine of ten within %5</source>
             <translation>%1 gelungen, %2 warteten auf eine Person, %3 fehlgeschlagen; etwa %4, neun von zehn innerhalb von %5</translation>
         </message>
@@ -15928,8 +17692,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>--runs und --seed sind ganze Zahlen, --runs mindestens 1</translation>
         </message>
         <message>
+            <source>of the procedure (may be repeated)</source>
+            <translation>des Verfahrens (auch mehrmals)</translation>
+        </message>
+        <message>
             <source>List the procedures of the cluster's system, or all</source>
             <translation>Die Verfahren für das System des Clusters auflisten, oder alle</translation>
+        </message>
+        <message>
+            <source>Compare the cluster's procedures, and say why one does not fit</source>
+            <translation>Die Verfahren des Clusters vergleichen und begründen, warum eines nicht passt</translation>
         </message>
         <message>
             <source>Make a plan</source>
@@ -15944,8 +17716,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Stimmberechtigte, die über die Mehrheit hinaus bereit bleiben müssen (Vorgabe 0)</translation>
         </message>
         <message>
-            <source>of the procedure (may be repeated)</source>
-            <translation>des Verfahrens (auch mehrmals)</translation>
+            <source>start of the maintenance window; the run waits until then</source>
+            <translation>Beginn des Wartungsfensters; der Lauf wartet bis dahin</translation>
+        </message>
+        <message>
+            <source>end of the window; no node is started that would finish later</source>
+            <translation>Ende des Fensters; es wird kein Knoten begonnen, der später fertig würde</translation>
         </message>
         <message>
             <source>only these nodes; for procedures that install nothing</source>
@@ -15988,6 +17764,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Zeigen, welcher Knoten welches Produkt hat, Unterschiede zuerst</translation>
         </message>
         <message>
+            <source>List the licences that the nodes report, and when they expire</source>
+            <translation>Die von den Knoten gemeldeten Lizenzen mit ihrem Ablauf auflisten</translation>
+        </message>
+        <message>
             <source>Install activation files on the nodes that lack them</source>
             <translation>Aktivierungsdateien auf den Knoten installieren, denen sie fehlen</translation>
         </message>
@@ -16004,8 +17784,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Zeigen, was die Knoten nicht gemeinsam haben</translation>
         </message>
         <message>
-            <source>carry out what makes them alike</source>
-            <translation>ausführen, was sie angleicht</translation>
+            <source>apply the changes that bring the nodes in sync</source>
+            <translation>die Änderungen anwenden, die die Knoten angleichen</translation>
         </message>
         <message>
             <source>&quot;%1&quot; is not KEY=VALUE</source>
@@ -16216,6 +17996,14 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>quoratectl run list zeigt sie</translation>
         </message>
         <message>
+            <source>Give it with --value</source>
+            <translation>Geben Sie ihn mit --value an</translation>
+        </message>
+        <message>
+            <source>Leave out --value</source>
+            <translation>Lassen Sie --value weg</translation>
+        </message>
+        <message>
             <source>Run %1 is at step %2, &quot;%3&quot;, and not at %4</source>
             <translation>Lauf %1 ist bei Schritt %2, „%3“, und nicht bei %4</translation>
         </message>
@@ -16260,6 +18048,22 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Lauf %1: als von Hand wiederhergestellt vermerkt: %2</translation>
         </message>
         <message>
+            <source>The run starts when the maintenance window opens at %1.</source>
+            <translation>Der Lauf startet mit dem Beginn des Wartungsfensters (%1).</translation>
+        </message>
+        <message>
+            <source>What to look for: %1</source>
+            <translation>Worauf Sie achten: %1</translation>
+        </message>
+        <message>
+            <source>To enter &quot;%1&quot;: %2 --value TEXT</source>
+            <translation>Um „%1“ einzugeben: %2 --value TEXT</translation>
+        </message>
+        <message>
+            <source>To confirm: %1</source>
+            <translation>Zum Bestätigen: %1</translation>
+        </message>
+        <message>
             <source>only if the run is at this step, as run show numbers it</source>
             <translation>nur wenn der Lauf bei diesem Schritt ist, wie run show ihn nummeriert</translation>
         </message>
@@ -16294,6 +18098,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Mark the manual step as done</source>
             <translation>Angeben, dass der Schritt von Hand erledigt ist</translation>
+        </message>
+        <message>
+            <source>the value that the step asks for</source>
+            <translation>der Wert, nach dem der Schritt fragt</translation>
         </message>
         <message>
             <source>Mark the manual step as not done</source>
@@ -16364,6 +18172,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>die ZIP-Datei (Standard: quorate-support-DATE-TIME.zip)</translation>
         </message>
         <message>
+            <source>--secret needs ID=FILE, and the file must exist</source>
+            <translation>--secret benötigt ID=FILE, und die Datei muss existieren</translation>
+        </message>
+        <message>
             <source>The definition in %1 runs these commands on your hosts:</source>
             <translation>Die Definition in %1 führt diese Befehle auf Ihren Hosts aus:</translation>
         </message>
@@ -16380,34 +18192,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>--setting braucht ID=WERT, nicht „%1“</translation>
         </message>
         <message>
-            <source>it runs version %1</source>
-            <translation>er läuft mit Version %1</translation>
-        </message>
-        <message>
-            <source>it is the leader</source>
-            <translation>er führt</translation>
-        </message>
-        <message>
-            <source>its roles are %1</source>
-            <translation>seine Rollen sind %1</translation>
-        </message>
-        <message>
-            <source>Answer %1: no response</source>
-            <translation>Antwort %1: keine Reaktion</translation>
-        </message>
-        <message>
-            <source>Answer %1: status %2</source>
-            <translation>Antwort %1: Status %2</translation>
-        </message>
-        <message>
-            <source>Result of jq</source>
-            <translation>Ergebnis von jq</translation>
-        </message>
-        <message>
-            <source>Median poll time: %1 ms</source>
-            <translation>Median der Abfragedauer: %1 ms</translation>
-        </message>
-        <message>
             <source>%1/system.yaml: %2: %3</source>
             <translation>%1/system.yaml: %2: %3</translation>
         </message>
@@ -16420,12 +18204,24 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Die Definition von %1 ist gültig, ebenso ihre Verfahren: %2</translation>
         </message>
         <message>
+            <source>* Tested only against stand-ins, never against the product itself. Such a cluster starts read-only.</source>
+            <translation>* Nur mit Nachbildungen getestet, nie mit dem Produkt selbst. Ein solcher Cluster ist zunächst schreibgeschützt.</translation>
+        </message>
+        <message>
+            <source>  Begin with: quoratectl system try ID HOST</source>
+            <translation>  Beginnen Sie mit: quoratectl system try ID HOST</translation>
+        </message>
+        <message>
             <source>Edit system.yaml in this folder, then run: quoratectl system check %1</source>
             <translation>Bearbeiten Sie system.yaml in diesem Ordner, und führen Sie dann aus: quoratectl system check %1</translation>
         </message>
         <message>
             <source>--repeat needs a number from 0 to %1</source>
             <translation>--repeat braucht eine Zahl von 0 bis %1</translation>
+        </message>
+        <message>
+            <source>The cluster is read-only. First compare the verdict of &quot;quoratectl system try %1 HOST&quot; with the product's own console. To allow changes: quoratectl --cluster %2 cluster read-only off</source>
+            <translation>Der Cluster ist schreibgeschützt. Vergleichen Sie zuerst das Ergebnis von &quot;quoratectl system try %1 HOST&quot; mit der Konsole des Produkts. Um Änderungen zu erlauben: quoratectl --cluster %2 cluster read-only off</translation>
         </message>
         <message>
             <source>To connect hosts over SSH, give --system ID and every HOST</source>
@@ -16476,6 +18272,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>eine Einstellung der Systemdefinition (mehrfach möglich)</translation>
         </message>
         <message>
+            <source>the CA that signed the hosts' HTTPS certificates</source>
+            <translation>die CA, die die HTTPS-Zertifikate der Hosts signiert hat</translation>
+        </message>
+        <message>
             <source>yes, until </source>
             <translation>ja, bis </translation>
         </message>
@@ -16490,6 +18290,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>%1 serves %2, issued by %3, until %4, SHA-256 %5</source>
             <translation>%1 liefert %2 aus, ausgestellt von %3, bis %4, SHA-256 %5</translation>
+        </message>
+        <message>
+            <source>Nothing was checked, because that takes at least two servers</source>
+            <translation>Es wurde nichts geprüft, weil dafür mindestens zwei Server nötig sind</translation>
         </message>
         <message>
             <source>Choose another folder, or use --yes to replace it</source>
@@ -16530,6 +18334,30 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>continue despite this warning (may be repeated)</source>
             <translation>trotz dieser Warnung fortfahren (auch mehrmals)</translation>
+        </message>
+        <message>
+            <source>%1 (as the cluster reports them)</source>
+            <translation>%1 (wie der Cluster sie meldet)</translation>
+        </message>
+        <message>
+            <source>%1 (assumed; there may be more)</source>
+            <translation>%1 (angenommen; es kann weitere geben)</translation>
+        </message>
+        <message>
+            <source>Give either the nodes or --withdraw</source>
+            <translation>Geben Sie entweder die Knoten oder --withdraw an</translation>
+        </message>
+        <message>
+            <source>If you know that etcd has no other members, confirm them: quoratectl --cluster %1 cluster voters %2</source>
+            <translation>Wenn Sie wissen, dass etcd keine weiteren Mitglieder hat, bestätigen Sie sie: quoratectl --cluster %1 cluster voters %2</translation>
+        </message>
+        <message>
+            <source>Show who votes, or confirm that these nodes are all the voters</source>
+            <translation>Die Stimmberechtigten anzeigen oder bestätigen, dass diese Knoten alle sind</translation>
+        </message>
+        <message>
+            <source>withdraw the confirmation</source>
+            <translation>die Bestätigung zurückziehen</translation>
         </message>
         <message>
             <source>Users connect directly to the cluster.</source>
@@ -17013,6 +18841,1526 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     </context>
     <context>
         <name>systems</name>
+        <message>
+            <source>CipherTrust Manager, online in place (practice)</source>
+            <translation>CipherTrust Manager, online und an Ort und Stelle (Übung)</translation>
+        </message>
+        <message>
+            <source>MSS appliance, one node at a time (practice)</source>
+            <translation>MSS-Appliance, ein Knoten nach dem anderen (Übung)</translation>
+        </message>
+        <message>
+            <source>MSS before 14, one server at a time (practice)</source>
+            <translation>MSS vor 14, ein Server nach dem anderen (Übung)</translation>
+        </message>
+        <message>
+            <source>Downgrade a CipherTrust Manager and erase its data</source>
+            <translation>Downgrade eines CipherTrust Manager mit Löschung seiner Daten</translation>
+        </message>
+        <message>
+            <source>Only a single appliance that is not in a cluster can be downgraded.</source>
+            <translation>Ein Downgrade ist nur für eine einzelne Appliance möglich, die zu keinem Cluster gehört.</translation>
+        </message>
+        <message>
+            <source>The downgrade erases all keys, accounts and settings. Only the backup files on the appliance remain. The operating system and the HSM drivers are not downgraded, so use the appliance for tests only afterwards, never in production.</source>
+            <translation>Das Downgrade löscht alle Schlüssel, Konten und Einstellungen. Nur die Sicherungsdateien auf der Appliance bleiben erhalten. Betriebssystem und HSM-Treiber bleiben auf dem neueren Stand; verwenden Sie die Appliance danach nur für Tests, nie produktiv.</translation>
+        </message>
+        <message>
+            <source>The erased data can be recovered only by upgrading again and restoring the backup that this run took. That backup cannot be restored on the older version.</source>
+            <translation>Die gelöschten Daten lassen sich nur zurückholen, indem Sie das Upgrade wiederholen und die Sicherung dieses Laufs wiederherstellen. Auf der älteren Version kann diese Sicherung nicht wiederhergestellt werden.</translation>
+        </message>
+        <message>
+            <source>How long a node must stay healthy before the run continues (at least 10 s)</source>
+            <translation>Wie lange ein Knoten stabil laufen muss, bevor der Lauf fortfährt (mindestens 10 s)</translation>
+        </message>
+        <message>
+            <source>2 min</source>
+            <translation>2 min</translation>
+        </message>
+        <message>
+            <source>The node is ready</source>
+            <translation>Der Knoten ist bereit</translation>
+        </message>
+        <message>
+            <source>Repair the node before you continue.</source>
+            <translation>Reparieren Sie den Knoten, bevor Sie fortfahren.</translation>
+        </message>
+        <message>
+            <source>A backup and its key are downloaded before the first change</source>
+            <translation>Vor der ersten Änderung werden eine Sicherung und ihr Schlüssel heruntergeladen</translation>
+        </message>
+        <message>
+            <source>Take the backup again.</source>
+            <translation>Erstellen Sie die Sicherung erneut.</translation>
+        </message>
+        <message>
+            <source>Download a backup and its key</source>
+            <translation>Sicherung und ihren Schlüssel herunterladen</translation>
+        </message>
+        <message>
+            <source>Run ks_downgrade.sh</source>
+            <translation>ks_downgrade.sh ausführen</translation>
+        </message>
+        <message>
+            <source>Set up the appliance again</source>
+            <translation>Appliance neu einrichten</translation>
+        </message>
+        <message>
+            <source>If the output of ks_downgrade.sh asks for a reboot, reboot {first-node} now. Then sign in to the web console with the factory password, and create the account that Quorate uses again, with its former password. If the appliance has a new certificate, connect it again in Quorate and accept that certificate.</source>
+            <translation>Wenn die Ausgabe von ks_downgrade.sh einen Neustart verlangt, starten Sie {first-node} jetzt neu. Melden Sie sich dann mit dem Werkspasswort an der Webkonsole an, und legen Sie das von Quorate verwendete Konto mit seinem bisherigen Passwort wieder an. Wenn die Appliance ein neues Zertifikat hat, verbinden Sie sie in Quorate erneut und nehmen Sie dieses Zertifikat an.</translation>
+        </message>
+        <message>
+            <source>The web console shows version {target-version}.</source>
+            <translation>Die Webkonsole zeigt die Version {target-version}.</translation>
+        </message>
+        <message>
+            <source>Can the account that Quorate uses sign in again?</source>
+            <translation>Kann sich das von Quorate verwendete Konto wieder anmelden?</translation>
+        </message>
+        <message>
+            <source>Wait until the services have started</source>
+            <translation>Warten, bis die Dienste gestartet sind</translation>
+        </message>
+        <message>
+            <source>Upgrade a CipherTrust Manager cluster offline with cmupdate</source>
+            <translation>Offline-Upgrade eines CipherTrust-Manager-Clusters mit cmupdate</translation>
+        </message>
+        <message>
+            <source>This method is for a cluster of two or more nodes.</source>
+            <translation>Diese Methode ist für Cluster mit mindestens zwei Knoten.</translation>
+        </message>
+        <message>
+            <source>cmupdate switches off the REST API of all nodes, so clients cannot use the cluster during part of the upgrade.</source>
+            <translation>cmupdate schaltet die REST-API aller Knoten ab; Clients können den Cluster daher während eines Teils des Upgrades nicht nutzen.</translation>
+        </message>
+        <message>
+            <source>Nothing has to be undone until cmupdate upgrade starts. After that, going back means a factory reset, an upgrade to the old version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.</source>
+            <translation>Bis cmupdate upgrade startet, ist nichts rückgängig zu machen. Danach erfordert die Rückkehr ein Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung dieses Laufs. Eine Sicherung der neuen Version kann auf der alten nicht wiederhergestellt werden.</translation>
+        </message>
+        <message>
+            <source>Version to install, such as 2.11.0</source>
+            <translation>Zu installierende Version, etwa 2.11.0</translation>
+        </message>
+        <message>
+            <source>Audit records are written to the database</source>
+            <translation>Audit-Einträge werden in die Datenbank geschrieben</translation>
+        </message>
+        <message>
+            <source>The clients of the cluster are stopped</source>
+            <translation>Die Clients des Clusters sind angehalten</translation>
+        </message>
+        <message>
+            <source>Repair or rejoin the nodes that are not ready, and remove obsolete members.</source>
+            <translation>Reparieren Sie die Knoten, die nicht bereit sind, oder lassen Sie sie neu beitreten, und entfernen Sie veraltete Mitglieder.</translation>
+        </message>
+        <message>
+            <source>Every node has 12 GB free in addition to the archive</source>
+            <translation>Jeder Knoten hat neben dem Archiv 12 GB frei</translation>
+        </message>
+        <message>
+            <source>Delete old archives and backups from the node.</source>
+            <translation>Löschen Sie alte Archive und Sicherungen vom Knoten.</translation>
+        </message>
+        <message>
+            <source>Bring all nodes to one version with the online or the rebuild method first.</source>
+            <translation>Bringen Sie zuerst alle Knoten mit der Online-Methode oder durch Neuaufbau auf dieselbe Version.</translation>
+        </message>
+        <message>
+            <source>Check that every member is ready</source>
+            <translation>Prüfen, ob jedes Mitglied bereit ist</translation>
+        </message>
+        <message>
+            <source>Check where audit records are stored</source>
+            <translation>Prüfen, wo Audit-Einträge gespeichert werden</translation>
+        </message>
+        <message>
+            <source>Stop writing audit records to the database</source>
+            <translation>Audit-Einträge nicht mehr in die Datenbank schreiben</translation>
+        </message>
+        <message>
+            <source>cmupdate refuses a cluster that writes audit records to its database. On one node, run: ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value false</source>
+            <translation>cmupdate lehnt einen Cluster ab, der Audit-Einträge in seine Datenbank schreibt. Führen Sie auf einem Knoten aus: ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value false</translation>
+        </message>
+        <message>
+            <source>Is the property false now?</source>
+            <translation>Ist die Eigenschaft jetzt false?</translation>
+        </message>
+        <message>
+            <source>Install cmupdate on your computer</source>
+            <translation>cmupdate auf Ihrem Computer installieren</translation>
+        </message>
+        <message>
+            <source>Download cmupdate for your operating system and the archive of version {target-version} from the Thales support portal. Rename the program to cmupdate, and run it once with full privileges. On macOS, you may have to allow it under Security &amp; Privacy. It needs the ssh command (Windows 10 or later; PuTTY does not work), so log in once as ksadmin to each of these nodes and accept its host key: {nodes}</source>
+            <translation>Laden Sie cmupdate für Ihr Betriebssystem und das Archiv der Version {target-version} aus dem Supportportal von Thales herunter. Benennen Sie das Programm in cmupdate um, und führen Sie es einmal mit vollen Rechten aus. Unter macOS müssen Sie es möglicherweise unter „Sicherheit &amp; Datenschutz“ erlauben. Es benötigt den Befehl ssh (ab Windows 10; PuTTY funktioniert nicht). Melden Sie sich daher an jedem dieser Knoten einmal als ksadmin an, und nehmen Sie seinen Hostschlüssel an: {nodes}</translation>
+        </message>
+        <message>
+            <source>cmupdate lists the commands prepare and upgrade.</source>
+            <translation>cmupdate nennt die Befehle prepare und upgrade.</translation>
+        </message>
+        <message>
+            <source>Does cmupdate run, and does ssh know every node?</source>
+            <translation>Läuft cmupdate, und kennt ssh jeden Knoten?</translation>
+        </message>
+        <message>
+            <source>Run cmupdate prepare</source>
+            <translation>cmupdate prepare ausführen</translation>
+        </message>
+        <message>
+            <source>KEY is the private key of ksadmin (separate several with commas), and ARCHIVE is the upgrade file. The upload can take long; the file grows in the home folder of ksadmin on each node. Correct any problem that is reported, and run the command again. If the signature cannot be verified, download the archive again. Run: cmupdate prepare --identities KEY --nodes {first-address} --file ARCHIVE --all</source>
+            <translation>KEY ist der private Schlüssel von ksadmin (mehrere durch Kommas trennen), ARCHIVE die Upgrade-Datei. Das Hochladen kann lange dauern; die Datei wächst auf jedem Knoten im Home-Ordner von ksadmin. Beheben Sie jedes gemeldete Problem, und wiederholen Sie den Befehl. Wenn die Signatur nicht geprüft werden kann, laden Sie das Archiv erneut herunter. Führen Sie aus: cmupdate prepare --identities KEY --nodes {first-address} --file ARCHIVE --all</translation>
+        </message>
+        <message>
+            <source>Before you answer y, check that cmupdate lists exactly these nodes: {nodes}. Its log is in the current folder.</source>
+            <translation>Prüfen Sie vor der Antwort y, ob cmupdate genau diese Knoten nennt: {nodes}. Sein Protokoll liegt im aktuellen Ordner.</translation>
+        </message>
+        <message>
+            <source>Did cmupdate prepare finish without a problem?</source>
+            <translation>Wurde cmupdate prepare ohne Probleme beendet?</translation>
+        </message>
+        <message>
+            <source>Check that the archive is on the node</source>
+            <translation>Prüfen, ob das Archiv auf dem Knoten liegt</translation>
+        </message>
+        <message>
+            <source>Stop the clients</source>
+            <translation>Clients anhalten</translation>
+        </message>
+        <message>
+            <source>Stop as much of the traffic to the cluster as you can.</source>
+            <translation>Stoppen Sie den Datenverkehr zum Cluster so weit wie möglich.</translation>
+        </message>
+        <message>
+            <source>Are the clients stopped?</source>
+            <translation>Sind die Clients angehalten?</translation>
+        </message>
+        <message>
+            <source>Run cmupdate upgrade</source>
+            <translation>cmupdate upgrade ausführen</translation>
+        </message>
+        <message>
+            <source>Use the same KEY and ARCHIVE as before. cmupdate switches off the REST API, upgrades every node, and switches the API on again. Run: cmupdate upgrade --identities KEY --nodes {first-address} --file ARCHIVE --all</source>
+            <translation>Verwenden Sie KEY und ARCHIVE wie zuvor. cmupdate schaltet die REST-API ab, aktualisiert jeden Knoten und schaltet die API wieder ein. Führen Sie aus: cmupdate upgrade --identities KEY --nodes {first-address} --file ARCHIVE --all</translation>
+        </message>
+        <message>
+            <source>Before you answer y, check that cmupdate lists exactly these nodes: {nodes}.</source>
+            <translation>Prüfen Sie vor der Antwort y, ob cmupdate genau diese Knoten nennt: {nodes}.</translation>
+        </message>
+        <message>
+            <source>Has cmupdate upgrade finished?</source>
+            <translation>Ist cmupdate upgrade beendet?</translation>
+        </message>
+        <message>
+            <source>Wait until every node runs the new version</source>
+            <translation>Warten, bis auf jedem Knoten die neue Version läuft</translation>
+        </message>
+        <message>
+            <source>Write audit records to the database again</source>
+            <translation>Audit-Einträge wieder in die Datenbank schreiben</translation>
+        </message>
+        <message>
+            <source>Audit records were written to the database before this upgrade. If you still need that, run on one node: ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value true</source>
+            <translation>Vor diesem Upgrade wurden Audit-Einträge in die Datenbank geschrieben. Wenn Sie das weiterhin benötigen, führen Sie auf einem Knoten aus: ksctl properties modify --name ENABLE_RECORDS_DB_STORE --value true</translation>
+        </message>
+        <message>
+            <source>Is the property set as you need it?</source>
+            <translation>Ist die Eigenschaft wie gewünscht gesetzt?</translation>
+        </message>
+        <message>
+            <source>Start the clients again</source>
+            <translation>Clients wieder starten</translation>
+        </message>
+        <message>
+            <source>If every node is ready, let the clients use the cluster again.</source>
+            <translation>Wenn jeder Knoten bereit ist, lassen Sie die Clients den Cluster wieder nutzen.</translation>
+        </message>
+        <message>
+            <source>Are the clients running?</source>
+            <translation>Laufen die Clients?</translation>
+        </message>
+        <message>
+            <source>Upgrade a CipherTrust Manager cluster online</source>
+            <translation>Online-Upgrade eines CipherTrust-Manager-Clusters</translation>
+        </message>
+        <message>
+            <source>The cluster serves throughout, but clients must cope without each node for 10 minutes or more. The first node locks the shared database for up to 30 seconds, during which any node may answer slowly or with errors. Nodes of different versions behave differently, so finish the run without long pauses.</source>
+            <translation>Der Cluster bleibt durchgehend verfügbar, aber die Clients müssen mindestens 10 Minuten ohne den jeweiligen Knoten auskommen. Der erste Knoten sperrt die gemeinsame Datenbank bis zu 30 Sekunden lang; in dieser Zeit kann jeder Knoten langsam oder mit Fehlern antworten. Knoten verschiedener Versionen verhalten sich unterschiedlich; beenden Sie den Lauf daher ohne lange Pausen.</translation>
+        </message>
+        <message>
+            <source>Nothing has to be undone until ks_upgrade.sh starts. After that, going back means a factory reset, an upgrade to the old version, and a restore of the backup that this run took. A backup of the new version cannot be restored on the old one.</source>
+            <translation>Bis ks_upgrade.sh startet, ist nichts rückgängig zu machen. Danach erfordert die Rückkehr ein Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung dieses Laufs. Eine Sicherung der neuen Version kann auf der alten nicht wiederhergestellt werden.</translation>
+        </message>
+        <message>
+            <source>Check the free disk space</source>
+            <translation>Freien Speicherplatz prüfen</translation>
+        </message>
+        <message>
+            <source>Run ks_upgrade.sh</source>
+            <translation>ks_upgrade.sh ausführen</translation>
+        </message>
+        <message>
+            <source>Upgrade a CipherTrust Manager cluster by rebuilding it</source>
+            <translation>Upgrade eines CipherTrust-Manager-Clusters durch Neuaufbau</translation>
+        </message>
+        <message>
+            <source>The cluster is taken apart and rebuilt from its first node, and the other nodes lose their own data when they join. Clients must be blocked throughout, because any change that they make in the meantime can be lost.</source>
+            <translation>Der Cluster wird aufgelöst und von seinem ersten Knoten aus neu aufgebaut; die anderen Knoten verlieren beim Beitritt ihre eigenen Daten. Die Clients müssen durchgehend gesperrt sein, weil jede ihrer Änderungen in dieser Zeit verloren gehen kann.</translation>
+        </message>
+        <message>
+            <source>Until ks_upgrade.sh starts, cancelling the run rebuilds the cluster on the old version. After that, a node can join only once it is upgraded, and going back means a factory reset and a restore of the backup that this run took.</source>
+            <translation>Bis ks_upgrade.sh startet, baut ein Abbruch den Cluster auf der alten Version wieder auf. Danach kann ein Knoten erst nach seinem Upgrade beitreten, und die Rückkehr erfordert ein Zurücksetzen auf Werkseinstellungen und die Wiederherstellung der Sicherung dieses Laufs.</translation>
+        </message>
+        <message>
+            <source>All nodes use the same HSM partition</source>
+            <translation>Alle Knoten verwenden dieselbe HSM-Partition</translation>
+        </message>
+        <message>
+            <source>Cluster address, port and public address of the node</source>
+            <translation>Clusteradresse, Port und öffentliche Adresse des Knotens</translation>
+        </message>
+        <message>
+            <source>The clients are blocked</source>
+            <translation>Die Clients sind gesperrt</translation>
+        </message>
+        <message>
+            <source>The node is removed from the cluster</source>
+            <translation>Der Knoten ist aus dem Cluster entfernt</translation>
+        </message>
+        <message>
+            <source>The cluster is deleted</source>
+            <translation>Der Cluster ist gelöscht</translation>
+        </message>
+        <message>
+            <source>Record the node's addresses</source>
+            <translation>Adressen des Knotens erfassen</translation>
+        </message>
+        <message>
+            <source>Block the clients</source>
+            <translation>Clients sperren</translation>
+        </message>
+        <message>
+            <source>In your network, block all clients from reaching these nodes: {nodes}. This computer and the nodes themselves must keep their access. Any change that a client makes from now on can be lost.</source>
+            <translation>Sperren Sie in Ihrem Netzwerk den Zugriff aller Clients auf diese Knoten: {nodes}. Dieser Computer und die Knoten selbst müssen ihren Zugriff behalten. Jede Änderung, die ein Client ab jetzt vornimmt, kann verloren gehen.</translation>
+        </message>
+        <message>
+            <source>Are all clients blocked?</source>
+            <translation>Sind alle Clients gesperrt?</translation>
+        </message>
+        <message>
+            <source>Remove the node, and delete its cluster configuration</source>
+            <translation>Knoten entfernen und seine Clusterkonfiguration löschen</translation>
+        </message>
+        <message>
+            <source>Delete the cluster</source>
+            <translation>Cluster löschen</translation>
+        </message>
+        <message>
+            <source>Create the new cluster</source>
+            <translation>Neuen Cluster anlegen</translation>
+        </message>
+        <message>
+            <source>Join the new cluster</source>
+            <translation>Dem neuen Cluster beitreten</translation>
+        </message>
+        <message>
+            <source>Wait until every node is ready</source>
+            <translation>Warten, bis jeder Knoten bereit ist</translation>
+        </message>
+        <message>
+            <source>Unblock the clients</source>
+            <translation>Clients entsperren</translation>
+        </message>
+        <message>
+            <source>Check that the cluster page lists all of these nodes as ready: {nodes}. Only then let the clients reach them again.</source>
+            <translation>Prüfen Sie, ob die Clusterseite alle diese Knoten als bereit anzeigt: {nodes}. Geben Sie den Zugriff der Clients erst dann wieder frei.</translation>
+        </message>
+        <message>
+            <source>Can the clients reach the cluster again?</source>
+            <translation>Erreichen die Clients den Cluster wieder?</translation>
+        </message>
+        <message>
+            <source>Upgrade an unclustered CipherTrust Manager</source>
+            <translation>Upgrade eines einzelnen CipherTrust Manager</translation>
+        </message>
+        <message>
+            <source>This method is for a single appliance that is not in a cluster.</source>
+            <translation>Diese Methode ist für eine einzelne Appliance, die zu keinem Cluster gehört.</translation>
+        </message>
+        <message>
+            <source>Clients cannot use the appliance during the upgrade and the reboot, which can take 10 minutes or more.</source>
+            <translation>Während des Upgrades und des Neustarts, die 10 Minuten oder länger dauern können, ist die Appliance für Clients nicht verfügbar.</translation>
+        </message>
+        <message>
+            <source>HTTPS port</source>
+            <translation>HTTPS-Port</translation>
+        </message>
+        <message>
+            <source>Password that protects the downloaded backup key</source>
+            <translation>Passwort, das den heruntergeladenen Sicherungsschlüssel schützt</translation>
+        </message>
+        <message>
+            <source>Upgrade Key Manager to 7.0, with an outage</source>
+            <translation>Upgrade von Key Manager auf 7.0, mit Ausfallzeit</translation>
+        </message>
+        <message>
+            <source>All servers are stopped together. No jobs run, and the web interface and the API are unavailable until the end.</source>
+            <translation>Alle Server werden gemeinsam angehalten. Es laufen keine Jobs, und Weboberfläche und API sind bis zum Ende nicht verfügbar.</translation>
+        </message>
+        <message>
+            <source>Until the first server installs the new version, cancelling starts everything again. After that, you can roll back only by reinstalling the old version and restoring the database and the settings files.</source>
+            <translation>Bis der erste Server die neue Version installiert, startet ein Abbruch alles wieder. Danach ist die Rückkehr nur möglich, indem Sie die alte Version neu installieren und die Datenbank und die Einstellungsdateien wiederherstellen.</translation>
+        </message>
+        <message>
+            <source>The database is Oracle</source>
+            <translation>Die Datenbank ist Oracle</translation>
+        </message>
+        <message>
+            <source>The back ends have no second SSH server; I have their console or an open terminal instead</source>
+            <translation>Die Back-Ends haben keinen zweiten SSH-Server; ich habe stattdessen ihre Konsole oder ein offenes Terminal</translation>
+        </message>
+        <message>
+            <source>How long all servers must stay healthy at the end (at least 10 s)</source>
+            <translation>Wie lange alle Server am Ende stabil laufen müssen (mindestens 10 s)</translation>
+        </message>
+        <message>
+            <source>Maximum processes</source>
+            <translation>Maximum processes</translation>
+        </message>
+        <message>
+            <source>Output of the upgrade script</source>
+            <translation>Ausgabe des Upgrade-Skripts</translation>
+        </message>
+        <message>
+            <source>Is a valid licence missing (yes or no)</source>
+            <translation>Fehlt eine gültige Lizenz (yes oder no)</translation>
+        </message>
+        <message>
+            <source>The Tectia SSH Server is stopped</source>
+            <translation>Der Tectia SSH Server ist angehalten</translation>
+        </message>
+        <message>
+            <source>Log in on the server's console or in your open terminal, run &quot;service ssh-server-g3 start&quot;, and resume the run. Once Quorate has reconnected, run &quot;service ssh-server-g3 stop&quot; there again.</source>
+            <translation>Melden Sie sich an der Konsole des Servers oder in Ihrem offenen Terminal an, führen Sie &quot;service ssh-server-g3 start&quot; aus, und setzen Sie den Lauf fort. Sobald Quorate wieder verbunden ist, führen Sie dort erneut &quot;service ssh-server-g3 stop&quot; aus.</translation>
+        </message>
+        <message>
+            <source>Maximum processes is 0 (it was {max-processes})</source>
+            <translation>Maximum processes steht auf 0 (vorher {max-processes})</translation>
+        </message>
+        <message>
+            <source>The back-end services are stopped</source>
+            <translation>Die Back-End-Dienste sind angehalten</translation>
+        </message>
+        <message>
+            <source>The front-end services are stopped</source>
+            <translation>Die Front-End-Dienste sind angehalten</translation>
+        </message>
+        <message>
+            <source>All programs of supervisord are stopped</source>
+            <translation>Alle Programme von supervisord sind angehalten</translation>
+        </message>
+        <message>
+            <source>The servers and the database may differ in version</source>
+            <translation>Server und Datenbank können verschiedene Versionen haben</translation>
+        </message>
+        <message>
+            <source>Repair the servers that are not ready.</source>
+            <translation>Reparieren Sie die Server, die nicht bereit sind.</translation>
+        </message>
+        <message>
+            <source>Every server is listed once</source>
+            <translation>Jeder Server ist einmal aufgeführt</translation>
+        </message>
+        <message>
+            <source>Connect again and list each server once.</source>
+            <translation>Verbinden Sie sich erneut, und führen Sie jeden Server einmal auf.</translation>
+        </message>
+        <message>
+            <source>Wait until it has finished.</source>
+            <translation>Warten Sie, bis sie beendet ist.</translation>
+        </message>
+        <message>
+            <source>Use the package of version 7.0.</source>
+            <translation>Verwenden Sie das Paket der Version 7.0.</translation>
+        </message>
+        <message>
+            <source>The package is staged on every server</source>
+            <translation>Das Paket ist auf jedem Server bereitgestellt</translation>
+        </message>
+        <message>
+            <source>Stage the package.</source>
+            <translation>Stellen Sie das Paket bereit.</translation>
+        </message>
+        <message>
+            <source>Every server has room to unpack the package</source>
+            <translation>Jeder Server hat Platz, um das Paket zu entpacken</translation>
+        </message>
+        <message>
+            <source>Free some disk space on the server.</source>
+            <translation>Geben Sie auf dem Server Speicherplatz frei.</translation>
+        </message>
+        <message>
+            <source>Find out why they differ before you continue.</source>
+            <translation>Klären Sie die Ursache des Unterschieds, bevor Sie fortfahren.</translation>
+        </message>
+        <message>
+            <source>Confirm the prerequisites</source>
+            <translation>Voraussetzungen bestätigen</translation>
+        </message>
+        <message>
+            <source>Rehearse this upgrade on a test system that is separate from production. Check in the release notes that your version can be upgraded to {target-version}. Have a licence for that version at hand, and a new Tectia licence if you want post-quantum algorithms. If you use custom plugins, ask the vendor whether they are compatible.</source>
+            <translation>Proben Sie dieses Upgrade auf einem von der Produktion getrennten Testsystem. Prüfen Sie in den Versionshinweisen, ob Ihre Version auf {target-version} aktualisiert werden kann. Halten Sie eine Lizenz für diese Version bereit, für Post-Quanten-Algorithmen auch eine neue Tectia-Lizenz. Wenn Sie eigene Plug-ins verwenden, fragen Sie den Hersteller nach deren Kompatibilität.</translation>
+        </message>
+        <message>
+            <source>Are all of these prerequisites met?</source>
+            <translation>Sind alle diese Voraussetzungen erfüllt?</translation>
+        </message>
+        <message>
+            <source>Remove all hotfixes</source>
+            <translation>Alle Hotfixes entfernen</translation>
+        </message>
+        <message>
+            <source>Remove every hotfix from every server. For version 2, the vendor's support has to tell you how.</source>
+            <translation>Entfernen Sie jeden Hotfix von jedem Server. Für Version 2 erfahren Sie das Vorgehen vom Support des Herstellers.</translation>
+        </message>
+        <message>
+            <source>The page System &gt; Hotfixes Applied lists nothing.</source>
+            <translation>Die Seite System &gt; Hotfixes Applied ist leer.</translation>
+        </message>
+        <message>
+            <source>Are all hotfixes removed?</source>
+            <translation>Sind alle Hotfixes entfernt?</translation>
+        </message>
+        <message>
+            <source>Log in through the second SSH server</source>
+            <translation>Über den zweiten SSH-Server anmelden</translation>
+        </message>
+        <message>
+            <source>Open a second way into {node}</source>
+            <translation>Zweiten Zugang zu {node} öffnen</translation>
+        </message>
+        <message>
+            <source>Open the console of {node}, or log in now and keep that terminal open, for example in screen. While Tectia is stopped, open connections keep working but new ones are refused. Keep Quorate running until Tectia has been started again.</source>
+            <translation>Öffnen Sie die Konsole von {node}, oder melden Sie sich jetzt an und lassen Sie das Terminal offen, etwa in screen. Solange Tectia angehalten ist, bleiben offene Verbindungen bestehen, neue werden aber abgelehnt. Lassen Sie Quorate laufen, bis Tectia wieder gestartet ist.</translation>
+        </message>
+        <message>
+            <source>Can you run commands on {node} without a new SSH connection?</source>
+            <translation>Können Sie auf {node} ohne neue SSH-Verbindung Befehle ausführen?</translation>
+        </message>
+        <message>
+            <source>Copy Oracle's time zone file</source>
+            <translation>Zeitzonendatei von Oracle kopieren</translation>
+        </message>
+        <message>
+            <source>Ask the database administrator for the time zone file that the view v$timezone_file names. Copy it to /opt/sshmgr/.runtime/lib/oracore/zoneinfo/ on every server. The folder oracore and everything in it must belong to sshmgr:tectia. If there are several files, Key Manager uses the one with the highest number.</source>
+            <translation>Bitten Sie den Datenbankadministrator um die Zeitzonendatei, die die View v$timezone_file nennt. Kopieren Sie sie auf jedem Server nach /opt/sshmgr/.runtime/lib/oracore/zoneinfo/. Der Ordner oracore und sein gesamter Inhalt müssen sshmgr:tectia gehören. Bei mehreren Dateien verwendet Key Manager die mit der höchsten Nummer.</translation>
+        </message>
+        <message>
+            <source>Is the file on every server?</source>
+            <translation>Liegt die Datei auf jedem Server?</translation>
+        </message>
+        <message>
+            <source>Verify the time zone file</source>
+            <translation>Zeitzonendatei prüfen</translation>
+        </message>
+        <message>
+            <source>Check the servers</source>
+            <translation>Server prüfen</translation>
+        </message>
+        <message>
+            <source>Stop the Tectia SSH Server</source>
+            <translation>Tectia SSH Server anhalten</translation>
+        </message>
+        <message>
+            <source>Read Maximum processes</source>
+            <translation>Maximum processes ablesen</translation>
+        </message>
+        <message>
+            <source>Open Settings &gt; General &gt; Backend and enter the current value of Maximum processes here. Do not change it yet.</source>
+            <translation>Öffnen Sie Settings &gt; General &gt; Backend, und geben Sie hier den aktuellen Wert von Maximum processes ein. Ändern Sie ihn noch nicht.</translation>
+        </message>
+        <message>
+            <source>What is the value of Maximum processes?</source>
+            <translation>Welchen Wert hat Maximum processes?</translation>
+        </message>
+        <message>
+            <source>Set Maximum processes to 0</source>
+            <translation>Maximum processes auf 0 setzen</translation>
+        </message>
+        <message>
+            <source>On Settings &gt; General &gt; Backend, change Maximum processes from {max-processes} to 0 and click Apply.</source>
+            <translation>Ändern Sie unter Settings &gt; General &gt; Backend den Wert Maximum processes von {max-processes} auf 0, und klicken Sie auf Apply.</translation>
+        </message>
+        <message>
+            <source>The page still shows 0 after you reload it.</source>
+            <translation>Die Seite zeigt auch nach dem Neuladen 0.</translation>
+        </message>
+        <message>
+            <source>Is Maximum processes 0?</source>
+            <translation>Steht Maximum processes auf 0?</translation>
+        </message>
+        <message>
+            <source>Wait until the workers have finished</source>
+            <translation>Warten, bis die Worker fertig sind</translation>
+        </message>
+        <message>
+            <source>Stop the back-end service</source>
+            <translation>Back-End-Dienst anhalten</translation>
+        </message>
+        <message>
+            <source>Cancel the queued and pending jobs</source>
+            <translation>Wartende und ausstehende Jobs abbrechen</translation>
+        </message>
+        <message>
+            <source>Verify that no job is left</source>
+            <translation>Prüfen, dass kein Job übrig ist</translation>
+        </message>
+        <message>
+            <source>Open the list of jobs. A cancellation can take a minute. If jobs remain, run &quot;ssh-mgr-client cancel-jobs&quot; yourself.</source>
+            <translation>Öffnen Sie die Liste der Jobs. Ein Abbruch kann eine Minute dauern. Wenn Jobs übrig bleiben, führen Sie &quot;ssh-mgr-client cancel-jobs&quot; selbst aus.</translation>
+        </message>
+        <message>
+            <source>No job is pending, queued or running.</source>
+            <translation>Kein Job steht aus, wartet oder läuft.</translation>
+        </message>
+        <message>
+            <source>Have all jobs ended?</source>
+            <translation>Sind alle Jobs beendet?</translation>
+        </message>
+        <message>
+            <source>Stop nginx</source>
+            <translation>nginx anhalten</translation>
+        </message>
+        <message>
+            <source>Stop all Key Manager services</source>
+            <translation>Alle Dienste von Key Manager anhalten</translation>
+        </message>
+        <message>
+            <source>End the processes that are left</source>
+            <translation>Verbliebene Prozesse beenden</translation>
+        </message>
+        <message>
+            <source>Back up the database</source>
+            <translation>Datenbank sichern</translation>
+        </message>
+        <message>
+            <source>Key Manager is stopped. Back up its database now with the database's own tools; you cannot roll back without this backup. If the servers are virtual machines, this is also the time for snapshots. Quorate downloads the settings files next.</source>
+            <translation>Key Manager ist angehalten. Sichern Sie jetzt seine Datenbank mit deren eigenen Werkzeugen; ohne diese Sicherung gibt es keine Rückkehr. Wenn die Server virtuelle Maschinen sind, ist dies auch der Zeitpunkt für Snapshots. Als Nächstes lädt Quorate die Einstellungsdateien herunter.</translation>
+        </message>
+        <message>
+            <source>Is the backup of the database complete?</source>
+            <translation>Ist die Sicherung der Datenbank abgeschlossen?</translation>
+        </message>
+        <message>
+            <source>Download the settings files and plugins</source>
+            <translation>Einstellungsdateien und Plug-ins herunterladen</translation>
+        </message>
+        <message>
+            <source>Unpack the package</source>
+            <translation>Paket entpacken</translation>
+        </message>
+        <message>
+            <source>Install the support packages</source>
+            <translation>Support-Pakete installieren</translation>
+        </message>
+        <message>
+            <source>Upgrade the Tectia SSH Server</source>
+            <translation>Tectia SSH Server aktualisieren</translation>
+        </message>
+        <message>
+            <source>Make sure that supervisord is running</source>
+            <translation>Sicherstellen, dass supervisord läuft</translation>
+        </message>
+        <message>
+            <source>Install Key Manager</source>
+            <translation>Key Manager installieren</translation>
+        </message>
+        <message>
+            <source>Run the Oracle upgrade script</source>
+            <translation>Oracle-Upgrade-Skript ausführen</translation>
+        </message>
+        <message>
+            <source>Copy /opt/sshmgr/examples/oracle_upgrade/oracle_table_column_rename.sql from {node} to the database server, and have the database administrator run it there.</source>
+            <translation>Kopieren Sie /opt/sshmgr/examples/oracle_upgrade/oracle_table_column_rename.sql von {node} auf den Datenbankserver, und lassen Sie es dort vom Datenbankadministrator ausführen.</translation>
+        </message>
+        <message>
+            <source>Has the script finished without errors?</source>
+            <translation>Wurde das Skript ohne Fehler beendet?</translation>
+        </message>
+        <message>
+            <source>Run the upgrade script</source>
+            <translation>Upgrade-Skript ausführen</translation>
+        </message>
+        <message>
+            <source>Run the commands that the upgrade script asks for on {node}</source>
+            <translation>Vom Upgrade-Skript verlangte Befehle auf {node} ausführen</translation>
+        </message>
+        <message>
+            <source>If the output below asks for further commands, run them as root on {node}. A database migration can take a long time, so start it in screen or tmux.
+
+{script-output}</source>
+            <translation>Wenn die folgende Ausgabe weitere Befehle verlangt, führen Sie sie als root auf {node} aus. Eine Datenbankmigration kann lange dauern; starten Sie sie daher in screen oder tmux.
+
+{script-output}</translation>
+        </message>
+        <message>
+            <source>Have all commands that the output asks for finished?</source>
+            <translation>Sind alle in der Ausgabe verlangten Befehle beendet?</translation>
+        </message>
+        <message>
+            <source>Confirm that everything is on one version</source>
+            <translation>Bestätigen, dass überall dieselbe Version läuft</translation>
+        </message>
+        <message>
+            <source>The services start next. All servers, all User Portals and the database must be on the same version. Upgrade the User Portals now, if you have any. If you cancelled the run, first finish the upgrade by hand on every server, or reinstall the old version and restore the backups.</source>
+            <translation>Als Nächstes starten die Dienste. Alle Server, alle User Portals und die Datenbank müssen dieselbe Version haben. Aktualisieren Sie jetzt die User Portals, falls vorhanden. Wenn Sie den Lauf abgebrochen haben, schließen Sie zuerst das Upgrade auf jedem Server von Hand ab, oder installieren Sie die alte Version neu und stellen Sie die Sicherungen wieder her.</translation>
+        </message>
+        <message>
+            <source>Are all servers, the User Portals and the database on the same version?</source>
+            <translation>Haben alle Server, die User Portals und die Datenbank dieselbe Version?</translation>
+        </message>
+        <message>
+            <source>Restart the Tectia SSH Server</source>
+            <translation>Tectia SSH Server neu starten</translation>
+        </message>
+        <message>
+            <source>Restart supervisord</source>
+            <translation>supervisord neu starten</translation>
+        </message>
+        <message>
+            <source>Start the back-end service and Redis</source>
+            <translation>Back-End-Dienst und Redis starten</translation>
+        </message>
+        <message>
+            <source>Start the front-end services and nginx</source>
+            <translation>Front-End-Dienste und nginx starten</translation>
+        </message>
+        <message>
+            <source>Restore Maximum processes</source>
+            <translation>Maximum processes wiederherstellen</translation>
+        </message>
+        <message>
+            <source>On Settings &gt; General &gt; Backend, set Maximum processes to {max-processes} and click Apply.</source>
+            <translation>Setzen Sie unter Settings &gt; General &gt; Backend den Wert Maximum processes auf {max-processes}, und klicken Sie auf Apply.</translation>
+        </message>
+        <message>
+            <source>The page still shows {max-processes} after you reload it.</source>
+            <translation>Die Seite zeigt auch nach dem Neuladen {max-processes}.</translation>
+        </message>
+        <message>
+            <source>Is Maximum processes {max-processes} again?</source>
+            <translation>Steht Maximum processes wieder auf {max-processes}?</translation>
+        </message>
+        <message>
+            <source>Import a valid licence</source>
+            <translation>Gültige Lizenz importieren</translation>
+        </message>
+        <message>
+            <source>Key Manager found no valid licence, so the back ends cannot start. Import the licence for {target-version} on Settings &gt; Licenses.</source>
+            <translation>Key Manager hat keine gültige Lizenz gefunden; die Back-Ends können daher nicht starten. Importieren Sie die Lizenz für {target-version} unter Settings &gt; Licenses.</translation>
+        </message>
+        <message>
+            <source>Is the licence imported?</source>
+            <translation>Ist die Lizenz importiert?</translation>
+        </message>
+        <message>
+            <source>Restart the front-end service with the licence</source>
+            <translation>Front-End-Dienst mit der Lizenz neu starten</translation>
+        </message>
+        <message>
+            <source>Start the back-end service with the licence</source>
+            <translation>Back-End-Dienst mit der Lizenz starten</translation>
+        </message>
+        <message>
+            <source>Plan the follow-up work</source>
+            <translation>Nacharbeiten planen</translation>
+        </message>
+        <message>
+            <source>Key Manager is upgraded. The new features need two optional tasks on the managed hosts: upgrade the agents, and replace /etc/sudoers.d/ukm. Keep a copy of that file, take the template for the host's platform from /opt/sshmgr/examples/sudoers, and enter the management account in its User_Alias line.</source>
+            <translation>Key Manager ist aktualisiert. Die neuen Funktionen erfordern zwei optionale Aufgaben auf den verwalteten Hosts: die Agents aktualisieren und /etc/sudoers.d/ukm ersetzen. Bewahren Sie eine Kopie dieser Datei auf, nehmen Sie die Vorlage für die Plattform des Hosts aus /opt/sshmgr/examples/sudoers, und tragen Sie das Verwaltungskonto in der Zeile User_Alias ein.</translation>
+        </message>
+        <message>
+            <source>Have you noted these tasks?</source>
+            <translation>Haben Sie diese Aufgaben notiert?</translation>
+        </message>
+        <message>
+            <source>Port of a second SSH server on the back ends that is not Tectia</source>
+            <translation>Port eines zweiten SSH-Servers auf den Back-Ends, der nicht Tectia ist</translation>
+        </message>
+        <message>
+            <source>Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)</source>
+            <translation>Front-Ends, durch Leerzeichen getrennt (Standard: die Hosts, deren supervisord die Gruppe frontend hat)</translation>
+        </message>
+        <message>
+            <source>Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)</source>
+            <translation>Back-Ends, durch Leerzeichen getrennt (Standard: die Hosts, deren supervisord die Gruppe backend hat)</translation>
+        </message>
+        <message>
+            <source>HTTPS port of the front ends</source>
+            <translation>HTTPS-Port der Front-Ends</translation>
+        </message>
+        <message>
+            <source>Further files and folders to back up, separated by spaces</source>
+            <translation>Weitere zu sichernde Dateien und Ordner, durch Leerzeichen getrennt</translation>
+        </message>
+        <message>
+            <source>Set up replication (guided)</source>
+            <translation>Replikation einrichten (angeleitet)</translation>
+        </message>
+        <message>
+            <source>The servers keep running. The master's sessions, access control and security settings overwrite those of the slaves.</source>
+            <translation>Die Server laufen weiter. Sitzungen, Zugriffssteuerung und Sicherheitseinstellungen des Masters überschreiben die der Slaves.</translation>
+        </message>
+        <message>
+            <source>You can make each server standalone again, slaves first. That does not bring back the settings that a slave had before.</source>
+            <translation>Sie können jeden Server wieder eigenständig machen, die Slaves zuerst. Die früheren Einstellungen eines Slaves kehren dadurch nicht zurück.</translation>
+        </message>
+        <message>
+            <source>The servers replicate over unencrypted HTTP, so they exchange no certificates</source>
+            <translation>Die Server replizieren über unverschlüsseltes HTTP und tauschen daher keine Zertifikate aus</translation>
+        </message>
+        <message>
+            <source>Every server answers</source>
+            <translation>Jeder Server antwortet</translation>
+        </message>
+        <message>
+            <source>Start the servers that do not answer.</source>
+            <translation>Starten Sie die Server, die nicht antworten.</translation>
+        </message>
+        <message>
+            <source>Make the master {node} trust the slaves</source>
+            <translation>Den Master {node} den Slaves vertrauen lassen</translation>
+        </message>
+        <message>
+            <source>Open Security Setup &gt; Certificates and view the trusted certificate list. If it has the CA that issued a slave's certificate, verify that CA's expiry date, subject and issuer. Otherwise, save the slave's certificate as a .crt file with Quorate's trust matrix or a browser, and copy it to MSSData/certificates on {node}. Click Import, enter the file name, its password if it has one, and a friendly name, and click Submit.</source>
+            <translation>Öffnen Sie Security Setup &gt; Certificates und dort die Liste der vertrauenswürdigen Zertifikate. Wenn sie die CA enthält, die das Zertifikat eines Slaves ausgestellt hat, prüfen Sie deren Ablaufdatum, Inhaber und Aussteller. Andernfalls speichern Sie das Zertifikat des Slaves mit der Vertrauensmatrix von Quorate oder einem Browser als .crt-Datei und kopieren es auf {node} nach MSSData/certificates. Klicken Sie auf Import, geben Sie den Dateinamen, gegebenenfalls das Passwort und einen Anzeigenamen ein, und klicken Sie auf Submit.</translation>
+        </message>
+        <message>
+            <source>The list has the certificate or the CA of every slave.</source>
+            <translation>Die Liste enthält das Zertifikat oder die CA jedes Slaves.</translation>
+        </message>
+        <message>
+            <source>Does {node} trust every slave?</source>
+            <translation>Vertraut {node} jedem Slave?</translation>
+        </message>
+        <message>
+            <source>Make the slave {node} trust the master</source>
+            <translation>Den Slave {node} dem Master vertrauen lassen</translation>
+        </message>
+        <message>
+            <source>Open Security Setup &gt; Certificates and view the trusted certificate list. Unless it has the valid CA that issued the certificate of {master}, copy that certificate as a .crt file to MSSData/certificates on {node} and import it.</source>
+            <translation>Öffnen Sie Security Setup &gt; Certificates und dort die Liste der vertrauenswürdigen Zertifikate. Wenn sie nicht die gültige CA enthält, die das Zertifikat von {master} ausgestellt hat, kopieren Sie dieses Zertifikat als .crt-Datei auf {node} nach MSSData/certificates und importieren Sie es.</translation>
+        </message>
+        <message>
+            <source>The list has the certificate or the CA of {master}.</source>
+            <translation>Die Liste enthält das Zertifikat oder die CA von {master}.</translation>
+        </message>
+        <message>
+            <source>Does {node} trust the master?</source>
+            <translation>Vertraut {node} dem Master?</translation>
+        </message>
+        <message>
+            <source>Make {node} the master</source>
+            <translation>{node} zum Master machen</translation>
+        </message>
+        <message>
+            <source>In the Administrative WebStation, open Settings &gt; Replication, select the role Master, change the concurrency lock timeout if 180 seconds does not suit you, and click Save Settings. Then choose the transport, keep the default passphrase or enter your own, and save again. Use HTTPS if the Security tab sets it as the access protocol.</source>
+            <translation>Öffnen Sie in der Administrative WebStation Settings &gt; Replication, wählen Sie die Rolle Master, ändern Sie bei Bedarf das Sperr-Timeout von 180 Sekunden, und klicken Sie auf Save Settings. Wählen Sie dann den Transport, behalten Sie die Standard-Passphrase oder geben Sie eine eigene ein, und speichern Sie erneut. Verwenden Sie HTTPS, wenn es auf der Registerkarte Security als Zugriffsprotokoll festgelegt ist.</translation>
+        </message>
+        <message>
+            <source>The page shows the transport settings. From version 12.5, wait until Database Status is Up.</source>
+            <translation>Die Seite zeigt die Transporteinstellungen. Warten Sie ab Version 12.5, bis Database Status auf Up steht.</translation>
+        </message>
+        <message>
+            <source>Is {node} saved as the master?</source>
+            <translation>Ist {node} als Master gespeichert?</translation>
+        </message>
+        <message>
+            <source>Make {node} a slave</source>
+            <translation>{node} zum Slave machen</translation>
+        </message>
+        <message>
+            <source>The master's sessions, access control and security settings will overwrite those of {node}. Open Settings &gt; Replication, select the role Slave, set the lock timeout, and click Save Settings. Choose the master's transport and passphrase, and save again. Under Add Replication Master Server, enter the host name of {master}, its port and its servlet context, then click Add and Test.</source>
+            <translation>Sitzungen, Zugriffssteuerung und Sicherheitseinstellungen des Masters werden die von {node} überschreiben. Öffnen Sie Settings &gt; Replication, wählen Sie die Rolle Slave, legen Sie das Sperr-Timeout fest, und klicken Sie auf Save Settings. Wählen Sie Transport und Passphrase des Masters, und speichern Sie erneut. Geben Sie unter Add Replication Master Server den Hostnamen von {master}, seinen Port und seinen Servlet-Kontext ein, und klicken Sie auf Add und Test.</translation>
+        </message>
+        <message>
+            <source>The Test Result column says Pass. From version 12.5, Database Status is Up.</source>
+            <translation>In der Spalte Test Result steht Pass. Ab Version 12.5 steht Database Status auf Up.</translation>
+        </message>
+        <message>
+            <source>Did the test from {node} to the master pass?</source>
+            <translation>War der Test von {node} zum Master erfolgreich?</translation>
+        </message>
+        <message>
+            <source>Add the slaves on {node}</source>
+            <translation>Slaves auf {node} hinzufügen</translation>
+        </message>
+        <message>
+            <source>Open Settings &gt; Replication. For each slave, enter its host name, port and servlet context under Add Replication Slave Server and click Add to Table. Then select it and click Test.</source>
+            <translation>Öffnen Sie Settings &gt; Replication. Geben Sie für jeden Slave unter Add Replication Slave Server Hostname, Port und Servlet-Kontext ein, und klicken Sie auf Add to Table. Wählen Sie ihn dann aus, und klicken Sie auf Test.</translation>
+        </message>
+        <message>
+            <source>The Test Result column says Pass for every slave, and there is no error at the top of the page.</source>
+            <translation>In der Spalte Test Result steht für jeden Slave Pass, und oben auf der Seite erscheint kein Fehler.</translation>
+        </message>
+        <message>
+            <source>Did the test pass for every slave?</source>
+            <translation>War der Test für jeden Slave erfolgreich?</translation>
+        </message>
+        <message>
+            <source>Copy to {node} what is not replicated</source>
+            <translation>Nicht Repliziertes auf {node} kopieren</translation>
+        </message>
+        <message>
+            <source>If the master has packages for Windows sessions, delete the .zip and .msi files in MSSData/deploy/packages on {node} and copy the master's there. Repeat that whenever the packages change. To test it, sign in to {node} as a user who gets a package, from a client that has it neither installed nor in its Temp\AttachmatePkgs folder. The tabs Certificates, Security Proxy, Secure Shell and Credential Store are not replicated either, so configure them on {node} itself.</source>
+            <translation>Wenn der Master Pakete für Windows-Sitzungen hat, löschen Sie auf {node} die .zip- und .msi-Dateien in MSSData/deploy/packages und kopieren Sie die des Masters dorthin. Wiederholen Sie das bei jeder Änderung der Pakete. Melden Sie sich zum Testen an {node} als Benutzer an, der ein Paket erhält, und zwar von einem Client, auf dem es weder installiert ist noch im Ordner Temp\AttachmatePkgs liegt. Auch die Registerkarten Certificates, Security Proxy, Secure Shell und Credential Store werden nicht repliziert; konfigurieren Sie sie direkt auf {node}.</translation>
+        </message>
+        <message>
+            <source>Does {node} have the master's packages and its own security settings?</source>
+            <translation>Hat {node} die Pakete des Masters und eigene Sicherheitseinstellungen?</translation>
+        </message>
+        <message>
+            <source>Verify that the slave answers</source>
+            <translation>Prüfen, ob der Slave antwortet</translation>
+        </message>
+        <message>
+            <source>Upgrade replicated servers (guided)</source>
+            <translation>Upgrade replizierter Server (angeleitet)</translation>
+        </message>
+        <message>
+            <source>Each server is unavailable while it is upgraded. Until the end, changes on one server do not reach the others.</source>
+            <translation>Jeder Server ist während seines Upgrades nicht verfügbar. Bis zum Ende erreichen Änderungen auf einem Server die anderen nicht.</translation>
+        </message>
+        <message>
+            <source>Until the first server is upgraded, cancelling guides you through enabling replication again. After that, you can roll back only to backups or snapshots of your own.</source>
+            <translation>Bis der erste Server aktualisiert ist, führt Sie ein Abbruch durch das Wiedereinschalten der Replikation. Danach ist die Rückkehr nur mit Ihren eigenen Sicherungen oder Snapshots möglich.</translation>
+        </message>
+        <message>
+            <source>The version that the servers run now</source>
+            <translation>Die Version, die jetzt auf den Servern läuft</translation>
+        </message>
+        <message>
+            <source>The version that you are going to install</source>
+            <translation>Die Version, die Sie installieren werden</translation>
+        </message>
+        <message>
+            <source>How long a server must stay healthy before the next one starts (at least 10 s)</source>
+            <translation>Wie lange ein Server stabil laufen muss, bevor der nächste beginnt (mindestens 10 s)</translation>
+        </message>
+        <message>
+            <source>The slave stands alone</source>
+            <translation>Der Slave ist eigenständig</translation>
+        </message>
+        <message>
+            <source>The master stands alone</source>
+            <translation>Der Master ist eigenständig</translation>
+        </message>
+        <message>
+            <source>The master may have lost its list of slaves</source>
+            <translation>Der Master hat möglicherweise seine Liste der Slaves verloren</translation>
+        </message>
+        <message>
+            <source>Snapshots or backups of the servers were taken</source>
+            <translation>Snapshots oder Sicherungen der Server wurden erstellt</translation>
+        </message>
+        <message>
+            <source>Take a snapshot of every server, or copy its MSSData folder.</source>
+            <translation>Erstellen Sie von jedem Server einen Snapshot, oder kopieren Sie seinen Ordner MSSData.</translation>
+        </message>
+        <message>
+            <source>Note the replication settings of {node}</source>
+            <translation>Replikationseinstellungen von {node} notieren</translation>
+        </message>
+        <message>
+            <source>In the Administrative WebStation, open Settings &gt; Replication and verify that {node} is the master. Note the lock timeout, the transport and the table of slaves, and make sure that you know the passphrase. You will need them after the upgrade.</source>
+            <translation>Öffnen Sie in der Administrative WebStation Settings &gt; Replication, und prüfen Sie, ob {node} der Master ist. Notieren Sie das Sperr-Timeout, den Transport und die Tabelle der Slaves, und stellen Sie sicher, dass Sie die Passphrase kennen. Sie benötigen diese Angaben nach dem Upgrade.</translation>
+        </message>
+        <message>
+            <source>Is {node} the master, and have you noted its settings?</source>
+            <translation>Ist {node} der Master, und haben Sie seine Einstellungen notiert?</translation>
+        </message>
+        <message>
+            <source>Disable replication on the slave {node}</source>
+            <translation>Replikation auf dem Slave {node} ausschalten</translation>
+        </message>
+        <message>
+            <source>Open Settings &gt; Replication, select the role Standalone, and click Save Settings.</source>
+            <translation>Öffnen Sie Settings &gt; Replication, wählen Sie die Rolle Standalone, und klicken Sie auf Save Settings.</translation>
+        </message>
+        <message>
+            <source>Is {node} saved as standalone?</source>
+            <translation>Ist {node} als eigenständig gespeichert?</translation>
+        </message>
+        <message>
+            <source>Disable replication on the master {node}</source>
+            <translation>Replikation auf dem Master {node} ausschalten</translation>
+        </message>
+        <message>
+            <source>Verify that the master still answers</source>
+            <translation>Prüfen, ob der Master noch antwortet</translation>
+        </message>
+        <message>
+            <source>Check that the server may leave</source>
+            <translation>Prüfen, ob der Server herausgenommen werden darf</translation>
+        </message>
+        <message>
+            <source>Upgrade {node} to {version}</source>
+            <translation>{node} auf {version} aktualisieren</translation>
+        </message>
+        <message>
+            <source>Run the vendor's installer on {node}, as the Installation Guide of version {version} describes. Quorate cannot read the version, so verify it yourself.</source>
+            <translation>Führen Sie auf {node} das Installationsprogramm des Herstellers aus, wie im Installation Guide der Version {version} beschrieben. Quorate kann die Version nicht lesen; prüfen Sie sie selbst.</translation>
+        </message>
+        <message>
+            <source>The Administrative WebStation opens and shows version {version}.</source>
+            <translation>Die Administrative WebStation öffnet sich und zeigt die Version {version}.</translation>
+        </message>
+        <message>
+            <source>Does {node} run version {version}?</source>
+            <translation>Läuft auf {node} die Version {version}?</translation>
+        </message>
+        <message>
+            <source>Wait until the server answers</source>
+            <translation>Warten, bis der Server antwortet</translation>
+        </message>
+        <message>
+            <source>Continue only if all servers run the same version. In the Administrative WebStation, open Settings &gt; Replication, select the role Master, change the concurrency lock timeout if 180 seconds does not suit you, and click Save Settings. Then choose the transport, keep the default passphrase or enter your own, and save again. Use HTTPS if the Security tab sets it as the access protocol.</source>
+            <translation>Fahren Sie nur fort, wenn auf allen Servern dieselbe Version läuft. Öffnen Sie in der Administrative WebStation Settings &gt; Replication, wählen Sie die Rolle Master, ändern Sie bei Bedarf das Sperr-Timeout von 180 Sekunden, und klicken Sie auf Save Settings. Wählen Sie dann den Transport, behalten Sie die Standard-Passphrase oder geben Sie eine eigene ein, und speichern Sie erneut. Verwenden Sie HTTPS, wenn es auf der Registerkarte Security als Zugriffsprotokoll festgelegt ist.</translation>
+        </message>
+        <message>
+            <source>The master, named as in the list of hosts</source>
+            <translation>Der Master, benannt wie in der Liste der Hosts</translation>
+        </message>
+        <message>
+            <source>Servlet context</source>
+            <translation>Servlet-Kontext</translation>
+        </message>
+        <message>
+            <source>Join a node to the cluster (guided)</source>
+            <translation>Knoten in den Cluster aufnehmen (angeleitet)</translation>
+        </message>
+        <message>
+            <source>The cluster keeps serving. The new node loses its own application data and gets the cluster's.</source>
+            <translation>Der Cluster bleibt verfügbar. Der neue Knoten verliert seine eigenen Anwendungsdaten und erhält die des Clusters.</translation>
+        </message>
+        <message>
+            <source>You can remove the node again under Cluster Management &gt; Nodes, but its former data is lost once it has joined.</source>
+            <translation>Sie können den Knoten unter Cluster Management &gt; Nodes wieder entfernen, aber seine früheren Daten sind nach dem Beitritt verloren.</translation>
+        </message>
+        <message>
+            <source>Host name of the node that joins</source>
+            <translation>Hostname des beitretenden Knotens</translation>
+        </message>
+        <message>
+            <source>Repair the nodes that are not ready.</source>
+            <translation>Reparieren Sie die Knoten, die nicht bereit sind.</translation>
+        </message>
+        <message>
+            <source>Verify that the node is not a member yet</source>
+            <translation>Prüfen, dass der Knoten noch kein Mitglied ist</translation>
+        </message>
+        <message>
+            <source>Prepare {new-node}</source>
+            <translation>{new-node} vorbereiten</translation>
+        </message>
+        <message>
+            <source>Install the same products on {new-node} as on the cluster, and make sure that it is healthy. Joining deletes its application data, such as configured sessions. If it replaces a node, remove that node from the cluster first.</source>
+            <translation>Installieren Sie auf {new-node} dieselben Produkte wie im Cluster, und stellen Sie sicher, dass der Knoten fehlerfrei läuft. Der Beitritt löscht seine Anwendungsdaten, etwa konfigurierte Sitzungen. Wenn er einen Knoten ersetzt, entfernen Sie diesen zuerst aus dem Cluster.</translation>
+        </message>
+        <message>
+            <source>Does {new-node} have the same products, and may its data be deleted?</source>
+            <translation>Hat {new-node} dieselben Produkte, und dürfen seine Daten gelöscht werden?</translation>
+        </message>
+        <message>
+            <source>Join {new-node} to the cluster</source>
+            <translation>{new-node} in den Cluster aufnehmen</translation>
+        </message>
+        <message>
+            <source>On {node}, run &quot;sudo cspctl cluster token&quot;. On {new-node}, run &quot;sudo cspctl cluster join -s {address} -t TOKEN&quot; with that token. Joining takes 5 to 15 minutes.</source>
+            <translation>Führen Sie auf {node} &quot;sudo cspctl cluster token&quot; aus. Führen Sie auf {new-node} mit diesem Token &quot;sudo cspctl cluster join -s {address} -t TOKEN&quot; aus. Der Beitritt dauert 5 bis 15 Minuten.</translation>
+        </message>
+        <message>
+            <source>Have you started the join?</source>
+            <translation>Haben Sie den Beitritt gestartet?</translation>
+        </message>
+        <message>
+            <source>Add {new-node} to Quorate</source>
+            <translation>{new-node} zu Quorate hinzufügen</translation>
+        </message>
+        <message>
+            <source>After this run, connect the cluster again and list {new-node} too. Until then, Quorate reports an unlisted member and takes no node out. If the number of nodes is now even, join another one.</source>
+            <translation>Verbinden Sie den Cluster nach diesem Lauf erneut, und führen Sie auch {new-node} auf. Bis dahin meldet Quorate ein nicht aufgeführtes Mitglied und nimmt keinen Knoten heraus. Wenn die Anzahl der Knoten jetzt gerade ist, nehmen Sie einen weiteren auf.</translation>
+        </message>
+        <message>
+            <source>Have you noted this?</source>
+            <translation>Haben Sie das notiert?</translation>
+        </message>
+        <message>
+            <source>Upgrade MSS with the Linux installer</source>
+            <translation>Upgrade von MSS mit dem Linux-Installationsprogramm</translation>
+        </message>
+        <message>
+            <source>Users cannot work with the cluster from the first node until the cluster has been scaled at the end.</source>
+            <translation>Vom ersten Knoten an bis zur Skalierung am Ende können Benutzer nicht mit dem Cluster arbeiten.</translation>
+        </message>
+        <message>
+            <source>Nothing changes until the installer runs on the first node. The vendor documents no downgrade, so after that you can roll back only to snapshots of your own.</source>
+            <translation>Bis das Installationsprogramm auf dem ersten Knoten läuft, ändert sich nichts. Der Hersteller dokumentiert kein Downgrade; danach ist die Rückkehr daher nur mit Ihren eigenen Snapshots möglich.</translation>
+        </message>
+        <message>
+            <source>The cluster keeps its quorum without one node</source>
+            <translation>Der Cluster behält ohne einen Knoten sein Quorum</translation>
+        </message>
+        <message>
+            <source>The number of nodes is odd</source>
+            <translation>Die Anzahl der Knoten ist ungerade</translation>
+        </message>
+        <message>
+            <source>Add or remove a node afterwards.</source>
+            <translation>Fügen Sie danach einen Knoten hinzu, oder entfernen Sie einen.</translation>
+        </message>
+        <message>
+            <source>Use an installer of version 14.</source>
+            <translation>Verwenden Sie ein Installationsprogramm der Version 14.</translation>
+        </message>
+        <message>
+            <source>The installer is staged on every node</source>
+            <translation>Das Installationsprogramm ist auf jedem Knoten bereitgestellt</translation>
+        </message>
+        <message>
+            <source>Stage the installer.</source>
+            <translation>Stellen Sie das Installationsprogramm bereit.</translation>
+        </message>
+        <message>
+            <source>Every node has room to unpack the installer</source>
+            <translation>Jeder Knoten hat Platz, um das Installationsprogramm zu entpacken</translation>
+        </message>
+        <message>
+            <source>Remove obsolete activation files</source>
+            <translation>Veraltete Aktivierungsdateien entfernen</translation>
+        </message>
+        <message>
+            <source>Open Configure Settings &gt; Product Activation and remove the activation files of earlier versions of Host Access for the Cloud. If they stay, users may lose access to sessions.</source>
+            <translation>Öffnen Sie Configure Settings &gt; Product Activation, und entfernen Sie die Aktivierungsdateien früherer Versionen von Host Access for the Cloud. Wenn sie bleiben, können Benutzer den Zugriff auf Sitzungen verlieren.</translation>
+        </message>
+        <message>
+            <source>No product is listed in an earlier version.</source>
+            <translation>Kein Produkt ist in einer früheren Version aufgeführt.</translation>
+        </message>
+        <message>
+            <source>Are the obsolete activation files removed?</source>
+            <translation>Sind die veralteten Aktivierungsdateien entfernt?</translation>
+        </message>
+        <message>
+            <source>Run the installer</source>
+            <translation>Installationsprogramm ausführen</translation>
+        </message>
+        <message>
+            <source>Wait until the node is Ready</source>
+            <translation>Warten, bis der Knoten Ready ist</translation>
+        </message>
+        <message>
+            <source>Wait until all nodes are Ready</source>
+            <translation>Warten, bis alle Knoten Ready sind</translation>
+        </message>
+        <message>
+            <source>Verify that the node serves users</source>
+            <translation>Prüfen, ob der Knoten Benutzer bedient</translation>
+        </message>
+        <message>
+            <source>Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)</source>
+            <translation>Absoluter Pfad der kubeconfig des Clusters auf Ihrem Computer (optional, für die Ansicht der Dienste)</translation>
+        </message>
+        <message>
+            <source>A file on the nodes whose rpm package has the product's version</source>
+            <translation>Eine Datei auf den Knoten, deren rpm-Paket die Version des Produkts hat</translation>
+        </message>
+        <message>
+            <source>Join an appliance to the cluster (guided)</source>
+            <translation>Appliance in den Cluster aufnehmen (angeleitet)</translation>
+        </message>
+        <message>
+            <source>Sign in to the console of {new-node} as root and open Cluster. Enter {address}, the user root and the root password of {node}, then click Join Cluster. Joining takes 5 to 15 minutes.</source>
+            <translation>Melden Sie sich als root an der Konsole von {new-node} an, und öffnen Sie Cluster. Geben Sie {address}, den Benutzer root und das root-Passwort von {node} ein, und klicken Sie auf Join Cluster. Der Beitritt dauert 5 bis 15 Minuten.</translation>
+        </message>
+        <message>
+            <source>Cluster Status lists every node as Ready.</source>
+            <translation>Cluster Status zeigt jeden Knoten als Ready.</translation>
+        </message>
+        <message>
+            <source>Update the MSS appliances (guided)</source>
+            <translation>MSS-Appliances aktualisieren (angeleitet)</translation>
+        </message>
+        <message>
+            <source>Nothing changes until the first node installs its updates. After that, you can roll back only to the snapshots.</source>
+            <translation>Bis der erste Knoten seine Updates installiert, ändert sich nichts. Danach ist die Rückkehr nur mit den Snapshots möglich.</translation>
+        </message>
+        <message>
+            <source>Are more updates offered (yes or no)</source>
+            <translation>Werden weitere Updates angeboten (yes oder no)</translation>
+        </message>
+        <message>
+            <source>SSH was started on an appliance</source>
+            <translation>SSH wurde auf einer Appliance gestartet</translation>
+        </message>
+        <message>
+            <source>Snapshots of the appliances were taken</source>
+            <translation>Snapshots der Appliances wurden erstellt</translation>
+        </message>
+        <message>
+            <source>Take a snapshot of every appliance. It is the only way to roll back.</source>
+            <translation>Erstellen Sie von jeder Appliance einen Snapshot. Nur so ist eine Rückkehr möglich.</translation>
+        </message>
+        <message>
+            <source>Register every appliance for updates</source>
+            <translation>Jede Appliance für Updates registrieren</translation>
+        </message>
+        <message>
+            <source>On each appliance, sign in as root and open Online Update. If it is not registered, click Register, choose Micro Focus Customer Center, enter the account's email address and the update channel's activation key from the Software Licenses and Downloads portal, choose what to share, and finish the dialog. Keep the address and the key at hand, because an upgrade asks for them again. Turn off scheduled automatic updates.</source>
+            <translation>Melden Sie sich an jeder Appliance als root an, und öffnen Sie Online Update. Wenn sie nicht registriert ist, klicken Sie auf Register, wählen Micro Focus Customer Center, geben die E-Mail-Adresse des Kontos und den Aktivierungsschlüssel des Update-Kanals aus dem Portal Software Licenses and Downloads ein, wählen die zu teilenden Angaben und schließen den Dialog ab. Halten Sie Adresse und Schlüssel bereit, weil ein Upgrade erneut danach fragt. Schalten Sie geplante automatische Updates aus.</translation>
+        </message>
+        <message>
+            <source>Online Update lists the needed and the installed updates.</source>
+            <translation>Online Update zeigt die benötigten und die installierten Updates.</translation>
+        </message>
+        <message>
+            <source>Is every appliance registered?</source>
+            <translation>Ist jede Appliance registriert?</translation>
+        </message>
+        <message>
+            <source>Install the online updates on {node}</source>
+            <translation>Online-Updates auf {node} installieren</translation>
+        </message>
+        <message>
+            <source>Open Online Update and click Update Now. When the updates are installed, click Close. Do not reboot yet.</source>
+            <translation>Öffnen Sie Online Update, und klicken Sie auf Update Now. Wenn die Updates installiert sind, klicken Sie auf Close. Starten Sie noch nicht neu.</translation>
+        </message>
+        <message>
+            <source>Are the online updates installed on {node}?</source>
+            <translation>Sind die Online-Updates auf {node} installiert?</translation>
+        </message>
+        <message>
+            <source>Install the upgrade on {node}, if one is offered</source>
+            <translation>Upgrade auf {node} installieren, falls eines angeboten wird</translation>
+        </message>
+        <message>
+            <source>If the Upgrade button has a badge, click it, click Start and review the licence. Register with the same email address and activation key as before, click OK in the Update Now dialog, and wait. Do not reboot yet.</source>
+            <translation>Wenn die Schaltfläche Upgrade eine Markierung trägt, klicken Sie darauf, dann auf Start, und lesen Sie die Lizenz. Registrieren Sie sich mit derselben E-Mail-Adresse und demselben Aktivierungsschlüssel wie zuvor, klicken Sie im Dialog Update Now auf OK, und warten Sie. Starten Sie noch nicht neu.</translation>
+        </message>
+        <message>
+            <source>The Upgrade button has no badge.</source>
+            <translation>Die Schaltfläche Upgrade trägt keine Markierung.</translation>
+        </message>
+        <message>
+            <source>Has the upgrade of {node} finished, or was none offered?</source>
+            <translation>Ist das Upgrade von {node} beendet, oder wurde keines angeboten?</translation>
+        </message>
+        <message>
+            <source>Check the other nodes again before the reboot</source>
+            <translation>Vor dem Neustart die anderen Knoten erneut prüfen</translation>
+        </message>
+        <message>
+            <source>Reboot {node}</source>
+            <translation>{node} neu starten</translation>
+        </message>
+        <message>
+            <source>Click Reboot. Quorate then waits until the node has booted and is Ready. Warnings and errors in the lower part of the Cluster page are normal until all nodes are updated.</source>
+            <translation>Klicken Sie auf Reboot. Quorate wartet dann, bis der Knoten gestartet und Ready ist. Warnungen und Fehler im unteren Teil der Seite Cluster sind normal, bis alle Knoten aktualisiert sind.</translation>
+        </message>
+        <message>
+            <source>Have you clicked Reboot on {node}?</source>
+            <translation>Haben Sie auf {node} auf Reboot geklickt?</translation>
+        </message>
+        <message>
+            <source>Check {node} for new updates</source>
+            <translation>{node} auf neue Updates prüfen</translation>
+        </message>
+        <message>
+            <source>Open Online Update again. Do not install anything yet.</source>
+            <translation>Öffnen Sie Online Update erneut. Installieren Sie noch nichts.</translation>
+        </message>
+        <message>
+            <source>Does {node} offer more updates? Answer yes or no.</source>
+            <translation>Bietet {node} weitere Updates an? Antworten Sie mit yes oder no.</translation>
+        </message>
+        <message>
+            <source>Check that the node may leave again</source>
+            <translation>Erneut prüfen, ob der Knoten herausgenommen werden darf</translation>
+        </message>
+        <message>
+            <source>Install the new updates on {node}</source>
+            <translation>Neue Updates auf {node} installieren</translation>
+        </message>
+        <message>
+            <source>Click Update Now, and then Close. If Reboot Needed appears at the top right, reboot and wait until you can sign in again. Repeat this until no updates are left.</source>
+            <translation>Klicken Sie auf Update Now und dann auf Close. Wenn oben rechts Reboot Needed erscheint, starten Sie neu und warten, bis Sie sich wieder anmelden können. Wiederholen Sie das, bis keine Updates mehr übrig sind.</translation>
+        </message>
+        <message>
+            <source>No updates are needed, and Reboot Needed is not shown.</source>
+            <translation>Es sind keine Updates nötig, und Reboot Needed wird nicht angezeigt.</translation>
+        </message>
+        <message>
+            <source>Is {node} fully updated, and running again?</source>
+            <translation>Ist {node} vollständig aktualisiert und wieder in Betrieb?</translation>
+        </message>
+        <message>
+            <source>Verify that the node is still Ready</source>
+            <translation>Prüfen, ob der Knoten noch Ready ist</translation>
+        </message>
+        <message>
+            <source>Start SSH on {node}</source>
+            <translation>SSH auf {node} starten</translation>
+        </message>
+        <message>
+            <source>Open System Services, select SSH, and choose Action &gt; Start. Quorate then logs in as root.</source>
+            <translation>Öffnen Sie System Services, wählen Sie SSH und dann Action &gt; Start. Quorate meldet sich danach als root an.</translation>
+        </message>
+        <message>
+            <source>Is SSH running on {node}?</source>
+            <translation>Läuft SSH auf {node}?</translation>
+        </message>
+        <message>
+            <source>Stop SSH on {node}</source>
+            <translation>SSH auf {node} anhalten</translation>
+        </message>
+        <message>
+            <source>Open System Services and stop SSH, unless it was running before this update.</source>
+            <translation>Öffnen Sie System Services, und halten Sie SSH an, sofern es nicht schon vor diesem Update lief.</translation>
+        </message>
+        <message>
+            <source>Is SSH on {node} as it was before?</source>
+            <translation>Ist SSH auf {node} wieder im vorherigen Zustand?</translation>
+        </message>
+        <message>
+            <source>Absolute path of the cluster's kubeconfig on your computer</source>
+            <translation>Absoluter Pfad der kubeconfig des Clusters auf Ihrem Computer</translation>
+        </message>
+        <message>
+            <source>Upgrade an active/active Pulse Secure cluster</source>
+            <translation>Upgrade eines Aktiv/Aktiv-Clusters von Pulse Secure</translation>
+        </message>
+        <message>
+            <source>This method is for an active/active cluster. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
+            <translation>Diese Methode ist für einen Aktiv/Aktiv-Cluster. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
+        </message>
+        <message>
+            <source>One node is upgraded first. It then carries all users while the other nodes are upgraded at the same time. Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.</source>
+            <translation>Zuerst wird ein Knoten aktualisiert. Er trägt dann alle Benutzer, während die anderen Knoten gleichzeitig aktualisiert werden. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
+        </message>
+        <message>
+            <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version.</source>
+            <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Setzen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt.</translation>
+        </message>
+        <message>
+            <source>Version to install, such as 22.7R2.3</source>
+            <translation>Zu installierende Version, etwa 22.7R2.3</translation>
+        </message>
+        <message>
+            <source>Version that runs now (only for a release without the REST API)</source>
+            <translation>Aktuell laufende Version (nur für eine Version ohne REST-API)</translation>
+        </message>
+        <message>
+            <source>The node to upgrade first (default is any)</source>
+            <translation>Der Knoten, der zuerst aktualisiert wird (Standard: beliebig)</translation>
+        </message>
+        <message>
+            <source>The cluster has a licence for virtual systems (IVS)</source>
+            <translation>Der Cluster hat eine Lizenz für virtuelle Systeme (IVS)</translation>
+        </message>
+        <message>
+            <source>Keep the logs, which makes the installation slower</source>
+            <translation>Protokolle behalten, was die Installation verlangsamt</translation>
+        </message>
+        <message>
+            <source>Repair or enable the members that are not ready.</source>
+            <translation>Reparieren oder aktivieren Sie die Mitglieder, die nicht bereit sind.</translation>
+        </message>
+        <message>
+            <source>Confirm the upgrade path and download the package</source>
+            <translation>Upgrade-Pfad bestätigen und Paket herunterladen</translation>
+        </message>
+        <message>
+            <source>Read the upgrade section in the release notes of the first release (R1) of the branch that {target-version} belongs to. If it does not list your running version, cancel this run and upgrade to a listed version first. Otherwise, download the service package from the vendor's support site.</source>
+            <translation>Lesen Sie den Abschnitt zum Upgrade in den Versionshinweisen der ersten Version (R1) des Zweigs, zu dem {target-version} gehört. Wenn Ihre laufende Version dort fehlt, brechen Sie diesen Lauf ab und aktualisieren zuerst auf eine aufgeführte Version. Andernfalls laden Sie das Servicepaket von der Supportseite des Herstellers herunter.</translation>
+        </message>
+        <message>
+            <source>Is the path supported, and do you have the package of {target-version}?</source>
+            <translation>Wird der Pfad unterstützt, und haben Sie das Paket von {target-version}?</translation>
+        </message>
+        <message>
+            <source>Download system.cfg and user.cfg</source>
+            <translation>system.cfg und user.cfg herunterladen</translation>
+        </message>
+        <message>
+            <source>Export system.cfg and user.cfg</source>
+            <translation>system.cfg und user.cfg exportieren</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password is optional. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
+            <translation>Speichern Sie unter Maintenance &gt; Import/Export die Konfiguration als system.cfg und die Benutzerkonten als user.cfg. Ein Passwort ist optional. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
+        </message>
+        <message>
+            <source>Have you saved both files?</source>
+            <translation>Haben Sie beide Dateien gespeichert?</translation>
+        </message>
+        <message>
+            <source>Export ivs.cfg</source>
+            <translation>ivs.cfg exportieren</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; Import/Export, save the virtual systems (IVS) as ivs.cfg. A password is optional.</source>
+            <translation>Speichern Sie unter Maintenance &gt; Import/Export die virtuellen Systeme (IVS) als ivs.cfg. Ein Passwort ist optional.</translation>
+        </message>
+        <message>
+            <source>Have you saved the file?</source>
+            <translation>Haben Sie die Datei gespeichert?</translation>
+        </message>
+        <message>
+            <source>Save and clear the logs of {node}</source>
+            <translation>Protokolle von {node} speichern und leeren</translation>
+        </message>
+        <message>
+            <source>Under Log/Monitoring, click Save All Logs, and then Clear Log for each of the event, user access, administrator access and sensor logs. Under Log/Monitoring &gt; Client Logs &gt; Uploaded Logs, and under Maintenance &gt; Troubleshooting &gt; System Snapshot, download the files that you want to keep, and delete all of them.</source>
+            <translation>Klicken Sie unter Log/Monitoring auf Save All Logs und dann für das Ereignis-, Benutzerzugriffs-, Administratorzugriffs- und Sensorprotokoll jeweils auf Clear Log. Laden Sie unter Log/Monitoring &gt; Client Logs &gt; Uploaded Logs und unter Maintenance &gt; Troubleshooting &gt; System Snapshot die Dateien herunter, die Sie behalten möchten, und löschen Sie alle.</translation>
+        </message>
+        <message>
+            <source>Are the logs, the uploaded client logs and the snapshots cleared?</source>
+            <translation>Sind die Protokolle, die hochgeladenen Client-Protokolle und die Snapshots gelöscht?</translation>
+        </message>
+        <message>
+            <source>Stage the package on {node}</source>
+            <translation>Paket auf {node} bereitstellen</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Manage Staged Service Package, choose the package of {target-version} and click Submit. Do not select &quot;Delete all system and user data&quot;. Staging installs nothing. Use the same file on every node, because the package on {first-node} replaces any other.</source>
+            <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Manage Staged Service Package das Paket von {target-version}, und klicken Sie auf Submit. Wählen Sie nicht &quot;Delete all system and user data&quot;. Das Bereitstellen installiert nichts. Verwenden Sie auf jedem Knoten dieselbe Datei, weil das Paket auf {first-node} jedes andere ersetzt.</translation>
+        </message>
+        <message>
+            <source>Install Service Package offers {target-version} under From Staged Package.</source>
+            <translation>Install Service Package bietet {target-version} unter From Staged Package an.</translation>
+        </message>
+        <message>
+            <source>Is {target-version} staged on {node}?</source>
+            <translation>Ist {target-version} auf {node} bereitgestellt?</translation>
+        </message>
+        <message>
+            <source>Check the load balancer</source>
+            <translation>Load Balancer prüfen</translation>
+        </message>
+        <message>
+            <source>Check that the load balancer tests the health of every node and stops using one that fails. {node} must be able to carry all users alone while the other nodes are upgraded.</source>
+            <translation>Prüfen Sie, ob der Load Balancer den Zustand jedes Knotens überwacht und einen ausgefallenen nicht mehr verwendet. {node} muss alle Benutzer allein tragen können, während die anderen Knoten aktualisiert werden.</translation>
+        </message>
+        <message>
+            <source>Will the load balancer move the users by itself?</source>
+            <translation>Verlagert der Load Balancer die Benutzer von selbst?</translation>
+        </message>
+        <message>
+            <source>Install the staged package on {node}</source>
+            <translation>Bereitgestelltes Paket auf {node} installieren</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package, choose From Staged Package and click Install Now. Do not select &quot;Delete all system and user data&quot;, which erases the configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.</source>
+            <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package die Option From Staged Package, und klicken Sie auf Install Now. Wählen Sie nicht &quot;Delete all system and user data&quot;; das löscht die Konfiguration und bei einer FIPS-Appliance auch Schlüssel und Zertifikate. {node} startet neu und aktualisiert dann die anderen Mitglieder selbst; installieren Sie dort also nichts.</translation>
+        </message>
+        <message>
+            <source>The selected package is {target-version}.</source>
+            <translation>Das ausgewählte Paket ist {target-version}.</translation>
+        </message>
+        <message>
+            <source>Has the installation started?</source>
+            <translation>Hat die Installation begonnen?</translation>
+        </message>
+        <message>
+            <source>Check the version of every member</source>
+            <translation>Version jedes Mitglieds prüfen</translation>
+        </message>
+        <message>
+            <source>Quorate cannot read the version of this release. Wait until the other members have rebooted too, and then check the version in the admin console of each of these nodes: {nodes}</source>
+            <translation>Quorate kann diese Version nicht auslesen. Warten Sie, bis auch die anderen Mitglieder neu gestartet sind, und prüfen Sie dann die Version in der Administrationskonsole jedes dieser Knoten: {nodes}</translation>
+        </message>
+        <message>
+            <source>Every member shows {target-version}, and the Clustering Status page shows it as enabled and reachable.</source>
+            <translation>Jedes Mitglied zeigt {target-version}, und die Seite Clustering Status zeigt es als aktiviert und erreichbar.</translation>
+        </message>
+        <message>
+            <source>Does every member run {target-version}?</source>
+            <translation>Läuft auf jedem Mitglied {target-version}?</translation>
+        </message>
+        <message>
+            <source>Wait until the cluster has upgraded every member</source>
+            <translation>Warten, bis der Cluster jedes Mitglied aktualisiert hat</translation>
+        </message>
+        <message>
+            <source>Upgrade an active/passive Pulse Secure pair</source>
+            <translation>Upgrade eines Aktiv/Passiv-Paars von Pulse Secure</translation>
+        </message>
+        <message>
+            <source>This method is for an active/passive pair. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
+            <translation>Diese Methode ist für ein Aktiv/Passiv-Paar. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
+        </message>
+        <message>
+            <source>The passive node is upgraded first. It then takes over the VIP and the sessions while the other node is upgraded. Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.</source>
+            <translation>Zuerst wird der passive Knoten aktualisiert. Er übernimmt dann die VIP und die Sitzungen, während der andere Knoten aktualisiert wird. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
+        </message>
+        <message>
+            <source>The node that does not own the VIP (detected where the REST API exists)</source>
+            <translation>Der Knoten, der die VIP nicht besitzt (wird erkannt, wenn es die REST-API gibt)</translation>
+        </message>
+        <message>
+            <source>Move the VIP back to its present owner afterwards</source>
+            <translation>Die VIP danach an ihren jetzigen Besitzer zurückgeben</translation>
+        </message>
+        <message>
+            <source>Confirm that {node} is the passive node</source>
+            <translation>Bestätigen, dass {node} der passive Knoten ist</translation>
+        </message>
+        <message>
+            <source>Look up the owner of the VIP on the Clustering Status page. If it is {node}, either click Fail-Over VIP, or cancel this run and plan it with the other node as the passive one.</source>
+            <translation>Sehen Sie auf der Seite Clustering Status nach, wer die VIP besitzt. Wenn es {node} ist, klicken Sie auf Fail-Over VIP, oder brechen Sie diesen Lauf ab und planen Sie ihn mit dem anderen Knoten als passivem.</translation>
+        </message>
+        <message>
+            <source>The other node owns the VIP.</source>
+            <translation>Der andere Knoten besitzt die VIP.</translation>
+        </message>
+        <message>
+            <source>Is {node} the passive node?</source>
+            <translation>Ist {node} der passive Knoten?</translation>
+        </message>
+        <message>
+            <source>Move the VIP back</source>
+            <translation>VIP zurückgeben</translation>
+        </message>
+        <message>
+            <source>{node} has owned the VIP since the upgrade. On the Clustering Status page, click Fail-Over VIP. Tunnel clients are disconnected briefly once more.</source>
+            <translation>{node} besitzt die VIP seit dem Upgrade. Klicken Sie auf der Seite Clustering Status auf Fail-Over VIP. Tunnel-Clients werden noch einmal kurz getrennt.</translation>
+        </message>
+        <message>
+            <source>Does the other node own the VIP again?</source>
+            <translation>Besitzt der andere Knoten die VIP wieder?</translation>
+        </message>
+        <message>
+            <source>Realm of the administrator</source>
+            <translation>Realm des Administrators</translation>
+        </message>
+        <message>
+            <source>active-passive or active-active (detected where the REST API exists)</source>
+            <translation>active-passive oder active-active (wird erkannt, wenn es die REST-API gibt)</translation>
+        </message>
+        <message>
+            <source>Member names that differ from the host names, as HOST=MEMBER separated by spaces</source>
+            <translation>Mitgliedsnamen, die von den Hostnamen abweichen, als HOST=MEMBER, durch Leerzeichen getrennt</translation>
+        </message>
+        <message>
+            <source>Time zone of the appliances, such as +02:00</source>
+            <translation>Zeitzone der Appliances, etwa +02:00</translation>
+        </message>
+        <message>
+            <source>Protect the exported configuration with a password (true or false)</source>
+            <translation>Exportierte Konfiguration mit einem Passwort schützen (true oder false)</translation>
+        </message>
+        <message>
+            <source>Password for the exported configuration</source>
+            <translation>Passwort für die exportierte Konfiguration</translation>
+        </message>
         <message>
             <source>Client URL of the local member on each node</source>
             <translation>Client-URL des lokalen Mitglieds auf jedem Knoten</translation>

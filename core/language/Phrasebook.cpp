@@ -134,7 +134,7 @@ Phrasebook::Phrasebook(const std::vector<Phrase>& phrases)
 
 void Phrasebook::add(const Phrase& phrase)
 {
-    static const QRegularExpression gap(QStringLiteral("%[0-9n]|\\{[a-z]*\\}"));
+    static const QRegularExpression gap(QStringLiteral("%[0-9n]|\\{[a-z-]*\\}"));
     if (lettersOf(phrase.from) == 0) {
         return;
     }

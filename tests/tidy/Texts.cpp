@@ -23,6 +23,11 @@ constexpr NoText kNoTexts[] = {
     {"^core/(net/Handshake|store/Activity|platform/described/Jobs)", R"(^\[%1|^start job )"},
     {"^core/procedure/PlanRead", "^(id|format|freshness) [a-z0-9 -]+$"},
     {"^core/procedure/Checks", "^bytes-min "},
+    {"^core/(procedure|run|system)/",
+     "^(node nodes |all first |operation-failed |url method |Bearer )"},
+    {"^core/platform/",
+     R"(^ count=1 |\| (map|tonumber)|^not supported for learner$)"}, // dd, jq, etcd
+    {"^app/quoratectl/commands/", "^quoratectl run confirm "},
     {"^core/report/Sheet", ""},                  // PDF
     {"^core/report/PdfWriter", "begin|endcmap"}, // a character map
     {"^core/store/",

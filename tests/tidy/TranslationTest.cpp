@@ -50,7 +50,7 @@ void addBlock(const procedure::Block& block, QStringList& texts)
     for (const procedure::StepTemplate& step : block.steps) {
         texts.append(step.title);
         if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
-            texts << manual->instructions << manual->question;
+            texts << manual->instructions << manual->question << step.guide.lookFor;
         }
     }
     for (const procedure::Block& inner : block.blocks) {
@@ -65,8 +65,12 @@ QStringList textsOf(const procedure::Procedure& each)
         texts << parameter.title << parameter.defaultValue;
     }
     for (const auto& obligation : each.obligations) {
-        texts << obligation.title;
+        texts << obligation.title << obligation.ifConnectionLost;
     }
+    for (const auto& value : each.values) {
+        texts << value.title;
+    }
+    texts << each.requirements.reason;
     for (const auto& check : each.checks) {
         texts << check.title << check.cure;
     }
@@ -118,7 +122,7 @@ const Catalogue& wanted()
 
 std::set<QString> gapsOf(const QString& text)
 {
-    static const QRegularExpression gap(QStringLiteral("%[0-9n]|\\{[a-z]*\\}"));
+    static const QRegularExpression gap(QStringLiteral("%[0-9n]|\\{[a-z-]*\\}"));
     std::set<QString> gaps;
     for (const auto& match : gap.globalMatch(text)) {
         gaps.insert(match.captured());
