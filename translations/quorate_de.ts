@@ -18842,6 +18842,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <context>
         <name>systems</name>
         <message>
+            <source>Usage of %1 may be higher than shown, because licences were already in use when the log starts. Import the earlier log too</source>
+            <translation>Die Nutzung von %1 kann höher sein als angezeigt, weil zu Beginn des Protokolls bereits Lizenzen belegt waren. Importieren Sie auch das vorherige Protokoll</translation>
+        </message>
+        <message>
             <source>CipherTrust Manager, online in place (practice)</source>
             <translation>CipherTrust Manager, online und an Ort und Stelle (Übung)</translation>
         </message>

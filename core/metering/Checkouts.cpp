@@ -72,11 +72,16 @@ void Checkouts::finish(Collector& into, const std::function<qint64(qint64)>& toU
         mark.count = std::min(mark.count + count, kCountMax);
     };
     qint64 strays = 0;
+    std::map<QString, Caveat> caveats; // by pool
     for (const Session& stray : m_strays) {
         const qint64 time = toUtc(stray.start);
         const Session mark{time, time, stray.names, 0, {.kind = Origin::Kind::Return}};
         addTo(returns.try_emplace({time, keyOf(stray)}, mark).first->second, stray.count);
         strays += stray.count;
+        const int named = stray.names[field::Pool] != 0 ? field::Pool : field::Product;
+        Caveat& caveat = caveats[into.reading().names.text(named, stray.names[named])];
+        caveat.until = std::max(caveat.until, time);
+        caveat.lines += stray.count;
     }
     for (Session& session : m_done) {
         session.start = toUtc(session.start);
@@ -88,6 +93,10 @@ void Checkouts::finish(Collector& into, const std::function<qint64(qint64)>& toU
     }
     for (const auto& [key, mark] : returns) {
         into.addMark(mark);
+    }
+    for (auto& [pool, caveat] : caveats) {
+        caveat.pool = pool;
+        into.reading().caveats.push_back(caveat);
     }
     if (strays > 0) {
         into.addNote(

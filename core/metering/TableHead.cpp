@@ -245,6 +245,7 @@ public:
         if (m_head.startColumn() >= 0) {
             findClocks();
             findEvents();
+            findCount();
         }
         for (const auto& [column, meaning] : m_spare) {
             if (!cells.at(column).isEmpty()) {
@@ -303,6 +304,26 @@ private:
         }
         if (head.endClock >= 0 && head.end < 0) {
             head.end = head.start;
+        }
+    }
+
+    /// Takes a column such as "Seats taken" for the count. Left out, each row would count as one.
+    void findCount()
+    {
+        static const QRegularExpression counts(
+            QStringLiteral("seats|licen[cs]es|tokens|lizenzen|quantity"));
+        static const QRegularExpression sizes(
+            QStringLiteral("total|max|avail|free|left|remain|issued|limit|pool|owned|inuse"));
+        const auto found = std::ranges::find_if(m_spare, [this](const auto& spare) {
+            const QString name = plain(m_head.cells.at(spare.first));
+            return name.contains(counts) && !name.contains(sizes)
+                   && std::ranges::any_of(m_samples, [&spare](const QStringList& row) {
+                          return row.value(spare.first).trimmed().toUInt() > 0;
+                      });
+        });
+        if (m_head.count < 0 && !m_head.isOfDenials() && found != m_spare.end()) {
+            m_head.count = found->first;
+            m_spare.erase(found);
         }
     }
 

@@ -47,6 +47,14 @@ qint64 daysMissing(const Usage& usage, const Selection& selection)
     return usage.spans().empty() ? 0 : missing / kDayMs;
 }
 
+/// Licences were returned that the data never shows being taken. An earlier log settles that.
+bool lacksEarlierLog(const Usage& usage, const Caveat& caveat)
+{
+    return std::ranges::none_of(usage.spans(), [&caveat](const Span& span) {
+        return span.from < caveat.from && span.until >= caveat.from;
+    });
+}
+
 QString findingOf(const PoolUse& use)
 {
     const PoolState state = use.state();
@@ -234,6 +242,7 @@ Coverage coverageOf(const UsageReport& report)
     QStringList files;
     Coverage coverage;
     QStringList& crowded = coverage.crowded;
+    QStringList begunEarlier;
     for (const Caveat& caveat : usage.caveats()) {
         if (caveat.from >= until || caveat.until < from) {
             continue;
@@ -242,7 +251,11 @@ Coverage coverageOf(const UsageReport& report)
             lines += caveat.lines;
             files.append(QFileInfo(caveat.source).fileName());
         } else if (pools == report.selection.only.end() || pools->second.contains(caveat.pool)) {
-            crowded.append(caveat.pool);
+            if (caveat.lines == 0) {
+                crowded.append(caveat.pool);
+            } else if (lacksEarlierLog(usage, caveat)) {
+                begunEarlier.append(caveat.pool);
+            }
         }
     }
     QStringList& warnings = coverage.warnings;
@@ -267,6 +280,13 @@ Coverage coverageOf(const UsageReport& report)
     if (!crowded.isEmpty()) {
         warnings.append(QStringLiteral("Reservations filled the pool or users had to queue for %1")
                             .arg(someOf(crowded)));
+    }
+    if (!begunEarlier.isEmpty()) {
+        warnings.append(
+            QStringLiteral("Usage of %1 may be higher than shown, because licences were already in "
+                           "use when the log starts. Import the earlier log too")
+                .arg(someOf(begunEarlier)));
+        crowded += begunEarlier;
     }
     return coverage;
 }

@@ -176,6 +176,7 @@ Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span spa
     }
     for (metering::Caveat& caveat : news) {
         caveat.source = reading.source;
+        caveat.from = caveat.from == 0 ? span.from : caveat.from;
         done = done ? m_database.run(kRaiseFact, {caveatFact(caveat), caveat.lines}) : done;
     }
     return done;

@@ -46,6 +46,7 @@ TEST_F(TableFiles, CountLicences)
 {
     const QByteArray row = "a,P,2024-06-03 08:00,2024-06-03 09:00,";
     expectAll({"user,product,start,end,Tokens\n" + row + "12\n",
+               "user,product,start,end,Seats taken,Total seats\n" + row + "12,50\n",
                "user,product,start,end,qty\n" + row + "12.0\n"},
               "a@ P 03 08:00-03 09:00 x12");
     EXPECT_EQ(

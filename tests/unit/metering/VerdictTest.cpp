@@ -62,6 +62,20 @@ TEST_F(UsageVerdicts, RememberAnOverrunFromBeforeThePoolGrew)
     EXPECT_EQ(verdict({.from = kThirdOfJune + metering::kDayMs}).level, Level::Good);
 }
 
+TEST_F(UsageVerdicts, AreNotGoodUntilTheLogWithTheCheckoutsIsImportedToo)
+{
+    size("CAD", 20);
+    take("8:00:00 (lmgrd) TIMESTAMP 6/4/2024\n9:00:00 (acme) OUT: \"CAD\" a@w\n"
+         "9:30:00 (acme) IN: \"CAD\" b@w  (9 licenses)\n10:00:00 (acme) IN: \"CAD\" a@w\n",
+         "new.log");
+    EXPECT_EQ(verdict().level, Level::Unknown);
+    EXPECT_TRUE(mentions(verdict().findings, "already in use when the log starts"));
+    take("8:00:00 (lmgrd) TIMESTAMP 6/3/2024\n9:00:00 (acme) OUT: \"CAD\" b@w  (9 licenses)\n",
+         "old.log");
+    EXPECT_EQ(verdict().level, Level::Good);
+    EXPECT_EQ(verdict().pools.at(0).peak, 10);
+}
+
 TEST_F(UsageVerdicts, AreNotGoodWhileAnythingIsMissing)
 {
     EXPECT_TRUE(verdict().coverage.isIncomplete);
