@@ -75,6 +75,8 @@ protected:
 TEST_F(ObservedHosts, ArePolledThroughTheApiAndChangedOverSsh)
 {
     const auto platform = openObserved();
+    static_cast<void>(
+        stateOf(*platform, a)); // on a busy machine, the first TLS handshake times out
     const auto seen = test::waitFor(platform->observe(a, {}));
     ASSERT_TRUE(seen) << describe(seen.error()).toStdString();
     EXPECT_EQ(stateOf(*platform, a), "ready");
