@@ -19,6 +19,21 @@ PeerState seenAs(const ModelNode& node, TimePoint now)
     return node.state == NodeState::Ready ? PeerState::Ready : PeerState::Busy;
 }
 
+/// The facts under which the plan's conditional steps are done.
+std::map<QString, QString> factsFor(const procedure::Plan& plan)
+{
+    std::map<QString, QString> facts;
+    for (const procedure::PlanStep& step : plan.steps) {
+        if (!step.data.ifFact.isEmpty()) {
+            facts[step.data.ifFact] = QStringLiteral("true");
+        }
+        if (!step.data.unlessFact.isEmpty()) {
+            facts.try_emplace(step.data.unlessFact, QStringLiteral("false"));
+        }
+    }
+    return facts;
+}
+
 } // namespace
 
 void ModelAnswers::view(TimePoint now, ClusterView& seen) const
@@ -65,15 +80,7 @@ void ModelAnswers::observe(const ModelNode& node, TimePoint now, const ClusterVi
         self.voter = true;
         self.diskTotalBytes = kDiskTotal;
         self.stagedPackages = m_cluster.staged();
-        for (const procedure::PlanStep& step :
-             m_cluster.plan().steps) { // so that the steps are done
-            if (!step.data.ifFact.isEmpty()) {
-                self.facts[step.data.ifFact] = QStringLiteral("true");
-            }
-            if (!step.data.unlessFact.isEmpty()) {
-                self.facts.try_emplace(step.data.unlessFact, QStringLiteral("false"));
-            }
-        }
+        self.facts = factsFor(m_cluster.plan());
     }
     answer.observedAt = now;
     self.state = node.state;
