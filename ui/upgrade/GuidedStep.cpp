@@ -41,7 +41,6 @@ void GuidedStep::showRun(const run::RunView& view)
     const bool isWebPage =
         m_link.scheme() == QLatin1String("https") || m_link.scheme() == QLatin1String("http");
     std::vector<KeyValueItem> items{
-        {tr("Your task"), step->title, TextStyle::Strong},
         {tr("Instructions"), step->instructions.trimmed()},
         {tr("Address"), step->link, TextStyle::Fixed},
         {tr("What to look for"), step->lookFor.trimmed()},

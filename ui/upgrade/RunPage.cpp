@@ -313,10 +313,11 @@ void RunPage::refreshAttention(const run::RunView& view)
         return;
     }
     const auto& attention = *view.attention;
+    // GuidedStep shows the instructions.
+    const QString next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
     m_attention->setNotice(
         Glyph::Triangle, Tone::Warn,
-        localTimes(sentences({attention.title, attention.unharmed, attention.next}),
-                   m_context.clock.now()));
+        localTimes(sentences({attention.title, attention.unharmed, next}), m_context.clock.now()));
 }
 
 void RunPage::refreshSide(const run::RunView& view)

@@ -99,8 +99,7 @@ TEST_F(RunPageTest, AGuidedStepShowsItsInstructionsAndAsksForItsValue)
     for (const KeyValueItem& item : find<KeyValueList>("guidedStepText")->items()) {
         shown.append(item.value);
     }
-    EXPECT_EQ(shown,
-              QStringList({step.title, step.instructions, step.link, step.lookFor, step.question}));
+    EXPECT_EQ(shown, QStringList({step.instructions, step.link, step.lookFor, step.question}));
     EXPECT_TRUE(find<QWidget>("guidedStepLinkButton")->isVisible());
     EXPECT_EQ(find<KeyValueList>("runValues")->items().at(0).value, QStringLiteral("12"));
 
