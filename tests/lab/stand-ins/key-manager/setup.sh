@@ -8,10 +8,10 @@ is_front_end() { (($1 != 2)); }
 is_back_end() { (($1 != 1)); }
 
 prepare_host() { # host
-  verb_put "$1" /usr/local/bin "$stand_in/yum"
+  verb_put "$1" /usr/local/bin "$stand_in"/{yum,supervisorctl}
   verb_put "$1" /opt/stand-in "$stand_in"/{sshmgr.py,packages.spec}
   verb_run "$1" sh -es <<'SCRIPT'
-chmod 755 /usr/local/bin/yum /opt/stand-in/sshmgr.py
+chmod 755 /usr/local/bin/yum /usr/local/bin/supervisorctl /opt/stand-in/sshmgr.py
 rm /etc/os-release
 printf 'ID="rocky"\nVERSION_ID="9.4"\n' >/etc/os-release
 mkdir -p /etc/rpm /etc/sysconfig /etc/sshmgr.d /opt/sshmgr/app /opt/sshmgr/plugins
