@@ -5455,10 +5455,6 @@ SHA-256 %4</translation>
             <translation>Im Browser öffnen</translation>
         </message>
         <message>
-            <source>Your task</source>
-            <translation>Ihre Aufgabe</translation>
-        </message>
-        <message>
             <source>Instructions</source>
             <translation>Anleitung</translation>
         </message>
@@ -13196,6 +13192,10 @@ Ausgeliefert von %2</translation>
             <translation>Reservierungen haben den Pool gefüllt oder Benutzer mussten warten bei %1</translation>
         </message>
         <message>
+            <source>Usage of %1 may be higher than shown, because licences were already in use when the log starts. Import the earlier log too</source>
+            <translation>Die Nutzung von %1 kann höher sein als angezeigt, weil zu Beginn des Protokolls bereits Lizenzen belegt waren. Importieren Sie auch das vorherige Protokoll</translation>
+        </message>
+        <message>
             <source>No licence was in use in this selection</source>
             <translation>In dieser Auswahl war keine Lizenz belegt</translation>
         </message>
@@ -15725,24 +15725,12 @@ Ausgeliefert von %2</translation>
             <translation>darum wurde vor %1 gebeten</translation>
         </message>
         <message>
-            <source>Run %1 pauses: its cluster is read-only now</source>
-            <translation>Lauf %1 hält an: Sein Cluster wird jetzt nur gelesen</translation>
-        </message>
-        <message>
-            <source>the run was being released</source>
-            <translation>der Lauf wurde gerade abgegeben</translation>
-        </message>
-        <message>
             <source>it was not possible then</source>
             <translation>es war in dem Moment nicht möglich</translation>
         </message>
         <message>
             <source>the run was at another step by then</source>
             <translation>der Lauf war inzwischen bei einem anderen Schritt</translation>
-        </message>
-        <message>
-            <source>Run %1: &quot;%2&quot;, asked by %3, was not carried out: %4</source>
-            <translation>Lauf %1: „%2“, von %3 erbeten, wurde nicht ausgeführt: %4</translation>
         </message>
         <message>
             <source>Run %1 cannot be read here, and another program is running it</source>
@@ -15823,6 +15811,18 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Run %1 is not waiting for a person here</source>
             <translation>Lauf %1 wartet hier nicht auf eine Person</translation>
+        </message>
+        <message>
+            <source>Run %1 pauses: its cluster is read-only now</source>
+            <translation>Lauf %1 hält an: Sein Cluster wird jetzt nur gelesen</translation>
+        </message>
+        <message>
+            <source>the run was being released</source>
+            <translation>der Lauf wurde gerade abgegeben</translation>
+        </message>
+        <message>
+            <source>Run %1: &quot;%2&quot;, asked by %3, was not carried out: %4</source>
+            <translation>Lauf %1: „%2“, von %3 erbeten, wurde nicht ausgeführt: %4</translation>
         </message>
         <message>
             <source>&quot;%1&quot; is not possible now</source>
@@ -18375,8 +18375,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <context>
         <name>procedures</name>
         <message>
-            <source>CipherTrust Manager, online in place</source>
-            <translation>CipherTrust Manager, im laufenden Betrieb</translation>
+            <source>CipherTrust Manager, online in place (practice)</source>
+            <translation>CipherTrust Manager, online und an Ort und Stelle (Übung)</translation>
         </message>
         <message>
             <source>The cluster serves throughout. The first node locks the shared database for under 30 s, when any node may answer with errors; clients of the node being upgraded must do without it for 10 minutes or more.</source>
@@ -18615,8 +18615,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Sicherstellen, dass der Knoten stabil ist, bevor der nächste kommt</translation>
         </message>
         <message>
-            <source>MSS appliance, one node at a time</source>
-            <translation>MSS-Appliance, ein Knoten nach dem anderen</translation>
+            <source>MSS appliance, one node at a time (practice)</source>
+            <translation>MSS-Appliance, ein Knoten nach dem anderen (Übung)</translation>
         </message>
         <message>
             <source>Users cannot work with the cluster from the first node to the end of the update; plan a maintenance window.</source>
@@ -18727,8 +18727,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>SSH wieder stoppen</translation>
         </message>
         <message>
-            <source>MSS before 14, one server at a time</source>
-            <translation>MSS vor 14, ein Server nach dem anderen</translation>
+            <source>MSS before 14, one server at a time (practice)</source>
+            <translation>MSS vor 14, ein Server nach dem anderen (Übung)</translation>
         </message>
         <message>
             <source>Users of a server cannot work with it while it is upgraded. From the first server to the last, what is changed on one of them does not reach the others.</source>
@@ -18842,28 +18842,16 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
     <context>
         <name>systems</name>
         <message>
-            <source>Usage of %1 may be higher than shown, because licences were already in use when the log starts. Import the earlier log too</source>
-            <translation>Die Nutzung von %1 kann höher sein als angezeigt, weil zu Beginn des Protokolls bereits Lizenzen belegt waren. Importieren Sie auch das vorherige Protokoll</translation>
+            <source>HTTPS port</source>
+            <translation>HTTPS-Port</translation>
         </message>
         <message>
-            <source>CipherTrust Manager, online in place (practice)</source>
-            <translation>CipherTrust Manager, online und an Ort und Stelle (Übung)</translation>
-        </message>
-        <message>
-            <source>MSS appliance, one node at a time (practice)</source>
-            <translation>MSS-Appliance, ein Knoten nach dem anderen (Übung)</translation>
-        </message>
-        <message>
-            <source>MSS before 14, one server at a time (practice)</source>
-            <translation>MSS vor 14, ein Server nach dem anderen (Übung)</translation>
+            <source>Password that protects the downloaded backup key</source>
+            <translation>Passwort, das den heruntergeladenen Sicherungsschlüssel schützt</translation>
         </message>
         <message>
             <source>Downgrade a CipherTrust Manager and erase its data</source>
             <translation>Downgrade eines CipherTrust Manager mit Löschung seiner Daten</translation>
-        </message>
-        <message>
-            <source>Only a single appliance that is not in a cluster can be downgraded.</source>
-            <translation>Ein Downgrade ist nur für eine einzelne Appliance möglich, die zu keinem Cluster gehört.</translation>
         </message>
         <message>
             <source>The downgrade erases all keys, accounts and settings. Only the backup files on the appliance remain. The operating system and the HSM drivers are not downgraded, so use the appliance for tests only afterwards, never in production.</source>
@@ -18882,12 +18870,40 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>2 min</translation>
         </message>
         <message>
+            <source>Only a single appliance that is not in a cluster can be downgraded.</source>
+            <translation>Ein Downgrade ist nur für eine einzelne Appliance möglich, die zu keinem Cluster gehört.</translation>
+        </message>
+        <message>
             <source>The node is ready</source>
             <translation>Der Knoten ist bereit</translation>
         </message>
         <message>
             <source>Repair the node before you continue.</source>
             <translation>Reparieren Sie den Knoten, bevor Sie fortfahren.</translation>
+        </message>
+        <message>
+            <source>No other maintenance is in progress</source>
+            <translation>Es läuft keine andere Wartung</translation>
+        </message>
+        <message>
+            <source>Wait until the other maintenance has finished.</source>
+            <translation>Warten Sie, bis die andere Wartung beendet ist.</translation>
+        </message>
+        <message>
+            <source>Correct the error that the node reports.</source>
+            <translation>Beheben Sie den Fehler, den der Knoten meldet.</translation>
+        </message>
+        <message>
+            <source>The upgrade path is supported</source>
+            <translation>Der Upgradepfad wird unterstützt</translation>
+        </message>
+        <message>
+            <source>The package is staged on every node</source>
+            <translation>Das Paket ist auf jedem Knoten bereitgestellt</translation>
+        </message>
+        <message>
+            <source>Stage the package on every node.</source>
+            <translation>Stellen Sie das Paket auf jedem Knoten bereit.</translation>
         </message>
         <message>
             <source>A backup and its key are downloaded before the first change</source>
@@ -18914,12 +18930,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Wenn die Ausgabe von ks_downgrade.sh einen Neustart verlangt, starten Sie {first-node} jetzt neu. Melden Sie sich dann mit dem Werkspasswort an der Webkonsole an, und legen Sie das von Quorate verwendete Konto mit seinem bisherigen Passwort wieder an. Wenn die Appliance ein neues Zertifikat hat, verbinden Sie sie in Quorate erneut und nehmen Sie dieses Zertifikat an.</translation>
         </message>
         <message>
-            <source>The web console shows version {target-version}.</source>
-            <translation>Die Webkonsole zeigt die Version {target-version}.</translation>
-        </message>
-        <message>
             <source>Can the account that Quorate uses sign in again?</source>
             <translation>Kann sich das von Quorate verwendete Konto wieder anmelden?</translation>
+        </message>
+        <message>
+            <source>The web console shows version {target-version}.</source>
+            <translation>Die Webkonsole zeigt die Version {target-version}.</translation>
         </message>
         <message>
             <source>Wait until the services have started</source>
@@ -18928,10 +18944,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Upgrade a CipherTrust Manager cluster offline with cmupdate</source>
             <translation>Offline-Upgrade eines CipherTrust-Manager-Clusters mit cmupdate</translation>
-        </message>
-        <message>
-            <source>This method is for a cluster of two or more nodes.</source>
-            <translation>Diese Methode ist für Cluster mit mindestens zwei Knoten.</translation>
         </message>
         <message>
             <source>cmupdate switches off the REST API of all nodes, so clients cannot use the cluster during part of the upgrade.</source>
@@ -18946,16 +18958,28 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Zu installierende Version, etwa 2.11.0</translation>
         </message>
         <message>
-            <source>Audit records are written to the database</source>
-            <translation>Audit-Einträge werden in die Datenbank geschrieben</translation>
-        </message>
-        <message>
             <source>The clients of the cluster are stopped</source>
             <translation>Die Clients des Clusters sind angehalten</translation>
         </message>
         <message>
+            <source>Audit records are written to the database</source>
+            <translation>Audit-Einträge werden in die Datenbank geschrieben</translation>
+        </message>
+        <message>
+            <source>This method is for a cluster of two or more nodes.</source>
+            <translation>Diese Methode ist für Cluster mit mindestens zwei Knoten.</translation>
+        </message>
+        <message>
             <source>Repair or rejoin the nodes that are not ready, and remove obsolete members.</source>
             <translation>Reparieren Sie die Knoten, die nicht bereit sind, oder lassen Sie sie neu beitreten, und entfernen Sie veraltete Mitglieder.</translation>
+        </message>
+        <message>
+            <source>The nodes agree on the state of the cluster</source>
+            <translation>Die Knoten sind sich über den Zustand des Clusters einig</translation>
+        </message>
+        <message>
+            <source>Check the network between the nodes, and that you listed every member once.</source>
+            <translation>Prüfen Sie das Netz zwischen den Knoten und ob Sie jedes Mitglied einmal angegeben haben.</translation>
         </message>
         <message>
             <source>Every node has 12 GB free in addition to the archive</source>
@@ -18998,12 +19022,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Laden Sie cmupdate für Ihr Betriebssystem und das Archiv der Version {target-version} aus dem Supportportal von Thales herunter. Benennen Sie das Programm in cmupdate um, und führen Sie es einmal mit vollen Rechten aus. Unter macOS müssen Sie es möglicherweise unter „Sicherheit &amp; Datenschutz“ erlauben. Es benötigt den Befehl ssh (ab Windows 10; PuTTY funktioniert nicht). Melden Sie sich daher an jedem dieser Knoten einmal als ksadmin an, und nehmen Sie seinen Hostschlüssel an: {nodes}</translation>
         </message>
         <message>
-            <source>cmupdate lists the commands prepare and upgrade.</source>
-            <translation>cmupdate nennt die Befehle prepare und upgrade.</translation>
-        </message>
-        <message>
             <source>Does cmupdate run, and does ssh know every node?</source>
             <translation>Läuft cmupdate, und kennt ssh jeden Knoten?</translation>
+        </message>
+        <message>
+            <source>cmupdate lists the commands prepare and upgrade.</source>
+            <translation>cmupdate nennt die Befehle prepare und upgrade.</translation>
         </message>
         <message>
             <source>Run cmupdate prepare</source>
@@ -19014,16 +19038,20 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>KEY ist der private Schlüssel von ksadmin (mehrere durch Kommas trennen), ARCHIVE die Upgrade-Datei. Das Hochladen kann lange dauern; die Datei wächst auf jedem Knoten im Home-Ordner von ksadmin. Beheben Sie jedes gemeldete Problem, und wiederholen Sie den Befehl. Wenn die Signatur nicht geprüft werden kann, laden Sie das Archiv erneut herunter. Führen Sie aus: cmupdate prepare --identities KEY --nodes {first-address} --file ARCHIVE --all</translation>
         </message>
         <message>
-            <source>Before you answer y, check that cmupdate lists exactly these nodes: {nodes}. Its log is in the current folder.</source>
-            <translation>Prüfen Sie vor der Antwort y, ob cmupdate genau diese Knoten nennt: {nodes}. Sein Protokoll liegt im aktuellen Ordner.</translation>
-        </message>
-        <message>
             <source>Did cmupdate prepare finish without a problem?</source>
             <translation>Wurde cmupdate prepare ohne Probleme beendet?</translation>
         </message>
         <message>
+            <source>Before you answer y, check that cmupdate lists exactly these nodes: {nodes}. Its log is in the current folder.</source>
+            <translation>Prüfen Sie vor der Antwort y, ob cmupdate genau diese Knoten nennt: {nodes}. Sein Protokoll liegt im aktuellen Ordner.</translation>
+        </message>
+        <message>
             <source>Check that the archive is on the node</source>
             <translation>Prüfen, ob das Archiv auf dem Knoten liegt</translation>
+        </message>
+        <message>
+            <source>Check the cluster</source>
+            <translation>Cluster prüfen</translation>
         </message>
         <message>
             <source>Stop the clients</source>
@@ -19046,12 +19074,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Verwenden Sie KEY und ARCHIVE wie zuvor. cmupdate schaltet die REST-API ab, aktualisiert jeden Knoten und schaltet die API wieder ein. Führen Sie aus: cmupdate upgrade --identities KEY --nodes {first-address} --file ARCHIVE --all</translation>
         </message>
         <message>
-            <source>Before you answer y, check that cmupdate lists exactly these nodes: {nodes}.</source>
-            <translation>Prüfen Sie vor der Antwort y, ob cmupdate genau diese Knoten nennt: {nodes}.</translation>
-        </message>
-        <message>
             <source>Has cmupdate upgrade finished?</source>
             <translation>Ist cmupdate upgrade beendet?</translation>
+        </message>
+        <message>
+            <source>Before you answer y, check that cmupdate lists exactly these nodes: {nodes}.</source>
+            <translation>Prüfen Sie vor der Antwort y, ob cmupdate genau diese Knoten nennt: {nodes}.</translation>
         </message>
         <message>
             <source>Wait until every node runs the new version</source>
@@ -19094,12 +19122,36 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Bis ks_upgrade.sh startet, ist nichts rückgängig zu machen. Danach erfordert die Rückkehr ein Zurücksetzen auf Werkseinstellungen, ein Upgrade auf die alte Version und die Wiederherstellung der Sicherung dieses Laufs. Eine Sicherung der neuen Version kann auf der alten nicht wiederhergestellt werden.</translation>
         </message>
         <message>
+            <source>The cluster stays available without one node</source>
+            <translation>Der Cluster bleibt ohne einen Knoten verfügbar</translation>
+        </message>
+        <message>
+            <source>Bring back the missing nodes, or lower the reserve.</source>
+            <translation>Holen Sie die fehlenden Knoten zurück, oder senken Sie die Reserve.</translation>
+        </message>
+        <message>
+            <source>This is expected when you continue an interrupted upgrade.</source>
+            <translation>Das ist zu erwarten, wenn Sie ein unterbrochenes Upgrade fortsetzen.</translation>
+        </message>
+        <message>
             <source>Check the free disk space</source>
             <translation>Freien Speicherplatz prüfen</translation>
         </message>
         <message>
+            <source>Check that the node may leave</source>
+            <translation>Prüfen, ob der Knoten außer Betrieb gehen darf</translation>
+        </message>
+        <message>
             <source>Run ks_upgrade.sh</source>
             <translation>ks_upgrade.sh ausführen</translation>
+        </message>
+        <message>
+            <source>Reboot the node</source>
+            <translation>Knoten neu starten</translation>
+        </message>
+        <message>
+            <source>Check the cluster one last time</source>
+            <translation>Cluster abschließend prüfen</translation>
         </message>
         <message>
             <source>Upgrade a CipherTrust Manager cluster by rebuilding it</source>
@@ -19118,10 +19170,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Alle Knoten verwenden dieselbe HSM-Partition</translation>
         </message>
         <message>
-            <source>Cluster address, port and public address of the node</source>
-            <translation>Clusteradresse, Port und öffentliche Adresse des Knotens</translation>
-        </message>
-        <message>
             <source>The clients are blocked</source>
             <translation>Die Clients sind gesperrt</translation>
         </message>
@@ -19132,6 +19180,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>The cluster is deleted</source>
             <translation>Der Cluster ist gelöscht</translation>
+        </message>
+        <message>
+            <source>Cluster address, port and public address of the node</source>
+            <translation>Clusteradresse, Port und öffentliche Adresse des Knotens</translation>
         </message>
         <message>
             <source>Record the node's addresses</source>
@@ -19186,20 +19238,240 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Upgrade eines einzelnen CipherTrust Manager</translation>
         </message>
         <message>
-            <source>This method is for a single appliance that is not in a cluster.</source>
-            <translation>Diese Methode ist für eine einzelne Appliance, die zu keinem Cluster gehört.</translation>
-        </message>
-        <message>
             <source>Clients cannot use the appliance during the upgrade and the reboot, which can take 10 minutes or more.</source>
             <translation>Während des Upgrades und des Neustarts, die 10 Minuten oder länger dauern können, ist die Appliance für Clients nicht verfügbar.</translation>
         </message>
         <message>
-            <source>HTTPS port</source>
-            <translation>HTTPS-Port</translation>
+            <source>This method is for a single appliance that is not in a cluster.</source>
+            <translation>Diese Methode ist für eine einzelne Appliance, die zu keinem Cluster gehört.</translation>
         </message>
         <message>
-            <source>Password that protects the downloaded backup key</source>
-            <translation>Passwort, das den heruntergeladenen Sicherungsschlüssel schützt</translation>
+            <source>Client URL of the local member on each node</source>
+            <translation>Client-URL des lokalen Mitglieds auf jedem Knoten</translation>
+        </message>
+        <message>
+            <source>Path of the CA certificate on the nodes (for TLS)</source>
+            <translation>Pfad des CA-Zertifikats auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of the client certificate on the nodes (for TLS)</source>
+            <translation>Pfad des Client-Zertifikats auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Path of the client certificate's key on the nodes (for TLS)</source>
+            <translation>Pfad des Schlüssels zum Client-Zertifikat auf den Knoten (für TLS)</translation>
+        </message>
+        <message>
+            <source>Name of the systemd service</source>
+            <translation>Name des systemd-Dienstes</translation>
+        </message>
+        <message>
+            <source>Patch the operating system of the etcd hosts and reboot</source>
+            <translation>Betriebssystem der etcd-Hosts aktualisieren und neu starten</translation>
+        </message>
+        <message>
+            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes. etcd itself is held at its current version.</source>
+            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz. etcd selbst bleibt auf seiner aktuellen Version.</translation>
+        </message>
+        <message>
+            <source>Quorate cannot undo updates of the operating system. /var/log/apt/history.log on each node lists the former versions.</source>
+            <translation>Quorate kann Updates des Betriebssystems nicht zurücknehmen. /var/log/apt/history.log nennt auf jedem Knoten die früheren Versionen.</translation>
+        </message>
+        <message>
+            <source>How long a node must stay healthy before the next one starts (at least 10 s)</source>
+            <translation>Wie lange ein Knoten stabil bleiben muss, bevor der nächste beginnt (mindestens 10 s)</translation>
+        </message>
+        <message>
+            <source>1 min</source>
+            <translation>1 min</translation>
+        </message>
+        <message>
+            <source>Repair the nodes that are not ready before you continue.</source>
+            <translation>Reparieren Sie die Knoten, die nicht bereit sind, bevor Sie fortfahren.</translation>
+        </message>
+        <message>
+            <source>Every node has 1 GB of free disk space</source>
+            <translation>Jeder Knoten hat 1 GB freien Plattenplatz</translation>
+        </message>
+        <message>
+            <source>Free some disk space on the node.</source>
+            <translation>Schaffen Sie Plattenplatz auf dem Knoten.</translation>
+        </message>
+        <message>
+            <source>The number of etcd members is odd</source>
+            <translation>Die Zahl der etcd-Mitglieder ist ungerade</translation>
+        </message>
+        <message>
+            <source>Add or remove a member afterwards.</source>
+            <translation>Fügen Sie danach ein Mitglied hinzu, oder entfernen Sie eines.</translation>
+        </message>
+        <message>
+            <source>Check that a restart keeps the version</source>
+            <translation>Prüfen, ob ein Neustart die Version beibehält</translation>
+        </message>
+        <message>
+            <source>Move the leadership to another member</source>
+            <translation>Führung an ein anderes Mitglied übergeben</translation>
+        </message>
+        <message>
+            <source>Install operating system updates</source>
+            <translation>Updates des Betriebssystems installieren</translation>
+        </message>
+        <message>
+            <source>Restart etcd, one member at a time</source>
+            <translation>etcd neu starten, ein Mitglied nach dem anderen</translation>
+        </message>
+        <message>
+            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes.</source>
+            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz.</translation>
+        </message>
+        <message>
+            <source>A restart changes nothing that has to be undone.</source>
+            <translation>Ein Neustart ändert nichts, was zurückgenommen werden müsste.</translation>
+        </message>
+        <message>
+            <source>Restart etcd</source>
+            <translation>etcd neu starten</translation>
+        </message>
+        <message>
+            <source>Upgrade etcd with apt</source>
+            <translation>etcd mit apt aktualisieren</translation>
+        </message>
+        <message>
+            <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.</source>
+            <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und ein Rollback ist nur noch mit dem Snapshot dieses Laufs möglich.</translation>
+        </message>
+        <message>
+            <source>Version of the package etcd-server to install, such as 3.5.16-4</source>
+            <translation>Zu installierende Version des Pakets etcd-server, etwa 3.5.16-4</translation>
+        </message>
+        <message>
+            <source>Upgrade one minor version at a time, and to 3.5.26 or later before 3.6.</source>
+            <translation>Aktualisieren Sie jeweils nur um eine Nebenversion, und vor 3.6 auf mindestens 3.5.26.</translation>
+        </message>
+        <message>
+            <source>Every node has 200 MB of free disk space</source>
+            <translation>Jeder Knoten hat 200 MB freien Plattenplatz</translation>
+        </message>
+        <message>
+            <source>A snapshot is downloaded before the first change</source>
+            <translation>Vor der ersten Änderung wird ein Snapshot heruntergeladen</translation>
+        </message>
+        <message>
+            <source>Take the snapshot again.</source>
+            <translation>Erstellen Sie den Snapshot erneut.</translation>
+        </message>
+        <message>
+            <source>Take and download a snapshot</source>
+            <translation>Snapshot erstellen und herunterladen</translation>
+        </message>
+        <message>
+            <source>Download the package</source>
+            <translation>Paket herunterladen</translation>
+        </message>
+        <message>
+            <source>Install the package and restart etcd</source>
+            <translation>Paket installieren und etcd neu starten</translation>
+        </message>
+        <message>
+            <source>Check the cluster version</source>
+            <translation>Clusterversion prüfen</translation>
+        </message>
+        <message>
+            <source>Upgrade etcd from a package file</source>
+            <translation>etcd aus einer Paketdatei aktualisieren</translation>
+        </message>
+        <message>
+            <source>Port on which HAProxy answers at the virtual address</source>
+            <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
+        </message>
+        <message>
+            <source>Virtual address (by default the first one in keepalived's configuration)</source>
+            <translation>Virtuelle Adresse (Vorgabe: die erste in der Konfiguration von keepalived)</translation>
+        </message>
+        <message>
+            <source>URL at the virtual address that this computer must be able to reach (optional)</source>
+            <translation>URL an der virtuellen Adresse, die dieser Computer erreichen muss (optional)</translation>
+        </message>
+        <message>
+            <source>Path of keepalived's configuration on the nodes</source>
+            <translation>Pfad der Konfiguration von keepalived auf den Knoten</translation>
+        </message>
+        <message>
+            <source>Patch the operating system of a keepalived pair and reboot</source>
+            <translation>Betriebssystem eines keepalived-Paars aktualisieren und neu starten</translation>
+        </message>
+        <message>
+            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby. HAProxy itself is held at its current version.</source>
+            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby. HAProxy selbst bleibt auf seiner aktuellen Version.</translation>
+        </message>
+        <message>
+            <source>30 s</source>
+            <translation>30 s</translation>
+        </message>
+        <message>
+            <source>keepalived is stopped, so the node cannot take the virtual address</source>
+            <translation>keepalived ist gestoppt, daher kann der Knoten die virtuelle Adresse nicht übernehmen</translation>
+        </message>
+        <message>
+            <source>Stop keepalived</source>
+            <translation>keepalived stoppen</translation>
+        </message>
+        <message>
+            <source>Make sure that keepalived runs</source>
+            <translation>Sicherstellen, dass keepalived läuft</translation>
+        </message>
+        <message>
+            <source>Restart HAProxy and keepalived, one node at a time</source>
+            <translation>HAProxy und keepalived neu starten, ein Knoten nach dem anderen</translation>
+        </message>
+        <message>
+            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby.</source>
+            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby.</translation>
+        </message>
+        <message>
+            <source>Restart HAProxy</source>
+            <translation>HAProxy neu starten</translation>
+        </message>
+        <message>
+            <source>Start keepalived</source>
+            <translation>keepalived starten</translation>
+        </message>
+        <message>
+            <source>Upgrade HAProxy on a keepalived pair</source>
+            <translation>HAProxy auf einem keepalived-Paar aktualisieren</translation>
+        </message>
+        <message>
+            <source>HAProxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.</source>
+            <translation>HAProxy speichert keine Daten. Für ein Rollback installieren Sie das alte Paket auf dem Standby, verschieben die Adresse und wiederholen das auf dem anderen Knoten.</translation>
+        </message>
+        <message>
+            <source>Choose a package that the procedure supports for the running version.</source>
+            <translation>Wählen Sie ein Paket, das das Verfahren für die laufende Version unterstützt.</translation>
+        </message>
+        <message>
+            <source>Install the package and restart HAProxy</source>
+            <translation>Paket installieren und HAProxy neu starten</translation>
+        </message>
+        <message>
+            <source>Port of a second SSH server on the back ends that is not Tectia</source>
+            <translation>Port eines zweiten SSH-Servers auf den Back-Ends, der nicht Tectia ist</translation>
+        </message>
+        <message>
+            <source>Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)</source>
+            <translation>Front-Ends, durch Leerzeichen getrennt (Standard: die Hosts, deren supervisord die Gruppe frontend hat)</translation>
+        </message>
+        <message>
+            <source>Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)</source>
+            <translation>Back-Ends, durch Leerzeichen getrennt (Standard: die Hosts, deren supervisord die Gruppe backend hat)</translation>
+        </message>
+        <message>
+            <source>HTTPS port of the front ends</source>
+            <translation>HTTPS-Port der Front-Ends</translation>
+        </message>
+        <message>
+            <source>Further files and folders to back up, separated by spaces</source>
+            <translation>Weitere zu sichernde Dateien und Ordner, durch Leerzeichen getrennt</translation>
         </message>
         <message>
             <source>Upgrade Key Manager to 7.0, with an outage</source>
@@ -19224,18 +19496,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>How long all servers must stay healthy at the end (at least 10 s)</source>
             <translation>Wie lange alle Server am Ende stabil laufen müssen (mindestens 10 s)</translation>
-        </message>
-        <message>
-            <source>Maximum processes</source>
-            <translation>Maximum processes</translation>
-        </message>
-        <message>
-            <source>Output of the upgrade script</source>
-            <translation>Ausgabe des Upgrade-Skripts</translation>
-        </message>
-        <message>
-            <source>Is a valid licence missing (yes or no)</source>
-            <translation>Fehlt eine gültige Lizenz (yes oder no)</translation>
         </message>
         <message>
             <source>The Tectia SSH Server is stopped</source>
@@ -19264,6 +19524,18 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>The servers and the database may differ in version</source>
             <translation>Server und Datenbank können verschiedene Versionen haben</translation>
+        </message>
+        <message>
+            <source>Maximum processes</source>
+            <translation>Maximum processes</translation>
+        </message>
+        <message>
+            <source>Output of the upgrade script</source>
+            <translation>Ausgabe des Upgrade-Skripts</translation>
+        </message>
+        <message>
+            <source>Is a valid licence missing (yes or no)</source>
+            <translation>Fehlt eine gültige Lizenz (yes oder no)</translation>
         </message>
         <message>
             <source>Repair the servers that are not ready.</source>
@@ -19326,12 +19598,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Entfernen Sie jeden Hotfix von jedem Server. Für Version 2 erfahren Sie das Vorgehen vom Support des Herstellers.</translation>
         </message>
         <message>
-            <source>The page System &gt; Hotfixes Applied lists nothing.</source>
-            <translation>Die Seite System &gt; Hotfixes Applied ist leer.</translation>
-        </message>
-        <message>
             <source>Are all hotfixes removed?</source>
             <translation>Sind alle Hotfixes entfernt?</translation>
+        </message>
+        <message>
+            <source>The page System &gt; Hotfixes Applied lists nothing.</source>
+            <translation>Die Seite System &gt; Hotfixes Applied ist leer.</translation>
         </message>
         <message>
             <source>Log in through the second SSH server</source>
@@ -19394,12 +19666,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Ändern Sie unter Settings &gt; General &gt; Backend den Wert Maximum processes von {max-processes} auf 0, und klicken Sie auf Apply.</translation>
         </message>
         <message>
-            <source>The page still shows 0 after you reload it.</source>
-            <translation>Die Seite zeigt auch nach dem Neuladen 0.</translation>
-        </message>
-        <message>
             <source>Is Maximum processes 0?</source>
             <translation>Steht Maximum processes auf 0?</translation>
+        </message>
+        <message>
+            <source>The page still shows 0 after you reload it.</source>
+            <translation>Die Seite zeigt auch nach dem Neuladen 0.</translation>
         </message>
         <message>
             <source>Wait until the workers have finished</source>
@@ -19422,12 +19694,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Öffnen Sie die Liste der Jobs. Ein Abbruch kann eine Minute dauern. Wenn Jobs übrig bleiben, führen Sie &quot;ssh-mgr-client cancel-jobs&quot; selbst aus.</translation>
         </message>
         <message>
-            <source>No job is pending, queued or running.</source>
-            <translation>Kein Job steht aus, wartet oder läuft.</translation>
-        </message>
-        <message>
             <source>Have all jobs ended?</source>
             <translation>Sind alle Jobs beendet?</translation>
+        </message>
+        <message>
+            <source>No job is pending, queued or running.</source>
+            <translation>Kein Job steht aus, wartet oder läuft.</translation>
         </message>
         <message>
             <source>Stop nginx</source>
@@ -19546,12 +19818,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Setzen Sie unter Settings &gt; General &gt; Backend den Wert Maximum processes auf {max-processes}, und klicken Sie auf Apply.</translation>
         </message>
         <message>
-            <source>The page still shows {max-processes} after you reload it.</source>
-            <translation>Die Seite zeigt auch nach dem Neuladen {max-processes}.</translation>
-        </message>
-        <message>
             <source>Is Maximum processes {max-processes} again?</source>
             <translation>Steht Maximum processes wieder auf {max-processes}?</translation>
+        </message>
+        <message>
+            <source>The page still shows {max-processes} after you reload it.</source>
+            <translation>Die Seite zeigt auch nach dem Neuladen {max-processes}.</translation>
         </message>
         <message>
             <source>Import a valid licence</source>
@@ -19586,24 +19858,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Haben Sie diese Aufgaben notiert?</translation>
         </message>
         <message>
-            <source>Port of a second SSH server on the back ends that is not Tectia</source>
-            <translation>Port eines zweiten SSH-Servers auf den Back-Ends, der nicht Tectia ist</translation>
+            <source>The master, named as in the list of hosts</source>
+            <translation>Der Master, benannt wie in der Liste der Hosts</translation>
         </message>
         <message>
-            <source>Front ends, separated by spaces (default: the hosts whose supervisord has the group frontend)</source>
-            <translation>Front-Ends, durch Leerzeichen getrennt (Standard: die Hosts, deren supervisord die Gruppe frontend hat)</translation>
-        </message>
-        <message>
-            <source>Back ends, separated by spaces (default: the hosts whose supervisord has the group backend)</source>
-            <translation>Back-Ends, durch Leerzeichen getrennt (Standard: die Hosts, deren supervisord die Gruppe backend hat)</translation>
-        </message>
-        <message>
-            <source>HTTPS port of the front ends</source>
-            <translation>HTTPS-Port der Front-Ends</translation>
-        </message>
-        <message>
-            <source>Further files and folders to back up, separated by spaces</source>
-            <translation>Weitere zu sichernde Dateien und Ordner, durch Leerzeichen getrennt</translation>
+            <source>Servlet context</source>
+            <translation>Servlet-Kontext</translation>
         </message>
         <message>
             <source>Set up replication (guided)</source>
@@ -19638,12 +19898,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Öffnen Sie Security Setup &gt; Certificates und dort die Liste der vertrauenswürdigen Zertifikate. Wenn sie die CA enthält, die das Zertifikat eines Slaves ausgestellt hat, prüfen Sie deren Ablaufdatum, Inhaber und Aussteller. Andernfalls speichern Sie das Zertifikat des Slaves mit der Vertrauensmatrix von Quorate oder einem Browser als .crt-Datei und kopieren es auf {node} nach MSSData/certificates. Klicken Sie auf Import, geben Sie den Dateinamen, gegebenenfalls das Passwort und einen Anzeigenamen ein, und klicken Sie auf Submit.</translation>
         </message>
         <message>
-            <source>The list has the certificate or the CA of every slave.</source>
-            <translation>Die Liste enthält das Zertifikat oder die CA jedes Slaves.</translation>
-        </message>
-        <message>
             <source>Does {node} trust every slave?</source>
             <translation>Vertraut {node} jedem Slave?</translation>
+        </message>
+        <message>
+            <source>The list has the certificate or the CA of every slave.</source>
+            <translation>Die Liste enthält das Zertifikat oder die CA jedes Slaves.</translation>
         </message>
         <message>
             <source>Make the slave {node} trust the master</source>
@@ -19654,12 +19914,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Öffnen Sie Security Setup &gt; Certificates und dort die Liste der vertrauenswürdigen Zertifikate. Wenn sie nicht die gültige CA enthält, die das Zertifikat von {master} ausgestellt hat, kopieren Sie dieses Zertifikat als .crt-Datei auf {node} nach MSSData/certificates und importieren Sie es.</translation>
         </message>
         <message>
-            <source>The list has the certificate or the CA of {master}.</source>
-            <translation>Die Liste enthält das Zertifikat oder die CA von {master}.</translation>
-        </message>
-        <message>
             <source>Does {node} trust the master?</source>
             <translation>Vertraut {node} dem Master?</translation>
+        </message>
+        <message>
+            <source>The list has the certificate or the CA of {master}.</source>
+            <translation>Die Liste enthält das Zertifikat oder die CA von {master}.</translation>
         </message>
         <message>
             <source>Make {node} the master</source>
@@ -19670,12 +19930,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Öffnen Sie in der Administrative WebStation Settings &gt; Replication, wählen Sie die Rolle Master, ändern Sie bei Bedarf das Sperr-Timeout von 180 Sekunden, und klicken Sie auf Save Settings. Wählen Sie dann den Transport, behalten Sie die Standard-Passphrase oder geben Sie eine eigene ein, und speichern Sie erneut. Verwenden Sie HTTPS, wenn es auf der Registerkarte Security als Zugriffsprotokoll festgelegt ist.</translation>
         </message>
         <message>
-            <source>The page shows the transport settings. From version 12.5, wait until Database Status is Up.</source>
-            <translation>Die Seite zeigt die Transporteinstellungen. Warten Sie ab Version 12.5, bis Database Status auf Up steht.</translation>
-        </message>
-        <message>
             <source>Is {node} saved as the master?</source>
             <translation>Ist {node} als Master gespeichert?</translation>
+        </message>
+        <message>
+            <source>The page shows the transport settings. From version 12.5, wait until Database Status is Up.</source>
+            <translation>Die Seite zeigt die Transporteinstellungen. Warten Sie ab Version 12.5, bis Database Status auf Up steht.</translation>
         </message>
         <message>
             <source>Make {node} a slave</source>
@@ -19686,12 +19946,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Sitzungen, Zugriffssteuerung und Sicherheitseinstellungen des Masters werden die von {node} überschreiben. Öffnen Sie Settings &gt; Replication, wählen Sie die Rolle Slave, legen Sie das Sperr-Timeout fest, und klicken Sie auf Save Settings. Wählen Sie Transport und Passphrase des Masters, und speichern Sie erneut. Geben Sie unter Add Replication Master Server den Hostnamen von {master}, seinen Port und seinen Servlet-Kontext ein, und klicken Sie auf Add und Test.</translation>
         </message>
         <message>
-            <source>The Test Result column says Pass. From version 12.5, Database Status is Up.</source>
-            <translation>In der Spalte Test Result steht Pass. Ab Version 12.5 steht Database Status auf Up.</translation>
-        </message>
-        <message>
             <source>Did the test from {node} to the master pass?</source>
             <translation>War der Test von {node} zum Master erfolgreich?</translation>
+        </message>
+        <message>
+            <source>The Test Result column says Pass. From version 12.5, Database Status is Up.</source>
+            <translation>In der Spalte Test Result steht Pass. Ab Version 12.5 steht Database Status auf Up.</translation>
         </message>
         <message>
             <source>Add the slaves on {node}</source>
@@ -19702,12 +19962,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Öffnen Sie Settings &gt; Replication. Geben Sie für jeden Slave unter Add Replication Slave Server Hostname, Port und Servlet-Kontext ein, und klicken Sie auf Add to Table. Wählen Sie ihn dann aus, und klicken Sie auf Test.</translation>
         </message>
         <message>
-            <source>The Test Result column says Pass for every slave, and there is no error at the top of the page.</source>
-            <translation>In der Spalte Test Result steht für jeden Slave Pass, und oben auf der Seite erscheint kein Fehler.</translation>
-        </message>
-        <message>
             <source>Did the test pass for every slave?</source>
             <translation>War der Test für jeden Slave erfolgreich?</translation>
+        </message>
+        <message>
+            <source>The Test Result column says Pass for every slave, and there is no error at the top of the page.</source>
+            <translation>In der Spalte Test Result steht für jeden Slave Pass, und oben auf der Seite erscheint kein Fehler.</translation>
         </message>
         <message>
             <source>Copy to {node} what is not replicated</source>
@@ -19814,12 +20074,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Führen Sie auf {node} das Installationsprogramm des Herstellers aus, wie im Installation Guide der Version {version} beschrieben. Quorate kann die Version nicht lesen; prüfen Sie sie selbst.</translation>
         </message>
         <message>
-            <source>The Administrative WebStation opens and shows version {version}.</source>
-            <translation>Die Administrative WebStation öffnet sich und zeigt die Version {version}.</translation>
-        </message>
-        <message>
             <source>Does {node} run version {version}?</source>
             <translation>Läuft auf {node} die Version {version}?</translation>
+        </message>
+        <message>
+            <source>The Administrative WebStation opens and shows version {version}.</source>
+            <translation>Die Administrative WebStation öffnet sich und zeigt die Version {version}.</translation>
         </message>
         <message>
             <source>Wait until the server answers</source>
@@ -19830,12 +20090,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Fahren Sie nur fort, wenn auf allen Servern dieselbe Version läuft. Öffnen Sie in der Administrative WebStation Settings &gt; Replication, wählen Sie die Rolle Master, ändern Sie bei Bedarf das Sperr-Timeout von 180 Sekunden, und klicken Sie auf Save Settings. Wählen Sie dann den Transport, behalten Sie die Standard-Passphrase oder geben Sie eine eigene ein, und speichern Sie erneut. Verwenden Sie HTTPS, wenn es auf der Registerkarte Security als Zugriffsprotokoll festgelegt ist.</translation>
         </message>
         <message>
-            <source>The master, named as in the list of hosts</source>
-            <translation>Der Master, benannt wie in der Liste der Hosts</translation>
+            <source>Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)</source>
+            <translation>Absoluter Pfad der kubeconfig des Clusters auf Ihrem Computer (optional, für die Ansicht der Dienste)</translation>
         </message>
         <message>
-            <source>Servlet context</source>
-            <translation>Servlet-Kontext</translation>
+            <source>A file on the nodes whose rpm package has the product's version</source>
+            <translation>Eine Datei auf den Knoten, deren rpm-Paket die Version des Produkts hat</translation>
         </message>
         <message>
             <source>Join a node to the cluster (guided)</source>
@@ -19946,12 +20206,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Öffnen Sie Configure Settings &gt; Product Activation, und entfernen Sie die Aktivierungsdateien früherer Versionen von Host Access for the Cloud. Wenn sie bleiben, können Benutzer den Zugriff auf Sitzungen verlieren.</translation>
         </message>
         <message>
-            <source>No product is listed in an earlier version.</source>
-            <translation>Kein Produkt ist in einer früheren Version aufgeführt.</translation>
-        </message>
-        <message>
             <source>Are the obsolete activation files removed?</source>
             <translation>Sind die veralteten Aktivierungsdateien entfernt?</translation>
+        </message>
+        <message>
+            <source>No product is listed in an earlier version.</source>
+            <translation>Kein Produkt ist in einer früheren Version aufgeführt.</translation>
         </message>
         <message>
             <source>Run the installer</source>
@@ -19970,12 +20230,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Prüfen, ob der Knoten Benutzer bedient</translation>
         </message>
         <message>
-            <source>Absolute path of the cluster's kubeconfig on your computer (optional, for the Services pane)</source>
-            <translation>Absoluter Pfad der kubeconfig des Clusters auf Ihrem Computer (optional, für die Ansicht der Dienste)</translation>
-        </message>
-        <message>
-            <source>A file on the nodes whose rpm package has the product's version</source>
-            <translation>Eine Datei auf den Knoten, deren rpm-Paket die Version des Produkts hat</translation>
+            <source>Absolute path of the cluster's kubeconfig on your computer</source>
+            <translation>Absoluter Pfad der kubeconfig des Clusters auf Ihrem Computer</translation>
         </message>
         <message>
             <source>Join an appliance to the cluster (guided)</source>
@@ -19998,12 +20254,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Bis der erste Knoten seine Updates installiert, ändert sich nichts. Danach ist die Rückkehr nur mit den Snapshots möglich.</translation>
         </message>
         <message>
-            <source>Are more updates offered (yes or no)</source>
-            <translation>Werden weitere Updates angeboten (yes oder no)</translation>
-        </message>
-        <message>
             <source>SSH was started on an appliance</source>
             <translation>SSH wurde auf einer Appliance gestartet</translation>
+        </message>
+        <message>
+            <source>Are more updates offered (yes or no)</source>
+            <translation>Werden weitere Updates angeboten (yes oder no)</translation>
         </message>
         <message>
             <source>Snapshots of the appliances were taken</source>
@@ -20022,12 +20278,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Melden Sie sich an jeder Appliance als root an, und öffnen Sie Online Update. Wenn sie nicht registriert ist, klicken Sie auf Register, wählen Micro Focus Customer Center, geben die E-Mail-Adresse des Kontos und den Aktivierungsschlüssel des Update-Kanals aus dem Portal Software Licenses and Downloads ein, wählen die zu teilenden Angaben und schließen den Dialog ab. Halten Sie Adresse und Schlüssel bereit, weil ein Upgrade erneut danach fragt. Schalten Sie geplante automatische Updates aus.</translation>
         </message>
         <message>
-            <source>Online Update lists the needed and the installed updates.</source>
-            <translation>Online Update zeigt die benötigten und die installierten Updates.</translation>
-        </message>
-        <message>
             <source>Is every appliance registered?</source>
             <translation>Ist jede Appliance registriert?</translation>
+        </message>
+        <message>
+            <source>Online Update lists the needed and the installed updates.</source>
+            <translation>Online Update zeigt die benötigten und die installierten Updates.</translation>
         </message>
         <message>
             <source>Install the online updates on {node}</source>
@@ -20050,12 +20306,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Wenn die Schaltfläche Upgrade eine Markierung trägt, klicken Sie darauf, dann auf Start, und lesen Sie die Lizenz. Registrieren Sie sich mit derselben E-Mail-Adresse und demselben Aktivierungsschlüssel wie zuvor, klicken Sie im Dialog Update Now auf OK, und warten Sie. Starten Sie noch nicht neu.</translation>
         </message>
         <message>
-            <source>The Upgrade button has no badge.</source>
-            <translation>Die Schaltfläche Upgrade trägt keine Markierung.</translation>
-        </message>
-        <message>
             <source>Has the upgrade of {node} finished, or was none offered?</source>
             <translation>Ist das Upgrade von {node} beendet, oder wurde keines angeboten?</translation>
+        </message>
+        <message>
+            <source>The Upgrade button has no badge.</source>
+            <translation>Die Schaltfläche Upgrade trägt keine Markierung.</translation>
         </message>
         <message>
             <source>Check the other nodes again before the reboot</source>
@@ -20098,12 +20354,12 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Klicken Sie auf Update Now und dann auf Close. Wenn oben rechts Reboot Needed erscheint, starten Sie neu und warten, bis Sie sich wieder anmelden können. Wiederholen Sie das, bis keine Updates mehr übrig sind.</translation>
         </message>
         <message>
-            <source>No updates are needed, and Reboot Needed is not shown.</source>
-            <translation>Es sind keine Updates nötig, und Reboot Needed wird nicht angezeigt.</translation>
-        </message>
-        <message>
             <source>Is {node} fully updated, and running again?</source>
             <translation>Ist {node} vollständig aktualisiert und wieder in Betrieb?</translation>
+        </message>
+        <message>
+            <source>No updates are needed, and Reboot Needed is not shown.</source>
+            <translation>Es sind keine Updates nötig, und Reboot Needed wird nicht angezeigt.</translation>
         </message>
         <message>
             <source>Verify that the node is still Ready</source>
@@ -20132,506 +20388,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Is SSH on {node} as it was before?</source>
             <translation>Ist SSH auf {node} wieder im vorherigen Zustand?</translation>
-        </message>
-        <message>
-            <source>Absolute path of the cluster's kubeconfig on your computer</source>
-            <translation>Absoluter Pfad der kubeconfig des Clusters auf Ihrem Computer</translation>
-        </message>
-        <message>
-            <source>Upgrade an active/active Pulse Secure cluster</source>
-            <translation>Upgrade eines Aktiv/Aktiv-Clusters von Pulse Secure</translation>
-        </message>
-        <message>
-            <source>This method is for an active/active cluster. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
-            <translation>Diese Methode ist für einen Aktiv/Aktiv-Cluster. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
-        </message>
-        <message>
-            <source>One node is upgraded first. It then carries all users while the other nodes are upgraded at the same time. Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.</source>
-            <translation>Zuerst wird ein Knoten aktualisiert. Er trägt dann alle Benutzer, während die anderen Knoten gleichzeitig aktualisiert werden. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
-        </message>
-        <message>
-            <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version.</source>
-            <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Setzen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt.</translation>
-        </message>
-        <message>
-            <source>Version to install, such as 22.7R2.3</source>
-            <translation>Zu installierende Version, etwa 22.7R2.3</translation>
-        </message>
-        <message>
-            <source>Version that runs now (only for a release without the REST API)</source>
-            <translation>Aktuell laufende Version (nur für eine Version ohne REST-API)</translation>
-        </message>
-        <message>
-            <source>The node to upgrade first (default is any)</source>
-            <translation>Der Knoten, der zuerst aktualisiert wird (Standard: beliebig)</translation>
-        </message>
-        <message>
-            <source>The cluster has a licence for virtual systems (IVS)</source>
-            <translation>Der Cluster hat eine Lizenz für virtuelle Systeme (IVS)</translation>
-        </message>
-        <message>
-            <source>Keep the logs, which makes the installation slower</source>
-            <translation>Protokolle behalten, was die Installation verlangsamt</translation>
-        </message>
-        <message>
-            <source>Repair or enable the members that are not ready.</source>
-            <translation>Reparieren oder aktivieren Sie die Mitglieder, die nicht bereit sind.</translation>
-        </message>
-        <message>
-            <source>Confirm the upgrade path and download the package</source>
-            <translation>Upgrade-Pfad bestätigen und Paket herunterladen</translation>
-        </message>
-        <message>
-            <source>Read the upgrade section in the release notes of the first release (R1) of the branch that {target-version} belongs to. If it does not list your running version, cancel this run and upgrade to a listed version first. Otherwise, download the service package from the vendor's support site.</source>
-            <translation>Lesen Sie den Abschnitt zum Upgrade in den Versionshinweisen der ersten Version (R1) des Zweigs, zu dem {target-version} gehört. Wenn Ihre laufende Version dort fehlt, brechen Sie diesen Lauf ab und aktualisieren zuerst auf eine aufgeführte Version. Andernfalls laden Sie das Servicepaket von der Supportseite des Herstellers herunter.</translation>
-        </message>
-        <message>
-            <source>Is the path supported, and do you have the package of {target-version}?</source>
-            <translation>Wird der Pfad unterstützt, und haben Sie das Paket von {target-version}?</translation>
-        </message>
-        <message>
-            <source>Download system.cfg and user.cfg</source>
-            <translation>system.cfg und user.cfg herunterladen</translation>
-        </message>
-        <message>
-            <source>Export system.cfg and user.cfg</source>
-            <translation>system.cfg und user.cfg exportieren</translation>
-        </message>
-        <message>
-            <source>Under Maintenance &gt; Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password is optional. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
-            <translation>Speichern Sie unter Maintenance &gt; Import/Export die Konfiguration als system.cfg und die Benutzerkonten als user.cfg. Ein Passwort ist optional. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
-        </message>
-        <message>
-            <source>Have you saved both files?</source>
-            <translation>Haben Sie beide Dateien gespeichert?</translation>
-        </message>
-        <message>
-            <source>Export ivs.cfg</source>
-            <translation>ivs.cfg exportieren</translation>
-        </message>
-        <message>
-            <source>Under Maintenance &gt; Import/Export, save the virtual systems (IVS) as ivs.cfg. A password is optional.</source>
-            <translation>Speichern Sie unter Maintenance &gt; Import/Export die virtuellen Systeme (IVS) als ivs.cfg. Ein Passwort ist optional.</translation>
-        </message>
-        <message>
-            <source>Have you saved the file?</source>
-            <translation>Haben Sie die Datei gespeichert?</translation>
-        </message>
-        <message>
-            <source>Save and clear the logs of {node}</source>
-            <translation>Protokolle von {node} speichern und leeren</translation>
-        </message>
-        <message>
-            <source>Under Log/Monitoring, click Save All Logs, and then Clear Log for each of the event, user access, administrator access and sensor logs. Under Log/Monitoring &gt; Client Logs &gt; Uploaded Logs, and under Maintenance &gt; Troubleshooting &gt; System Snapshot, download the files that you want to keep, and delete all of them.</source>
-            <translation>Klicken Sie unter Log/Monitoring auf Save All Logs und dann für das Ereignis-, Benutzerzugriffs-, Administratorzugriffs- und Sensorprotokoll jeweils auf Clear Log. Laden Sie unter Log/Monitoring &gt; Client Logs &gt; Uploaded Logs und unter Maintenance &gt; Troubleshooting &gt; System Snapshot die Dateien herunter, die Sie behalten möchten, und löschen Sie alle.</translation>
-        </message>
-        <message>
-            <source>Are the logs, the uploaded client logs and the snapshots cleared?</source>
-            <translation>Sind die Protokolle, die hochgeladenen Client-Protokolle und die Snapshots gelöscht?</translation>
-        </message>
-        <message>
-            <source>Stage the package on {node}</source>
-            <translation>Paket auf {node} bereitstellen</translation>
-        </message>
-        <message>
-            <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Manage Staged Service Package, choose the package of {target-version} and click Submit. Do not select &quot;Delete all system and user data&quot;. Staging installs nothing. Use the same file on every node, because the package on {first-node} replaces any other.</source>
-            <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Manage Staged Service Package das Paket von {target-version}, und klicken Sie auf Submit. Wählen Sie nicht &quot;Delete all system and user data&quot;. Das Bereitstellen installiert nichts. Verwenden Sie auf jedem Knoten dieselbe Datei, weil das Paket auf {first-node} jedes andere ersetzt.</translation>
-        </message>
-        <message>
-            <source>Install Service Package offers {target-version} under From Staged Package.</source>
-            <translation>Install Service Package bietet {target-version} unter From Staged Package an.</translation>
-        </message>
-        <message>
-            <source>Is {target-version} staged on {node}?</source>
-            <translation>Ist {target-version} auf {node} bereitgestellt?</translation>
-        </message>
-        <message>
-            <source>Check the load balancer</source>
-            <translation>Load Balancer prüfen</translation>
-        </message>
-        <message>
-            <source>Check that the load balancer tests the health of every node and stops using one that fails. {node} must be able to carry all users alone while the other nodes are upgraded.</source>
-            <translation>Prüfen Sie, ob der Load Balancer den Zustand jedes Knotens überwacht und einen ausgefallenen nicht mehr verwendet. {node} muss alle Benutzer allein tragen können, während die anderen Knoten aktualisiert werden.</translation>
-        </message>
-        <message>
-            <source>Will the load balancer move the users by itself?</source>
-            <translation>Verlagert der Load Balancer die Benutzer von selbst?</translation>
-        </message>
-        <message>
-            <source>Install the staged package on {node}</source>
-            <translation>Bereitgestelltes Paket auf {node} installieren</translation>
-        </message>
-        <message>
-            <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package, choose From Staged Package and click Install Now. Do not select &quot;Delete all system and user data&quot;, which erases the configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.</source>
-            <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package die Option From Staged Package, und klicken Sie auf Install Now. Wählen Sie nicht &quot;Delete all system and user data&quot;; das löscht die Konfiguration und bei einer FIPS-Appliance auch Schlüssel und Zertifikate. {node} startet neu und aktualisiert dann die anderen Mitglieder selbst; installieren Sie dort also nichts.</translation>
-        </message>
-        <message>
-            <source>The selected package is {target-version}.</source>
-            <translation>Das ausgewählte Paket ist {target-version}.</translation>
-        </message>
-        <message>
-            <source>Has the installation started?</source>
-            <translation>Hat die Installation begonnen?</translation>
-        </message>
-        <message>
-            <source>Check the version of every member</source>
-            <translation>Version jedes Mitglieds prüfen</translation>
-        </message>
-        <message>
-            <source>Quorate cannot read the version of this release. Wait until the other members have rebooted too, and then check the version in the admin console of each of these nodes: {nodes}</source>
-            <translation>Quorate kann diese Version nicht auslesen. Warten Sie, bis auch die anderen Mitglieder neu gestartet sind, und prüfen Sie dann die Version in der Administrationskonsole jedes dieser Knoten: {nodes}</translation>
-        </message>
-        <message>
-            <source>Every member shows {target-version}, and the Clustering Status page shows it as enabled and reachable.</source>
-            <translation>Jedes Mitglied zeigt {target-version}, und die Seite Clustering Status zeigt es als aktiviert und erreichbar.</translation>
-        </message>
-        <message>
-            <source>Does every member run {target-version}?</source>
-            <translation>Läuft auf jedem Mitglied {target-version}?</translation>
-        </message>
-        <message>
-            <source>Wait until the cluster has upgraded every member</source>
-            <translation>Warten, bis der Cluster jedes Mitglied aktualisiert hat</translation>
-        </message>
-        <message>
-            <source>Upgrade an active/passive Pulse Secure pair</source>
-            <translation>Upgrade eines Aktiv/Passiv-Paars von Pulse Secure</translation>
-        </message>
-        <message>
-            <source>This method is for an active/passive pair. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
-            <translation>Diese Methode ist für ein Aktiv/Passiv-Paar. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
-        </message>
-        <message>
-            <source>The passive node is upgraded first. It then takes over the VIP and the sessions while the other node is upgraded. Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.</source>
-            <translation>Zuerst wird der passive Knoten aktualisiert. Er übernimmt dann die VIP und die Sitzungen, während der andere Knoten aktualisiert wird. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
-        </message>
-        <message>
-            <source>The node that does not own the VIP (detected where the REST API exists)</source>
-            <translation>Der Knoten, der die VIP nicht besitzt (wird erkannt, wenn es die REST-API gibt)</translation>
-        </message>
-        <message>
-            <source>Move the VIP back to its present owner afterwards</source>
-            <translation>Die VIP danach an ihren jetzigen Besitzer zurückgeben</translation>
-        </message>
-        <message>
-            <source>Confirm that {node} is the passive node</source>
-            <translation>Bestätigen, dass {node} der passive Knoten ist</translation>
-        </message>
-        <message>
-            <source>Look up the owner of the VIP on the Clustering Status page. If it is {node}, either click Fail-Over VIP, or cancel this run and plan it with the other node as the passive one.</source>
-            <translation>Sehen Sie auf der Seite Clustering Status nach, wer die VIP besitzt. Wenn es {node} ist, klicken Sie auf Fail-Over VIP, oder brechen Sie diesen Lauf ab und planen Sie ihn mit dem anderen Knoten als passivem.</translation>
-        </message>
-        <message>
-            <source>The other node owns the VIP.</source>
-            <translation>Der andere Knoten besitzt die VIP.</translation>
-        </message>
-        <message>
-            <source>Is {node} the passive node?</source>
-            <translation>Ist {node} der passive Knoten?</translation>
-        </message>
-        <message>
-            <source>Move the VIP back</source>
-            <translation>VIP zurückgeben</translation>
-        </message>
-        <message>
-            <source>{node} has owned the VIP since the upgrade. On the Clustering Status page, click Fail-Over VIP. Tunnel clients are disconnected briefly once more.</source>
-            <translation>{node} besitzt die VIP seit dem Upgrade. Klicken Sie auf der Seite Clustering Status auf Fail-Over VIP. Tunnel-Clients werden noch einmal kurz getrennt.</translation>
-        </message>
-        <message>
-            <source>Does the other node own the VIP again?</source>
-            <translation>Besitzt der andere Knoten die VIP wieder?</translation>
-        </message>
-        <message>
-            <source>Realm of the administrator</source>
-            <translation>Realm des Administrators</translation>
-        </message>
-        <message>
-            <source>active-passive or active-active (detected where the REST API exists)</source>
-            <translation>active-passive oder active-active (wird erkannt, wenn es die REST-API gibt)</translation>
-        </message>
-        <message>
-            <source>Member names that differ from the host names, as HOST=MEMBER separated by spaces</source>
-            <translation>Mitgliedsnamen, die von den Hostnamen abweichen, als HOST=MEMBER, durch Leerzeichen getrennt</translation>
-        </message>
-        <message>
-            <source>Time zone of the appliances, such as +02:00</source>
-            <translation>Zeitzone der Appliances, etwa +02:00</translation>
-        </message>
-        <message>
-            <source>Protect the exported configuration with a password (true or false)</source>
-            <translation>Exportierte Konfiguration mit einem Passwort schützen (true oder false)</translation>
-        </message>
-        <message>
-            <source>Password for the exported configuration</source>
-            <translation>Passwort für die exportierte Konfiguration</translation>
-        </message>
-        <message>
-            <source>Client URL of the local member on each node</source>
-            <translation>Client-URL des lokalen Mitglieds auf jedem Knoten</translation>
-        </message>
-        <message>
-            <source>Path of the CA certificate on the nodes (for TLS)</source>
-            <translation>Pfad des CA-Zertifikats auf den Knoten (für TLS)</translation>
-        </message>
-        <message>
-            <source>Path of the client certificate on the nodes (for TLS)</source>
-            <translation>Pfad des Client-Zertifikats auf den Knoten (für TLS)</translation>
-        </message>
-        <message>
-            <source>Path of the client certificate's key on the nodes (for TLS)</source>
-            <translation>Pfad des Schlüssels zum Client-Zertifikat auf den Knoten (für TLS)</translation>
-        </message>
-        <message>
-            <source>Name of the systemd service</source>
-            <translation>Name des systemd-Dienstes</translation>
-        </message>
-        <message>
-            <source>Patch the operating system of the etcd hosts and reboot</source>
-            <translation>Betriebssystem der etcd-Hosts aktualisieren und neu starten</translation>
-        </message>
-        <message>
-            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes. etcd itself is held at its current version.</source>
-            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz. etcd selbst bleibt auf seiner aktuellen Version.</translation>
-        </message>
-        <message>
-            <source>Quorate cannot undo updates of the operating system. /var/log/apt/history.log on each node lists the former versions.</source>
-            <translation>Quorate kann Updates des Betriebssystems nicht zurücknehmen. /var/log/apt/history.log nennt auf jedem Knoten die früheren Versionen.</translation>
-        </message>
-        <message>
-            <source>How long a node must stay healthy before the next one starts (at least 10 s)</source>
-            <translation>Wie lange ein Knoten stabil bleiben muss, bevor der nächste beginnt (mindestens 10 s)</translation>
-        </message>
-        <message>
-            <source>1 min</source>
-            <translation>1 min</translation>
-        </message>
-        <message>
-            <source>Repair the nodes that are not ready before you continue.</source>
-            <translation>Reparieren Sie die Knoten, die nicht bereit sind, bevor Sie fortfahren.</translation>
-        </message>
-        <message>
-            <source>The cluster stays available without one node</source>
-            <translation>Der Cluster bleibt ohne einen Knoten verfügbar</translation>
-        </message>
-        <message>
-            <source>Bring back the missing nodes, or lower the reserve.</source>
-            <translation>Holen Sie die fehlenden Knoten zurück, oder senken Sie die Reserve.</translation>
-        </message>
-        <message>
-            <source>The nodes agree on the state of the cluster</source>
-            <translation>Die Knoten sind sich über den Zustand des Clusters einig</translation>
-        </message>
-        <message>
-            <source>Check the network between the nodes, and that you listed every member once.</source>
-            <translation>Prüfen Sie das Netz zwischen den Knoten und ob Sie jedes Mitglied einmal angegeben haben.</translation>
-        </message>
-        <message>
-            <source>No other maintenance is in progress</source>
-            <translation>Es läuft keine andere Wartung</translation>
-        </message>
-        <message>
-            <source>Wait until the other maintenance has finished.</source>
-            <translation>Warten Sie, bis die andere Wartung beendet ist.</translation>
-        </message>
-        <message>
-            <source>Correct the error that the node reports.</source>
-            <translation>Beheben Sie den Fehler, den der Knoten meldet.</translation>
-        </message>
-        <message>
-            <source>Every node has 1 GB of free disk space</source>
-            <translation>Jeder Knoten hat 1 GB freien Plattenplatz</translation>
-        </message>
-        <message>
-            <source>Free some disk space on the node.</source>
-            <translation>Schaffen Sie Plattenplatz auf dem Knoten.</translation>
-        </message>
-        <message>
-            <source>The number of etcd members is odd</source>
-            <translation>Die Zahl der etcd-Mitglieder ist ungerade</translation>
-        </message>
-        <message>
-            <source>Add or remove a member afterwards.</source>
-            <translation>Fügen Sie danach ein Mitglied hinzu, oder entfernen Sie eines.</translation>
-        </message>
-        <message>
-            <source>Check that a restart keeps the version</source>
-            <translation>Prüfen, ob ein Neustart die Version beibehält</translation>
-        </message>
-        <message>
-            <source>Check the cluster</source>
-            <translation>Cluster prüfen</translation>
-        </message>
-        <message>
-            <source>Check that the node may leave</source>
-            <translation>Prüfen, ob der Knoten außer Betrieb gehen darf</translation>
-        </message>
-        <message>
-            <source>Move the leadership to another member</source>
-            <translation>Führung an ein anderes Mitglied übergeben</translation>
-        </message>
-        <message>
-            <source>Install operating system updates</source>
-            <translation>Updates des Betriebssystems installieren</translation>
-        </message>
-        <message>
-            <source>Reboot the node</source>
-            <translation>Knoten neu starten</translation>
-        </message>
-        <message>
-            <source>Check the cluster one last time</source>
-            <translation>Cluster abschließend prüfen</translation>
-        </message>
-        <message>
-            <source>Restart etcd, one member at a time</source>
-            <translation>etcd neu starten, ein Mitglied nach dem anderen</translation>
-        </message>
-        <message>
-            <source>The cluster serves throughout. Clients of the member that restarts have to reconnect, and writes pause briefly when the leader changes.</source>
-            <translation>Der Cluster bleibt durchgehend verfügbar. Clients des neu startenden Mitglieds müssen sich neu verbinden, und beim Führungswechsel stocken Schreibzugriffe kurz.</translation>
-        </message>
-        <message>
-            <source>A restart changes nothing that has to be undone.</source>
-            <translation>Ein Neustart ändert nichts, was zurückgenommen werden müsste.</translation>
-        </message>
-        <message>
-            <source>Restart etcd</source>
-            <translation>etcd neu starten</translation>
-        </message>
-        <message>
-            <source>Upgrade etcd with apt</source>
-            <translation>etcd mit apt aktualisieren</translation>
-        </message>
-        <message>
-            <source>While at least one member runs the old minor version, you can reinstall the old package on the others. Once the last member is upgraded, the cluster version rises, and you can roll back only by restoring the snapshot that this run took.</source>
-            <translation>Solange mindestens ein Mitglied mit der alten Nebenversion läuft, können Sie auf den anderen das alte Paket wieder installieren. Nach dem letzten Mitglied steigt die Clusterversion, und ein Rollback ist nur noch mit dem Snapshot dieses Laufs möglich.</translation>
-        </message>
-        <message>
-            <source>Version of the package etcd-server to install, such as 3.5.16-4</source>
-            <translation>Zu installierende Version des Pakets etcd-server, etwa 3.5.16-4</translation>
-        </message>
-        <message>
-            <source>The upgrade path is supported</source>
-            <translation>Der Upgradepfad wird unterstützt</translation>
-        </message>
-        <message>
-            <source>Upgrade one minor version at a time, and to 3.5.26 or later before 3.6.</source>
-            <translation>Aktualisieren Sie jeweils nur um eine Nebenversion, und vor 3.6 auf mindestens 3.5.26.</translation>
-        </message>
-        <message>
-            <source>Every node has 200 MB of free disk space</source>
-            <translation>Jeder Knoten hat 200 MB freien Plattenplatz</translation>
-        </message>
-        <message>
-            <source>A snapshot is downloaded before the first change</source>
-            <translation>Vor der ersten Änderung wird ein Snapshot heruntergeladen</translation>
-        </message>
-        <message>
-            <source>Take the snapshot again.</source>
-            <translation>Erstellen Sie den Snapshot erneut.</translation>
-        </message>
-        <message>
-            <source>This is expected when you continue an interrupted upgrade.</source>
-            <translation>Das ist zu erwarten, wenn Sie ein unterbrochenes Upgrade fortsetzen.</translation>
-        </message>
-        <message>
-            <source>Take and download a snapshot</source>
-            <translation>Snapshot erstellen und herunterladen</translation>
-        </message>
-        <message>
-            <source>Download the package</source>
-            <translation>Paket herunterladen</translation>
-        </message>
-        <message>
-            <source>Install the package and restart etcd</source>
-            <translation>Paket installieren und etcd neu starten</translation>
-        </message>
-        <message>
-            <source>Check the cluster version</source>
-            <translation>Clusterversion prüfen</translation>
-        </message>
-        <message>
-            <source>Upgrade etcd from a package file</source>
-            <translation>etcd aus einer Paketdatei aktualisieren</translation>
-        </message>
-        <message>
-            <source>The package is staged on every node</source>
-            <translation>Das Paket ist auf jedem Knoten bereitgestellt</translation>
-        </message>
-        <message>
-            <source>Stage the package on every node.</source>
-            <translation>Stellen Sie das Paket auf jedem Knoten bereit.</translation>
-        </message>
-        <message>
-            <source>Port on which HAProxy answers at the virtual address</source>
-            <translation>Port, auf dem HAProxy an der virtuellen Adresse antwortet</translation>
-        </message>
-        <message>
-            <source>Virtual address (by default the first one in keepalived's configuration)</source>
-            <translation>Virtuelle Adresse (Vorgabe: die erste in der Konfiguration von keepalived)</translation>
-        </message>
-        <message>
-            <source>URL at the virtual address that this computer must be able to reach (optional)</source>
-            <translation>URL an der virtuellen Adresse, die dieser Computer erreichen muss (optional)</translation>
-        </message>
-        <message>
-            <source>Path of keepalived's configuration on the nodes</source>
-            <translation>Pfad der Konfiguration von keepalived auf den Knoten</translation>
-        </message>
-        <message>
-            <source>Patch the operating system of a keepalived pair and reboot</source>
-            <translation>Betriebssystem eines keepalived-Paars aktualisieren und neu starten</translation>
-        </message>
-        <message>
-            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby. HAProxy itself is held at its current version.</source>
-            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby. HAProxy selbst bleibt auf seiner aktuellen Version.</translation>
-        </message>
-        <message>
-            <source>30 s</source>
-            <translation>30 s</translation>
-        </message>
-        <message>
-            <source>keepalived is stopped, so the node cannot take the virtual address</source>
-            <translation>keepalived ist gestoppt, daher kann der Knoten die virtuelle Adresse nicht übernehmen</translation>
-        </message>
-        <message>
-            <source>Stop keepalived</source>
-            <translation>keepalived stoppen</translation>
-        </message>
-        <message>
-            <source>Make sure that keepalived runs</source>
-            <translation>Sicherstellen, dass keepalived läuft</translation>
-        </message>
-        <message>
-            <source>Restart HAProxy and keepalived, one node at a time</source>
-            <translation>HAProxy und keepalived neu starten, ein Knoten nach dem anderen</translation>
-        </message>
-        <message>
-            <source>The virtual address moves to the other node, which interrupts service for about a second and breaks open connections. While one node is out, there is no standby.</source>
-            <translation>Die virtuelle Adresse wechselt zum anderen Knoten. Das unterbricht den Dienst etwa eine Sekunde lang und trennt offene Verbindungen. Während ein Knoten außer Betrieb ist, gibt es kein Standby.</translation>
-        </message>
-        <message>
-            <source>Restart HAProxy</source>
-            <translation>HAProxy neu starten</translation>
-        </message>
-        <message>
-            <source>Start keepalived</source>
-            <translation>keepalived starten</translation>
-        </message>
-        <message>
-            <source>Upgrade HAProxy on a keepalived pair</source>
-            <translation>HAProxy auf einem keepalived-Paar aktualisieren</translation>
-        </message>
-        <message>
-            <source>HAProxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the other node.</source>
-            <translation>HAProxy speichert keine Daten. Für ein Rollback installieren Sie das alte Paket auf dem Standby, verschieben die Adresse und wiederholen das auf dem anderen Knoten.</translation>
-        </message>
-        <message>
-            <source>Choose a package that the procedure supports for the running version.</source>
-            <translation>Wählen Sie ein Paket, das das Verfahren für die laufende Version unterstützt.</translation>
-        </message>
-        <message>
-            <source>Install the package and restart HAProxy</source>
-            <translation>Paket installieren und HAProxy neu starten</translation>
         </message>
         <message>
             <source>URL of Patroni's REST API on each node</source>
@@ -20708,6 +20464,234 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>Install the packages and restart Patroni</source>
             <translation>Pakete installieren und Patroni neu starten</translation>
+        </message>
+        <message>
+            <source>Realm of the administrator</source>
+            <translation>Realm des Administrators</translation>
+        </message>
+        <message>
+            <source>active-passive or active-active (detected where the REST API exists)</source>
+            <translation>active-passive oder active-active (wird erkannt, wenn es die REST-API gibt)</translation>
+        </message>
+        <message>
+            <source>Member names that differ from the host names, as HOST=MEMBER separated by spaces</source>
+            <translation>Mitgliedsnamen, die von den Hostnamen abweichen, als HOST=MEMBER, durch Leerzeichen getrennt</translation>
+        </message>
+        <message>
+            <source>Time zone of the appliances, such as +02:00</source>
+            <translation>Zeitzone der Appliances, etwa +02:00</translation>
+        </message>
+        <message>
+            <source>Protect the exported configuration with a password (true or false)</source>
+            <translation>Exportierte Konfiguration mit einem Passwort schützen (true oder false)</translation>
+        </message>
+        <message>
+            <source>Password for the exported configuration</source>
+            <translation>Passwort für die exportierte Konfiguration</translation>
+        </message>
+        <message>
+            <source>Upgrade an active/active Pulse Secure cluster</source>
+            <translation>Upgrade eines Aktiv/Aktiv-Clusters von Pulse Secure</translation>
+        </message>
+        <message>
+            <source>One node is upgraded first. It then carries all users while the other nodes are upgraded at the same time. Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.</source>
+            <translation>Zuerst wird ein Knoten aktualisiert. Er trägt dann alle Benutzer, während die anderen Knoten gleichzeitig aktualisiert werden. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
+        </message>
+        <message>
+            <source>Nothing has to be undone until the installation starts. After that, roll back every member in the admin console or on its serial console. Include disabled members, because the cluster refuses a member that runs a newer version.</source>
+            <translation>Bis die Installation startet, ist nichts rückgängig zu machen. Setzen Sie danach jedes Mitglied in der Administrationskonsole oder an seiner seriellen Konsole zurück, auch deaktivierte, weil der Cluster ein Mitglied mit neuerer Version ablehnt.</translation>
+        </message>
+        <message>
+            <source>Version to install, such as 22.7R2.3</source>
+            <translation>Zu installierende Version, etwa 22.7R2.3</translation>
+        </message>
+        <message>
+            <source>Version that runs now (only for a release without the REST API)</source>
+            <translation>Aktuell laufende Version (nur für eine Version ohne REST-API)</translation>
+        </message>
+        <message>
+            <source>The node to upgrade first (default is any)</source>
+            <translation>Der Knoten, der zuerst aktualisiert wird (Standard: beliebig)</translation>
+        </message>
+        <message>
+            <source>The cluster has a licence for virtual systems (IVS)</source>
+            <translation>Der Cluster hat eine Lizenz für virtuelle Systeme (IVS)</translation>
+        </message>
+        <message>
+            <source>Keep the logs, which makes the installation slower</source>
+            <translation>Protokolle behalten, was die Installation verlangsamt</translation>
+        </message>
+        <message>
+            <source>This method is for an active/active cluster. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
+            <translation>Diese Methode ist für einen Aktiv/Aktiv-Cluster. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
+        </message>
+        <message>
+            <source>Repair or enable the members that are not ready.</source>
+            <translation>Reparieren oder aktivieren Sie die Mitglieder, die nicht bereit sind.</translation>
+        </message>
+        <message>
+            <source>Confirm the upgrade path and download the package</source>
+            <translation>Upgrade-Pfad bestätigen und Paket herunterladen</translation>
+        </message>
+        <message>
+            <source>Read the upgrade section in the release notes of the first release (R1) of the branch that {target-version} belongs to. If it does not list your running version, cancel this run and upgrade to a listed version first. Otherwise, download the service package from the vendor's support site.</source>
+            <translation>Lesen Sie den Abschnitt zum Upgrade in den Versionshinweisen der ersten Version (R1) des Zweigs, zu dem {target-version} gehört. Wenn Ihre laufende Version dort fehlt, brechen Sie diesen Lauf ab und aktualisieren zuerst auf eine aufgeführte Version. Andernfalls laden Sie das Servicepaket von der Supportseite des Herstellers herunter.</translation>
+        </message>
+        <message>
+            <source>Is the path supported, and do you have the package of {target-version}?</source>
+            <translation>Wird der Pfad unterstützt, und haben Sie das Paket von {target-version}?</translation>
+        </message>
+        <message>
+            <source>Download system.cfg and user.cfg</source>
+            <translation>system.cfg und user.cfg herunterladen</translation>
+        </message>
+        <message>
+            <source>Export system.cfg and user.cfg</source>
+            <translation>system.cfg und user.cfg exportieren</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; Import/Export, save the configuration as system.cfg and the user accounts as user.cfg. A password is optional. To import the system.cfg of a FIPS appliance elsewhere, you need an administrator card of its security world.</source>
+            <translation>Speichern Sie unter Maintenance &gt; Import/Export die Konfiguration als system.cfg und die Benutzerkonten als user.cfg. Ein Passwort ist optional. Um die system.cfg einer FIPS-Appliance anderswo zu importieren, benötigen Sie eine Administratorkarte ihrer Security World.</translation>
+        </message>
+        <message>
+            <source>Have you saved both files?</source>
+            <translation>Haben Sie beide Dateien gespeichert?</translation>
+        </message>
+        <message>
+            <source>Export ivs.cfg</source>
+            <translation>ivs.cfg exportieren</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; Import/Export, save the virtual systems (IVS) as ivs.cfg. A password is optional.</source>
+            <translation>Speichern Sie unter Maintenance &gt; Import/Export die virtuellen Systeme (IVS) als ivs.cfg. Ein Passwort ist optional.</translation>
+        </message>
+        <message>
+            <source>Have you saved the file?</source>
+            <translation>Haben Sie die Datei gespeichert?</translation>
+        </message>
+        <message>
+            <source>Save and clear the logs of {node}</source>
+            <translation>Protokolle von {node} speichern und leeren</translation>
+        </message>
+        <message>
+            <source>Under Log/Monitoring, click Save All Logs, and then Clear Log for each of the event, user access, administrator access and sensor logs. Under Log/Monitoring &gt; Client Logs &gt; Uploaded Logs, and under Maintenance &gt; Troubleshooting &gt; System Snapshot, download the files that you want to keep, and delete all of them.</source>
+            <translation>Klicken Sie unter Log/Monitoring auf Save All Logs und dann für das Ereignis-, Benutzerzugriffs-, Administratorzugriffs- und Sensorprotokoll jeweils auf Clear Log. Laden Sie unter Log/Monitoring &gt; Client Logs &gt; Uploaded Logs und unter Maintenance &gt; Troubleshooting &gt; System Snapshot die Dateien herunter, die Sie behalten möchten, und löschen Sie alle.</translation>
+        </message>
+        <message>
+            <source>Are the logs, the uploaded client logs and the snapshots cleared?</source>
+            <translation>Sind die Protokolle, die hochgeladenen Client-Protokolle und die Snapshots gelöscht?</translation>
+        </message>
+        <message>
+            <source>Stage the package on {node}</source>
+            <translation>Paket auf {node} bereitstellen</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Manage Staged Service Package, choose the package of {target-version} and click Submit. Do not select &quot;Delete all system and user data&quot;. Staging installs nothing. Use the same file on every node, because the package on {first-node} replaces any other.</source>
+            <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Manage Staged Service Package das Paket von {target-version}, und klicken Sie auf Submit. Wählen Sie nicht &quot;Delete all system and user data&quot;. Das Bereitstellen installiert nichts. Verwenden Sie auf jedem Knoten dieselbe Datei, weil das Paket auf {first-node} jedes andere ersetzt.</translation>
+        </message>
+        <message>
+            <source>Is {target-version} staged on {node}?</source>
+            <translation>Ist {target-version} auf {node} bereitgestellt?</translation>
+        </message>
+        <message>
+            <source>Install Service Package offers {target-version} under From Staged Package.</source>
+            <translation>Install Service Package bietet {target-version} unter From Staged Package an.</translation>
+        </message>
+        <message>
+            <source>Check the load balancer</source>
+            <translation>Load Balancer prüfen</translation>
+        </message>
+        <message>
+            <source>Check that the load balancer tests the health of every node and stops using one that fails. {node} must be able to carry all users alone while the other nodes are upgraded.</source>
+            <translation>Prüfen Sie, ob der Load Balancer den Zustand jedes Knotens überwacht und einen ausgefallenen nicht mehr verwendet. {node} muss alle Benutzer allein tragen können, während die anderen Knoten aktualisiert werden.</translation>
+        </message>
+        <message>
+            <source>Will the load balancer move the users by itself?</source>
+            <translation>Verlagert der Load Balancer die Benutzer von selbst?</translation>
+        </message>
+        <message>
+            <source>Install the staged package on {node}</source>
+            <translation>Bereitgestelltes Paket auf {node} installieren</translation>
+        </message>
+        <message>
+            <source>Under Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package, choose From Staged Package and click Install Now. Do not select &quot;Delete all system and user data&quot;, which erases the configuration, and the keys and certificates of a FIPS appliance. {node} reboots and then upgrades the other members by itself, so do not install anything on them.</source>
+            <translation>Wählen Sie unter Maintenance &gt; System &gt; Upgrade/Downgrade &gt; Install Service Package die Option From Staged Package, und klicken Sie auf Install Now. Wählen Sie nicht &quot;Delete all system and user data&quot;; das löscht die Konfiguration und bei einer FIPS-Appliance auch Schlüssel und Zertifikate. {node} startet neu und aktualisiert dann die anderen Mitglieder selbst; installieren Sie dort also nichts.</translation>
+        </message>
+        <message>
+            <source>Has the installation started?</source>
+            <translation>Hat die Installation begonnen?</translation>
+        </message>
+        <message>
+            <source>The selected package is {target-version}.</source>
+            <translation>Das ausgewählte Paket ist {target-version}.</translation>
+        </message>
+        <message>
+            <source>Check the version of every member</source>
+            <translation>Version jedes Mitglieds prüfen</translation>
+        </message>
+        <message>
+            <source>Quorate cannot read the version of this release. Wait until the other members have rebooted too, and then check the version in the admin console of each of these nodes: {nodes}</source>
+            <translation>Quorate kann diese Version nicht auslesen. Warten Sie, bis auch die anderen Mitglieder neu gestartet sind, und prüfen Sie dann die Version in der Administrationskonsole jedes dieser Knoten: {nodes}</translation>
+        </message>
+        <message>
+            <source>Does every member run {target-version}?</source>
+            <translation>Läuft auf jedem Mitglied {target-version}?</translation>
+        </message>
+        <message>
+            <source>Every member shows {target-version}, and the Clustering Status page shows it as enabled and reachable.</source>
+            <translation>Jedes Mitglied zeigt {target-version}, und die Seite Clustering Status zeigt es als aktiviert und erreichbar.</translation>
+        </message>
+        <message>
+            <source>Wait until the cluster has upgraded every member</source>
+            <translation>Warten, bis der Cluster jedes Mitglied aktualisiert hat</translation>
+        </message>
+        <message>
+            <source>Upgrade an active/passive Pulse Secure pair</source>
+            <translation>Upgrade eines Aktiv/Passiv-Paars von Pulse Secure</translation>
+        </message>
+        <message>
+            <source>The passive node is upgraded first. It then takes over the VIP and the sessions while the other node is upgraded. Tunnel clients are disconnected briefly and reconnect by themselves, but applications that use a tunnel have to reconnect too. Client components are upgraded only for new sessions. The vendor recommends a maintenance window.</source>
+            <translation>Zuerst wird der passive Knoten aktualisiert. Er übernimmt dann die VIP und die Sitzungen, während der andere Knoten aktualisiert wird. Tunnel-Clients werden kurz getrennt und verbinden sich selbst wieder, aber auch Anwendungen, die einen Tunnel nutzen, müssen sich neu verbinden. Client-Komponenten werden nur für neue Sitzungen aktualisiert. Der Hersteller empfiehlt ein Wartungsfenster.</translation>
+        </message>
+        <message>
+            <source>The node that does not own the VIP (detected where the REST API exists)</source>
+            <translation>Der Knoten, der die VIP nicht besitzt (wird erkannt, wenn es die REST-API gibt)</translation>
+        </message>
+        <message>
+            <source>Move the VIP back to its present owner afterwards</source>
+            <translation>Die VIP danach an ihren jetzigen Besitzer zurückgeben</translation>
+        </message>
+        <message>
+            <source>This method is for an active/passive pair. If the mode is not detected, connect with the setting &quot;mode&quot;.</source>
+            <translation>Diese Methode ist für ein Aktiv/Passiv-Paar. Wenn der Modus nicht erkannt wird, verbinden Sie sich mit der Einstellung „mode“.</translation>
+        </message>
+        <message>
+            <source>Confirm that {node} is the passive node</source>
+            <translation>Bestätigen, dass {node} der passive Knoten ist</translation>
+        </message>
+        <message>
+            <source>Look up the owner of the VIP on the Clustering Status page. If it is {node}, either click Fail-Over VIP, or cancel this run and plan it with the other node as the passive one.</source>
+            <translation>Sehen Sie auf der Seite Clustering Status nach, wer die VIP besitzt. Wenn es {node} ist, klicken Sie auf Fail-Over VIP, oder brechen Sie diesen Lauf ab und planen Sie ihn mit dem anderen Knoten als passivem.</translation>
+        </message>
+        <message>
+            <source>Is {node} the passive node?</source>
+            <translation>Ist {node} der passive Knoten?</translation>
+        </message>
+        <message>
+            <source>The other node owns the VIP.</source>
+            <translation>Der andere Knoten besitzt die VIP.</translation>
+        </message>
+        <message>
+            <source>Move the VIP back</source>
+            <translation>VIP zurückgeben</translation>
+        </message>
+        <message>
+            <source>{node} has owned the VIP since the upgrade. On the Clustering Status page, click Fail-Over VIP. Tunnel clients are disconnected briefly once more.</source>
+            <translation>{node} besitzt die VIP seit dem Upgrade. Klicken Sie auf der Seite Clustering Status auf Fail-Over VIP. Tunnel-Clients werden noch einmal kurz getrennt.</translation>
+        </message>
+        <message>
+            <source>Does the other node own the VIP again?</source>
+            <translation>Besitzt der andere Knoten die VIP wieder?</translation>
         </message>
     </context>
 </TS>

@@ -104,7 +104,7 @@ users:
       apiVersion: client.authentication.k8s.io/v1
       interactiveMode: Never
       command: /usr/bin/env
-      args: [shop-sign-in, --realm, shop.example.com, --user, ops1]
+      args: [shop-sign-in, --tenant, shop.example.com, --user, ops1]
 contexts:
 - {name: shop-prod, context: {cluster: shop, user: ops1}}
 - {name: shop-staging, context: {cluster: shop, user: ops1, namespace: maintenance}}

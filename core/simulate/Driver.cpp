@@ -3,6 +3,7 @@
 
 #include "core/simulate/ModelAnswers.h"
 #include "core/simulate/ModelRules.h"
+#include "core/simulate/Operator.h"
 
 #include <algorithm>
 #include <functional>
@@ -69,6 +70,20 @@ void Driver::trace(const QString& line)
     }
 }
 
+bool Driver::waits() const
+{
+    return m_state.phase == run::RunPhase::Paused
+           || (m_state.stage == run::Stage::Ask && !isDoneByHand());
+}
+
+/// Manual steps are not simulated where they may replace an act on a package, because the model
+/// cannot tell their outcome.
+bool Driver::isDoneByHand() const
+{
+    return (!m_plan.package || m_cluster.hasDefinition()) && m_state.stage == run::Stage::Ask
+           && m_state.phase != run::RunPhase::Paused;
+}
+
 bool Driver::isOver() const
 {
     if (m_neverEnds || m_differs || run::isEnded(m_state.phase)) {
@@ -133,14 +148,14 @@ void Driver::handle(const Item& item)
         break;
     }
     case Work::Resume: restart(); break;
-    case Work::Command: giveCommand(); break;
+    case Work::Command: Operator(*this).giveCommand(); break;
     case Work::Confirm:
         m_confirming = false;
         if (isDoneByHand()) {
-            give(run::RunCommand::ConfirmDone);
+            Operator(*this).give(run::RunCommand::ConfirmDone);
         }
         break;
-    case Work::Cancel: give(run::RunCommand::Cancel); break;
+    case Work::Cancel: Operator(*this).give(run::RunCommand::Cancel); break;
     case Work::Ask: ask(*item.effect); break;
     case Work::Answer: feed(std::move(*item.answer)); break;
     }
@@ -222,7 +237,7 @@ void Driver::planAhead()
         m_wake = Due{*wake, ++m_order};
     }
     pollLater();
-    workByHand();
+    Operator(*this).workByHand();
     if (m_commands < m_scenario.commandsMax && !m_thinking && (waits() || m_random() % 64 == 0)) {
         m_thinking = true;
         push(m_now + Seconds(30), Work::Command);

@@ -54,6 +54,8 @@ public:
     [[nodiscard]] const std::vector<run::JournalRecord>& records();
 
 private:
+    friend class Operator;
+
     enum class Work { Answer, Ask, Look, Resume, Command, Confirm, Cancel };
     /// When an item is due. Ties are resolved in scheduling order.
     struct Due {
@@ -93,10 +95,7 @@ private:
     void injectFor(int step);
     bool isKilledAt(int record, bool afterEffects);
     void restart();
-    void giveCommand();
-    void give(run::RunCommand command); ///< if it is offered, and with the value that it asks for
     void checkRestored(std::vector<QString>& violations) const;
-    void workByHand();
     [[nodiscard]] bool waits() const;
     [[nodiscard]] bool isDoneByHand() const;
     void trace(const QString& line);

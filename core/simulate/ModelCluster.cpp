@@ -4,6 +4,7 @@
 #include "core/domain/PlatformFacts.h"
 #include "core/simulate/ModelJobs.h"
 #include "core/simulate/ModelRules.h"
+#include "core/simulate/ModelSteps.h"
 
 #include <algorithm>
 
@@ -229,11 +230,11 @@ Result<OperationId> ModelCluster::perform(const ActTarget& target, const Act& ac
         ModelJobs(*this).prepare(begun, now);
     }
     if (own != nullptr && takesVoterAway(act)) {
-        judgeLeaving(*own, begun.step, now);
+        ModelSteps(*this).judgeLeaving(*own, begun.step, now);
         ModelRules(*this).checkHandover(begun, m_violations);
     }
     judgeTwice(begun);
-    judgeValues(begun);
+    ModelSteps(*this).judgeValues(begun);
     if (own != nullptr && !begun.fails) {
         begin(begun, now);
     }
@@ -266,7 +267,7 @@ void ModelCluster::boot(ModelNode& node, TimePoint now)
         node.verificationFailed = node.verifyFails;
     }
     node.installed.reset();
-    spreadFrom(node, now);
+    ModelSteps(*this).spreadFrom(node, now);
     setState(node, NodeState::Starting, now);
     node.readyAt = now + kStarting;
     std::erase_if(m_running, [&](std::size_t index) {
@@ -335,7 +336,7 @@ void ModelCluster::advance(TimePoint now)
     for (ModelNode& node : m_nodes) {
         node.applied = applied;
         if (node.leavesAt && *node.leavesAt <= now && !node.dead) {
-            leaveBySpread(node);
+            ModelSteps(*this).leaveBySpread(node);
         }
         if (node.bootsAt && *node.bootsAt <= now && !node.dead) {
             boot(node, *node.bootsAt);

@@ -111,8 +111,6 @@ public:
     [[nodiscard]] Result<OperationId> perform(const ActTarget& target, const Act& act,
                                               const QString& key, TimePoint now);
 
-    /// Simulates the worst case of a manual step: a person who takes a node away restarts it.
-    void doByHand(const procedure::PlanStep& step, TimePoint now);
     void uncordon(const NodeId& id, TimePoint now);
     void inject(FaultKind kind, const NodeId& node, TimePoint now, Millis lasting);
     [[nodiscard]] ModelNode* node(const NodeId& id);
@@ -141,16 +139,10 @@ public:
 
 private:
     friend class ModelJobs;
+    friend class ModelSteps;
 
     void end(ModelOperation& operation, TimePoint now);
     void boot(ModelNode& node, TimePoint now);
-    /// `step` is null for the acts of a platform without a definition.
-    void judgeLeaving(const ModelNode& leaving, const procedure::PlanStep* step, TimePoint now);
-    void judgeValues(const ModelOperation& job);
-    void workOn(ModelNode& own, const procedure::PlanStep& step, TimePoint now);
-    void settle(const procedure::PlanStep& step, TimePoint now);
-    void spreadFrom(ModelNode& first, TimePoint now);
-    void leaveBySpread(ModelNode& own);
     void judgeTwice(const ModelOperation& operation);
     void setState(ModelNode& node, NodeState state, TimePoint now);
     void setRunning(ModelNode& node, const QString& service, bool runs, TimePoint now);

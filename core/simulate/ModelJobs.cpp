@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/simulate/ModelJobs.h"
 
+#include "core/simulate/ModelSteps.h"
+
 #include "core/simulate/ModelRules.h"
 
 #include <algorithm>
@@ -84,7 +86,7 @@ void ModelJobs::begin(const ModelOperation& job, TimePoint now)
         own.upgraded = true;
     }
     m_cluster.setState(own, NodeState::Restarting, now);
-    m_cluster.settle(*job.step, now);
+    ModelSteps(m_cluster).settle(*job.step, now);
     own.bootsAt = own.neverReturns ? std::nullopt : std::optional(job.endsAt);
 }
 
@@ -92,7 +94,7 @@ void ModelJobs::end(const ModelOperation& job, TimePoint now)
 {
     ModelNode& own = *job.own;
     const auto& command = std::get<act::Command>(job.act);
-    m_cluster.settle(*job.step, now);
+    ModelSteps(m_cluster).settle(*job.step, now);
     if (command.installs) {
         own.installed = m_plan.targetVersion;
         own.upgraded = own.upgraded || !job.isLost;

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the model makes of a plan's steps beyond their acts: manual work, outages, spreads, captured
-// values and the maintenance window.
-#include "core/simulate/ModelCluster.h"
+#include "core/simulate/ModelSteps.h"
 
 #include "core/simulate/ModelRules.h"
 
@@ -25,111 +23,113 @@ QString modelValue(const QString& id, const std::optional<NodeId>& node)
     return id + u'@' + node.value_or(NodeId{}).value;
 }
 
-void ModelCluster::judgeLeaving(const ModelNode& leaving, const procedure::PlanStep* step,
-                                TimePoint now)
+void ModelSteps::judgeLeaving(const ModelNode& leaving, const procedure::PlanStep* step,
+                              TimePoint now)
 {
     const bool isOutage = step != nullptr && step->span == Span::Outage;
-    const procedure::Window& window = m_plan->window;
-    const bool begins = isOutage ? !m_isPlannedDown : !leaving.hasLeft;
+    const procedure::Window& window = m_cluster.m_plan->window;
+    const bool begins = isOutage ? !m_cluster.m_isPlannedDown : !leaving.hasLeft;
     if (begins
         && (now < window.earliestStart.value_or(now) || now > window.latestEnd.value_or(now))) {
-        m_violations.push_back(QStringLiteral("outside-window"));
+        m_cluster.m_violations.push_back(QStringLiteral("outside-window"));
     }
-    m_isPlannedDown = isOutage;
+    m_cluster.m_isPlannedDown = isOutage;
     if (isOutage) {
         return;
     }
     const bool isReady = leaving.serves();
-    ModelRules(*this).checkLeaving(leaving, m_violations);
-    for (const ModelNode& other : m_nodes) {
-        if (other.id != leaving.id && other.takenByUs && !isBackLongEnough(other, now)) {
-            m_violations.push_back(QStringLiteral("two-out"));
+    ModelRules(m_cluster).checkLeaving(leaving, m_cluster.m_violations);
+    for (const ModelNode& other : m_cluster.m_nodes) {
+        if (other.id != leaving.id && other.takenByUs && !m_cluster.isBackLongEnough(other, now)) {
+            m_cluster.m_violations.push_back(QStringLiteral("two-out"));
         }
     }
-    if (!isReady || m_leader != leaving.id || m_nodes.size() < 2) {
+    if (!isReady || m_cluster.m_leader != leaving.id || m_cluster.m_nodes.size() < 2) {
         return;
     }
     const auto isStillToLeave = [&](const procedure::PlanStep& planned) {
         return planned.node && planned.node != leaving.id && planned.span == Span::None
-               && planned.act && takesVoterAway(*planned.act) && !node(*planned.node)->hasLeft;
+               && planned.act && takesVoterAway(*planned.act)
+               && !m_cluster.node(*planned.node)->hasLeft;
     };
-    if (!leaving.hasLeft && std::ranges::any_of(m_plan->steps, isStillToLeave)) {
-        m_violations.push_back(QStringLiteral("leader-early"));
+    if (!leaving.hasLeft && std::ranges::any_of(m_cluster.m_plan->steps, isStillToLeave)) {
+        m_cluster.m_violations.push_back(QStringLiteral("leader-early"));
     }
 }
 
 /// An action must get the value that was read on its own node, if one was read there.
-void ModelCluster::judgeValues(const ModelOperation& job)
+void ModelSteps::judgeValues(const ModelOperation& job)
 {
     if (job.step == nullptr) {
         return;
     }
     const Variables& given = std::get<act::Command>(job.act).variables;
     for (const QString& id : job.step->data.uses) {
-        const bool isOwn = std::ranges::any_of(
-            std::span(m_plan->steps.data(), job.step), [&](const procedure::PlanStep& earlier) {
-                return earlier.data.capture == id && earlier.node == job.step->node;
-            });
+        const bool isOwn = std::ranges::any_of(std::span(m_cluster.m_plan->steps.data(), job.step),
+                                               [&](const procedure::PlanStep& earlier) {
+                                                   return earlier.data.capture == id
+                                                          && earlier.node == job.step->node;
+                                               });
         const QString value =
             given.contains(variableName(id)) ? given.at(variableName(id)) : QString();
         if (isOwn ? value != modelValue(id, job.step->node)
                   : !value.startsWith(modelValue(id, std::nullopt))) {
-            m_violations.push_back(QStringLiteral("wrong-value"));
+            m_cluster.m_violations.push_back(QStringLiteral("wrong-value"));
         }
     }
 }
 
-void ModelCluster::settle(const procedure::PlanStep& step, TimePoint now)
+void ModelSteps::settle(const procedure::PlanStep& step, TimePoint now)
 {
     if (!step.closesObligation) {
         return;
     }
-    m_owed.erase(*step.closesObligation);
-    for (ModelNode& each : m_nodes) {
+    m_cluster.m_owed.erase(*step.closesObligation);
+    for (ModelNode& each : m_cluster.m_nodes) {
         if (each.stopped.erase(*step.closesObligation) > 0) {
-            setState(each, each.state, now);
+            m_cluster.setState(each, each.state, now);
         }
     }
 }
 
-void ModelCluster::workOn(ModelNode& own, const procedure::PlanStep& step, TimePoint now)
+void ModelSteps::workOn(ModelNode& own, const procedure::PlanStep& step, TimePoint now)
 {
     const bool installs = step.guide.installs.value_or(false);
     own.upgraded = own.upgraded || installs;
     own.spreads = own.spreads || (installs && step.span == Span::Spread);
     if (!step.takesVoterAway) {
-        own.version = installs && !own.returnsOld ? m_plan->targetVersion : own.version;
-        m_changedAt = installs ? now : m_changedAt;
+        own.version = installs && !own.returnsOld ? m_cluster.m_plan->targetVersion : own.version;
+        m_cluster.m_changedAt = installs ? now : m_cluster.m_changedAt;
         return;
     }
     judgeLeaving(own, &step, now);
     if (installs) {
-        own.installed = m_plan->targetVersion;
+        own.installed = m_cluster.m_plan->targetVersion;
     }
     if (step.guide.restarts) {
         own.stopped.clear(); // its services start with the host
     }
-    const bool stops = hasDefinition() && step.opensObligation;
+    const bool stops = m_cluster.hasDefinition() && step.opensObligation;
     if (stops) {
         own.stopped.insert(*step.opensObligation);
     }
     if (stops && !installs && !step.guide.restarts) {
-        setState(own, own.state, now);
+        m_cluster.setState(own, own.state, now);
     } else {
         own.readyAt.reset();
-        setState(own, NodeState::Restarting, now);
+        m_cluster.setState(own, NodeState::Restarting, now);
         own.bootsAt = own.neverReturns ? std::nullopt : std::optional(now + kWork);
     }
     own.takenByUs = true;
     own.hasLeft = true;
 }
 
-void ModelCluster::doByHand(const procedure::PlanStep& step, TimePoint now)
+void ModelSteps::doByHand(const procedure::PlanStep& step, TimePoint now)
 {
     if (step.opensObligation) {
-        m_owed.insert(*step.opensObligation);
+        m_cluster.m_owed.insert(*step.opensObligation);
     }
-    for (ModelNode& each : m_nodes) {
+    for (ModelNode& each : m_cluster.m_nodes) {
         if (step.node.value_or(each.id) == each.id && !each.dead) {
             workOn(each, step, now);
         }
@@ -137,27 +137,27 @@ void ModelCluster::doByHand(const procedure::PlanStep& step, TimePoint now)
     settle(step, now);
 }
 
-void ModelCluster::spreadFrom(ModelNode& first, TimePoint now)
+void ModelSteps::spreadFrom(ModelNode& first, TimePoint now)
 {
-    if (!first.spreads || first.version != m_plan->targetVersion) {
+    if (!first.spreads || first.version != m_cluster.m_plan->targetVersion) {
         return;
     }
     first.spreads = false;
-    for (ModelNode& peer : m_nodes) {
+    for (ModelNode& peer : m_cluster.m_nodes) {
         if (peer.version != first.version) {
             peer.leavesAt = now + kPassingOn;
         }
     }
 }
 
-void ModelCluster::leaveBySpread(ModelNode& own)
+void ModelSteps::leaveBySpread(ModelNode& own)
 {
     const TimePoint at = *own.leavesAt;
-    m_isPlannedDown = true;
+    m_cluster.m_isPlannedDown = true;
     own.leavesAt.reset();
-    own.installed = m_plan->targetVersion;
+    own.installed = m_cluster.m_plan->targetVersion;
     own.hasLeft = true;
-    setState(own, NodeState::Restarting, at);
+    m_cluster.setState(own, NodeState::Restarting, at);
     own.bootsAt = own.neverReturns ? std::nullopt : std::optional(at + kWork);
 }
 

@@ -34,7 +34,7 @@ inline QString madeUpText(const QString& source)
     static const QRegularExpression parts(QStringLiteral("^(\\s*)(.*?)([.…]?\\s*)$"),
                                           QRegularExpression::DotMatchesEverythingOption);
     static const QRegularExpression kept( // gaps, marks, endings of files and keys
-        QStringLiteral("%L?[0-9n]|\\{[a-z]*\\}|</?b>|&nbsp;|\\(\\*.*\\)|Ctrl\\+."));
+        QStringLiteral("%L?[0-9n]|\\{[a-z-]*\\}|</?b>|&nbsp;|\\(\\*.*\\)|Ctrl\\+."));
     static const QString accented = QStringLiteral("åƀçðéƒğĥîĵķļɱñöþɋŕšţüṽŵẋýž");
     const auto match = parts.match(source);
     QString text = match.captured(2);

@@ -15,7 +15,7 @@ struct NoText {
 
 /// Several words that no person reads: they are for other programs, or for us.
 constexpr NoText kNoTexts[] = {
-    {"^core/(base/Assert|run/Effects|simulate/(Driver|Model|Scenarios|Looks))", ""},
+    {"^core/(base/Assert|run/Effects|simulate/(Driver|Model|Operator|Scenarios|Looks))", ""},
     {"^core/(metering/(TableHead|Packed)|procedure/Words)", ""}, // lists of words and fields
     // The log and the support bundle are in English.
     {"^core/(base/Log|service/run/RunLog)", ""},

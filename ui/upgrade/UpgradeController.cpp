@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/UpgradeController.h"
 
-#include "core/procedure/Paths.h"
 #include "core/procedure/Planner.h"
 #include "ui/cluster/StateWords.h"
+#include "ui/upgrade/MethodChoice.h"
 
 #include <QPointer>
 
@@ -19,22 +19,6 @@ constexpr int kSimulatedRuns = 2000;
 constexpr int kSimulatedRuns = 8;
 #endif
 
-/// The default method: the only one, or the only one with an upgrade path from a running version.
-std::optional<ProcedureId> onlyFitting(const std::vector<procedure::Procedure>& methods,
-                                       const ClusterSnapshot& snapshot)
-{
-    std::vector<ProcedureId> fitting;
-    for (const procedure::Procedure& method : methods) {
-        const bool fits = std::ranges::any_of(snapshot.nodes, [&method](const NodeRecord& node) {
-            return node.last && procedure::startsFrom(method.paths, node.last->self.version);
-        });
-        if (fits || methods.size() == 1) {
-            fitting.push_back(method.id);
-        }
-    }
-    return fitting.size() == 1 ? std::optional(fitting.front()) : std::nullopt;
-}
-
 } // namespace
 
 using procedure::CheckOutcome;
@@ -46,16 +30,7 @@ UpgradeController::UpgradeController(const UiContext& context, service::ClusterS
     , m_context(context)
     , m_cluster(cluster)
 {
-    const ClusterIdentity& identity = cluster.status()->identity;
-    m_methods = context.upgrades.procedures(identity.system);
-    std::erase_if(m_methods, [&identity](const procedure::Procedure& each) {
-        return !each.platform.isEmpty() && each.platform != identity.platform;
-    });
-    if (takesVendorFiles()) { // upgrades first
-        std::ranges::stable_sort(m_methods, std::greater(), [](const procedure::Procedure& each) {
-            return std::pair(each.needsPackage, !each.targetFrom.isEmpty());
-        });
-    }
+    m_methods = methodsFor(context.upgrades, cluster.status()->identity);
     m_method = onlyFitting(m_methods, *cluster.status()->snapshot);
     m_page = firstPage();
     compareMethods();
@@ -147,6 +122,65 @@ std::optional<UpgradeController::Page> UpgradeController::nextPage() const
     return all.end() - found > 1 ? std::optional(*(found + 1)) : std::nullopt;
 }
 
+QString UpgradeController::parameter(const procedure::ParameterSpec& spec) const
+{
+    const auto found = m_parameters.find(spec.id);
+    return found == m_parameters.end() ? spec.defaultValue : found->second;
+}
+
+void UpgradeController::setParameter(const QString& id, const QString& value)
+{
+    m_parameters[id] = value;
+    dropFrom(Page::Checks);
+    Q_EMIT changed();
+}
+
+const procedure::Procedure* UpgradeController::method() const
+{
+    const auto found = std::ranges::find_if(
+        m_methods, [this](const procedure::Procedure& each) { return each.id == m_method; });
+    return found == m_methods.end() ? nullptr : &*found;
+}
+
+void UpgradeController::chooseMethod(const ProcedureId& id)
+{
+    if (m_method != id) {
+        m_method = id;
+        m_parameters.clear();
+        dropFrom(Page::Checks);
+        Q_EMIT changed();
+    }
+}
+
+void UpgradeController::setWindow(const procedure::Window& window)
+{
+    m_window = window;
+    dropFrom(Page::Checks);
+    Q_EMIT changed();
+}
+
+const procedure::Method* UpgradeController::comparisonOf(const ProcedureId& id) const
+{
+    const auto found = std::ranges::find(m_comparison, id, &procedure::Method::id);
+    return found == m_comparison.end() ? nullptr : &*found;
+}
+
+/// A comparison that fails is left out. The checks report the same cause with its remedy.
+void UpgradeController::compareMethods()
+{
+    service::PlanRequest asked = request();
+    asked.package = m_package;
+    asked.window = {};
+    deliver(
+        m_context.upgrades.compare(asked), this,
+        [this, number = ++m_comparisons](const Result<std::vector<procedure::Method>>& methods) {
+            if (number == m_comparisons) {
+                m_comparison = methods.value_or(std::vector<procedure::Method>());
+                Q_EMIT changed();
+            }
+        });
+}
+
 bool UpgradeController::isSettledByStaging(const CheckResult& result)
 {
     return result.id == QLatin1String("package-staged-everywhere");
@@ -166,7 +200,7 @@ QString UpgradeController::whyNot() const
     }
     switch (m_page) {
     case Page::Package: return m_package ? QString() : tr("Choose a package first.");
-    case Page::Method: return whyNotMethod();
+    case Page::Method: return whatMethodLacks(*this, m_context.clock.now());
     case Page::Checks:
         if (!m_checked) {
             return tr("Run the checks first.");

@@ -103,7 +103,6 @@ private:
     void setProblem(const Error& error);
     void setBusy(bool busy);
     void dropFrom(Page page);
-    [[nodiscard]] QString whyNotMethod() const;
     void makePlan();
     void simulate();
     void onStaged(Result<std::vector<StagedPackage>> outcome);

@@ -2,8 +2,10 @@
 #include "core/service/run/Runner.h"
 
 #include "core/base/Log.h"
+#include "core/platform/LeaseRefusal.h"
 #include "core/procedure/Planner.h"
 #include "core/run/detail/Commands.h"
+#include "core/service/run/PlannedNodes.h"
 #include "core/service/run/RunLog.h"
 
 #include <QPointer>
@@ -13,18 +15,7 @@
 namespace quorate::service {
 namespace {
 
-std::vector<NodeRecord> nodesOf(const procedure::Plan& plan)
-{
-    std::set<NodeId> ids(plan.order.begin(), plan.order.end());
-    for (const auto& [id, version] : plan.sourceVersions) {
-        ids.insert(id);
-    }
-    std::vector<NodeRecord> nodes;
-    for (const NodeId& id : ids) {
-        nodes.push_back(NodeRecord{.id = id, .name = id.value, .address = id.value});
-    }
-    return nodes;
-}
+constexpr Millis kLeaseLifeMin = Seconds(1);
 
 Error notOffered(run::RunCommand command)
 {
@@ -56,7 +47,7 @@ Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
     , m_awakeSince(m_clock.awakeSince())
     , m_self(std::make_shared<Runner*>(this))
 {
-    for (NodeRecord& node : options.nodes.empty() ? nodesOf(m_plan) : options.nodes) {
+    for (NodeRecord& node : options.nodes.empty() ? plannedNodes(m_plan) : options.nodes) {
         m_polls.push_back(NodePoll{.record = std::move(node)});
     }
 }
@@ -390,6 +381,117 @@ void Runner::answered(std::size_t index, TimePoint askedAt, Result<Observation> 
         });
     }
     feed(run::event::Observed{snapshot()});
+}
+
+void Runner::start(const run::effect::Perform& effect)
+{
+    const auto report = [this, serial = effect.serial](Result<OperationId> answer) {
+        feed(run::event::Performed{serial, std::move(answer)});
+    };
+    const auto* staging = std::get_if<act::StagePackage>(&effect.act);
+    if (staging == nullptr || !m_package || !effect.target.node) {
+        // Stopping the runner does not stop the act: it continues and is found again on resume.
+        whenAnswered(
+            m_platform.perform(effect.target, effect.act, platform::IdempotencyKey{effect.key},
+                               m_platform.capabilities().canStop(effect.act) ? std::stop_token()
+                                                                             : m_stop.get_token()),
+            report);
+        return;
+    }
+    // Staging is not a node operation. Once it ends, the node itself reports the package as
+    // verified.
+    whenAnswered(m_platform.stage(*m_package, {*effect.target.node}, {}, m_stop.get_token()),
+                 [report, key = effect.key](const Result<std::vector<StagedPackage>>& staged) {
+                     report(staged ? Result<OperationId>(OperationId{key})
+                                   : Result<OperationId>(fail(staged.error())));
+                 });
+}
+
+void Runner::start(const run::effect::Follow& effect)
+{
+    later(effect.after, [this, effect] {
+        whenAnswered(m_platform.follow(effect.target, effect.operation, m_stop.get_token()),
+                     [this, serial = effect.serial](Result<OperationStatus> answer) {
+                         feed(run::event::Followed{serial, std::move(answer)});
+                     });
+    });
+}
+
+void Runner::start(const run::effect::Probe& effect)
+{
+    later(effect.after, [this, effect] {
+        whenAnswered(m_platform.probe(effect.target, effect.act,
+                                      platform::IdempotencyKey{effect.key}, effect.before,
+                                      m_stop.get_token()),
+                     [this, serial = effect.serial](Result<ProbeOutcome> answer) {
+                         feed(run::event::Probed{serial, std::move(answer)});
+                     });
+    });
+}
+
+void Runner::start(const run::effect::AcquireLease& effect)
+{
+    later(effect.after, [this, effect] {
+        // A process that resumes a run has not fetched its permissions yet.
+        whenAnswered(m_platform.prepare(m_stop.get_token()),
+                     [this, effect](const Result<bool>& asked) { acquireLease(effect, asked); });
+    });
+}
+
+void Runner::acquireLease(const run::effect::AcquireLease& effect, const Result<bool>& asked)
+{
+    const platform::Capabilities able = m_platform.capabilities();
+    if (!asked) {
+        feed(run::event::LeaseAnswered{false, fail(asked.error())});
+    } else if (const auto refusal = platform::leaseRefusal(able)) {
+        feed(run::event::LeaseAnswered{false, fail(*refusal)});
+    } else if (!able.lease) {
+        feed(run::event::LeaseAnswered{false, std::optional<TimePoint>()});
+    } else {
+        whenAnswered(
+            m_platform.acquireLease(leaseOwnerOf(m_state, m_home), effect.note, m_stop.get_token()),
+            [this, askedAt = m_clock.now()](Result<platform::Lease> answer) {
+                feedLease(false, askedAt, std::move(answer));
+            });
+    }
+}
+
+void Runner::start(const run::effect::RenewLease&)
+{
+    whenAnswered(m_platform.renewLease(leaseOwnerOf(m_state, m_home), m_stop.get_token()),
+                 [this, askedAt = m_clock.now()](Result<platform::Lease> answer) {
+                     feedLease(true, askedAt, std::move(answer));
+                 });
+}
+
+void Runner::feedLease(bool renewal, TimePoint askedAt, Result<platform::Lease> answer)
+{
+    Result<std::optional<TimePoint>> until = std::optional<TimePoint>();
+    if (answer) {
+        // The cluster's clock may differ from ours, so count the lease lifetime from our request,
+        // which precedes the grant.
+        if (!renewal) {
+            m_leaseLife = std::clamp(Millis(answer->expiresAt - answer->acquiredAt), kLeaseLifeMin,
+                                     platform::kLeaseLife);
+        }
+        until = askedAt + m_leaseLife;
+    } else {
+        until = fail(std::move(answer).error());
+    }
+    feed(run::event::LeaseAnswered{renewal, std::move(until)});
+}
+
+void Runner::start(const run::effect::ReleaseLease&)
+{
+    if (!m_platform.capabilities().lease) {
+        return;
+    }
+    m_releasing = true;
+    deliver(giveLeaseBack(), this, [this](const Result<bool>& given) {
+        m_releasing = false;
+        m_leaseLeft = !given;
+        report();
+    });
 }
 
 } // namespace quorate::service

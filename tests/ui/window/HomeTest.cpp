@@ -265,7 +265,7 @@ TEST_F(Home, AFirstStartIsAWelcomeAndNothingIsEnabledThatDoesNothing)
     EXPECT_TRUE(find<QWidget>("welcomePage")->isVisible());
     const test::TempDir folder;
     window->links().openFile(folder.write(QStringLiteral("c"), fixtures::serverPem()));
-    EXPECT_TRUE(find<NoticeBar>("judgeNotice")->text().startsWith(QStringLiteral("Clients ")));
+    EXPECT_TRUE(find<NoticeBar>("judgeNotice")->text().contains(QStringLiteral("as a TLS server")));
     window.reset();
     clusters.reset(); // the fixture would look at the first of them
 }

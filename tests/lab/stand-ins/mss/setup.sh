@@ -115,7 +115,7 @@ echo 1 >updates
 openssl rand -hex 16 >token
 touch serving
 if [ "$1" = vm ]; then
-  install -D -m 600 ~admin/.ssh/authorized_keys /root/.ssh/authorized_keys
+  install -D -m 600 ~admin/.ssh/authorized_keys ~root/.ssh/authorized_keys
   systemctl disable -q --now ssh
 fi
 systemctl enable -q --now nginx csp

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/upgrade/UpgradeController.h"
+
+namespace quorate::ui {
+
+/// The procedures for this cluster, in the order in which the wizard lists them.
+[[nodiscard]] std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgrades,
+                                                           const ClusterIdentity& cluster);
+/// The default method: the only one, or the only one with an upgrade path from a running version.
+[[nodiscard]] std::optional<ProcedureId>
+onlyFitting(const std::vector<procedure::Procedure>& methods, const ClusterSnapshot& snapshot);
+/// What is still missing on the Method page, as one sentence; empty if nothing is.
+[[nodiscard]] QString whatMethodLacks(const UpgradeController& wizard, TimePoint now);
+
+} // namespace quorate::ui
