@@ -113,7 +113,7 @@ private:
     /// Checks what depends on the rest of the definition. Only an action may save files.
     Instruction requests(yaml::MapReader& in, bool maySave = false)
     {
-        const Instruction read = readRequests(m_report, in);
+        Instruction read = readRequests(m_report, in);
         const QString key = word(in.has(word("requests")) ? "requests" : "request");
         for (const Request& request : requestsOf(read).value_or(Requests{})) {
             if (request.isRelative() && !m_out.https) {

@@ -44,20 +44,21 @@ QString licenceExpiry(const LicenceRow& row)
 std::vector<Column<LicenceRow>> licenceColumns()
 {
     using Row = LicenceRow;
-    return {
-        {.info = {.id = QStringLiteral("name"), .title = LicencesPage::tr("Licence")},
-         .text = [](const Row& row) { return row.licence.name; }},
-        {.info = {.id = QStringLiteral("state"), .title = LicencesPage::tr("State")},
-         .text = [](const Row& row) { return licenceMark(row).word; },
-         .tone = [](const Row& row) { return licenceMark(row).tone; },
-         .glyph = [](const Row& row) { return licenceMark(row).glyph; }},
+    std::vector<Column<Row>> columns;
+    columns.push_back({.info = {.id = QStringLiteral("name"), .title = LicencesPage::tr("Licence")},
+                       .text = [](const Row& row) { return row.licence.name; }});
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = LicencesPage::tr("State")},
+                       .text = [](const Row& row) { return licenceMark(row).word; },
+                       .tone = [](const Row& row) { return licenceMark(row).tone; },
+                       .glyph = [](const Row& row) { return licenceMark(row).glyph; }});
+    columns.push_back(
         {.info = {.id = QStringLiteral("expires"), .title = LicencesPage::tr("Expires")},
          .text = licenceExpiry,
-         .sortValue =
-             [](const Row& row) {
-                 return QVariant(qint64(
-                     row.licence.expires.value_or(TimePoint::max()).time_since_epoch().count()));
-             }},
+         .sortValue = [](const Row& row) {
+             return QVariant(
+                 qint64(row.licence.expires.value_or(TimePoint::max()).time_since_epoch().count()));
+         }});
+    columns.push_back(
         {.info = {.id = QStringLiteral("count"),
                   .title = LicencesPage::tr("Count"),
                   .numeric = true},
@@ -65,11 +66,14 @@ std::vector<Column<LicenceRow>> licenceColumns()
              [](const Row& row) {
                  return row.licence.count ? QString::number(*row.licence.count) : QString();
              },
-         .sortValue = [](const Row& row) { return QVariant(row.licence.count.value_or(0)); }},
+         .sortValue = [](const Row& row) { return QVariant(row.licence.count.value_or(0)); }});
+    columns.push_back(
         {.info = {.id = QStringLiteral("nodes"), .title = LicencesPage::tr("Nodes")},
-         .text = [](const Row& row) { return row.licence.nodes.join(QStringLiteral(", ")); }},
+         .text = [](const Row& row) { return row.licence.nodes.join(QStringLiteral(", ")); }});
+    columns.push_back(
         {.info = {.id = QStringLiteral("note"), .title = LicencesPage::tr("Note"), .stretch = true},
-         .text = [](const Row& row) { return row.licence.note; }}};
+         .text = [](const Row& row) { return row.licence.note; }});
+    return columns;
 }
 
 Async<product::LicenceList> readLicences(service::ClusterService& cluster)

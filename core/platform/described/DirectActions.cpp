@@ -71,9 +71,8 @@ void DirectActions::onResponse(Work work, const Result<Answer>& answer)
                               answer->failure.isEmpty() ? exited : answer->failure, status.output);
     } else if (!answer && (isRefusal(answer.error()) || work.command.run.isEmpty())) {
         status = failedAction("command-failed", answer.error().message, {});
-    } else if (!answer && !work.command.backup.isEmpty()) { // no check can replace the files
-        status = unanswered(answer.error(), {});
-    } else if (!work.command.check.isEmpty()) {
+    } else if (!work.command.check.isEmpty() && (answer || work.command.backup.isEmpty())) {
+        // No check can replace the files of a backup.
         work.silence = answer ? std::nullopt : std::optional(answer.error());
         work.checkUntil = m_hosts.now() + Seconds(work.command.checkSeconds);
         check(work);

@@ -27,15 +27,19 @@ protected:
 
 TEST_F(TableFiles, JoinDatesAndTimesOfDay)
 {
-    expectAll({"User,Product,Start Date,Start Time,End Date,End "
-               "Time\na,P,2024-06-03,22:10:00,2024-06-04,01:00:00\n",
-               "user;product;Startzeit;Startdatum;Endzeit;Enddatum\na;P;22:10;03.06.2024;01:00;04."
-               "06.2024\n",
-               "user,product,end date,start time,end time,start date\na,P,45447,22:10,1:00,45446\n",
-               "date,user,product,start,end\n2024-06-03,a,P,10:10 PM,1:00 AM\n",
-               "user,product,start,time,end,time\na,P,2024-06-03 00:00:00,22:10,2024-06-04 "
-               "00:00:00,1:00\n",
-               "user,product,start date,start time,duration\na,P,2024-06-03,22:10,2:50\n"},
+    const auto table = [](const QByteArray& head, const QByteArray& row) {
+        return QByteArray(head + '\n' + row + '\n');
+    };
+    expectAll({table("User,Product,Start Date,Start Time,End Date,End Time",
+                     "a,P,2024-06-03,22:10:00,2024-06-04,01:00:00"),
+               table("user;product;Startzeit;Startdatum;Endzeit;Enddatum",
+                     "a;P;22:10;03.06.2024;01:00;04.06.2024"),
+               table("user,product,end date,start time,end time,start date",
+                     "a,P,45447,22:10,1:00,45446"),
+               table("date,user,product,start,end", "2024-06-03,a,P,10:10 PM,1:00 AM"),
+               table("user,product,start,time,end,time",
+                     "a,P,2024-06-03 00:00:00,22:10,2024-06-04 00:00:00,1:00"),
+               table("user,product,start date,start time,duration", "a,P,2024-06-03,22:10,2:50")},
               "a@ P 03 22:10-04 01:00");
     options.columns = {
         {text("start"), text("w")}, {text("start-time"), text("x")}, {text("end-time"), text("y")}};
