@@ -39,7 +39,7 @@ quorate_host_tests(etcd DAILY upgrade)
 quorate_host_tests(keepalived DAILY upgrade)
 quorate_host_tests(patroni DAILY upgrade)
 quorate_host_tests(ssh DAILY oddities)
-quorate_host_tests(key-manager DAILY upgrade)
+quorate_host_tests(key-manager) # its shortest case takes minutes
 quorate_host_tests(mss KUBERNETES DAILY linux_upgrade)
 quorate_host_tests(mss-legacy DAILY upgrade)
 quorate_host_tests(ciphertrust DAILY online)
