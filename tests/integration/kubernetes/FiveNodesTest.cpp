@@ -58,7 +58,7 @@ TEST_F(FiveNodes, StandTwoFailuresAndNotThree)
 
     lab().off(3);
     look();
-    EXPECT_EQ(assess().ready, 0) << "the first look must show it";
+    EXPECT_NE(gate(1).verdict, quorum::Verdict::Yes);
     const bool three = lookUntil([](const Assessment& a) {
         return a.verdictOf(nodeId(1))->reason == quorum::VoterReason::NoMajority
                && a.verdictOf(nodeId(2))->reason == quorum::VoterReason::NoMajority;

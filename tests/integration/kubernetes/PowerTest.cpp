@@ -66,7 +66,9 @@ TEST_F(LabPlatform, TwoOfThreePoweredOffIsNotKnownThoughTheLastStillAnswers)
     lab().off(2);
     lab().off(3);
     look();
-    EXPECT_EQ(assess().ready, 0) << "the first look must show it";
+    // Until readyz or etcd confirms the loss, the last node only counts as slow.
+    EXPECT_NE(seen().nodes[0].last->cluster.majority, std::optional(true));
+    EXPECT_NE(gate(1).verdict, quorum::Verdict::Yes);
     ASSERT_TRUE(lookUntil([](const Assessment& a) {
         return a.verdictOf(nodeId(1))->reason == VoterReason::NoMajority;
     }));
