@@ -123,6 +123,9 @@ join_node() { # linux|vm
   operate operator run retry
   expect_vendor_order
   hosts=$(seq 2) home=$folder/second-console
+  is_healthy() { # two voters have none to spare, so the status is "at risk"
+    { ctl_json status || (($? == 1)); } | jq -e '[.nodes[].state] == ["ready", "ready"]'
+  }
   connect "mss-$1" "${with_kubeconfig[@]}"
 }
 case_linux_join() { join_node linux; }

@@ -134,7 +134,9 @@ def upgrade(reader, package):
     run("xdotool", "type", package)
     enter()
     for button in ("Choose the method", "Run the checks", "Make the plan"):
-        reader.hear("button: " + button)
+        # It is one button that changes its name, and it is disabled while a page is busy.
+        wait_until(f"the button {button}", lambda: reader.heard().endswith("button: " + button)
+                   and reader.has(Atspi.StateType.ENABLED) and reader.has(Atspi.StateType.FOCUSED))
         enter()
     reader.hear("check box: (?!All clusters)")  # what is to be decided comes first
     while reader.heard().startswith("check box"):

@@ -185,6 +185,12 @@ def install_in_console(_: Request) -> Reply:
     return install(Request("", {}, "", {"version": state["staged"]}))
 
 
+@route("GET", "/stand-in/settled")
+def settled(_: Request) -> Reply:
+    members = [state] + [seen.get(name) for name in peers()]
+    return (200 if all(member and member["phase"] == "up" for member in members) else 503), {}
+
+
 @route("POST", "/stand-in/install")
 def install(request: Request) -> Reply:
     def work() -> None:

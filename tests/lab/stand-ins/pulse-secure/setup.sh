@@ -15,8 +15,12 @@ start_gateway() { # host mode version
     start_appliance "$1" ive ive.py
 }
 
+# A member reports its peers as synchronising for a moment after they are up.
+await_peers() { await 120 "host-$1 to see its peers" verb_run "$1" curl -fsS 127.0.0.1:5432/stand-in/settled; }
+
 setup_stand_in() {
   (($# == 2)) || die "pulse-secure needs the cluster's mode and its version"
   printf '%s\n' "$api_password" >"$dir/password"
   on_all_hosts start_gateway "$@"
+  on_all_hosts await_peers
 }
