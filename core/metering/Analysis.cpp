@@ -14,13 +14,14 @@ constexpr int kWeeksMin = 8; ///< our own limit: fewer points give no reliable t
 using Seeker = std::pair<quint32, quint32>; // user and product
 
 /// The whole periods for which there are data, as (time, peak).
-std::vector<std::pair<double, double>> wholePeriods(const PeakTable& table, const Usage& usage)
+std::vector<std::pair<double, double>> wholePeriods(const PeakTable& table, const Usage& usage,
+                                                    const QStringList& pools)
 {
     std::vector<std::pair<double, double>> points;
     for (std::size_t at = 0; at < table.periods(); ++at) {
         const qint64 from = table.bounds[at];
         const qint64 until = table.bounds[at + 1];
-        if (from >= usage.from() && until <= usage.until() && !usage.isGap(from, until)) {
+        if (from >= usage.from() && until <= usage.until() && !usage.isGap(from, until, pools)) {
             points.emplace_back(double(from + (until - from) / 2), double(table.at(at, 1)));
         }
     }
@@ -203,13 +204,14 @@ std::vector<Activity> activity(const Usage& usage, const Groups& groups, const S
     return all;
 }
 
-HeatMap heatMap(const PeakTable& hourly, const Usage& usage, const Zone& zone)
+HeatMap heatMap(const PeakTable& hourly, const Usage& usage, const Zone& zone,
+                const QStringList& pools)
 {
     HeatMap map{};
     std::array<std::array<int, 24>, 7> seen{};
     for (std::size_t at = 0; at < hourly.periods(); ++at) {
         const qint64 from = hourly.bounds[at];
-        if (usage.isGap(from, hourly.bounds[at + 1])) {
+        if (usage.isGap(from, hourly.bounds[at + 1], pools)) {
             continue;
         }
         constexpr qint64 kWeek = 7 * 24;
@@ -228,10 +230,11 @@ HeatMap heatMap(const PeakTable& hourly, const Usage& usage, const Zone& zone)
     return map;
 }
 
-Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences)
+Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences,
+                  const QStringList& pools)
 {
-    const auto points =
-        weekly.groups > 1 ? wholePeriods(weekly, usage) : std::vector<std::pair<double, double>>();
+    const auto points = weekly.groups > 1 ? wholePeriods(weekly, usage, pools)
+                                          : std::vector<std::pair<double, double>>();
     const auto count = double(points.size());
     Forecast result{.weeks = int(points.size())};
     if (points.size() < kWeeksMin) {

@@ -48,7 +48,8 @@ struct Activity {
 /// The mean hourly peak for each hour of the week, Monday first; negative if there is no data.
 /// `hourly` must have one group besides group 0.
 using HeatMap = std::array<std::array<double, 24>, 7>;
-[[nodiscard]] HeatMap heatMap(const PeakTable& hourly, const Usage& usage, const Zone& zone);
+[[nodiscard]] HeatMap heatMap(const PeakTable& hourly, const Usage& usage, const Zone& zone,
+                              const QStringList& pools = {});
 
 /// Predicts from the weekly peaks when a pool will run out.
 struct Forecast {
@@ -65,7 +66,8 @@ struct Forecast {
     qint64 earliest = 0; ///< with `latest`: the 90% interval, if growth continues
     qint64 latest = 0;
 };
-[[nodiscard]] Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences);
+[[nodiscard]] Forecast forecast(const PeakTable& weekly, const Usage& usage, quint32 licences,
+                                const QStringList& pools = {});
 
 /// The size of a pool at a given time; 0 if unknown.
 [[nodiscard]] int licencesAt(const Usage& usage, const QString& pool, qint64 at);

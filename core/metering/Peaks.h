@@ -12,6 +12,11 @@ struct Selection {
     /// Field → allowed values. A session must match every field.
     std::map<int, QStringList> only{};
     bool operator==(const Selection&) const = default;
+    /// Empty if it is not limited to some.
+    [[nodiscard]] QStringList pools() const
+    {
+        return only.contains(field::Pool) ? only.at(field::Pool) : QStringList();
+    }
 };
 
 /// Assigns sessions to groups by their values in the fields `by`. Group 0 means not selected.

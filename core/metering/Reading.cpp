@@ -157,7 +157,7 @@ void noteSpellings(detail::Collector& into)
         const QString key = name.normalized(QString::NormalizationForm_KC).toCaseFolded();
         QString& first = spellings[key.endsWith(u'.') ? key.chopped(1) : key];
         if (!first.isEmpty()) {
-            into.addNote(QStringLiteral("Names that are spelled almost alike, such as \"%1\" and "
+            into.addNote(QStringLiteral("Names with nearly identical spelling, such as \"%1\" and "
                                         "\"%2\", count as different products")
                              .arg(first, name));
             return;

@@ -115,12 +115,23 @@ PoolTerms Usage::termsOf(const QString& pool) const
     return found == m_known.terms.end() ? PoolTerms{.pool = pool} : *found;
 }
 
-bool Usage::isGap(qint64 from, qint64 until) const
+const std::vector<Span>& Usage::spansOf(const QString& pool) const
 {
-    return !m_known.spans.empty()
-           && std::ranges::none_of(m_known.spans, [from, until](const Span& span) {
-                  return span.from < until && span.until >= from;
-              });
+    const auto found = m_known.poolSpans.find(pool);
+    return found == m_known.poolSpans.end() ? m_known.spans : found->second;
+}
+
+bool Usage::isGap(qint64 from, qint64 until, const QStringList& pools) const
+{
+    const auto lacks = [from, until](const std::vector<Span>& spans) {
+        return !spans.empty() && std::ranges::none_of(spans, [from, until](const Span& span) {
+            return span.from < until && span.until >= from;
+        });
+    };
+    return lacks(m_known.spans)
+           || (!pools.isEmpty() && std::ranges::all_of(pools, [&](const QString& pool) {
+                  return lacks(spansOf(pool));
+              }));
 }
 
 /// Counting sort: ends are bucketed into slots and sorted there, then merged with the starts, which

@@ -40,6 +40,7 @@ struct PoolsAndSpans {
     std::vector<HourSum> sums{}; ///< by hour
     qint64 sumsUntil = 0;        ///< before this time, usage comes from `sums` only; 0: never
     std::vector<Caveat> caveats{};
+    std::map<QString, std::vector<Span>> poolSpans{}; ///< by pool; one that is missing has `spans`
 };
 
 /// All sessions available to reports, sorted by start, plus every start and end in time order. Ten
@@ -59,14 +60,16 @@ public:
     [[nodiscard]] const std::vector<HourSum>& sums() const { return m_known.sums; }
     [[nodiscard]] qint64 sumsUntil() const { return m_known.sumsUntil; }
     [[nodiscard]] const std::vector<Span>& spans() const { return m_known.spans; }
+    [[nodiscard]] const std::vector<Span>& spansOf(const QString& pool) const;
     [[nodiscard]] const std::vector<Caveat>& caveats() const { return m_known.caveats; }
     [[nodiscard]] bool isEmpty() const { return m_sessions.size() == 0 && sums().empty(); }
     /// The first and last moment covered by the data. An open session counts as in use up to the
     /// last.
     [[nodiscard]] qint64 from() const { return m_from; }
     [[nodiscard]] qint64 until() const { return m_until; }
-    /// True if there is no data for this range. Usage is then unknown, not zero.
-    [[nodiscard]] bool isGap(qint64 from, qint64 until) const;
+    /// True if there is no data for this range, on any of `pools` if they are given. Usage is then
+    /// unknown, not zero.
+    [[nodiscard]] bool isGap(qint64 from, qint64 until, const QStringList& pools = {}) const;
 
     /// The start or end of a session. At equal times, ends come first, because the end is
     /// exclusive.

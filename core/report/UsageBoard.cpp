@@ -47,6 +47,7 @@ void addSteps(UsageBoard& board, const Usage& usage, const Zone& zone)
     const PeakTable& hourly = board.facts.hourly;
     board.stepHours = stepHoursFor(hourly.periods());
     const qint64 width = board.stepHours * kHourMs;
+    const QStringList pools = board.selection.pools();
     qint64 last = -1;
     for (std::size_t at = 0; at < hourly.periods(); ++at) {
         const qint64 from = hourly.bounds[at];
@@ -59,7 +60,7 @@ void addSteps(UsageBoard& board, const Usage& usage, const Zone& zone)
         }
         UsageStep& step = board.steps.back();
         step.until = until;
-        if (!usage.isGap(from, until)) {
+        if (!usage.isGap(from, until, pools)) {
             step.peak = std::max(step.peak, hourly.groups > 1 ? int(hourly.at(at, 1)) : 0);
         }
     }

@@ -14,18 +14,6 @@ constexpr qint64 kMinuteMs = 60'000;
 
 QString dayIn(qint64 utc, const Zone& zone) { return cellText(moment(utc), zone).left(10); }
 
-QString headlineFor(UsageVerdict::Level level)
-{
-    switch (level) {
-    case UsageVerdict::Level::Good: return QStringLiteral("There were enough licences");
-    case UsageVerdict::Level::Unknown:
-        return QStringLiteral("This data cannot show whether there were enough licences");
-    case UsageVerdict::Level::Warning: return QStringLiteral("Warning: licences were scarce");
-    case UsageVerdict::Level::Critical: break;
-    }
-    return QStringLiteral("Critical: licences ran out");
-}
-
 /// What another size would have meant, for each pool in turn.
 Result<QStringList> whatIfLines(const UsageReport& report, const UsageFacts& facts,
                                 const Usage& denials, quint32 licences)
@@ -69,7 +57,8 @@ QStringList filterLines(const UsageReport& report)
 }
 
 /// If there are too many hours, merges adjacent ones and keeps their maximum.
-std::vector<double> coverCurve(const PeakTable& hourly, const Usage& usage)
+std::vector<double> coverCurve(const PeakTable& hourly, const Usage& usage,
+                               const QStringList& pools)
 {
     std::vector<double> curve;
     const std::size_t each = hourly.periods() / kCurveSteps + 1;
@@ -77,7 +66,7 @@ std::vector<double> coverCurve(const PeakTable& hourly, const Usage& usage)
         if (at % each == 0) {
             curve.push_back(-1);
         }
-        if (!usage.isGap(hourly.bounds[at], hourly.bounds[at + 1])) {
+        if (!usage.isGap(hourly.bounds[at], hourly.bounds[at + 1], pools)) {
             curve.back() = std::max(curve.back(), double(hourly.at(at, 1)));
         }
     }
@@ -108,7 +97,7 @@ Result<UsageFacts> usageFacts(const UsageReport& report, const Usage& denials)
 {
     const Usage& usage = report.usage;
     const auto all = group(usage, report.selection, {});
-    auto pools = all ? poolUses(report) : fail(all.error());
+    auto pools = all ? poolUses(report, denials) : fail(all.error());
     auto verdict = pools ? verdictOf(report, denials, *pools) : fail(pools.error());
     if (!verdict) {
         return fail(verdict.error());
@@ -118,7 +107,7 @@ Result<UsageFacts> usageFacts(const UsageReport& report, const Usage& denials)
         return boundsOf(usage, report.selection, period, report.zone);
     };
     facts.hourly = totalPeaks(usage, report.selection, bounds(Period::Hour));
-    facts.week = heatMap(facts.hourly, usage, report.zone);
+    facts.week = heatMap(facts.hourly, usage, report.zone, report.selection.pools());
     for (std::size_t at = 0; all->size() > 1 && at < facts.hourly.periods(); ++at) {
         if (facts.hourly.at(at, 1) > facts.peak) {
             facts.peak = facts.hourly.at(at, 1);
@@ -175,7 +164,7 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
     const bool isOfSeveral = facts.verdict.pools.size() > 1;
     Cover cover{.title = QStringLiteral("Use of licences"),
                 .lines = facts.verdict.findings + filterLines(report),
-                .curve = coverCurve(facts.hourly, report.usage),
+                .curve = coverCurve(facts.hourly, report.usage, report.selection.pools()),
                 .limit = double(facts.available),
                 .curveText =
                     isOfSeveral

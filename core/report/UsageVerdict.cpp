@@ -26,7 +26,7 @@ QString someOf(QStringList names)
 double fullnessOf(int peak, int licences) { return licences > 0 ? double(peak) / licences : 0; }
 
 /// The days without data between imports, and at the edges of a range of dates.
-qint64 daysMissing(const Usage& usage, const Selection& selection)
+qint64 daysMissing(const Usage& usage, const std::vector<Span>& spans, const Selection& selection)
 {
     const bool isRange = selection.from && selection.until;
     const qint64 from =
@@ -39,20 +39,58 @@ qint64 daysMissing(const Usage& usage, const Selection& selection)
         const qint64 gap = std::min(time, until) - covered;
         missing += gap > kQuietMs ? gap : 0;
     };
-    for (const Span& span : usage.spans()) {
+    for (const Span& span : spans) {
         skipTo(span.from);
         covered = std::max(covered, span.until);
     }
     skipTo(until);
-    return usage.spans().empty() ? 0 : missing / kDayMs;
+    return spans.empty() ? 0 : missing / kDayMs;
 }
 
 /// Licences were returned that the data never shows being taken. An earlier log settles that.
 bool lacksEarlierLog(const Usage& usage, const Caveat& caveat)
 {
-    return std::ranges::none_of(usage.spans(), [&caveat](const Span& span) {
+    return std::ranges::none_of(usage.spansOf(caveat.pool), [&caveat](const Span& span) {
         return span.from < caveat.from && span.until >= caveat.from;
     });
+}
+
+/// The selected pools that have less data in the selected time than the store as a whole.
+QStringList poolsWithOwnGaps(const Usage& usage, const Selection& selection)
+{
+    const qint64 from = selection.from.value_or(0);
+    const qint64 until = selection.until.value_or(kNever);
+    const qint64 missingForAll = daysMissing(usage, usage.spans(), selection);
+    const QStringList selected = selection.pools();
+    QStringList pools;
+    for (quint32 id = 1; id < usage.names().tables[field::Pool].size(); ++id) {
+        const QString pool = usage.names().text(field::Pool, id);
+        if ((selected.isEmpty() || selected.contains(pool))
+            && (usage.isGap(from, until, {pool})
+                || daysMissing(usage, usage.spansOf(pool), selection) > missingForAll)) {
+            pools.append(pool);
+        }
+    }
+    return pools;
+}
+
+QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials)
+{
+    std::set<quint32> ids;
+    const auto fates = denials.sessions().size() > 0 ? judgeDenials(denials, report.usage)
+                                                     : std::vector<DenialFate>();
+    for (std::size_t at = 0; at < fates.size(); ++at) {
+        const qint64 time = denials.sessions().start(at);
+        if (fates[at].isTrue() && time >= report.selection.from.value_or(time)
+            && time < report.selection.until.value_or(kNever)) {
+            ids.insert(denials.sessions().name(field::Pool, at));
+        }
+    }
+    QStringList pools;
+    for (const quint32 id : ids) {
+        pools.append(denials.names().text(field::Pool, id));
+    }
+    return pools;
 }
 
 QString findingOf(const PoolUse& use)
@@ -145,8 +183,9 @@ void addForecasts(UsageVerdict& verdict, const UsageReport& report, const Groups
         for (std::size_t week = 0; week < weekly.periods(); ++week) {
             own.peaks[week * 2 + 1] = weekly.at(week, at);
         }
-        findings.append(forecastFinding(*use, licences, forecast(own, usage, quint32(licences)),
-                                        isWanted, report.zone));
+        findings.append(forecastFinding(*use, licences,
+                                        forecast(own, usage, quint32(licences), {pool}), isWanted,
+                                        report.zone));
     }
     findings.removeAll(QString());
     findings.sort();
@@ -188,7 +227,19 @@ QString toString(UsageVerdict::Level level)
     return QString::fromLatin1(kWords[std::size_t(level)]);
 }
 
-Result<std::vector<PoolUse>> poolUses(const UsageReport& report)
+QString headlineFor(UsageVerdict::Level level)
+{
+    switch (level) {
+    case UsageVerdict::Level::Good: return QStringLiteral("There were enough licences");
+    case UsageVerdict::Level::Unknown:
+        return QStringLiteral("This data cannot show whether there were enough licences");
+    case UsageVerdict::Level::Warning: return QStringLiteral("Warning: licences were scarce");
+    case UsageVerdict::Level::Critical: break;
+    }
+    return QStringLiteral("Critical: licences ran out");
+}
+
+Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& denials)
 {
     const Usage& usage = report.usage;
     const auto groups = group(usage, {}, {field::Pool});
@@ -210,6 +261,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report)
     UsageReport unfiltered = report;
     unfiltered.selection.only.clear();
     const Coverage coverage = coverageOf(unfiltered);
+    const QStringList doubtful = coverage.doubtful + poolsWithTrueDenials(report, denials);
     std::vector<PoolUse> all;
     for (const auto& [pool, number] : groupOf) {
         const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
@@ -225,7 +277,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report)
                 use.fullestLicences = size;
             }
         }
-        use.mayBeFuller = coverage.isIncomplete || coverage.crowded.contains(pool);
+        use.mayBeFuller = coverage.isIncomplete || doubtful.contains(pool);
         all.push_back(use);
     }
     std::ranges::sort(all, {}, &PoolUse::name);
@@ -241,7 +293,7 @@ Coverage coverageOf(const UsageReport& report)
     qint64 lines = 0;
     QStringList files;
     Coverage coverage;
-    QStringList& crowded = coverage.crowded;
+    QStringList crowded;
     QStringList begunEarlier;
     for (const Caveat& caveat : usage.caveats()) {
         if (caveat.from >= until || caveat.until < from) {
@@ -259,7 +311,9 @@ Coverage coverageOf(const UsageReport& report)
         }
     }
     QStringList& warnings = coverage.warnings;
-    const bool hasNoData = usage.spans().empty() ? usage.isEmpty() : usage.isGap(from, until);
+    const bool hasNoData = usage.spans().empty()
+                               ? usage.isEmpty()
+                               : usage.isGap(from, until, report.selection.pools());
     if (hasNoData) {
         warnings.append(QStringLiteral("There is no usage data for this period"));
     }
@@ -273,9 +327,20 @@ Coverage coverageOf(const UsageReport& report)
             QStringLiteral("Recent usage could not be read from %1").arg(someOf(report.unreached)));
     }
     coverage.isIncomplete = !warnings.isEmpty();
-    if (const qint64 days = daysMissing(usage, report.selection); days > 0 && !hasNoData) {
+    if (const qint64 days = daysMissing(usage, usage.spans(), report.selection);
+        days > 0 && !hasNoData) {
         warnings.append(
             QStringLiteral("There is no usage data for %1 days of this period").arg(days));
+    }
+    const QStringList partial =
+        hasNoData ? QStringList() : poolsWithOwnGaps(usage, report.selection);
+    if (!partial.isEmpty()) {
+        QStringList shown;
+        std::ranges::transform(partial, std::back_inserter(shown), [&usage](const QString& pool) {
+            return usage.names().shownPool(pool);
+        });
+        warnings.append(
+            QStringLiteral("The data on %1 does not cover this whole period").arg(someOf(shown)));
     }
     if (!crowded.isEmpty()) {
         warnings.append(QStringLiteral("Reservations filled the pool or users had to queue for %1")
@@ -286,8 +351,8 @@ Coverage coverageOf(const UsageReport& report)
             QStringLiteral("Usage of %1 may be higher than shown, because licences were already in "
                            "use when the log starts. Import the earlier log too")
                 .arg(someOf(begunEarlier)));
-        crowded += begunEarlier;
     }
+    coverage.doubtful = crowded + begunEarlier + partial;
     return coverage;
 }
 

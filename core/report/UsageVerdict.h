@@ -24,7 +24,8 @@ struct PoolUse {
     /// If the pool was resized, the peak and size of the stretch in which it was fullest.
     int fullestPeak = 0;
     int fullestLicences = 0;
-    bool mayBeFuller = false; ///< data is missing, so the pool cannot be called large enough
+    bool mayBeFuller =
+        false; ///< data is missing or users were denied, so it cannot be called large enough
     [[nodiscard]] PoolState state() const
     {
         return std::max(poolState(fullestPeak, fullestLicences),
@@ -33,13 +34,14 @@ struct PoolUse {
     bool operator==(const PoolUse&) const = default;
 };
 /// Every pool, by name. How full a pool is does not depend on the selection's filters.
-[[nodiscard]] Result<std::vector<PoolUse>> poolUses(const UsageReport& report);
+[[nodiscard]] Result<std::vector<PoolUse>> poolUses(const UsageReport& report,
+                                                    const metering::Usage& denials);
 
 /// What is missing from the data of the selected time.
 struct Coverage {
     bool isIncomplete = false; ///< there is no data, or some could not be read
     QStringList warnings{};    ///< also names gaps, reservations and queues
-    QStringList crowded{};     ///< pools that reservations filled, or that had a queue
+    QStringList doubtful{};    ///< pools whose own figures may be too low
 };
 [[nodiscard]] Coverage coverageOf(const UsageReport& report);
 
@@ -53,6 +55,7 @@ struct UsageVerdict {
     QStringList findings{}; ///< whole sentences without the full stop, worst first
 };
 [[nodiscard]] QString toString(UsageVerdict::Level level); ///< "critical"
+[[nodiscard]] QString headlineFor(UsageVerdict::Level level);
 /// Judges each pool against its own licences. `pools` comes from `poolUses`.
 [[nodiscard]] Result<UsageVerdict> verdictOf(const UsageReport& report,
                                              const metering::Usage& denials,

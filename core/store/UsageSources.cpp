@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/UsageSources.h"
 
+#include "core/store/PoolSpans.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 
@@ -118,6 +120,7 @@ Result<bool> UsageSources::admit(const metering::Reading& reading)
             QStringLiteral("INSERT INTO meter_facts (name, value) VALUES ('practice', 1)"));
     } else if (!reading.isPractice && *holdsPractice != 0
                && !(reading.sessions.empty() && reading.denials.empty() && reading.marks.empty())) {
+        done = PoolSpans(m_database).clear();
         for (const char* table : {"meter_days", "meter_sums", "meter_spans"}) {
             done = done ? m_database.run(QStringLiteral("DELETE FROM %1").arg(QLatin1String(table)))
                         : done;
@@ -248,6 +251,9 @@ Result<void> UsageSources::addSpan(const metering::Reading& reading)
     }
     if (auto set = reading.cluster.isEmpty() ? setCaveats(reading, span) : Result<void>(); !set) {
         return set;
+    }
+    if (auto added = PoolSpans(m_database).add(reading, span, *before); !added) {
+        return added;
     }
     const std::vector<Span> all = metering::joined(*before, span);
     if (all == *before) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/UsageStore.h"
 
+#include "core/store/PoolSpans.h"
+
 namespace quorate::store {
 
 using metering::HourSum;
@@ -35,8 +37,9 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
     auto kept = told ? m_sums.sums() : Result<std::vector<metering::HourSum>>(fail(told.error()));
     const auto before = kept ? m_sums.sumsUntil() : Result<qint64>(fail(kept.error()));
     auto caveats = before ? m_sources.caveats() : fail(before.error());
-    if (!caveats) {
-        return fail(caveats.error());
+    auto byPool = caveats ? PoolSpans(m_database).load(*known) : fail(caveats.error());
+    if (!byPool) {
+        return fail(byPool.error());
     }
     const QString wanted =
         QStringLiteral("FROM meter_days WHERE kind = ? AND last >= ? AND day * 86400000 < ?");
@@ -68,7 +71,7 @@ Result<metering::Usage> UsageStore::load(UsageKind kind, std::optional<qint64> f
     }
     return metering::Usage(*std::move(known), all ? *std::move(all) : Sessions(),
                            {*std::move(sizes), *std::move(said), *std::move(told), *std::move(kept),
-                            *before, *std::move(caveats)});
+                            *before, *std::move(caveats), *std::move(byPool)});
 }
 
 Result<qint64> UsageStore::keptDays()

@@ -80,7 +80,7 @@ void UsageTabs::makeTables()
     m_refusalModel = makeRefusalTableModel(this);
     m_refusals = table("refusalTable", tr("Turned away"), m_refusalModel);
     m_refusals->setEmptyText(
-        tr("Nobody was turned away."),
+        tr("The data holds no denials."),
         tr("Denials come with licence logs and with files that have a reason."));
     m_liveModel = makeLiveTableModel(this);
     m_liveTable = table("liveTable", tr("In use now"), m_liveModel);

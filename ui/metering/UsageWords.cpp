@@ -23,7 +23,7 @@ QString dayText(qint64 utc)
 UsageHeadline headlineOf(const report::UsageBoard& board)
 {
     const report::UsageFacts& facts = board.facts;
-    QStringList parts;
+    QStringList parts{shownText(report::headlineFor(facts.verdict.level))};
     if (facts.verdict.pools.size() == 1) {
         const QString when = QLocale().toString(QDateTime::fromMSecsSinceEpoch(facts.peakAt),
                                                 tr("dddd d MMMM yyyy, HH:mm"));

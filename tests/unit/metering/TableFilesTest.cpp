@@ -88,7 +88,7 @@ TEST_F(TableFiles, TellRepeatedRowsFromSessionsThatLookAlike)
     EXPECT_TRUE(mentions(file.reading.notes, "not counted again: 1"));
     EXPECT_TRUE(
         mentions(take("id,user,product,start,end\n1" + rest + '2' + rest.toLower()).reading.notes,
-                 "spelled almost alike"));
+                 "nearly identical spelling"));
 }
 
 TEST_F(TableFiles, ReadOurOwnExportBack)

@@ -59,7 +59,7 @@ protected:
     std::string peaks()
     {
         const metering::Usage all = load();
-        const auto pools = report::poolUses({all}).value();
+        const auto pools = report::poolUses({all}, {}).value();
         QStringList lines;
         for (const report::PoolUse& use : pools) {
             lines.append(text("%1 %2/%3").arg(use.name).arg(use.peak).arg(use.licences));

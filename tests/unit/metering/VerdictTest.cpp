@@ -76,6 +76,48 @@ TEST_F(UsageVerdicts, AreNotGoodUntilTheLogWithTheCheckoutsIsImportedToo)
     EXPECT_EQ(verdict().pools.at(0).peak, 10);
 }
 
+TEST_F(UsageVerdicts, DoNotLetOnePoolsFileVouchForAnother)
+{
+    const metering::Selection cad{.only = {{metering::field::Pool, {text("CAD")}}}};
+    size("CAD", 20);
+    size("Office", 20);
+    take(kCountedHead + use("Office", 1, "06-01") + use("Office", 1, "06-30"));
+    take("8:00:00 (lmgrd) TIMESTAMP 6/4/2024\n9:00:00 (acme) OUT: \"CAD\" a@w\n"
+         "9:30:00 (acme) IN: \"CAD\" b@w\n",
+         "new.log");
+    EXPECT_TRUE(mentions(verdict(cad).findings, "already in use when the log starts"));
+    EXPECT_TRUE(mentions(verdict().findings, "The data on CAD does not cover this whole period"));
+    const qint64 later = kThirdOfJune + 10 * metering::kDayMs;
+    EXPECT_TRUE(verdict({.from = later, .only = cad.only}).coverage.isIncomplete)
+        << "a session without an end is no data";
+    EXPECT_EQ(verdict({.only = {{metering::field::Pool, {text("Office")}}}}).level, Level::Good);
+}
+
+TEST_F(UsageVerdicts, TakeAPoolThatItsServersLogDoesNotNameForUnused)
+{
+    const auto session = [](const QByteArray& pool) {
+        return "9:00:00 (acme) OUT: \"" + pool + "\" a@w\n9:30:00 (acme) IN: \"" + pool
+               + "\" a@w\n";
+    };
+    size("CAD", 20);
+    size("SIM", 20);
+    take("8:00:00 (lmgrd) TIMESTAMP 6/4/2024\n" + session("SIM")
+             + "8:00:00 (lmgrd) TIMESTAMP 6/28/2024\n" + session("SIM"),
+         "new.log");
+    take("8:00:00 (lmgrd) TIMESTAMP 6/2/2024\n" + session("CAD")
+             + "8:00:00 (lmgrd) TIMESTAMP 6/3/2024\n" + session("SIM"),
+         "old.log");
+    EXPECT_EQ(verdict().level, Level::Good);
+}
+
+TEST_F(UsageVerdicts, NeverCallAPoolEnoughThatDeniedSomeone)
+{
+    size("Term", 20);
+    take(kCountedHead + use("Term", 1));
+    take("time,user,product,reason\n2024-06-03 08:30,b,Term,full\n");
+    EXPECT_EQ(verdict().pools.at(0).state(), PoolState::Unknown);
+}
+
 TEST_F(UsageVerdicts, AreNotGoodWhileAnythingIsMissing)
 {
     EXPECT_TRUE(verdict().coverage.isIncomplete);
