@@ -172,7 +172,8 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
                    std::vector<Problem>& out)
 {
     for (std::size_t at = 1; at < path.size(); ++at) {
-        if (path[at].notAfter < path.front().notAfter) {
+        if (path[at].notAfter < path.front().notAfter
+            && dayOf(path[at].notAfter) != dayOf(path.front().notAfter)) {
             out.push_back(advice(
                 "authority-ends-earlier",
                 QStringLiteral("The authority %1 expires on %2, before the server's certificate")

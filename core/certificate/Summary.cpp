@@ -26,16 +26,19 @@ void addGaps(const std::vector<Problem>& problems, Summary& out)
 }
 
 /// Every summary ends here, so none can leave out what was not checked.
-Summary concluded(Summary summary, QStringList sentences)
+Summary concluded(Summary summary, QStringList sentences, int waiting = 0)
 {
+    const qsizetype count = summary.unchecked.size() + waiting;
+    if (waiting > 0) {
+        summary.unchecked.append(QStringLiteral("still waiting for %1").arg(waiting));
+    }
     if (!summary.unchecked.isEmpty()) {
         QStringList named = summary.unchecked.mid(0, kGapsNamed);
         if (summary.unchecked.size() > kGapsNamed) {
             named.append(QStringLiteral("%1 more").arg(summary.unchecked.size() - kGapsNamed));
         }
-        sentences.append(
-            QStringLiteral("Not checked: %1 (%2).")
-                .arg(QString::number(summary.unchecked.size()), named.join(QStringLiteral("; "))));
+        sentences.append(QStringLiteral("Not checked: %1 (%2).")
+                             .arg(QString::number(count), named.join(QStringLiteral("; "))));
     }
     summary.text = sentences.join(QLatin1Char(' '));
     return summary;
@@ -100,6 +103,7 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
 {
     Summary out;
     QSet<QByteArray> all;
+    QSet<QByteArray> rootless;
     std::map<RowStatus, QSet<QByteArray>> groups;
     for (const BoardRow& row : rows) {
         addGaps(row.problems, out);
@@ -110,13 +114,14 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
         const QByteArray& id = row.chain.front().sha256;
         const RowStatus status = statusOf(row, now, scope.days);
         all.insert(id);
+        if (!row.protocol.isEmpty() && !row.root && !row.chain.back().isSelfIssued
+            && status == RowStatus::Valid) {
+            rootless.insert(id);
+        }
         groups[status].insert(id);
         if (status == RowStatus::Untrusted && isExpiring(row, now, scope.days)) {
             groups[RowStatus::Expiring].insert(id);
         }
-    }
-    if (scope.waiting > 0) {
-        out.unchecked.append(QStringLiteral("still waiting for %1").arg(scope.waiting));
     }
     out.checked = int(all.size());
     QStringList sentences{all.isEmpty()
@@ -134,12 +139,16 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     out.invalid += count(RowStatus::NotYetValid, QStringLiteral("Not yet valid: %1."));
     out.untrusted = count(RowStatus::Untrusted, QStringLiteral("Not trusted: %1."));
     out.expiring = count(RowStatus::Expiring, QStringLiteral("Expiring soon: %1."));
-    if (out.standing() == Standing::Clear) {
+    if (out.standing() == Standing::Clear && scope.waiting == 0) {
         sentences.append(scope.days ? QStringLiteral("None expires before %1.")
                                           .arg(toIso(now + std::chrono::days(*scope.days)).left(10))
                                     : QStringLiteral("None expires soon."));
     }
-    return concluded(std::move(out), std::move(sentences));
+    if (!rootless.isEmpty()) {
+        sentences.append(QStringLiteral("Root not available, so its expiry is unknown: %1.")
+                             .arg(rootless.size()));
+    }
+    return concluded(std::move(out), std::move(sentences), scope.waiting);
 }
 
 Summary summarize(const Verdict& verdict, const QString& host)

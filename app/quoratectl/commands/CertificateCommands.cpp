@@ -4,6 +4,7 @@
 #include "app/quoratectl/Session.h"
 #include "app/quoratectl/commands/CertificateText.h"
 #include "core/certificate/Files.h"
+#include "core/service/certificate/AddedAuthorities.h"
 #include "core/service/certificate/BoardLook.h"
 
 #include <QCoreApplication>
@@ -175,9 +176,10 @@ void showServed(const Arguments& arguments, const net::TlsEndpoint& endpoint,
 {
     std::vector<BoardRow> rows;
     std::vector<Answer> answers;
+    const auto authorities = service::addedAuthorities(arguments.home());
     for (const auto& seen : service::sightingsOf({.endpoint = endpoint.text(), .isPublic = false},
                                                  endpoint.host, visits)) {
-        const BoardRow& row = rows.emplace_back(certificate::boardRow(seen, {}, now));
+        const BoardRow& row = rows.emplace_back(certificate::boardRow(seen, authorities, now));
         const QString address = row.address.isEmpty() ? endpoint.host : row.address;
         const auto same = std::ranges::find_if(answers, [&](const Answer& answer) {
             return answer.certificates == seen.shown.certificates

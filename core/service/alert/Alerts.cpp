@@ -3,15 +3,18 @@
 
 #include "core/base/Log.h"
 #include "core/base/Retry.h"
+#include "core/certificate/Request.h"
 #include "core/net/HttpClient.h"
 #include "core/service/alert/AlertCommand.h"
 #include "core/service/alert/Webhook.h"
+#include "core/service/certificate/AddedAuthorities.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QPointer>
 #include <QProcess>
+#include <QSslConfiguration>
 #include <QTimer>
 
 #include <algorithm>
@@ -231,8 +234,13 @@ Async<bool> Alerts::send(const Need& need, const AlertSettings& settings)
 
 Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
 {
-    if (!m_http) {
-        m_http = std::make_unique<net::HttpClient>(m_trust, m_clock);
+    net::TrustPolicy trust = m_trust;
+    if (const auto added = addedAuthorities(m_store); !added.empty()) {
+        trust.authorities += QSslConfiguration::systemCaCertificates()
+                             + QSslCertificate::fromData(certificate::chainPem(added));
+    }
+    if (!m_http || m_http->policy() != trust) {
+        m_http = std::make_unique<net::HttpClient>(trust, m_clock);
     }
     net::HttpRequest request;
     request.method = "POST";
@@ -256,6 +264,11 @@ Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
             // The URL may be a secret, so name only the host.
             Error error = std::move(answer).error();
             error.endpoint.clear();
+            if (error.code == QLatin1String("certificate-unknown")) {
+                error.message = QStringLiteral("Its certificate is not from a trusted CA");
+                error.cure = QStringLiteral(
+                    "Add that CA on the Certificates tab, with More, Add a trusted CA");
+            }
             error.message = QStringLiteral("The webhook at %1 failed: %2").arg(host, error.message);
             out.resolve(fail(std::move(error)));
         });

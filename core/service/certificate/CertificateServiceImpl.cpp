@@ -3,6 +3,7 @@
 
 #include "core/certificate/Read.h"
 #include "core/certificate/Request.h"
+#include "core/service/certificate/AddedAuthorities.h"
 #include "core/service/certificate/BoardLook.h"
 
 #include <QJsonDocument>
@@ -12,7 +13,6 @@ namespace quorate::service {
 namespace {
 
 const QString kEndpointsKey = QStringLiteral("certificates/endpoints");
-const QString kAuthoritiesKey = QStringLiteral("certificates/authorities");
 const QString kRemindedKey = QStringLiteral("certificates/reminded");
 constexpr Millis kLookEvery = std::chrono::hours(6); ///< expiry is a matter of days
 constexpr Millis kWatchEvery = std::chrono::minutes(1);
@@ -152,15 +152,15 @@ Result<void> CertificateServiceImpl::setEndpoints(const QStringList& endpoints)
 
 std::vector<certificate::Certificate> CertificateServiceImpl::authorities() const
 {
-    const QString pem = m_context.store.setting(kAuthoritiesKey, {}).value_or(QString());
-    return certificate::readBundle(pem.toLatin1()).certificates;
+    return addedAuthorities(m_context.store);
 }
 
 Result<void>
 CertificateServiceImpl::setAuthorities(const std::vector<certificate::Certificate>& authorities)
 {
     return m_context.store
-        .setSetting(kAuthoritiesKey, QString::fromLatin1(certificate::chainPem(authorities)))
+        .setSetting(kAuthoritiesSetting.toString(),
+                    QString::fromLatin1(certificate::chainPem(authorities)))
         .map([this] { rescan(); });
 }
 

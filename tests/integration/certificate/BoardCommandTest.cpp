@@ -111,6 +111,36 @@ TEST(BoardCommand, NamesWhatItCouldNotCheckAndTrustsAnAddedCa)
     EXPECT_TRUE(board(endpoint).output.contains("Not trusted: 1."));
 }
 
+TEST(ShowCommand, CoversTheExpiryOfARootThatWasAdded)
+{
+    test::Shelf shelf;
+    auto brief = test::authorityWish(text("Brief root"));
+    brief.toDays = 1500;
+    const test::Forged root = test::forge(brief);
+    auto lasting = test::serverWish();
+    lasting.toDays = 3000;
+    const test::Forged server = test::forge(lasting, &root);
+    const quint16 port = test::freePort();
+    const QString endpoint = text("127.0.0.1:%1").arg(port);
+    test::ChildProcess haproxy;
+    ASSERT_TRUE(test::startHaproxy(haproxy, shelf,
+                                   text("frontend f\n bind %1 ssl crt %2\n")
+                                       .arg(endpoint, shelf.put("s.pem", {&server}))
+                                       .toLocal8Bit()));
+    ASSERT_TRUE(test::isListening(port)) << haproxy.errors().toStdString();
+    const QString home = shelf.folder().path(text("home"));
+    const auto run = [&home](const QStringList& words) {
+        return test::runProgram(test::buildPath(text("bin/quoratectl")),
+                                QStringList{text("cert")} + words
+                                    + QStringList{text("--home"), home});
+    };
+    const QStringList show{text("show"), endpoint, text("--days"), text("2000")};
+    EXPECT_TRUE(run(show).output.contains("its expiry is unknown: 1."));
+    EXPECT_FALSE(QFile::exists(home));
+    EXPECT_EQ(run({text("ca"), shelf.put("root.pem", {&root})}).exitCode, 0);
+    EXPECT_EQ(run(show).exitCode, 1);
+}
+
 TEST(TrustCommand, NamesTheMissingPairWithItsFileAndItsSteps)
 {
     test::Shelf shelf;

@@ -98,6 +98,22 @@ TEST_F(AlertsTest, ALostMajorityReachesCommandAndWebhookOnce)
     EXPECT_EQ(problem(), nullptr);
 }
 
+TEST_F(AlertsTest, AWebhookMayHaveACertificateFromTheCompanysCa)
+{
+    const test::TestAuthority company{text("Company")};
+    test::FakeServer server(company.issue());
+    server.onRequest([](const test::FakeRequest&, QSslSocket* socket) {
+        test::FakeServer::answer(socket, 204, {});
+    });
+    const AlertSettings settings{.webhook = server.url(text("/hook")).toString()};
+    const auto refused = test::waitFor(alerts->tryOut(settings));
+    ASSERT_FALSE(refused);
+    EXPECT_TRUE(refused.error().cure.contains(text("Add a trusted CA")));
+    ASSERT_TRUE(store->setSetting(text("certificates/authorities"),
+                                  QString::fromLatin1(company.certificate().toPem())));
+    EXPECT_TRUE(test::waitFor(alerts->tryOut(settings)));
+}
+
 TEST_F(AlertsTest, WhatNodesSayIsNoArgumentAndBreaksNoLine)
 {
     Need need;
