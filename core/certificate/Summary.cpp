@@ -114,7 +114,7 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
         const QByteArray& id = row.chain.front().sha256;
         const RowStatus status = statusOf(row, now, scope.days);
         all.insert(id);
-        if (!row.protocol.isEmpty() && !row.root && !row.chain.back().isSelfIssued
+        if (!row.protocol.isEmpty() && !row.isTrusted && !row.root && !row.chain.back().isSelfIssued
             && status == RowStatus::Valid) {
             rootless.insert(id);
         }

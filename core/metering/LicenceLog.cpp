@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/Checkouts.h"
 #include "core/metering/Settle.h"
+#include "core/metering/Silence.h"
 #include "core/metering/TextSource.h"
 
 #include <QDate>
@@ -163,7 +164,9 @@ private:
                 each.time = std::max<qint64>(isSecond ? utc.second : utc.time, 0);
             }
             before = each.time;
+            m_moments.push_back(each.time);
         }
+        addSilences(m_into.reading(), std::move(m_moments));
         const auto toUtc = [this](qint64 place) { return m_times[std::size_t(place)].time; };
         m_checkouts.finish(m_into, toUtc);
         for (Session& denial : m_denied) {
@@ -251,6 +254,7 @@ private:
         m_day += skipped;
         m_now.time += skipped * kDayMs;
         m_datedAt = m_now.time;
+        m_moments.push_back(m_options.zone.toUtc(m_now.time + *m_firstDay * kDayMs).time);
         m_undatedRun.reset();
         m_hasUndatedEvents = false;
     }
@@ -424,6 +428,7 @@ private:
     std::vector<Session> m_denied;
     std::vector<std::pair<qint64, Origin>> m_marks; ///< a tag of 0 stands for every daemon
     std::vector<LogTime> m_times;
+    std::vector<qint64> m_moments; ///< of dated lines and events, UTC
 
     qint64 m_line = 0;
     LogTime m_now;

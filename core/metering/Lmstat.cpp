@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/Checkouts.h"
 #include "core/metering/Settle.h"
+#include "core/metering/Silence.h"
 #include "core/metering/TextSource.h"
 
 #include <QDate>
@@ -96,6 +97,7 @@ public:
         for (const auto& [pool, caveat] : m_crowded) {
             m_into.reading().caveats.push_back(caveat);
         }
+        addSilences(m_into.reading(), m_moments);
         if (m_firstGuess != 0) {
             m_into.addNote(QStringLiteral("Some lines do not show where the user name ends, so the "
                                           "machine was guessed; the first is line %1")
@@ -139,6 +141,9 @@ private:
             const bool isSecond =
                 now && now->seen == Zone::Seen::Twice && now->time < m_now.value_or(0);
             m_now = now ? std::optional(isSecond ? now->second : now->time) : std::nullopt;
+            if (m_now) {
+                m_moments.push_back(*m_now);
+            }
             m_hasDate = m_hasDate || now;
             return now.has_value();
         }
@@ -333,6 +338,7 @@ private:
     std::map<std::pair<Checkout, quint32>, qint64> m_seen;  ///< when last seen with this count
     std::map<QString, std::pair<qint64, qint64>> m_waiting; ///< most reserved and queued, by pool
     std::map<QString, Caveat> m_crowded;
+    std::vector<qint64> m_moments; ///< of the lists
     qint64 m_firstGuess = 0;
     bool m_hasDate = false;
     bool m_hasFeature = false;

@@ -63,15 +63,24 @@ QStringList poolsWithOwnGaps(const Usage& usage, const Selection& selection)
     const qint64 missingForAll = daysMissing(usage, usage.spans(), selection);
     const QStringList selected = selection.pools();
     QStringList pools;
+    std::set<QString> withoutData; // a cluster reports on its pools even if they are never used
+    for (const PoolSize& size : usage.pools()) {
+        if (PoolKey::from(size.pool).cluster.isEmpty()
+            && licencesAt(usage, size.pool, until - 1) > 0
+            && (selected.isEmpty() || selected.contains(size.pool))) {
+            withoutData.insert(size.pool);
+        }
+    }
     for (quint32 id = 1; id < usage.names().tables[field::Pool].size(); ++id) {
         const QString pool = usage.names().text(field::Pool, id);
+        withoutData.erase(pool);
         if ((selected.isEmpty() || selected.contains(pool))
             && (usage.isGap(from, until, {pool})
                 || daysMissing(usage, usage.spansOf(pool), selection) > missingForAll)) {
             pools.append(pool);
         }
     }
-    return pools;
+    return pools + QStringList(withoutData.begin(), withoutData.end());
 }
 
 QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials)
@@ -262,6 +271,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
     unfiltered.selection.only.clear();
     const Coverage coverage = coverageOf(unfiltered);
     const QStringList doubtful = coverage.doubtful + poolsWithTrueDenials(report, denials);
+    const bool hasGaps = daysMissing(usage, usage.spans(), report.selection) > 0;
     std::vector<PoolUse> all;
     for (const auto& [pool, number] : groupOf) {
         const int licences = licencesAt(usage, pool, report.selection.until.value_or(kNever) - 1);
@@ -277,7 +287,7 @@ Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& de
                 use.fullestLicences = size;
             }
         }
-        use.mayBeFuller = coverage.isIncomplete || doubtful.contains(pool);
+        use.mayBeFuller = coverage.isIncomplete || hasGaps || doubtful.contains(pool);
         all.push_back(use);
     }
     std::ranges::sort(all, {}, &PoolUse::name);

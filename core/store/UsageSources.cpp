@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/UsageSources.h"
 
+#include "core/metering/Silence.h"
 #include "core/store/PoolSpans.h"
 
 #include <QJsonArray>
@@ -174,6 +175,7 @@ Result<void> UsageSources::setCaveats(const metering::Reading& reading, Span spa
         }
     }
     std::vector<metering::Caveat> news = reading.caveats;
+    std::erase_if(news, metering::isSilence);
     if (reading.unreadable > 0) {
         news.push_back({.from = span.from, .until = span.until, .lines = reading.unreadable});
     }
@@ -219,7 +221,7 @@ Result<std::vector<Span>> UsageSources::spans()
     return all;
 }
 
-/// A file covers the period from its first timestamp to its last.
+/// A file covers the period from its first timestamp to its last, except for its silences.
 Result<void> UsageSources::addSpan(const metering::Reading& reading)
 {
     Span span{kNever, reading.seenAt.value_or(0)};
@@ -252,10 +254,13 @@ Result<void> UsageSources::addSpan(const metering::Reading& reading)
     if (auto set = reading.cluster.isEmpty() ? setCaveats(reading, span) : Result<void>(); !set) {
         return set;
     }
-    if (auto added = PoolSpans(m_database).add(reading, span, *before); !added) {
-        return added;
+    std::vector<Span> all = *before;
+    for (const Span& part : metering::withoutSilences(span, reading)) {
+        if (auto added = PoolSpans(m_database).add(reading, part, *before); !added) {
+            return added;
+        }
+        all = metering::joined(std::move(all), part);
     }
-    const std::vector<Span> all = metering::joined(*before, span);
     if (all == *before) {
         return {};
     }

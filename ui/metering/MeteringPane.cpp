@@ -196,6 +196,9 @@ void MeteringPane::noteUnreached()
     QStringList names;
     for (const auto& [id, news] : m_news) {
         service::ClusterService* service = m_context.clusters.service(id);
+        if (news.error() && news.error()->code == QLatin1String("session-in-future")) {
+            m_outcome->setError(*news.error()); // waiting does not cure it
+        }
         // A cluster that is signed out does not say whether it has usage; its earlier data does.
         const auto& usage = m_controller->data();
         if (service != nullptr && news.error()

@@ -74,7 +74,7 @@ PoolLook lookOf(const report::PoolUse& use)
     case report::PoolState::Unknown: break;
     }
     return {Glyph::Ring, Tone::Unknown,
-            use.licences > 0 ? tr("data incomplete") : tr("size not known")};
+            use.licences > 0 ? tr("may be too small") : tr("size not known")};
 }
 
 QString licencesText(const report::PoolUse& use)

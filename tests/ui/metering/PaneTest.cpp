@@ -110,8 +110,8 @@ protected:
 TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
 {
     open({.days = 6, .peak = 115, .until = clock.now()});
-    EXPECT_TRUE(headline().startsWith(
-        text("Terminal emulator, production: peak 100 of 100 licences (full). ")))
+    EXPECT_TRUE(headline().startsWith(text("Critical: licences ran out. Terminal emulator, "
+                                           "production: peak 100 of 100 licences (full). ")))
         << headline().toStdString();
     EXPECT_EQ(pane->controller().board().facts.available, 0) << "two pools are not added up";
     EXPECT_GT(pane->controller().board().facts.verdict.trueDenials, 0);
@@ -122,7 +122,8 @@ TEST_F(Metering, SaysThePeakAndWhoWasTurnedAway)
     question.only[metering::field::Pool] = {text("CAD")};
     pane->controller().ask(question);
     settle();
-    EXPECT_TRUE(headline().startsWith(text("Peak 2"))) << headline().toStdString();
+    EXPECT_TRUE(headline().startsWith(text("There were enough licences. Peak 2")))
+        << headline().toStdString();
     EXPECT_EQ(find<TableView>("refusalTable").proxy()->rowCount(), 0);
 }
 
@@ -331,7 +332,7 @@ TEST_F(Metering, AnswersForLastMarchAndForNothingBesideIt)
     ranges->findChild<QMenu*>()->actions().at(1)->trigger();
     settle();
     EXPECT_EQ(find<QPushButton>("rangeButton").text(), text("March 2025"));
-    EXPECT_TRUE(headline().startsWith(text("Peak 2 on Monday 31 March 2025")))
+    EXPECT_TRUE(headline().contains(text("Peak 2 on Monday 31 March 2025")))
         << headline().toStdString();
     EXPECT_EQ(pane->controller().board().facts.sessions, 3);
     EXPECT_EQ(pane->controller().board().facts.pools.at(0).peak, 2);
@@ -357,7 +358,8 @@ TEST_F(Metering, TakesAnyDatesAndSaysWhenThereAreNoData)
     find<QLineEdit>("lastDayEdit").setText(text("2030-01-05"));
     find<QAbstractButton>("showDatesButton").click();
     settle();
-    EXPECT_EQ(headline(), text("There is no usage data for this period."));
+    EXPECT_EQ(headline(), text("This data cannot show whether there were enough licences. There is "
+                               "no usage data for this period."));
 }
 
 TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
@@ -370,7 +372,7 @@ TEST_F(Metering, ShowsNewLicencesAtOnceAndTheOldOnesForTheirTime)
     ASSERT_TRUE(test::waitUntil([&] {
         return controller.isWhole() && controller.board().facts.pools.at(0).licences == 9;
     }));
-    EXPECT_TRUE(headline().startsWith(text("Peak 4 of 4"))) << headline().toStdString();
+    EXPECT_TRUE(headline().contains(text("Peak 4 of 4"))) << headline().toStdString();
     controller.filterBy(metering::field::User, text("u0"));
     settle();
     EXPECT_EQ(controller.board().facts.pools.at(0).peak, 4)

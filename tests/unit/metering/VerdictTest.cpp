@@ -101,13 +101,45 @@ TEST_F(UsageVerdicts, TakeAPoolThatItsServersLogDoesNotNameForUnused)
     };
     size("CAD", 20);
     size("SIM", 20);
-    take("8:00:00 (lmgrd) TIMESTAMP 6/4/2024\n" + session("SIM")
-             + "8:00:00 (lmgrd) TIMESTAMP 6/28/2024\n" + session("SIM"),
-         "new.log");
+    QByteArray log;
+    for (int day = 4; day <= 28; day += 4) {
+        log +=
+            "8:00:00 (lmgrd) TIMESTAMP 6/" + QByteArray::number(day) + "/2024\n" + session("SIM");
+    }
+    take(log, "new.log");
     take("8:00:00 (lmgrd) TIMESTAMP 6/2/2024\n" + session("CAD")
              + "8:00:00 (lmgrd) TIMESTAMP 6/3/2024\n" + session("SIM"),
          "old.log");
     EXPECT_EQ(verdict().level, Level::Good);
+}
+
+TEST_F(UsageVerdicts, SeeGapsInsideLogsAndLmstatOutput)
+{
+    size("CAD", 20);
+    QByteArray log;
+    QByteArray lists;
+    for (const QByteArray& day : {QByteArray("6/1/2024"), QByteArray("6/20/2024")}) {
+        log += "8:00:00 (lmgrd) TIMESTAMP " + day
+               + "\n9:00:00 (acme) OUT: \"CAD\" a@w\n9:30:00 (acme) IN: \"CAD\" a@w\n";
+        lists += "Flexible License Manager status on Sat " + day
+                 + " 10:00\nLicense server status: 27000@lic\n"
+                   "Users of SIM:  (Total of 10 licenses issued;  Total of 0 licenses in use)\n";
+    }
+    take(log, "joined.log");
+    take(lists, "lmstat.txt");
+    EXPECT_TRUE(mentions(verdict().findings, "no usage data for 18 days"));
+    EXPECT_EQ(verdict().pools.at(0).state(), PoolState::Unknown);
+    EXPECT_TRUE(verdict({.from = kThirdOfJune, .until = kThirdOfJune + metering::kDayMs})
+                    .coverage.isIncomplete);
+}
+
+TEST_F(UsageVerdicts, NameAPoolThatHasLicencesButNoData)
+{
+    size("Term", 20);
+    size("Draw", 20);
+    take(kCountedHead + use("Term", 1));
+    EXPECT_EQ(verdict().level, Level::Unknown);
+    EXPECT_TRUE(mentions(verdict().findings, "The data on Draw"));
 }
 
 TEST_F(UsageVerdicts, NeverCallAPoolEnoughThatDeniedSomeone)

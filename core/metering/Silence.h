@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/metering/Usage.h"
+
+#include <algorithm>
+
+// A silence is a period inside a log or a series of lmstat lists on which the file says nothing.
+// A reading carries it as a caveat that has neither a pool nor lines.
+
+namespace quorate::metering {
+
+[[nodiscard]] inline bool isSilence(const Caveat& caveat)
+{
+    return caveat.pool.isEmpty() && caveat.lines == 0;
+}
+
+/// Adds one wherever more than kQuietMs lie between two of the moments that the file reports on.
+inline void addSilences(Reading& reading, std::vector<qint64> moments)
+{
+    std::ranges::sort(moments);
+    for (std::size_t at = 1; at < moments.size(); ++at) {
+        if (moments[at] - moments[at - 1] > kQuietMs) {
+            reading.caveats.push_back({.from = moments[at - 1], .until = moments[at]});
+        }
+    }
+}
+
+/// The parts of `whole` outside the reading's silences, in order.
+[[nodiscard]] inline std::vector<Span> withoutSilences(Span whole, const Reading& reading)
+{
+    std::vector<Span> parts{whole};
+    for (const Caveat& caveat : reading.caveats) {
+        if (isSilence(caveat) && caveat.from >= parts.back().from && caveat.until <= whole.until) {
+            parts.back().until = caveat.from;
+            parts.push_back({caveat.until, whole.until});
+        }
+    }
+    return parts;
+}
+
+} // namespace quorate::metering
