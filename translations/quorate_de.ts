@@ -2701,6 +2701,14 @@ SHA-256 %4</translation>
             <translation>Zur Bestätigung %1 eingeben:</translation>
         </message>
         <message>
+            <source>Several files were named, so none was opened</source>
+            <translation>Es wurden mehrere Dateien angegeben, deshalb wurde keine geöffnet</translation>
+        </message>
+        <message>
+            <source>Choose one file at a time</source>
+            <translation>Wählen Sie jeweils nur eine Datei</translation>
+        </message>
+        <message>
             <source>Filter</source>
             <translation>Filter</translation>
         </message>
@@ -3118,6 +3126,10 @@ SHA-256 %4</translation>
         <message>
             <source>The last answer was rejected. Try again.</source>
             <translation>Die letzte Antwort wurde abgelehnt. Versuchen Sie es erneut.</translation>
+        </message>
+        <message>
+            <source>Repeat it:</source>
+            <translation>Wiederholen:</translation>
         </message>
         <message>
             <source>Quorate keeps it in memory until you quit, and never saves it.</source>
@@ -3998,8 +4010,8 @@ SHA-256 %4</translation>
             <translation>keine Nutzung erfasst</translation>
         </message>
         <message>
-            <source>data incomplete</source>
-            <translation>Daten unvollständig</translation>
+            <source>may be too small</source>
+            <translation>möglicherweise zu klein</translation>
         </message>
         <message>
             <source>size not known</source>
@@ -4054,8 +4066,8 @@ SHA-256 %4</translation>
             <translation>Pools</translation>
         </message>
         <message>
-            <source>Nobody was turned away.</source>
-            <translation>Niemand wurde abgewiesen.</translation>
+            <source>The data holds no denials.</source>
+            <translation>Die Daten enthalten keine Ablehnungen.</translation>
         </message>
         <message>
             <source>Denials come with licence logs and with files that have a reason.</source>
@@ -5591,8 +5603,8 @@ SHA-256 %4</translation>
             <translation>%1 nach jedem Knoten</translation>
         </message>
         <message>
-            <source>Way back</source>
-            <translation>Rückweg</translation>
+            <source>Rollback</source>
+            <translation>Rollback</translation>
         </message>
         <message>
             <source>Source</source>
@@ -6970,12 +6982,12 @@ Ausgeliefert von %2</translation>
             <translation>Beschaffen Sie eine aktuelle von der CA</translation>
         </message>
         <message>
-            <source>Not checked: %1 (%2).</source>
-            <translation>Nicht geprüft: %1 (%2).</translation>
-        </message>
-        <message>
             <source>still waiting for %1</source>
             <translation>%1 stehen noch aus</translation>
+        </message>
+        <message>
+            <source>Not checked: %1 (%2).</source>
+            <translation>Nicht geprüft: %1 (%2).</translation>
         </message>
         <message>
             <source>No certificate was checked.</source>
@@ -7012,6 +7024,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>None expires soon.</source>
             <translation>Keines läuft bald ab.</translation>
+        </message>
+        <message>
+            <source>Root not available, so its expiry is unknown: %1.</source>
+            <translation>Stammzertifikat nicht verfügbar, sein Ablaufdatum ist daher unbekannt: %1.</translation>
         </message>
         <message>
             <source>Trusted as a TLS server</source>
@@ -7485,6 +7501,10 @@ Ausgeliefert von %2</translation>
             <translation>„%1“ ist nicht die Adresse eines Knotens</translation>
         </message>
         <message>
+            <source>Leave the user name and the password out of the address</source>
+            <translation>Lassen Sie Benutzername und Passwort in der Adresse weg</translation>
+        </message>
+        <message>
             <source>Write host or host:port, for example gateway.example.com:9443</source>
             <translation>Schreiben Sie host oder host:port, zum Beispiel gateway.example.com:9443</translation>
         </message>
@@ -7747,8 +7767,8 @@ Ausgeliefert von %2</translation>
             <translation>Lizenzprotokoll</translation>
         </message>
         <message>
-            <source>Names that are spelled almost alike, such as &quot;%1&quot; and &quot;%2&quot;, count as different products</source>
-            <translation>Fast gleich geschriebene Namen wie „%1“ und „%2“ zählen als verschiedene Produkte</translation>
+            <source>Names with nearly identical spelling, such as &quot;%1&quot; and &quot;%2&quot;, count as different products</source>
+            <translation>Namen mit fast gleicher Schreibweise, etwa „%1“ und „%2“, zählen als verschiedene Produkte</translation>
         </message>
         <message>
             <source>Times name no zone; they were read as %1 (--zone)</source>
@@ -8024,6 +8044,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Correct the name that is sent in it</source>
             <translation>Berichtigen Sie den Namen, der darin gesendet wird</translation>
+        </message>
+        <message>
+            <source>No certificate can be verified, because this computer's libcurl does not use OpenSSL. Install a libcurl that does</source>
+            <translation>Es kann kein Zertifikat geprüft werden, weil die libcurl dieses Computers nicht OpenSSL verwendet. Installieren Sie eine libcurl mit OpenSSL</translation>
         </message>
         <message>
             <source>%1 is no longer the file that was checked: it has %2 bytes instead of %3</source>
@@ -8658,6 +8682,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The licences of %1 cannot be read: %2</source>
             <translation>Die Lizenzen von %1 können nicht gelesen werden: %2</translation>
+        </message>
+        <message>
+            <source>A session starts in the future, so no usage was recorded</source>
+            <translation>Eine Sitzung beginnt in der Zukunft, deshalb wurde keine Nutzung aufgezeichnet</translation>
+        </message>
+        <message>
+            <source>Check the appliance's clock, or connect the cluster again with the right time zone</source>
+            <translation>Prüfen Sie die Uhr der Appliance, oder verbinden Sie den Cluster erneut mit der richtigen Zeitzone</translation>
         </message>
         <message>
             <source>Services on hosts over SSH are restarted by a procedure, not redeployed</source>
@@ -11203,8 +11235,8 @@ Ausgeliefert von %2</translation>
             <translation>Der Parameter „%1“ muss die genaue zu installierende Version sein</translation>
         </message>
         <message>
-            <source>Copy it from the package manager, for example 3.5.16-4</source>
-            <translation>Kopieren Sie sie aus der Paketverwaltung, zum Beispiel 3.5.16-4</translation>
+            <source>Write it as the vendor or the package manager does, for example 22.7R2.3 or 3.5.16-4</source>
+            <translation>Schreiben Sie sie so wie der Hersteller oder die Paketverwaltung, zum Beispiel 22.7R2.3 oder 3.5.16-4</translation>
         </message>
         <message>
             <source>The parameter &quot;%1&quot; must be 10 s to 60 min</source>
@@ -13052,22 +13084,6 @@ Ausgeliefert von %2</translation>
             <translation>Echte Abweisung</translation>
         </message>
         <message>
-            <source>There were enough licences</source>
-            <translation>Die Lizenzen haben ausgereicht</translation>
-        </message>
-        <message>
-            <source>This data cannot show whether there were enough licences</source>
-            <translation>Diese Daten zeigen nicht, ob die Lizenzen ausgereicht haben</translation>
-        </message>
-        <message>
-            <source>Warning: licences were scarce</source>
-            <translation>Warnung: Die Lizenzen waren knapp</translation>
-        </message>
-        <message>
-            <source>Critical: licences ran out</source>
-            <translation>Kritisch: Die Lizenzen haben nicht ausgereicht</translation>
-        </message>
-        <message>
             <source>With %1 licences: %2 denials on %3 days</source>
             <translation>Mit %1 Lizenzen: %2 Abweisungen an %3 Tagen</translation>
         </message>
@@ -13172,6 +13188,22 @@ Ausgeliefert von %2</translation>
             <translation>Beim jetzigen Wachstum reichen %1 Lizenzen länger, als die Daten zurückreichen</translation>
         </message>
         <message>
+            <source>There were enough licences</source>
+            <translation>Die Lizenzen haben ausgereicht</translation>
+        </message>
+        <message>
+            <source>This data cannot show whether there were enough licences</source>
+            <translation>Diese Daten zeigen nicht, ob die Lizenzen ausgereicht haben</translation>
+        </message>
+        <message>
+            <source>Warning: licences were scarce</source>
+            <translation>Warnung: Die Lizenzen waren knapp</translation>
+        </message>
+        <message>
+            <source>Critical: licences ran out</source>
+            <translation>Kritisch: Die Lizenzen haben nicht ausgereicht</translation>
+        </message>
+        <message>
             <source>There is no usage data for this period</source>
             <translation>Für diesen Zeitraum gibt es keine Nutzungsdaten</translation>
         </message>
@@ -13186,6 +13218,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>There is no usage data for %1 days of this period</source>
             <translation>Für %1 Tage dieses Zeitraums gibt es keine Nutzungsdaten</translation>
+        </message>
+        <message>
+            <source>The data on %1 does not cover this whole period</source>
+            <translation>Die Daten zu %1 decken nicht den ganzen Zeitraum ab</translation>
         </message>
         <message>
             <source>Reservations filled the pool or users had to queue for %1</source>
@@ -13723,6 +13759,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 wird zuerst zurückgebracht und abgewartet</translation>
         </message>
         <message>
+            <source>%1 is restarted, even if its installation has failed</source>
+            <translation>%1 wird neu gestartet, auch wenn die Installation dort fehlgeschlagen ist</translation>
+        </message>
+        <message>
             <source>&quot;%1&quot; is undone</source>
             <translation>„%1“ wird zurückgenommen</translation>
         </message>
@@ -13795,8 +13835,8 @@ Ausgeliefert von %2</translation>
             <translation>Es ist erledigt</translation>
         </message>
         <message>
-            <source>You have completed it by hand; the running version is still verified, and your name is recorded</source>
-            <translation>Sie haben den Schritt von Hand abgeschlossen; die laufende Version wird trotzdem geprüft, und Ihr Name wird festgehalten</translation>
+            <source>Choose this only if you have completed the installation by hand. The run goes on with the next step, which may reboot the node. The running version is still verified, and your name is recorded</source>
+            <translation>Wählen Sie dies nur, wenn Sie die Installation von Hand abgeschlossen haben. Der Lauf fährt mit dem nächsten Schritt fort, der den Knoten neu starten kann. Die laufende Version wird trotzdem geprüft, und Ihr Name wird festgehalten</translation>
         </message>
         <message>
             <source>Run it again</source>
@@ -14035,6 +14075,10 @@ Ausgeliefert von %2</translation>
             <translation>%1 ist nicht bereit. Wenn Sie diesen Schritt noch nicht begonnen haben, warten Sie, bis der Knoten bereit ist.</translation>
         </message>
         <message>
+            <source>%1 has the leading role now. If you have not started this step yet, move the role to another node first.</source>
+            <translation>%1 hat jetzt die führende Rolle. Wenn Sie diesen Schritt noch nicht begonnen haben, verlegen Sie die Rolle zuerst auf einen anderen Knoten.</translation>
+        </message>
+        <message>
             <source>Downgrade to %1 · %2</source>
             <translation>Downgrade auf %1 · %2</translation>
         </message>
@@ -14045,6 +14089,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source>This keeps the run from being cancelled cleanly. Solve it and continue, or end the run now and leave the node as it is.</source>
             <translation>Deshalb lässt sich der Lauf nicht sauber abbrechen. Beheben Sie das und setzen Sie fort, oder beenden Sie den Lauf jetzt und lassen Sie den Knoten, wie er ist.</translation>
+        </message>
+        <message>
+            <source>so this output may be incomplete.</source>
+            <translation>daher ist diese Ausgabe möglicherweise unvollständig.</translation>
         </message>
         <message>
             <source>This step needs a value: %1</source>
@@ -14431,6 +14479,14 @@ Ausgeliefert von %2</translation>
         <message>
             <source>An alert was not sent</source>
             <translation>Eine Benachrichtigung wurde nicht gesendet</translation>
+        </message>
+        <message>
+            <source>Its certificate is not from a trusted CA</source>
+            <translation>Sein Zertifikat stammt nicht von einer vertrauenswürdigen CA</translation>
+        </message>
+        <message>
+            <source>Add that CA on the Certificates tab, with More, Add a trusted CA</source>
+            <translation>Fügen Sie diese CA im Reiter „Zertifikate“ unter „Mehr“ als vertrauenswürdige CA hinzu</translation>
         </message>
         <message>
             <source>The webhook at %1 failed: %2</source>
@@ -15765,6 +15821,10 @@ Ausgeliefert von %2</translation>
             <translation>der Schritt wurde als nicht erledigt angegeben</translation>
         </message>
         <message>
+            <source>%1 (run %2): %3</source>
+            <translation>%1 (Lauf %2): %3</translation>
+        </message>
+        <message>
             <source>Run %1 is being released</source>
             <translation>Lauf %1 wird gerade abgegeben</translation>
         </message>
@@ -15775,10 +15835,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Run %1 has ended: %2</source>
             <translation>Lauf %1 ist beendet: %2</translation>
-        </message>
-        <message>
-            <source>%1 (run %2): %3</source>
-            <translation>%1 (Lauf %2): %3</translation>
         </message>
         <message>
             <source>%1 has ended (run %2). %3</source>
@@ -15901,8 +15957,8 @@ Ausgeliefert von %2</translation>
             <translation>Der Dateiname %1 enthält keine Version</translation>
         </message>
         <message>
-            <source>%1 is not named like a package of %2; the name must match %3</source>
-            <translation>%1 heißt nicht wie ein Paket von %2; der Name muss zu %3 passen</translation>
+            <source>%1 is not named like a package of %2</source>
+            <translation>%1 ist nicht wie ein Paket von %2 benannt</translation>
         </message>
         <message>
             <source>Check that this is the right file. If it is, specify the package version</source>
@@ -15930,6 +15986,10 @@ Ausgeliefert von %2</translation>
         <message>
             <source> outside the planned outage</source>
             <translation> außerhalb der geplanten Ausfallzeit</translation>
+        </message>
+        <message>
+            <source>The margin is not simulated while the product upgrades its nodes by itself</source>
+            <translation>Der Spielraum wird nicht simuliert, solange das Produkt seine Knoten selbst aktualisiert</translation>
         </message>
         <message>
             <source> while a node is out</source>
@@ -18846,8 +18906,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>HTTPS-Port</translation>
         </message>
         <message>
-            <source>Password that protects the downloaded backup key</source>
-            <translation>Passwort, das den heruntergeladenen Sicherungsschlüssel schützt</translation>
+            <source>A password of your choice for the backup key (restoring a backup needs this password)</source>
+            <translation>Ein Passwort Ihrer Wahl für den Sicherungsschlüssel (die Wiederherstellung einer Sicherung braucht dieses Passwort)</translation>
         </message>
         <message>
             <source>Downgrade a CipherTrust Manager and erase its data</source>
@@ -20486,8 +20546,8 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
             <translation>Exportierte Konfiguration mit einem Passwort schützen (true oder false)</translation>
         </message>
         <message>
-            <source>Password for the exported configuration</source>
-            <translation>Passwort für die exportierte Konfiguration</translation>
+            <source>A password of your choice for the exported configuration (importing it needs this password)</source>
+            <translation>Ein Passwort Ihrer Wahl für die exportierte Konfiguration (der Import braucht dieses Passwort)</translation>
         </message>
         <message>
             <source>Upgrade an active/active Pulse Secure cluster</source>
@@ -20680,6 +20740,10 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>The other node owns the VIP.</source>
             <translation>Der andere Knoten besitzt die VIP.</translation>
+        </message>
+        <message>
+            <source>Check that {node} is still the passive node</source>
+            <translation>Prüfen, ob {node} noch der passive Knoten ist</translation>
         </message>
         <message>
             <source>Move the VIP back</source>

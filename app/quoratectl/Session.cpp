@@ -188,7 +188,8 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         return;
     }
     if (const QUrl url(reference); url.scheme() == QLatin1String("https")) {
-        connectAddress(url.authority(), std::move(use));
+        // A password may hold characters that end the host part.
+        connectAddress(reference.contains(u'@') ? reference : url.authority(), std::move(use));
         return;
     }
     if (!QFileInfo::exists(reference)) {

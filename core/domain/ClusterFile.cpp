@@ -278,7 +278,9 @@ Result<ClusterFile> ClusterFile::ofAddress(const QString& address)
             ErrorKind::Validation, QStringLiteral("bad-address"),
             QStringLiteral("\"%1\" is not the address of a node")
                 .arg(withoutPassword(text).left(80)),
-            QStringLiteral("Write host or host:port, for example gateway.example.com:9443"));
+            text.contains(u'@')
+                ? QStringLiteral("Leave the user name and the password out of the address")
+                : QStringLiteral("Write host or host:port, for example gateway.example.com:9443"));
     }
     ClusterFile file;
     for (const QString& name : platformNames()) {

@@ -64,7 +64,8 @@ Result<ParameterValues> parameterValues(const Procedure& procedure, const Parame
         values[spec.id] = spec.defaultValue;
         known.append(spec.id);
     }
-    for (const auto& [id, value] : given) {
+    for (const auto& [id, typed] : given) {
+        const QString value = id == procedure.targetFrom ? typed.trimmed() : typed;
         const auto spec = std::ranges::find(procedure.parameters, id, &ParameterSpec::id);
         if (spec == procedure.parameters.end()) {
             return fail(

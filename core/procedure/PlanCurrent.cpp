@@ -80,6 +80,10 @@ Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
         now->procedureSha256 = plan.procedureSha256;
         now->procedureTitle = plan.procedureTitle;
     }
+    // It changes as time passes, and the run itself checks the window before each node.
+    std::erase_if(now->warnings, [](const PlanWarning& warning) {
+        return warning.id == QLatin1String("window-too-short");
+    });
     if (std::ranges::all_of(now->warnings, [&plan](const PlanWarning& warning) {
             return std::ranges::find(plan.warnings, warning) != plan.warnings.end();
         })) {

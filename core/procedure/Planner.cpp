@@ -233,7 +233,8 @@ Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& 
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
                     QStringLiteral("The parameter \"%1\" must be the exact version to install")
                         .arg(procedure.targetFrom),
-                    QStringLiteral("Copy it from the package manager, for example 3.5.16-4"));
+                    QStringLiteral("Write it as the vendor or the package manager does, for "
+                                   "example 22.7R2.3 or 3.5.16-4"));
     }
     return Package{.manifest = {.version = *version}};
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/procedure/Unroll.h"
 
+#include "core/domain/HostName.h"
 #include "core/procedure/ManualText.h"
 #include "core/procedure/NodeChoices.h"
 #include "core/procedure/PlannerJudge.h"
@@ -126,6 +127,10 @@ private:
     [[nodiscard]] QString hostOf(const NodeId& id) const
     {
         const NodeRecord* node = m_input.snapshot.node(id);
+        if (const QString name = node != nullptr ? hostBehindAlias(*node) : QString();
+            !name.isEmpty()) {
+            return name.contains(u':') ? u'[' + name + u']' : name;
+        }
         const QString address =
             node != nullptr && !node->address.isEmpty() ? node->address : id.value;
         if (address.count(u':') < 2) {
@@ -170,6 +175,16 @@ private:
             }
         }
         return used;
+    }
+
+    [[nodiscard]] bool isRuledOutByFacts(const PlanStep& step) const
+    {
+        const NodeRecord* node = step.node ? m_input.snapshot.node(*step.node) : nullptr;
+        const auto is = [node](const QString& fact, bool value) {
+            return node != nullptr && node->last && node->last->self.facts.contains(fact)
+                   && isAffirmative(node->last->self.facts.at(fact)) == value;
+        };
+        return is(step.data.ifFact, false) || is(step.data.unlessFact, true);
     }
 
     void applyEstimate(PlanStep& step)
@@ -218,6 +233,9 @@ private:
         step.data = from.data;
         step.data.uses = valuesUsedBy(step);
         applyEstimate(step);
+        if (isRuledOutByFacts(step)) { // it stays in the plan, because the facts may change
+            step.expected = std::min(step.expected, Millis(Seconds(1)));
+        }
         return step;
     }
 

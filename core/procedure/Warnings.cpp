@@ -127,14 +127,14 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
                             "Quorate or let this computer sleep.")});
     }
     const Window& window = plan.window;
-    if (window.earliestStart && window.latestEnd
-        && *window.earliestStart + plan.expectedDuration() > *window.latestEnd) {
+    const TimePoint start = std::max(window.earliestStart.value_or(plan.plannedAt), plan.plannedAt);
+    if (window.latestEnd && start + plan.expectedDuration() > *window.latestEnd) {
         out.push_back(
             {word("window-too-short"), Severity::Warning,
              QStringLiteral("The run is expected to take %1, but the maintenance window lasts %2. "
                             "It will pause before work that would not finish in time.")
                  .arg(toDurationText(plan.expectedDuration()),
-                      toDurationText(*window.latestEnd - *window.earliestStart))});
+                      toDurationText(std::max(*window.latestEnd - start, Millis(0))))});
     }
 }
 

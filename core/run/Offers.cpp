@@ -73,6 +73,15 @@ int countUpgraded(const Plan& plan, const RunState& state)
     }));
 }
 
+/// Whether a cancel still carries out the restart that follows an installation, even a failed one.
+bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId& node)
+{
+    return std::any_of(
+        plan.steps.begin() + state.current + 1, plan.steps.end(), [&node](const PlanStep& step) {
+            return step.node == node && detail::restarts(step) && !detail::isInstall(step);
+        });
+}
+
 QString cancelConsequence(const Plan& plan, const RunState& state)
 {
     QStringList parts;
@@ -82,6 +91,17 @@ QString cancelConsequence(const Plan& plan, const RunState& state)
     if (state.nodeOut) {
         parts.append(
             QStringLiteral("%1 is brought back and waited for first").arg(state.nodeOut->value));
+    }
+    std::vector<NodeId> installed =
+        state.nodesDown.empty() ? std::vector<NodeId>() : detail::doneNodes(plan, state);
+    if (state.nodeOut && state.installedInHold) {
+        installed = {*state.nodeOut};
+    }
+    for (const NodeId& node : installed) {
+        if (restartsWhenCancelled(plan, state, node)) {
+            parts.append(QStringLiteral("%1 is restarted, even if its installation has failed")
+                             .arg(node.value));
+        }
     }
     for (const ObligationView& obligation : state.obligations) {
         if (obligation.isOpen()) {
@@ -182,8 +202,9 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state)
         }
         if (commandIn(step->act) != nullptr && detail::isInstall(*step)) {
             add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
-                QStringLiteral("You have completed it by hand; the running version is still "
-                               "verified, and your name is recorded"));
+                QStringLiteral("Choose this only if you have completed the installation by hand. "
+                               "The run goes on with the next step, which may reboot the node. The "
+                               "running version is still verified, and your name is recorded"));
         }
         if (!ending && isSkippable(plan, state, *step)) {
             add(RunCommand::SkipStep, QStringLiteral("Skip \"%1\"").arg(step->title),

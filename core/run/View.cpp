@@ -314,6 +314,14 @@ QString adviceOf(const Plan& plan, const RunState& state)
                        "%1 is not ready. If you have not started this step yet, wait until it is.")
                 .arg(record.id.value);
         }
+        if (record.id == state.nodeOut && record.last && record.last->self.leader
+            && plan.order.size() > 1
+            && detail::stepAt(plan, state.current).span == procedure::Span::Spread
+            && record.last->self.version != plan.targetVersion) {
+            return QStringLiteral("%1 has the leading role now. If you have not started this step "
+                                  "yet, move the role to another node first.")
+                .arg(record.id.value);
+        }
     }
     return {};
 }

@@ -78,6 +78,11 @@ public:
         QString margin = QStringLiteral("Lowest margin %1").arg(m_summary.marginLowest);
         if (m_plan.hasOutage()) {
             margin += QStringLiteral(" outside the planned outage");
+        } else if (std::ranges::count(m_plan.steps, procedure::Span::Spread,
+                                      &procedure::PlanStep::span)
+                   > 0) {
+            margin = QStringLiteral(
+                "The margin is not simulated while the product upgrades its nodes by itself");
         } else if (!m_plan.order.empty() && m_summary.marginLowest == 0) {
             margin += QStringLiteral(" while a node is out");
         }

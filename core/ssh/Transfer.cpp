@@ -239,6 +239,11 @@ Async<QString> resolveHost(const Login& login, QObject* owner)
     };
     QObject::connect(process, &QProcess::finished, owner, finish);
     QObject::connect(process, &QProcess::errorOccurred, owner, finish);
+    QObject::connect(owner, &QObject::destroyed, process, [process] {
+        process->disconnect();
+        process->kill();
+        process->waitForFinished();
+    });
     QTimer::singleShot(std::chrono::seconds(10), process, &QProcess::kill);
     process->start(QStringLiteral("ssh"), QStringList{QStringLiteral("-G")} + login.arguments());
     return out.future();

@@ -99,9 +99,9 @@ Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QStri
                                           "grant you SELECT on its tables; importing also needs "
                                           "INSERT, UPDATE and DELETE"));
     } else if (native == QLatin1String(kSqliteFull) || isDiskFull(path)) {
-        result = makeError(ErrorKind::Storage, QStringLiteral("store-disk-full"),
-                           QStringLiteral("The disk of the store %1 is full").arg(path),
-                           QStringLiteral("Free some space"));
+        return makeError(ErrorKind::Storage, QStringLiteral("store-disk-full"),
+                         QStringLiteral("The disk of the store %1 is full").arg(path),
+                         QStringLiteral("Free some space"));
     } else if (native == QLatin1String(kSqliteCorrupt)
                || native == QLatin1String(kSqliteNotADatabase)) {
         return makeError(

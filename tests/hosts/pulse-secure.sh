@@ -56,6 +56,7 @@ expect_export() { # host
 
 case_active_passive() {
   start_gateways 2 active-passive 22.6R2.3
+  expect_json '[.methods[] | select(.fits).id] == ["pulse-active-passive"]' methods --param version=' 22.7R2.3 '
   fault 1 install
   start_upgrade active-passive 22.7R2.3 --param fail-back=true --param keep-logs=true
   stage_by_hand

@@ -65,15 +65,25 @@ QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt)
     QLineEdit* field =
         dialog.addField(shownText(prompt.text.simplified()), QStringLiteral("promptField"));
     field->setEchoMode(QLineEdit::Password);
+    // Such a secret may protect a backup, where a typing error would show only at the restore.
+    QLineEdit* again = field;
+    if (prompt.host.isEmpty()) {
+        again = dialog.addField(PromptWords::tr("Repeat it:"), QStringLiteral("promptRepeatField"));
+        again->setEchoMode(QLineEdit::Password);
+    }
     if (isPassword) {
         dialog.addText(
             PromptWords::tr("Quorate keeps it in memory until you quit, and never saves it."),
             Tone::Muted);
     }
     dialog.addAnswer(PromptWords::tr("Cancel"), QDialog::Rejected, QStringLiteral("cancelButton"));
-    dialog
-        .addAnswer(PromptWords::tr("Continue"), QDialog::Accepted, QStringLiteral("acceptButton"))
-        ->setDefault(true);
+    QPushButton* accept = dialog.addAnswer(PromptWords::tr("Continue"), QDialog::Accepted,
+                                           QStringLiteral("acceptButton"));
+    accept->setDefault(true);
+    for (const QLineEdit* edit : {field, again}) {
+        QObject::connect(edit, &QLineEdit::textChanged, accept,
+                         [=] { accept->setEnabled(field->text() == again->text()); });
+    }
     field->setFocus();
     return field;
 }

@@ -146,7 +146,10 @@ void AlertsDialog::tryOut()
         }
         if (!sent) { // use the error's own message; the standard texts are about nodes
             log::failure(sent.error());
-            m_notice->setNotice(Glyph::Cross, Tone::Bad, errorText(sent.error()).happened);
+            const ErrorText text = errorText(sent.error());
+            const bool hasOwnCure = sent.error().code == QLatin1String("certificate-unknown");
+            m_notice->setNotice(Glyph::Cross, Tone::Bad,
+                                hasOwnCure ? text.happened + u' ' + text.next : text.happened);
             return;
         }
         QStringList taken;

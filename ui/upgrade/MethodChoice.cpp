@@ -17,7 +17,7 @@ std::vector<procedure::Procedure> methodsFor(const service::UpgradeService& upgr
     });
     if (usesSsh(cluster)) { // upgrades first
         std::ranges::stable_sort(methods, std::greater(), [](const procedure::Procedure& each) {
-            return std::pair(each.needsPackage, !each.targetFrom.isEmpty());
+            return std::tuple(!each.isDowngrade, each.needsPackage, !each.targetFrom.isEmpty());
         });
     }
     return methods;
@@ -31,11 +31,21 @@ std::optional<ProcedureId> onlyFitting(const std::vector<procedure::Procedure>& 
         const bool fits = std::ranges::any_of(snapshot.nodes, [&method](const NodeRecord& node) {
             return node.last && procedure::startsFrom(method.paths, node.last->self.version);
         });
-        if (fits || methods.size() == 1) {
+        if ((fits && !method.isDowngrade) || methods.size() == 1) {
             fitting.push_back(method.id);
         }
     }
     return fitting.size() == 1 ? std::optional(fitting.front()) : std::nullopt;
+}
+
+std::optional<ProcedureId> onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods)
+{
+    const auto upgrades = [](const procedure::Procedure& each) {
+        return each.needsPackage && !each.isDowngrade;
+    };
+    return std::ranges::count_if(methods, upgrades) == 1
+               ? std::optional(std::ranges::find_if(methods, upgrades)->id)
+               : std::nullopt;
 }
 
 QString whatMethodLacks(const UpgradeController& wizard, TimePoint now)

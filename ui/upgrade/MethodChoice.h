@@ -11,6 +11,9 @@ namespace quorate::ui {
 /// The default method: the only one, or the only one with an upgrade path from a running version.
 [[nodiscard]] std::optional<ProcedureId>
 onlyFitting(const std::vector<procedure::Procedure>& methods, const ClusterSnapshot& snapshot);
+/// The method to use for a package that is offered, unless the user has to choose among several.
+[[nodiscard]] std::optional<ProcedureId>
+onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 /// What is still missing on the Method page, as one sentence; empty if nothing is.
 [[nodiscard]] QString whatMethodLacks(const UpgradeController& wizard, TimePoint now);
 

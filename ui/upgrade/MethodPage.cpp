@@ -216,7 +216,7 @@ void MethodPage::refresh()
         {tr("Steady for"), method->stabilisationFrom.isEmpty()
                                ? tr("%1 after each node").arg(durationText(method->stabilisation))
                                : QString()},
-        {tr("Way back"), method->undo},
+        {tr("Rollback"), method->undo},
         {tr("Source"), dotted({method->sourceDocument, method->sourceSection})},
     };
     std::erase_if(facts, [](const KeyValueItem& fact) { return fact.value.isEmpty(); });

@@ -362,12 +362,15 @@ void RunPage::refreshSide(const run::RunView& view)
 
 void RunPage::offer(const run::CommandOffer& chosen)
 {
-    const bool harmless = chosen.command == run::RunCommand::Pause
-                          || chosen.command == run::RunCommand::Resume
-                          || chosen.command == run::RunCommand::ConfirmDone;
-    if (!m_run) {
+    const auto view = m_run ? m_context.runs.view(*m_run) : nullptr;
+    if (view == nullptr) {
         return;
     }
+    // Outside a guided step, "done" overrules a failure or a doubt.
+    const bool isGuided = view->attention && view->attention->code == QLatin1String("manual");
+    const bool harmless = chosen.command == run::RunCommand::Pause
+                          || chosen.command == run::RunCommand::Resume
+                          || (chosen.command == run::RunCommand::ConfirmDone && isGuided);
     if (chosen.asks) {
         askValue(chosen);
         return;

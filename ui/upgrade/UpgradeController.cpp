@@ -87,7 +87,9 @@ service::PlanRequest UpgradeController::request() const
     if (needsPackage()) {
         request.package = m_package;
     }
-    request.parameters = m_parameters;
+    for (const auto& [id, value] : m_parameters) {
+        request.parameters[id] = value.trimmed();
+    }
     request.window = m_window;
     return request;
 }
@@ -311,19 +313,16 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
 
 void UpgradeController::beginWith(const QString& path)
 {
-    if (m_staging) {
+    if (m_staging
+        || (takesVendorFiles()
+            && std::ranges::none_of(m_methods, &procedure::Procedure::needsPackage))) {
         return;
     }
-    if (takesVendorFiles()) {
-        const auto found = std::ranges::find_if(m_methods, &procedure::Procedure::needsPackage);
-        if (found == m_methods.end()) {
-            return;
-        }
-        if (method() == nullptr || !method()->needsPackage) {
-            chooseMethod(found->id);
-        }
+    if (takesVendorFiles() && (method() == nullptr || !method()->needsPackage)) {
+        m_method = onlyUpgradeWithPackage(m_methods);
+        m_parameters.clear();
     }
-    m_page = takesVendorFiles() ? Page::Package : firstPage();
+    m_page = takesVendorFiles() && m_method ? Page::Package : firstPage();
     choosePackage(path);
 }
 

@@ -28,8 +28,21 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
     connect(m_start, &StartPage::wizardRequested, this, &UpgradePane::startWizard);
     connect(m_start, &StartPage::runChosen, this, &UpgradePane::showRun);
     connect(m_run, &RunPage::planRequested, this, [this] {
-        const QString package = m_context.runs.view(*m_run->run())->packagePath;
-        package.isEmpty() || wizard() != nullptr ? startWizard() : offerPackage(package);
+        const auto ended = m_context.runs.view(*m_run->run());
+        const bool wasOpen = wizard() != nullptr;
+        startWizard();
+        if (wasOpen || wizard() == nullptr) {
+            return;
+        }
+        for (const procedure::Procedure& method : wizard()->controller().methods()) {
+            if (ended->title == method.title
+                || ended->title.endsWith(QStringLiteral(" · ") + method.title)) {
+                wizard()->controller().chooseMethod(method.id);
+            }
+        }
+        if (!ended->packagePath.isEmpty()) {
+            offerPackage(ended->packagePath);
+        }
     });
     connect(m_run, &RunPage::closed, this, [this] {
         m_kept[shown()].run.reset();

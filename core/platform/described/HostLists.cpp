@@ -11,6 +11,7 @@ using LiveSessions = std::vector<LiveSession>;
 
 constexpr qsizetype kCellMax = 200;
 constexpr qsizetype kPoolsMax = 100;
+constexpr Millis kClockSkewMax = std::chrono::minutes(10);
 
 QString cellText(const QString& text) { return visibleText(text.simplified().left(kCellMax)); }
 
@@ -167,6 +168,13 @@ Async<UsageNews> HostLists::newsSince(QString cursor, std::stop_token stop)
             metering::detail::Collector into(news.reading);
             QStringList pools = cursor.split(u'\n', Qt::SkipEmptyParts);
             for (const LiveSession& session : sessions) {
+                if (session.since > now + kClockSkewMax) {
+                    return fail(
+                        ErrorKind::Validation, QStringLiteral("session-in-future"),
+                        QStringLiteral("A session starts in the future, so no usage was recorded"),
+                        QStringLiteral("Check the appliance's clock, or connect the cluster again "
+                                       "with the right time zone"));
+                }
                 metering::Session row{.start = session.since.time_since_epoch().count(),
                                       .end = metering::kNever};
                 const auto put = [&](int name, const QString& text) {

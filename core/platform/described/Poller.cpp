@@ -2,6 +2,7 @@
 #include "core/platform/described/Poller.h"
 
 #include "core/base/ShellQuote.h"
+#include "core/domain/HostName.h"
 #include "core/platform/described/Substitution.h"
 
 namespace quorate::platform::described {
@@ -21,6 +22,19 @@ bool failsPoll(const Instruction& asked, const Error& error)
     return error.code.startsWith(QLatin1String("certificate-"))
            && std::ranges::any_of(systems::requestsOf(asked).value_or(systems::Requests{}),
                                   &systems::Request::isRelative);
+}
+
+Trial withHostName(Trial trial, const QString& name)
+{
+    if (trial.observation) {
+        auto& facts = trial.observation->self.facts;
+        facts.erase(kSshHostFact.toString()); // a node must not choose where links lead
+        if (!name.isEmpty()
+            && name.compare(trial.observation->node.value, Qt::CaseInsensitive) != 0) {
+            facts[kSshHostFact.toString()] = name;
+        }
+    }
+    return trial;
 }
 
 } // namespace
@@ -146,7 +160,8 @@ Async<Trial> Poller::trial(NodeId node)
     if (usesJq && !m_hosts.problem() && !std::exchange(m_isCompiled, true)) {
         static_cast<void>(m_jq.compile()); // while ssh logs in; an error shows when it runs
     }
-    return andThen(collected, [this, node, usesJq](const PollOutput& poll) {
+    const Async<QString> address = m_hosts.address(node);
+    auto polled = andThen(collected, [this, node, usesJq](const PollOutput& poll) {
         return andThen(inputFor(node, poll), [this, node, usesJq, facts = poll.facts,
                                               at = m_hosts.now()](const QJsonObject& answers) {
             auto judged = usesJq ? m_jq.run(answers, node.value, m_hosts.clusterVariables())
@@ -164,6 +179,11 @@ Async<Trial> Poller::trial(NodeId node)
                     }
                     return trial;
                 });
+        });
+    });
+    return andThen(polled, [this, address](const Trial& trial) {
+        return m_hosts.then<Trial>(address, [trial](const Result<QString>& name) {
+            return withHostName(trial, name.value_or(QString()));
         });
     });
 }

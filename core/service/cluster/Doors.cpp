@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/cluster/Doors.h"
 
+#include "core/domain/HostName.h"
 #include "core/os/Os.h"
 
 #include <QRegularExpression>
@@ -63,9 +64,11 @@ std::vector<Door> doorsOf(ClusterService& cluster, const NodeId& node)
     if (record == nullptr || record->address.isEmpty()) { // a member that we do not poll
         return {};
     }
-    const QString host = hostOf(*record);
+    const QString behindAlias = hostBehindAlias(*record);
     std::vector<Door> doors;
     for (const platform::NodeDoor& door : cluster.platform().capabilities().doors) {
+        const QString host =
+            door.kind == Kind::Console && !behindAlias.isEmpty() ? behindAlias : hostOf(*record);
         if (door.kind == Kind::Logs) {
             doors.push_back({door.kind, {}});
         } else if (isPlainHost(host) && (door.kind == Kind::Shell || record->last)) {

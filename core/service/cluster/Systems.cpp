@@ -64,12 +64,24 @@ Result<QJsonObject> nodeOfHost(const QString& typed)
                        {QStringLiteral("address"), address.toString(QUrl::FullyEncoded)}};
 }
 
-Result<QJsonArray> nodesOfHosts(const QStringList& hosts)
+/// The host of a console's address, as it is pasted from a browser. Its port is not that of SSH.
+QString withoutWebParts(const QString& typed, const systems::Definition& definition)
+{
+    const QUrl url(typed.trimmed());
+    const bool isWeb =
+        url.isValid() && url.scheme() == QLatin1String("https") && !typed.contains(u'@');
+    return !isWeb ? typed
+                  : url.adjusted(definition.shell == systems::Shell::None ? QUrl::None
+                                                                          : QUrl::RemovePort)
+                        .authority();
+}
+
+Result<QJsonArray> nodesOfHosts(const QStringList& hosts, const systems::Definition& definition)
 {
     QJsonArray nodes;
     QStringList names;
     for (const QString& typed : hosts) {
-        const auto node = nodeOfHost(typed);
+        const auto node = nodeOfHost(withoutWebParts(typed, definition));
         if (!node) {
             return fail(node.error());
         }
@@ -136,7 +148,7 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
 {
     const auto nodes =
         systems::settingVariables(definition, list.settings).and_then([&](const Variables&) {
-            return nodesOfHosts(list.hosts);
+            return nodesOfHosts(list.hosts, definition);
         });
     if (!nodes) {
         return fail(nodes.error());

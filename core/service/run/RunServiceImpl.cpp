@@ -57,6 +57,13 @@ QString doneText(run::RunCommand command, const std::optional<run::Attention>& a
     return {};
 }
 
+Result<void> noteCommand(Context& context, const store::RunRow& row, const QString& done)
+{
+    return context.store.log().addActivity(
+        context.actor(), row.cluster, QStringLiteral("run"),
+        QStringLiteral("%1 (run %2): %3").arg(shortTitle(row.title), row.id.value, done));
+}
+
 } // namespace
 
 RunServiceImpl::RunServiceImpl(Context& context, ClusterRegistryImpl& registry, Pool& pool,
@@ -104,11 +111,21 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
     }
     const auto driven = m_driven.find(id);
     if (driven != m_driven.end()) {
-        return driven->second.leaving
-                   ? fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                          QStringLiteral("Run %1 is being released").arg(id.value),
-                          QStringLiteral("Ask again in a moment"))
-                   : driven->second.runner->command(command, m_context.actor(), value);
+        if (driven->second.leaving) {
+            return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                        QStringLiteral("Run %1 is being released").arg(id.value),
+                        QStringLiteral("Ask again in a moment"));
+        }
+        const store::RunRow row = entry->row; // the command may end the run
+        Runner& runner = *driven->second.runner;
+        QString done = doneText(command, runner.state().attention);
+        if (const run::RunView seen = runner.view();
+            run::answersStep(command) && run::currentStep(seen) != nullptr) {
+            done = QStringLiteral("\"%1\": %2").arg(run::currentStep(seen)->title, done);
+        }
+        return runner.command(command, m_context.actor(), value).and_then([&] {
+            return noteCommand(m_context, row, done);
+        });
     }
     if (entry->row.ended) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
@@ -320,10 +337,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
         m_driven.erase(row.id);
         return taken;
     }
-    auto noted = m_context.store.log().addActivity(
-        m_context.actor(), row.cluster, QStringLiteral("run"),
-        QStringLiteral("%1 (run %2): %3")
-            .arg(shortTitle(row.title), row.id.value, doneText(command, answered)));
+    auto noted = noteCommand(m_context, row, doneText(command, answered));
     onRunnerChanged(row.id);
     return noted;
 }

@@ -102,8 +102,8 @@ private:
                 ErrorKind::Validation, QStringLiteral("package-version"),
                 pattern.isEmpty()
                     ? QStringLiteral("The file name %1 contains no version").arg(file.name)
-                    : QStringLiteral("%1 is not named like a package of %2; the name must match %3")
-                          .arg(file.name, m_definition->id, pattern),
+                    : QStringLiteral("%1 is not named like a package of %2")
+                          .arg(file.name, m_definition->title),
                 QStringLiteral(
                     "Check that this is the right file. If it is, specify the package version"));
         }

@@ -10,7 +10,7 @@ ssh:
 
 settings:
   - {id: port, title: HTTPS port, default: "443"}
-  - {id: backup-password, title: Password that protects the downloaded backup key, secret: true}
+  - {id: backup-password, title: "A password of your choice for the backup key (restoring a backup needs this password)", secret: true}
 
 https:
   port: $port

@@ -170,6 +170,7 @@ steps:
           expected: 1 min
           limit: 24 h
         - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - {do: run, action: is-passive, title: "Check that {node} is still the passive node", expected: 2 s, limit: 2 min}
         - do: manual
           title: Install the staged package on {node}
           instructions: >-

@@ -15,7 +15,7 @@ settings:
   - {id: member-names, title: "Member names that differ from the host names, as HOST=MEMBER separated by spaces", default: ""}
   - {id: utc-offset, title: "Time zone of the appliances, such as +02:00", default: "+00:00"}
   - {id: protect-export, title: Protect the exported configuration with a password (true or false), default: "true"}
-  - {id: export-password, title: Password for the exported configuration, secret: true}
+  - {id: export-password, title: "A password of your choice for the exported configuration (importing it needs this password)", secret: true}
 
 https:
   port: $port

@@ -87,6 +87,12 @@ TEST(CtlOutput, theLogHasTheCommandAndItsErrorButNoArguments)
     const auto refused = inHome(home.path(), {text("redeploy"), text("deployment"), text("hunter2"),
                                               text("--user=hunter3")});
     EXPECT_TRUE(refused.errors.contains("hunter2"));
+    for (const char* address :
+         {"https://admin:p@hunter4/x@127.0.0.1:1", "https://127.0.0.1:1#hunter5@127.0.0.1:1"}) {
+        const QByteArray said = inHome(home.path(), {text("connect"), text(address)}).errors;
+        EXPECT_TRUE(said.contains("Leave the user name") && !said.contains("hunter"))
+            << said.toStdString();
+    }
     EXPECT_FALSE(refused.errors.contains("exit=2"));
     const auto verbose =
         inHome(home.path(), {text("simulate"), home.path(text("none.yaml")), text("--verbose")});

@@ -57,6 +57,17 @@ TEST_F(RunPageTest, PauseIsSentAtOnceAndCancelAsksFirst)
     EXPECT_FALSE(dialogs.confirmations[0].consequence.isEmpty());
 }
 
+TEST_F(RunPageTest, OverrulingAFailureAsksFirst)
+{
+    run::RunView view = fixtures::runPausedWrongVersion();
+    view.offers = {{run::RunCommand::ConfirmDone, QStringLiteral("It was done"), {}}};
+    openRun(view);
+    dialogs.confirmAnswers = {false};
+    ASSERT_TRUE(press("offer-confirm-done"));
+    EXPECT_EQ(dialogs.confirmations.size(), 1U);
+    EXPECT_TRUE(runs.commands.empty());
+}
+
 TEST_F(RunPageTest, ThePausedRunSaysWhatHappenedWhatIsUnharmedAndWhatToDo)
 {
     openRun(fixtures::runPausedWrongVersion());

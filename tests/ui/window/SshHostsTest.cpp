@@ -80,13 +80,14 @@ protected:
 
 TEST_F(SshHosts, PastedHostsAndSettingsAreConnectedWithoutAnAccount)
 {
-    enterHosts("lb-1, admin@lb-2:2222 # the standby\n\n\tlb-3\n");
+    enterHosts("lb-1, admin@lb-2:2222 # the standby\n\n\thttps://lb-3:8443/admin?a=b\n");
     find<QLineEdit>("setting-port")->setText(QStringLiteral("8080"));
     ASSERT_TRUE(press("nextButton"));
     ASSERT_EQ(clusters->requests.size(), 1U);
     const service::ConnectRequest& request = clusters->requests.front();
     ASSERT_EQ(request.file.nodes.size(), 3U);
     EXPECT_EQ(request.file.nodes[1].address, QUrl(QStringLiteral("ssh://admin@lb-2:2222")));
+    EXPECT_EQ(request.file.nodes[2].address, QUrl(QStringLiteral("ssh://lb-3")));
     EXPECT_EQ(request.file.settings, (Variables{{QStringLiteral("port"), QStringLiteral("8080")}}));
     EXPECT_TRUE(request.user.isEmpty() && !request.password);
 }
@@ -202,6 +203,36 @@ TEST_F(SshHosts, EnterDeclinesAHostKeyAndSendsAPassword)
     prompt()->findChild<QLineEdit*>()->setText(QStringLiteral("secret"));
     QTest::keyClick(prompt(), Qt::Key_Return);
     EXPECT_EQ(test::waitFor(password).value()->reveal(), "secret");
+}
+
+TEST_F(SshHosts, ABackupPasswordIsTypedTwice)
+{
+    auto password = makePrompter(theme, window.get())({});
+    const auto fields = prompt()->findChildren<QLineEdit*>();
+    ASSERT_EQ(fields.size(), 2);
+    fields[0]->setText(QStringLiteral("secret"));
+    fields[1]->setText(QStringLiteral("secert"));
+    QTest::keyClick(prompt(), Qt::Key_Return);
+    ASSERT_FALSE(password.isFinished());
+    fields[1]->setText(QStringLiteral("secret"));
+    QTest::keyClick(prompt(), Qt::Key_Return);
+    EXPECT_EQ(test::waitFor(password).value()->reveal(), "secret");
+}
+
+TEST_F(SshHosts, APackageNeverChoosesAmongMethods)
+{
+    for (const auto& read : systems::readProcedures(
+             *services->systems().find(QStringLiteral("ciphertrust")).value())) {
+        upgrades.shipped.push_back(read.value());
+        upgrades.shipped.back().system = SystemKind{QStringLiteral("keepalived")};
+    }
+    clusters->at(0).setStatus(fixtures::proxyPair());
+    window->showPane(QStringLiteral("upgradePane"));
+    window->upgradePane().offerPackage(QStringLiteral("ks_upgrade_2.11.0.tar.gz.gpg"));
+    const UpgradeController& wizard = window->upgradePane().wizard()->controller();
+    EXPECT_EQ(wizard.method(), nullptr);
+    EXPECT_EQ(wizard.page(), UpgradeController::Page::Method);
+    EXPECT_TRUE(wizard.methods().back().isDowngrade);
 }
 
 TEST_F(SshHosts, TheWindowSpeaksOfTheRulesAndOffersOnlyWhatTheSystemHas)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Control planes that are not three alike nodes: etcd on its own nodes, or run by a provider.
+// Control planes that are not three identical nodes: etcd on its own nodes, or run by a provider.
 #include "core/domain/ControlPlane.h"
 
 #include "core/platform/kubernetes/Discover.h"

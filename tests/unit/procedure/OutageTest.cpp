@@ -97,6 +97,10 @@ TEST(OutagePlan, SurvivesItsTextAndAsksForConsent)
     EXPECT_EQ(std::ranges::min(forecast(*plan), {}, &procedure::ForecastPoint::ready).ready, 0);
     EXPECT_EQ(forecast(*plan).back().ready, 3);
 
+    procedure::PlanOptions onlyEnd;
+    onlyEnd.window.latestEnd = options.window.latestEnd;
+    EXPECT_TRUE(warnsOf(appPlan(outageProcedure(), onlyEnd).value(), "window-too-short"));
+
     options.window.latestEnd = appSnapshot().takenAt;
     EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure(), options), "bad-window"));
     EXPECT_TRUE(isRefusedWith(appPlan(outageProcedure({{"https://{first", "https://a@{first"}})),

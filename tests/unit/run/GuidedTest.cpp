@@ -126,7 +126,9 @@ TEST(Outage, ALostConnectionShowsTheAdviceAndDoesNotKeepTheOthersDown)
 
 TEST(CapturedValues, AMissingOrMalformedOneIsAskedFor)
 {
-    for (const char* output : {"", "error", "limit=", "limit=many"}) {
+    for (const char* output :
+         {"", "error", "limit=", "limit=many",
+          "The disk of /var is full, so this output may be incomplete.\nlimit=4"}) {
         GuidedRun bench;
         bench.print(output);
         bench.crash();
@@ -183,6 +185,14 @@ TEST(GuidedStep, WarnsWhenAnotherNodeFailsAfterItsGate)
     bench.node(3).state = NodeState::NotReady;
     bench.look();
     EXPECT_TRUE(bench.view().advice.startsWith(QStringLiteral("node-3 is not ready")));
+}
+
+TEST(Spread, WarnsWhenItsNodeBecomesActiveWhileTheStepWaits)
+{
+    GuidedRun bench(test::appPlan(test::spreadProcedure()).value());
+    bench.lookOn();
+    bench.lookWith([](NodeRecord& node) { node.last->self.leader = node.id.value == u"node-2"; });
+    EXPECT_TRUE(bench.view().advice.startsWith(QStringLiteral("node-2 has the leading role")));
 }
 
 TEST(Spread, PeersThatLeaveAreFollowedUntilAllRunTheTarget)

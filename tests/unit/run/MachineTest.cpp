@@ -236,7 +236,7 @@ TEST(Machine, ANodeOnTheOldVersionIsNeverBack)
     EXPECT_EQ(bench.state.nodeOut, NodeId{QStringLiteral("node-3")});
 }
 
-TEST(Machine, CancelSpeaksOfMixedVersionsOnlyWhereTheyAre)
+TEST(Machine, CancelSpeaksOfMixedVersionsAndRestartsOnlyWhereTheyAre)
 {
     const auto consequence = [](const RunBench& bench) {
         const auto offers = offersOf(bench.plan, bench.state);
@@ -246,7 +246,15 @@ TEST(Machine, CancelSpeaksOfMixedVersionsOnlyWhereTheyAre)
     const QString mixed = QStringLiteral("versions are mixed");
     RunBench bench(cmPlan(3));
     bench.start();
+    const QString restarted = QStringLiteral("is restarted, even if");
+    EXPECT_FALSE(consequence(bench).contains(restarted));
+    RunBench installing(cmPlan(3));
+    installing.start();
+    installing.stepTo(QStringLiteral("Install"));
+    installing.lookOn();
+    EXPECT_TRUE(consequence(installing).contains(restarted));
     bench.stepTo(QStringLiteral("Wait"));
+    EXPECT_FALSE(consequence(bench).contains(restarted));
     EXPECT_TRUE(consequence(bench).contains(mixed)) << consequence(bench).toStdString();
     bench.node(3).version = Version{14, 1, 0, 0};
     bench.lookOn();

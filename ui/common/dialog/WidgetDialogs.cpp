@@ -156,9 +156,16 @@ QFileDialog* WidgetDialogs::makeFileDialog(const FileQuestion& question)
 void WidgetDialogs::openFileDialog(QFileDialog* dialog, std::function<void(QString)> answer)
 {
     QObject::connect(
-        dialog, &QDialog::finished, &m_life, [dialog, answer = std::move(answer)](int result) {
+        dialog, &QDialog::finished, &m_life,
+        [this, dialog, answer = std::move(answer)](int result) {
             const QStringList files = dialog->selectedFiles();
-            if (answer) {
+            if (answer && result == QDialog::Accepted
+                && files.size() > 1) { // Qt lets the user type several
+                showError(makeError(ErrorKind::Validation, QStringLiteral("several-files"),
+                                    DialogWords::tr("Several files were named, so none was opened"),
+                                    DialogWords::tr("Choose one file at a time")),
+                          [answer] { answer({}); });
+            } else if (answer) {
                 answer(result == QDialog::Accepted && !files.isEmpty() ? files.front() : QString());
             }
         });

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QBoxLayout>
 #include <QEvent>
+#include <QScrollBar>
 #include <QStackedLayout>
 
 #include <algorithm>
@@ -77,6 +78,10 @@ PageScroll::PageScroll(QWidget* page, QWidget* parent)
     widget()->installEventFilter(this);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget*, QWidget* now) {
         if (now != nullptr && widget() != nullptr && widget()->isAncestorOf(now)) {
+            if (now->visibleRegion()
+                    .isEmpty()) { // from the top, so that a heading above it shows too
+                verticalScrollBar()->setValue(0);
+            }
             ensureWidgetVisible(now);
         }
     });
