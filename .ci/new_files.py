@@ -21,7 +21,7 @@ BASE = "63e04a1"
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
 BATCH_SIZE = 12
-OTHER_SYSTEMS = {"core/os/Windows.cpp"}
+OTHER_SYSTEMS = {f"core/os/{name}.cpp" for name in ("NativeRoots", "Windows", "WindowsConsole", "WindowsFiles")}
 
 
 def output(*command: str) -> str:

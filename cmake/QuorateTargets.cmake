@@ -3,9 +3,17 @@
 
 add_library(quorate_flags INTERFACE)
 target_compile_features(quorate_flags INTERFACE cxx_std_20)
-target_compile_options(quorate_flags INTERFACE
-  -Wall -Wextra -Wpedantic -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual
-  -Werror=switch -Werror=return-type -Werror=unused-result)
+if(MSVC)
+  target_compile_options(quorate_flags INTERFACE /W4 /utf-8 /bigobj /permissive-)
+else()
+  target_compile_options(quorate_flags INTERFACE
+    -Wall -Wextra -Wpedantic -Wshadow -Wold-style-cast -Wnon-virtual-dtor -Woverloaded-virtual
+    -Werror=switch -Werror=return-type -Werror=unused-result)
+endif()
+if(WIN32)
+  target_compile_definitions(quorate_flags INTERFACE NOMINMAX WIN32_LEAN_AND_MEAN _WIN32_WINNT=0x0A00)
+  target_compile_options(quorate_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wa,-mbig-obj>)
+endif()
 target_compile_definitions(quorate_flags INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CAST_FROM_BYTEARRAY QT_NO_URL_CAST_FROM_STRING QT_NO_KEYWORDS
   QT_NO_FOREACH QT_STRICT_ITERATORS QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_BEFORE=0x060400)
@@ -26,7 +34,9 @@ if(QUORATE_SANITIZE)
   target_link_options(quorate_flags INTERFACE $<$<NOT:${plain}>:-fsanitize=address,undefined>)
 endif()
 # __FILE__ and the debug information name sources from the root of the tree, so builds do not depend on where it is.
-target_compile_options(quorate_flags INTERFACE -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
+if(NOT MSVC)
+  target_compile_options(quorate_flags INTERFACE -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
+endif()
 if(QUORATE_FUZZ)
   target_compile_options(quorate_flags INTERFACE -fsanitize=fuzzer-no-link -O1)
 endif()

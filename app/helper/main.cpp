@@ -151,6 +151,7 @@ int askOperator(const QByteArray& prompt)
 
 int main(int argc, char** argv)
 {
+    quorate::os::prepareProcess();
     const QByteArray argument = argc == 2 ? argv[1] : "";
     if (qEnvironmentVariableIsSet("QUORATE_ASKPASS_SERVER")) {
         int count = 1; // the prompt comes from a server, and must not be read as an option of Qt

@@ -4,6 +4,7 @@
 #include "core/base/Log.h"
 #include "core/language/Languages.h"
 #include "core/log/LogFile.h"
+#include "core/os/Os.h"
 
 #include <QCoreApplication>
 
@@ -27,6 +28,7 @@ int sayHelp(const ctl::Arguments& arguments)
 
 int main(int argc, char** argv)
 {
+    os::prepareProcess();
     QCoreApplication app(argc, argv);
     // Use the same home folder as the GUI.
     QCoreApplication::setApplicationName(QStringLiteral("quorate"));

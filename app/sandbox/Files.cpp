@@ -3,93 +3,43 @@
 
 #include "core/base/Json.h"
 #include "core/base/PlainFile.h"
+#include "core/os/Os.h"
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QJsonDocument>
+#include <QSaveFile>
 
-#include <cerrno>
 #include <cstdio>
-#include <cstring>
-#include <fcntl.h>
 #include <openssl/evp.h>
 #include <openssl/rand.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace quorate::sandbox {
 
 namespace {
 
-class Descriptor {
-public:
-    explicit Descriptor(int fd)
-        : m_fd(fd)
-    {}
-    Descriptor(const Descriptor&) = delete;
-    Descriptor& operator=(const Descriptor&) = delete;
-    ~Descriptor()
-    {
-        if (m_fd >= 0) {
-            ::close(m_fd);
-        }
-    }
-    [[nodiscard]] int get() const { return m_fd; }
-
-private:
-    int m_fd;
-};
-
 tl::unexpected<Error> systemError(const char* what, const QString& path)
 {
     return fail(ErrorKind::Storage, QStringLiteral("file-system"),
-                QStringLiteral("%1 %2: %3")
-                    .arg(QLatin1String(what), path, QString::fromLocal8Bit(std::strerror(errno))),
+                QStringLiteral("%1 %2: %3").arg(QLatin1String(what), path, qt_error_string()),
                 QStringLiteral("Check the folder, its permissions and the free space"));
-}
-
-bool writeAll(int fd, const QByteArray& bytes)
-{
-    qsizetype done = 0;
-    while (done < bytes.size()) {
-        const ssize_t count =
-            ::write(fd, bytes.constData() + done, static_cast<size_t>(bytes.size() - done));
-        if (count < 0 && errno == EINTR) {
-            continue;
-        }
-        if (count <= 0) {
-            return false;
-        }
-        done += count;
-    }
-    return true;
 }
 
 } // namespace
 
 Result<void> writeDurably(const QString& path, const QByteArray& bytes, Access access)
 {
-    const QByteArray target = QFile::encodeName(path);
-    const QByteArray sibling = target + ".new";
-    const mode_t mode = access == Access::OwnerOnly ? 0600 : 0644;
-    {
-        const Descriptor file(
-            ::open(sibling.constData(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode));
-        if (file.get() < 0 || ::fchmod(file.get(), mode) != 0 || !writeAll(file.get(), bytes)
-            || ::fsync(file.get()) != 0) {
-            return systemError("cannot write", path);
-        }
+    QSaveFile file(path);
+    const bool isPrivate = access == Access::OwnerOnly;
+    if (!file.open(QIODevice::WriteOnly)
+        || (isPrivate && !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner))
+        || file.write(bytes) != bytes.size() || !file.commit()
+        || (isPrivate && !os::makePrivate(path))) { // Windows ignores the permissions
+        return systemError("cannot write", path);
     }
-    if (::rename(sibling.constData(), target.constData()) != 0) {
-        return systemError("cannot replace", path);
-    }
-    const QByteArray folder = QFile::encodeName(QFileInfo(path).absolutePath());
-    const Descriptor parent(::open(folder.constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (parent.get() < 0 || ::fsync(parent.get()) != 0) {
-        return systemError("cannot sync the folder of", path);
-    }
+    os::syncFolder(QFileInfo(path).absolutePath());
     return {};
 }
 
@@ -121,7 +71,7 @@ Result<void> makeFolder(const QString& path, Access access)
     if (!QDir().mkpath(path)) {
         return systemError("cannot make the folder", path);
     }
-    if (access == Access::OwnerOnly && ::chmod(QFile::encodeName(path).constData(), 0700) != 0) {
+    if (access == Access::OwnerOnly && !os::makePrivate(path)) {
         return systemError("cannot protect the folder", path);
     }
     return {};

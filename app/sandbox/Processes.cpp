@@ -2,22 +2,14 @@
 #include "app/sandbox/Processes.h"
 
 #include "app/sandbox/Files.h"
-#include "core/base/PlainFile.h"
+#include "core/os/Os.h"
 
-#include <QFile>
+#include <QCoreApplication>
+#include <QNetworkProxy>
+#include <QProcess>
+#include <QTcpServer>
 
-#include <arpa/inet.h>
-#include <cerrno>
-#include <csignal>
-#include <cstring>
-#include <fcntl.h>
-#include <netinet/in.h>
-#include <sys/prctl.h>
-#include <sys/socket.h>
-#include <sys/wait.h>
 #include <thread>
-#include <unistd.h>
-#include <vector>
 
 namespace quorate::sandbox {
 
@@ -26,99 +18,54 @@ namespace {
 constexpr int kGentleMs = 2000;
 constexpr int kPollMs = 20;
 
-class Arguments {
-public:
-    explicit Arguments(const QStringList& arguments)
-    {
-        m_texts.push_back(QByteArrayLiteral("quorate-sandbox"));
-        for (const QString& argument : arguments) {
-            m_texts.push_back(argument.toLocal8Bit());
-        }
-        for (QByteArray& text : m_texts) {
-            m_pointers.push_back(text.data());
-        }
-        m_pointers.push_back(nullptr);
-    }
-    [[nodiscard]] char** get() { return m_pointers.data(); }
-
-private:
-    std::vector<QByteArray> m_texts;
-    std::vector<char*> m_pointers;
-};
-
-[[noreturn]] void become(char** arguments, const char* logPath)
+void prepare(QProcess& process, const QStringList& arguments)
 {
-    const int none = ::open("/dev/null", O_RDWR);
-    const int log =
-        logPath == nullptr ? none : ::open(logPath, O_WRONLY | O_CREAT | O_APPEND, 0600);
-    ::dup2(none, STDIN_FILENO);
-    if (logPath != nullptr) {
-        ::dup2(log, STDOUT_FILENO);
-        ::dup2(log, STDERR_FILENO);
-        ::close_range(3, ~0U, 0); // a daemon must not keep the caller's files open
-    }
-    ::execv("/proc/self/exe", arguments);
-    ::_exit(127);
+    process.setProgram(QCoreApplication::applicationFilePath());
+    process.setArguments(arguments);
+    process.setStandardInputFile(QProcess::nullDevice());
+}
+
+tl::unexpected<Error> notStarted(const QProcess& process)
+{
+    return fail(ErrorKind::Internal, QStringLiteral("fork"), process.errorString());
 }
 
 } // namespace
 
-Result<pid_t> startDetached(const QStringList& arguments, const QString& logPath)
+Result<void> startDetached(const QStringList& arguments, const QString& logPath)
 {
-    Arguments list(arguments);
-    const QByteArray log = QFile::encodeName(logPath);
-    const pid_t between = ::fork();
-    if (between == 0) {
-        ::setsid();
-        if (::fork() != 0) {
-            ::_exit(0); // init adopts the grandchild, so we need not reap it
-        }
-        become(list.get(), log.constData());
-    }
-    if (between < 0) {
-        return fail(ErrorKind::Internal, QStringLiteral("fork"),
-                    QString::fromLocal8Bit(std::strerror(errno)));
-    }
-    ::waitpid(between, nullptr, 0);
-    return between;
+    QProcess process;
+    prepare(process, arguments);
+    process.setStandardOutputFile(logPath, QIODevice::Append);
+    process.setStandardErrorFile(logPath, QIODevice::Append);
+    os::giveOwnSession(process);
+    return process.startDetached() ? Result<void>() : notStarted(process);
 }
 
-Result<pid_t> startChild(const QStringList& arguments)
+Result<int> runChild(const QStringList& arguments)
 {
-    Arguments list(arguments);
-    const pid_t parent = ::getpid();
-    const pid_t child = ::fork();
-    if (child == 0) {
-        ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (::getppid() != parent) {
-            ::_exit(127);
-        }
-        become(list.get(), nullptr);
+    QProcess process;
+    prepare(process, arguments);
+    process.setProcessChannelMode(QProcess::ForwardedChannels);
+    os::endWithThisProcess(process);
+    process.start();
+    if (!process.waitForStarted(-1)) {
+        return notStarted(process);
     }
-    if (child < 0) {
-        return fail(ErrorKind::Internal, QStringLiteral("fork"),
-                    QString::fromLocal8Bit(std::strerror(errno)));
-    }
-    return child;
+    process.waitForFinished(-1);
+    return process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;
 }
 
-std::optional<pid_t> processOf(const Settings& settings, const QString& node, const char* pidFile)
+std::optional<qint64> processOf(const Settings& settings, const QString& node, const char* pidFile)
 {
-    const Result<QByteArray> text =
-        readFile(settings.nodeFolder(node) + QLatin1Char('/') + QLatin1String(pidFile));
-    bool isNumber = false;
-    const pid_t pid = text ? text->trimmed().toInt(&isNumber) : 0;
-    if (!isNumber || pid <= 1 || ::kill(pid, 0) != 0) {
-        return std::nullopt;
-    }
-    QFile commandLine(QStringLiteral("/proc/%1/cmdline").arg(pid));
-    if (!openPlainFile(commandLine)) {
-        return std::nullopt;
-    }
-    const QList<QByteArray> parts = commandLine.readAll().split('\0');
-    const bool ours = !parts.isEmpty() && parts.first().endsWith("quorate-sandbox")
-                      && parts.contains(settings.folder.toLocal8Bit())
-                      && parts.contains(node.toLocal8Bit());
+    const qint64 pid =
+        readFile(settings.nodeFolder(node) + QLatin1Char('/') + QLatin1String(pidFile))
+            .value_or(QByteArray())
+            .trimmed()
+            .toLongLong();
+    const QStringList words = os::commandLineOf(pid);
+    const bool ours = words.value(0).contains(QLatin1String("quorate-sandbox"))
+                      && words.contains(settings.folder) && words.contains(node);
     return ours ? std::optional(pid) : std::nullopt;
 }
 
@@ -136,16 +83,16 @@ void endNode(const Settings& settings, const QString& node, bool hard)
 {
     // Stop the supervisor first, so that it cannot restart the node.
     for (const char* file : {kSupervisorPid, kNodePid}) {
-        const std::optional<pid_t> pid = processOf(settings, node, file);
+        const std::optional<qint64> pid = processOf(settings, node, file);
         if (!pid) {
             continue;
         }
         if (!hard) {
-            ::kill(*pid, SIGTERM);
+            os::endProcess(*pid, os::Ending::Ask);
             waitForEnd(settings, node, file);
         }
         if (processOf(settings, node, file)) {
-            ::kill(*pid, SIGKILL);
+            os::endProcess(*pid, os::Ending::Kill);
             waitForEnd(settings, node, file);
         }
     }
@@ -153,18 +100,9 @@ void endNode(const Settings& settings, const QString& node, bool hard)
 
 bool portIsFree(int port)
 {
-    const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const int yes = 1;
-    ::setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(static_cast<uint16_t>(port));
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    const bool free =
-        ::bind(listener, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0
-        && ::listen(listener, 1) == 0;
-    ::close(listener);
-    return free;
+    QTcpServer server;
+    server.setProxy(QNetworkProxy::NoProxy);
+    return server.listen(QHostAddress::LocalHost, static_cast<quint16>(port));
 }
 
 } // namespace quorate::sandbox

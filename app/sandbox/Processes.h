@@ -6,22 +6,22 @@
 #include <QStringList>
 
 #include <optional>
-#include <sys/types.h>
 
 namespace quorate::sandbox {
 
 /// Runs this program with `arguments` in a new session with no inherited files, so our parent does
 /// not wait for it. Its output goes to `logPath`.
-[[nodiscard]] Result<pid_t> startDetached(const QStringList& arguments, const QString& logPath);
-/// Runs this program as a child process that ends when we do.
-[[nodiscard]] Result<pid_t> startChild(const QStringList& arguments);
+[[nodiscard]] Result<void> startDetached(const QStringList& arguments, const QString& logPath);
+/// Runs this program as a child process that ends when we do, and returns its exit code; -1 if it
+/// was killed.
+[[nodiscard]] Result<int> runChild(const QStringList& arguments);
 
 /// Returns the pid in `pidFile` if that process is running and ours (its command line names this
 /// program, the folder and the node). A reused pid is never returned.
-[[nodiscard]] std::optional<pid_t> processOf(const Settings& settings, const QString& node,
-                                             const char* pidFile);
+[[nodiscard]] std::optional<qint64> processOf(const Settings& settings, const QString& node,
+                                              const char* pidFile);
 /// Stops a node and its supervisor. `hard` kills them immediately, like a power cut. Otherwise
-/// sends SIGTERM and kills them after a timeout.
+/// asks them to end, and kills them after a timeout.
 void endNode(const Settings& settings, const QString& node, bool hard);
 [[nodiscard]] bool portIsFree(int port);
 

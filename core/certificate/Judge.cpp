@@ -2,7 +2,9 @@
 #include "core/certificate/Judge.h"
 
 #include "core/certificate/Explain.h"
+#include "core/certificate/Read.h"
 #include "core/certificate/X509.h"
+#include "core/os/Os.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -30,6 +32,10 @@ void addSystemFolder(X509_STORE* store)
 {
     X509_LOOKUP* folder = X509_STORE_add_lookup(store, X509_LOOKUP_hash_dir());
     X509_LOOKUP_add_dir(folder, nullptr, X509_FILETYPE_DEFAULT);
+    static const std::vector<Certificate> native = readServed(os::nativeRoots()).certificates;
+    for (const Certificate& root : native) {
+        X509_STORE_add_cert(store, root.parsed.get());
+    }
 }
 
 /// What `openssl verify` trusts by default: the system's CA folder and CA file. Reading the file

@@ -107,6 +107,12 @@ QSslError::SslError toQt(int error)
     }
 }
 
+/// With any other TLS library, libcurl would ignore our CAs, pins and client certificates.
+bool curlUsesOpenSsl()
+{
+    return QByteArrayView(curl_version_info(CURLVERSION_NOW)->ssl_version).startsWith("OpenSSL/");
+}
+
 } // namespace
 
 struct TlsPolicy::Material {
@@ -241,6 +247,15 @@ CurlTrust::~CurlTrust() = default;
 
 void CurlTrust::apply(CURL* handle) const
 {
+    static const bool isUsable = curlUsesOpenSsl();
+    if (!isUsable) {
+        m_state->verdict = TrustVerdict{
+            TrustDecision::Broken,
+            QStringLiteral("No certificate can be verified, because this computer's libcurl does "
+                           "not use OpenSSL. Install a libcurl that does")};
+        curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "http");
+        return;
+    }
     curl_easy_setopt(handle, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
     curl_easy_setopt(handle, CURLOPT_SSL_VERIFYPEER, 1L);
     // No host name check for a pin: the user saw this certificate's names and accepted it.

@@ -2,7 +2,8 @@
 #pragma once
 
 #include <QByteArray>
-#include <QString>
+#include <QFileDevice>
+#include <QStringList>
 
 #include <chrono>
 #include <cstdio>
@@ -18,6 +19,10 @@ namespace quorate::os {
 enum class Family { Linux, MacOs, Windows };
 [[nodiscard]] Family family();
 
+/// Call at the start of main. On Windows, the standard streams then carry unchanged bytes, and the
+/// console shows UTF-8. On macOS, programs are found as in a shell, and App Nap is held off.
+void prepareProcess();
+
 /// The login name of the user, or "operator" if the environment has none.
 [[nodiscard]] QString userName();
 
@@ -32,16 +37,34 @@ void syncFolder(const QString& folder);
 /// is none.
 [[nodiscard]] QByteArray fileIdentity(const QString& path);
 
+/// The file's permissions. On Windows, those of "others" are what the access list grants to broad
+/// groups such as Everyone and Users.
+[[nodiscard]] QFileDevice::Permissions permissionsOf(const QFileDevice& file);
+/// Lets only the current user access an existing file or folder.
+[[nodiscard]] bool makePrivate(const QString& path);
+
+/// The root certificates (DER) of a system that keeps them where OpenSSL does not look.
+[[nodiscard]] QByteArrayList nativeRoots();
+
 /// Prevents child processes from inheriting the open file.
 void keepFromChildren(std::FILE* file);
 
 /// Call before starting the process. Gives it its own process group, so that its children can be
-/// killed with it. Windows has no groups; there only the process itself is killed.
+/// killed with it.
 void giveOwnGroup(QProcess& process);
 /// Like giveOwnGroup, and also detaches the process from the terminal.
 void giveOwnSession(QProcess& process);
 /// Kills the process and its group. Does nothing if it is not running.
 void killGroup(QProcess& process);
+/// Call before starting the process. It is killed when this one ends, except on macOS.
+void endWithThisProcess(QProcess& process);
+/// Closes all files but the standard streams. Call it before anything is opened.
+void closeInheritedFiles();
+/// The arguments of a running process, its program first. Empty if it has ended.
+[[nodiscard]] QStringList commandLineOf(qint64 pid);
+enum class Ending { Ask, Kill };
+/// Ends another process. Windows cannot ask it to end, and always kills it.
+void endProcess(qint64 pid, Ending how);
 /// Limits the memory of this process, and ends it after `timeout`. Zero cancels the timeout.
 void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout);
 

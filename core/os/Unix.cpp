@@ -2,13 +2,13 @@
 #include "core/os/Os.h"
 
 #include <QFile>
+#include <QFileInfo>
 #include <QProcess>
 #include <QSocketNotifier>
 
 #include <algorithm>
 #include <array>
 #include <csignal>
-#include <ctime>
 #include <utility>
 
 #include <fcntl.h>
@@ -19,6 +19,8 @@
 
 namespace quorate::os {
 namespace {
+
+constexpr int kInheritedFilesMax = 1024;
 
 std::array<int, 2> interruptPipe{-1, -1};
 
@@ -108,30 +110,10 @@ private:
 
 } // namespace
 
-Family family()
-{
-#ifdef Q_OS_MACOS
-    return Family::MacOs;
-#else
-    return Family::Linux;
-#endif
-}
-
 QString userName()
 {
     const QString user = qEnvironmentVariable("USER");
     return user.isEmpty() ? qEnvironmentVariable("USERNAME", QStringLiteral("operator")) : user;
-}
-
-std::chrono::nanoseconds steadyNow()
-{
-#ifdef Q_OS_LINUX // where steady_clock stops during sleep; on macOS it does not
-    timespec now{};
-    clock_gettime(CLOCK_BOOTTIME, &now);
-    return std::chrono::seconds(now.tv_sec) + std::chrono::nanoseconds(now.tv_nsec);
-#else
-    return std::chrono::steady_clock::now().time_since_epoch();
-#endif
 }
 
 bool syncFile(int handle) { return ::fsync(handle) == 0; }
@@ -156,6 +138,13 @@ QByteArray fileIdentity(const QString& path)
                : QByteArray();
 }
 
+QFileDevice::Permissions permissionsOf(const QFileDevice& file) { return file.permissions(); }
+
+bool makePrivate(const QString& path)
+{
+    return ::chmod(QFile::encodeName(path).constData(), QFileInfo(path).isDir() ? 0700 : 0600) == 0;
+}
+
 void giveOwnGroup(QProcess& process)
 {
     process.setChildProcessModifier([] { ::setpgid(0, 0); });
@@ -172,6 +161,20 @@ void killGroup(QProcess& process)
         ::kill(-pid_t(process.processId()), SIGKILL);
     }
     process.kill();
+}
+
+void closeInheritedFiles()
+{
+    for (int file = STDERR_FILENO + 1; file < kInheritedFilesMax; ++file) {
+        ::close(file);
+    }
+}
+
+void endProcess(qint64 pid, Ending how)
+{
+    if (pid > 1) { // smaller numbers address groups of processes
+        ::kill(pid_t(pid), how == Ending::Kill ? SIGKILL : SIGTERM);
+    }
 }
 
 void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)

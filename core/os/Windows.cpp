@@ -1,13 +1,66 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Processes. WindowsConsole.cpp and WindowsFiles.cpp implement the rest.
 #include "core/os/Os.h"
 
-#include <QFileInfo>
 #include <QProcess>
+#include <QScopeGuard>
+#include <QVariant>
 
-#include <io.h>
 #include <qt_windows.h>
 
+#include <shellapi.h>
+#include <winternl.h>
+
 namespace quorate::os {
+namespace {
+
+constexpr char kJobProperty[] = "quorateJob";
+
+/// Puts the process into a job once it has started. The job lives as long as the QProcess.
+void giveJob(QProcess& process, DWORD limitFlags)
+{
+    const HANDLE job = CreateJobObjectW(nullptr, nullptr);
+    JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+    limits.BasicLimitInformation.LimitFlags = limitFlags;
+    SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+    process.setProperty(kJobProperty, QVariant::fromValue(job));
+    QObject::connect(&process, &QObject::destroyed, &process, [job] { CloseHandle(job); });
+    QObject::connect(&process, &QProcess::started, &process, [job, &process] {
+        const HANDLE child =
+            OpenProcess(PROCESS_SET_QUOTA | PROCESS_TERMINATE, FALSE, DWORD(process.processId()));
+        AssignProcessToJobObject(job, child);
+        CloseHandle(child);
+    });
+}
+
+void startWithFlags(QProcess& process, DWORD flags)
+{
+    process.setCreateProcessArgumentsModifier(
+        [flags](QProcess::CreateProcessArguments* arguments) { arguments->flags |= flags; });
+    giveJob(process, 0);
+}
+
+QString readCommandLine(HANDLE process)
+{
+    const auto read = [process](const void* from, void* into, std::size_t size) {
+        return ReadProcessMemory(process, from, into, size, nullptr) != 0;
+    };
+    PROCESS_BASIC_INFORMATION basic{};
+    PEB block{};
+    RTL_USER_PROCESS_PARAMETERS parameters{};
+    if (NtQueryInformationProcess(process, ProcessBasicInformation, &basic, sizeof basic, nullptr)
+            != 0
+        || !read(basic.PebBaseAddress, &block, sizeof block)
+        || !read(block.ProcessParameters, &parameters, sizeof parameters)) {
+        return {};
+    }
+    QString line(parameters.CommandLine.Length / 2, u' ');
+    return read(parameters.CommandLine.Buffer, line.data(), std::size_t(line.size()) * 2)
+               ? line
+               : QString();
+}
+
+} // namespace
 
 Family family() { return Family::Windows; }
 
@@ -15,45 +68,74 @@ QString userName() { return qEnvironmentVariable("USERNAME", QStringLiteral("ope
 
 std::chrono::nanoseconds steadyNow() { return std::chrono::steady_clock::now().time_since_epoch(); }
 
-bool syncFile(int handle) { return _commit(handle) == 0; }
+void giveOwnGroup(QProcess& process) { startWithFlags(process, CREATE_NEW_PROCESS_GROUP); }
 
-void keepFromChildren(std::FILE* file)
+void giveOwnSession(QProcess& process)
 {
-    SetHandleInformation(reinterpret_cast<HANDLE>(_get_osfhandle(_fileno(file))),
-                         HANDLE_FLAG_INHERIT, 0);
+    startWithFlags(process, CREATE_NEW_PROCESS_GROUP | CREATE_NO_WINDOW);
 }
 
-void syncFolder(const QString& /*folder*/) {} // NTFS journals renames
-
-QByteArray fileIdentity(const QString& path)
+void killGroup(QProcess& process)
 {
-    return QFileInfo::exists(path) ? "there" : ""; // an open file cannot be moved or deleted
+    if (process.processId() > 0) {
+        TerminateJobObject(process.property(kJobProperty).value<HANDLE>(), 1);
+    }
+    process.kill();
 }
 
-void giveOwnGroup(QProcess& /*process*/) {}
+void endWithThisProcess(QProcess& process) { giveJob(process, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE); }
 
-void giveOwnSession(QProcess& /*process*/) {}
+void closeInheritedFiles() {} // prepareProcess keeps the parent's streams from being inherited
 
-void killGroup(QProcess& process) { process.kill(); }
+QStringList commandLineOf(qint64 pid)
+{
+    const HANDLE process =
+        OpenProcess(PROCESS_QUERY_INFORMATION | PROCESS_VM_READ | SYNCHRONIZE, FALSE, DWORD(pid));
+    if (process == nullptr) {
+        return {};
+    }
+    const auto closer = qScopeGuard([process] { CloseHandle(process); });
+    const QString line =
+        WaitForSingleObject(process, 0) == WAIT_TIMEOUT ? readCommandLine(process) : QString();
+    int count = 0;
+    wchar_t** words =
+        line.isEmpty() ? nullptr : CommandLineToArgvW(line.toStdWString().c_str(), &count);
+    QStringList arguments;
+    for (int at = 0; at < count; ++at) {
+        arguments.append(QString::fromWCharArray(words[at]));
+    }
+    LocalFree(words);
+    return arguments;
+}
+
+void endProcess(qint64 pid, Ending /*how*/)
+{
+    if (const HANDLE process = OpenProcess(PROCESS_TERMINATE, FALSE, DWORD(pid))) {
+        TerminateProcess(process, 1);
+        CloseHandle(process);
+    }
+}
+
+void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)
+{
+    static const PTP_TIMER timer = [memoryBytes] {
+        const HANDLE job = CreateJobObjectW(nullptr, nullptr);
+        JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+        limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_PROCESS_MEMORY;
+        limits.ProcessMemoryLimit = memoryBytes;
+        SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+        AssignProcessToJobObject(job, GetCurrentProcess());
+        SetErrorMode(SEM_NOGPFAULTERRORBOX);
+        return CreateThreadpoolTimer([](PTP_CALLBACK_INSTANCE, void*,
+                                        PTP_TIMER) { TerminateProcess(GetCurrentProcess(), 1); },
+                                     nullptr, nullptr);
+    }();
+    // A negative time is relative, in units of 100 ns.
+    const auto ticks = quint64(-std::chrono::nanoseconds(timeout).count() / 100);
+    FILETIME due{DWORD(ticks), DWORD(ticks >> 32)};
+    SetThreadpoolTimer(timer, timeout.count() > 0 ? &due : nullptr, 0, 0);
+}
 
 void ignoreBrokenPipes() {} // Windows has no such signal
-
-bool isTerminal(std::FILE* file) { return _isatty(_fileno(file)) != 0; }
-
-// The following are not implemented on Windows. A jq program has only its parent's timeout there,
-// Ctrl-C ends the process (a run can still be resumed), and the terminal asks no questions.
-
-void limitThisProcess(std::size_t /*memoryBytes*/, std::chrono::seconds /*timeout*/) {}
-
-std::unique_ptr<QObject> catchInterrupts(const std::function<void()>& /*handler*/)
-{
-    return nullptr;
-}
-
-bool readTerminalLine(Echo /*echo*/, QObject* /*owner*/,
-                      const std::function<void(QByteArray)>& /*done*/)
-{
-    return false;
-}
 
 } // namespace quorate::os

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/secret/KeychainStore.h"
 
+#include "core/os/Os.h"
+#include "core/secret/SplitStore.h"
+
 #include <QTimer>
 
 #include <qt6keychain/keychain.h>
@@ -123,8 +126,12 @@ Async<bool> KeychainStore::remove(QString key)
 
 std::unique_ptr<SecretStore> makeKeychainStore(std::function<void()> onWaiting)
 {
-    return std::make_unique<KeychainStore>(nullptr, QStringLiteral("Quorate"),
-                                           KeychainStore::kLimit, std::move(onWaiting));
+    auto keychain = std::make_unique<KeychainStore>(nullptr, QStringLiteral("Quorate"),
+                                                    KeychainStore::kLimit, std::move(onWaiting));
+    if (os::family() == os::Family::Windows) {
+        return makeSplitStore(std::move(keychain), kCredentialBytesMax);
+    }
+    return keychain;
 }
 
 } // namespace quorate::secret

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/Services.h"
 
+#include "core/os/Os.h"
 #include "core/report/Verdict.h"
 #include "core/service/alert/ActivityFeed.h"
 #include "core/service/alert/Alerts.h"
@@ -36,11 +37,9 @@ QString programName()
 
 Result<void> makeHome(const QString& path)
 {
-    constexpr auto kOwner =
-        QFileDevice::ReadOwner | QFileDevice::WriteOwner | QFileDevice::ExeOwner;
     const bool existed = QDir(path).exists();
     if (path.isEmpty() || (!existed && !QDir().mkpath(path))
-        || (!existed && !QFile::setPermissions(path, kOwner))) {
+        || (!existed && !os::makePrivate(path))) {
         return fail(ErrorKind::Storage, QStringLiteral("no-home"),
                     QStringLiteral("Cannot make the folder \"%1\"").arg(path),
                     QStringLiteral("Choose another one with --home"));

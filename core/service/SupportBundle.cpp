@@ -4,6 +4,7 @@
 #include "core/base/PlainFile.h"
 #include "core/log/LogFile.h"
 #include "core/log/Redact.h"
+#include "core/os/Os.h"
 #include "core/report/Zip.h"
 #include "core/store/Store.h"
 
@@ -199,7 +200,7 @@ Result<QStringList> writeSupportBundle(const QString& home, const QString& path,
     if (!saved) {
         return fail(saved.error());
     }
-    QFile::setPermissions(path, QFileDevice::ReadOwner | QFileDevice::WriteOwner);
+    (void)os::makePrivate(path); // not every file system can do that
     QStringList names;
     for (const report::detail::ZipEntry& entry : entries) {
         names.append(entry.name);

@@ -62,7 +62,7 @@ Result<void> makePrivateFile(const QString& path)
         && !QFileInfo::exists(path)) {
         return fail(openError(path, file.errorString()));
     }
-    if (!QFile::setPermissions(path, kOwnerOnly)) {
+    if (!os::makePrivate(path)) {
         return fail(openError(path, QStringLiteral("its rights cannot be limited to its owner")));
     }
     return {};

@@ -4,6 +4,7 @@
 #include "app/quoratectl/Output.h"
 #include "core/base/PlainFile.h"
 #include "core/net/TrustStore.h"
+#include "core/os/Os.h"
 
 namespace quorate::ctl {
 
@@ -118,7 +119,7 @@ Result<std::shared_ptr<const Secret>> keyPassword(const Arguments& arguments)
     if (path.isEmpty()) {
         return std::make_shared<const Secret>();
     }
-    if ((QFile::permissions(path) & kOthers) != 0) {
+    if ((os::permissionsOf(QFile(path)) & kOthers) != 0) {
         return fail(ErrorKind::Precondition, QStringLiteral("password-exposed"),
                     QStringLiteral("Others can read %1").arg(path),
                     QStringLiteral("Let only its owner read it: chmod 600"));

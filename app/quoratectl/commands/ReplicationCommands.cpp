@@ -3,6 +3,7 @@
 #include "app/quoratectl/Json.h"
 #include "app/quoratectl/commands/ChangeCommands.h"
 #include "core/base/PlainFile.h"
+#include "core/os/Os.h"
 #include "core/service/change/ReplicationChanges.h"
 
 #include <QFileInfo>
@@ -50,7 +51,7 @@ QJsonObject replicationJson(const product::ReplicationState& state)
 Result<std::shared_ptr<const Secret>> readPassphrase(const QString& path)
 {
     const auto others = QFile::ReadGroup | QFile::ReadOther;
-    if (path.isEmpty() || (QFileInfo(path).permissions() & others)) {
+    if (path.isEmpty() || (os::permissionsOf(QFile(path)) & others)) {
         return fail(
             usage(path.isEmpty() ? QStringLiteral("Replication needs a passphrase")
                                  : QStringLiteral("%1 can be read by others").arg(path),

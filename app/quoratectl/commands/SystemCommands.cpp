@@ -32,8 +32,7 @@ Result<SecretSettings> secretsIn(const Arguments& arguments)
         if (given.indexOf(u'=') < 1 || !QFileInfo(path).isFile()) { // it may be the secret itself
             return fail(usage(QStringLiteral("--secret needs ID=FILE, and the file must exist")));
         }
-        if (QFileInfo(path).permissions().testAnyFlags(QFile::ReadGroup | QFile::ReadOther)
-            && os::family() != os::Family::Windows) {
+        if (os::permissionsOf(QFile(path)).testAnyFlags(QFile::ReadGroup | QFile::ReadOther)) {
             return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
                         QStringLiteral("Non-owners can read %1").arg(path),
                         QStringLiteral("Take their rights away: chmod 600 on that file"));

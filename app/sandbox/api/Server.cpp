@@ -6,7 +6,6 @@
 #include <httplib.h>
 #include <mutex>
 #include <openssl/ssl.h>
-#include <sys/socket.h>
 #include <thread>
 
 namespace quorate::sandbox {
@@ -98,7 +97,8 @@ Server::Server(Identity identity, Faults faults)
     m_http->set_socket_options(
         [](socket_t socket) { // not SO_REUSEPORT: two nodes on one port would share connections
             const int yes = 1;
-            ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+            ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, reinterpret_cast<const char*>(&yes),
+                         sizeof yes);
         });
 }
 
@@ -143,7 +143,8 @@ void sendRaw(const QByteArray& bytes)
 void cutConnection()
 {
     if (t_connection != nullptr) {
-        ::shutdown(SSL_get_fd(t_connection), SHUT_RDWR);
+        constexpr int kBothDirections = 2; // SHUT_RDWR, or SD_BOTH on Windows
+        ::shutdown(static_cast<socket_t>(SSL_get_fd(t_connection)), kBothDirections);
     }
 }
 

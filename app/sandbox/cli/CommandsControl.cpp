@@ -80,9 +80,7 @@ Result<void> startNode(const Settings& settings, const QString& node, bool fast)
     if (fast) {
         arguments.append(QStringLiteral("--fast"));
     }
-    const Result<pid_t> started =
-        startDetached(arguments, settings.nodeFolder(node) + QStringLiteral("/node.log"));
-    return started ? Result<void>() : fail(started.error());
+    return startDetached(arguments, settings.nodeFolder(node) + QStringLiteral("/node.log"));
 }
 
 Result<void> waitForNodes(const Settings& settings, const QStringList& nodes)

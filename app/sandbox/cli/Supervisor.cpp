@@ -7,11 +7,12 @@
 #include "app/sandbox/api/Server.h"
 #include "app/sandbox/node/ClusterCertificate.h"
 #include "app/sandbox/node/Peers.h"
+#include "core/os/Os.h"
 
-#include <csignal>
+#include <QCoreApplication>
+
 #include <cstdio>
-#include <sys/wait.h>
-#include <unistd.h>
+#include <cstdlib>
 
 namespace quorate::sandbox {
 
@@ -28,16 +29,7 @@ int explain(const Error& error)
 Result<void> writePid(const Settings& settings, const QString& node, const char* file)
 {
     return writeDurably(settings.nodeFolder(node) + QLatin1Char('/') + QLatin1String(file),
-                        QByteArray::number(static_cast<qint64>(::getpid())));
-}
-
-/// Waits for the child; `std::nullopt` when a signal ended it.
-std::optional<int> exitCodeOf(pid_t child)
-{
-    int status = 0;
-    while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
-    }
-    return WIFEXITED(status) ? std::optional(WEXITSTATUS(status)) : std::nullopt;
+                        QByteArray::number(QCoreApplication::applicationPid()));
 }
 
 void tickUntilTheEnd(Node& node)
@@ -48,7 +40,7 @@ void tickUntilTheEnd(Node& node)
     }
     // Everything is on disk. Exit without joining the connection threads, like a machine that is
     // switched off.
-    ::_exit(node.exitCode());
+    std::_Exit(node.exitCode());
 }
 
 } // namespace
@@ -66,11 +58,11 @@ int superviseNode(const Settings& settings, const QString& node, bool fast)
         if (quick) {
             arguments.append(QStringLiteral("--fast"));
         }
-        const Result<pid_t> child = startChild(arguments);
+        const Result<int> child = runChild(arguments);
         if (!child) {
             return explain(child.error());
         }
-        if (exitCodeOf(*child) != kExitReboot || faults.has(fault::kNeverReturns)) {
+        if (*child != kExitReboot || faults.has(fault::kNeverReturns)) {
             return 0;
         }
         quick = false;
@@ -80,7 +72,7 @@ int superviseNode(const Settings& settings, const QString& node, bool fast)
 
 int runNode(const Settings& settings, const QString& id, bool fast)
 {
-    ::signal(SIGPIPE, SIG_IGN);
+    os::ignoreBrokenPipes();
     if (const Result<void> written = writePid(settings, id, kNodePid); !written) {
         return explain(written.error());
     }
@@ -118,7 +110,7 @@ int runNode(const Settings& settings, const QString& id, bool fast)
     peers.start();
     std::jthread ticker([&node] { tickUntilTheEnd(node); });
     server.listen();
-    ::_exit(1); // listen() should never return
+    std::_Exit(1); // listen() should never return
 }
 
 } // namespace quorate::sandbox

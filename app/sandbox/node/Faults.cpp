@@ -3,8 +3,6 @@
 
 #include <QFile>
 
-#include <unistd.h>
-
 namespace quorate::sandbox {
 
 Faults::Faults(QString nodeFolder)
@@ -13,8 +11,7 @@ Faults::Faults(QString nodeFolder)
 
 bool Faults::has(const char* name) const
 {
-    const QByteArray path = QFile::encodeName(m_folder) + '/' + name;
-    return ::access(path.constData(), F_OK) == 0;
+    return QFile::exists(m_folder + QLatin1Char('/') + QLatin1String(name));
 }
 
 QStringList Faults::names()

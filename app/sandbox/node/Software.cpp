@@ -4,12 +4,11 @@
 #include "app/sandbox/Files.h"
 #include "app/sandbox/PackageFile.h"
 #include "core/base/Version.h"
+#include "core/os/Os.h"
 
 #include <QFile>
 
 #include <algorithm>
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace quorate::sandbox {
 
@@ -42,10 +41,8 @@ bool isNextMinor(const Version& from, const Version& to)
 /// Makes sure that the bytes survive a power cut.
 void syncFile(const QString& path)
 {
-    const int fd = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
-    if (fd >= 0) {
-        ::fdatasync(fd);
-        ::close(fd);
+    if (QFile file(path); file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly)) {
+        (void)os::syncFile(file.handle());
     }
 }
 
@@ -74,7 +71,8 @@ Result<QString> Software::stage(const QString& file, const QString& uploadId,
     const QJsonObject package = describePackage(file, uploadId, sha256, signature);
     const QString id = package.value(QStringLiteral("id")).toString();
     const QString kept = m_host.folder() + QStringLiteral("/packages/") + sha256Hex(id.toUtf8());
-    if (::rename(QFile::encodeName(file).constData(), QFile::encodeName(kept).constData()) != 0) {
+    QFile::remove(kept);
+    if (!QFile::rename(file, kept)) {
         return refuse(500, "file-system",
                       QStringLiteral("The package could not be put in its place"));
     }

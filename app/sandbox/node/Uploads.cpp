@@ -10,10 +10,6 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include <cerrno>
-#include <fcntl.h>
-#include <unistd.h>
-
 namespace quorate::sandbox {
 
 namespace {
@@ -161,14 +157,15 @@ Result<std::unique_ptr<Uploads::Writer>> Uploads::open(const QString& id, qint64
         progress.busy = true;
     }
     Result<DigestPtr> digest = digestUpTo(id, wanted);
-    const int file = ::open(QFile::encodeName(partPath(id)).constData(), O_WRONLY | O_CLOEXEC);
-    if (!digest || file < 0) {
+    auto file = std::make_unique<QFile>(partPath(id));
+    if (!digest
+        || !file->open(QIODevice::ReadWrite | QIODevice::ExistingOnly | QIODevice::Unbuffered)) {
         release(id, nullptr, -1);
         return digest ? Result<std::unique_ptr<Writer>>(
                    refuse(500, "file-system", QStringLiteral("The upload's file cannot be opened")))
                       : fail(digest.error());
     }
-    return std::make_unique<Writer>(*this, *upload, file, wanted, *std::move(digest));
+    return std::make_unique<Writer>(*this, *upload, std::move(file), wanted, *std::move(digest));
 }
 
 Result<DigestPtr> Uploads::digestUpTo(const QString& id, qint64 offset)
@@ -207,10 +204,11 @@ void Uploads::release(const QString& id, DigestPtr digest, qint64 offset)
     progress.offset = offset;
 }
 
-Uploads::Writer::Writer(Uploads& uploads, Upload upload, int file, qint64 offset, DigestPtr digest)
+Uploads::Writer::Writer(Uploads& uploads, Upload upload, std::unique_ptr<QFile> file, qint64 offset,
+                        DigestPtr digest)
     : m_uploads(uploads)
     , m_upload(std::move(upload))
-    , m_file(file)
+    , m_file(std::move(file))
     , m_start(offset)
     , m_offset(offset)
     , m_digest(std::move(digest))
@@ -223,7 +221,7 @@ Uploads::Writer::Writer(Uploads& uploads, Upload upload, int file, qint64 offset
 Uploads::Writer::~Writer()
 {
     const bool kept = flush();
-    ::close(m_file);
+    m_file->close();
     m_uploads.release(m_upload.id, kept ? std::move(m_digest) : nullptr, kept ? m_offset : -1);
 }
 
@@ -239,19 +237,7 @@ bool Uploads::Writer::write(const char* data, size_t size)
 
 bool Uploads::Writer::flush()
 {
-    qsizetype done = 0;
-    while (done < m_buffer.size()) {
-        const ssize_t count =
-            ::pwrite(m_file, m_buffer.constData() + done,
-                     static_cast<size_t>(m_buffer.size() - done), m_offset + done);
-        if (count < 0 && errno == EINTR) {
-            continue;
-        }
-        if (count <= 0) {
-            break;
-        }
-        done += count;
-    }
+    const qint64 done = m_file->seek(m_offset) ? std::max<qint64>(m_file->write(m_buffer), 0) : 0;
     EVP_DigestUpdate(m_digest.get(), m_buffer.constData(), static_cast<size_t>(done));
     m_offset += done;
     const bool all = done == m_buffer.size();
@@ -262,7 +248,7 @@ bool Uploads::Writer::flush()
 void Uploads::Writer::rollBack()
 {
     m_buffer.resize(0);
-    if (::ftruncate(m_file, m_start) == 0) {
+    if (m_file->resize(m_start)) {
         m_offset = m_start;
         std::swap(m_digest, m_atStart);
     }
@@ -271,7 +257,7 @@ void Uploads::Writer::rollBack()
 void Uploads::Writer::startAgain()
 {
     m_buffer.resize(0);
-    if (::ftruncate(m_file, 0) == 0) {
+    if (m_file->resize(0)) {
         m_offset = 0;
         EVP_DigestInit_ex(m_digest.get(), EVP_sha256(), nullptr);
     }

@@ -4,6 +4,7 @@
 #include "core/base/Time.h"
 
 #include <QByteArray>
+#include <QFile>
 #include <QJsonObject>
 #include <QString>
 
@@ -53,7 +54,8 @@ public:
     /// The exclusive writer of an upload. Flushes on destruction.
     class Writer {
     public:
-        Writer(Uploads& uploads, Upload upload, int file, qint64 offset, DigestPtr digest);
+        Writer(Uploads& uploads, Upload upload, std::unique_ptr<QFile> file, qint64 offset,
+               DigestPtr digest);
         Writer(const Writer&) = delete;
         Writer& operator=(const Writer&) = delete;
         ~Writer();
@@ -74,7 +76,7 @@ public:
     private:
         Uploads& m_uploads;
         Upload m_upload;
-        int m_file;
+        std::unique_ptr<QFile> m_file;
         qint64 m_start;
         qint64 m_offset;
         DigestPtr m_digest;

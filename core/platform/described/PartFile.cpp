@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/platform/described/PartFile.h"
 
+#include "core/os/Os.h"
+
 #include <QDir>
 
 namespace quorate::platform::described {
@@ -67,8 +69,8 @@ Result<void> PartFile::commit()
     if (!m_undecoded.isEmpty()) {
         return fail(notBase64(m_path));
     }
-    m_isCommitted = m_file.flush() && (!QFile::exists(m_path) || QFile::remove(m_path))
-                    && m_file.rename(m_path);
+    m_isCommitted = m_file.flush() && os::syncFile(m_file.handle())
+                    && (!QFile::exists(m_path) || QFile::remove(m_path)) && m_file.rename(m_path);
     return m_isCommitted ? Result<void>() : fail(unwritable());
 }
 

@@ -2,6 +2,7 @@
 #include "core/service/certificate/ByHand.h"
 
 #include "core/base/PlainFile.h"
+#include "core/os/Os.h"
 #include "core/service/certificate/ExchangeService.h"
 
 #include <QDir>
@@ -28,7 +29,8 @@ constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four is 8 KB
     // Set permissions before writing: QSaveFile creates an owner-only file, but copies the
     // permissions of a file that it replaces.
     if (!file.open(QIODevice::WriteOnly) || (permissions && !file.setPermissions(*permissions))
-        || file.write(bytes) != bytes.size() || !file.commit()) {
+        || file.write(bytes) != bytes.size() || !file.commit()
+        || (permissions && !os::makePrivate(path))) { // Windows ignores the permissions
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
                     QStringLiteral("Cannot write %1: %2").arg(path, file.errorString()),
                     QStringLiteral("Choose a folder of your own"));
@@ -135,12 +137,10 @@ Result<void> writePrivateFile(const QString& path, const QByteArray& bytes)
 Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
                               const Secret& keyPem)
 {
-    constexpr auto kOwner =
-        QFileDevice::ReadOwner | QFileDevice::WriteOwner | QFileDevice::ExeOwner;
     const QDir dir(folder);
     const QString certificate = dir.filePath(QLatin1String(kCertificateFile));
     const QString key = dir.filePath(QLatin1String(kKeyFile));
-    if (!dir.mkpath(QStringLiteral(".")) || !QFile::setPermissions(folder, kOwner)) {
+    if (!dir.mkpath(QStringLiteral(".")) || !os::makePrivate(folder)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
                     QStringLiteral("The folder %1 cannot be made private").arg(folder),
                     QStringLiteral("Choose a folder of your own"));

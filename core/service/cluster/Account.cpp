@@ -3,6 +3,7 @@
 
 #include "core/base/Json.h"
 #include "core/base/PlainFile.h"
+#include "core/os/Os.h"
 #include "core/service/cluster/KeptPassword.h"
 
 #include <QCryptographicHash>
@@ -66,7 +67,7 @@ Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
     if (auto opened = openPlainFile(in, kUnreadable, QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
     }
-    if (in.permissions()
+    if (os::permissionsOf(in)
         & kNotOwner) { // checked on the open file, so it cannot be swapped in between
         return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
                     QStringLiteral("Non-owners can read %1").arg(path),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/service/run/RunAdmission.h"
 
+#include "core/os/Os.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/procedure/Checks.h"
 #include "core/service/cluster/StatusWords.h"
@@ -18,12 +19,10 @@ namespace {
 /// Backups are as private as the rest of the home folder.
 Result<void> makePrivateFolder(const QString& path)
 {
-    constexpr auto kOwner =
-        QFileDevice::ReadOwner | QFileDevice::WriteOwner | QFileDevice::ExeOwner;
     if (path.isEmpty() || QDir(path).exists()) {
         return {};
     }
-    if (!QDir().mkpath(path) || !QFile::setPermissions(path, kOwner)) {
+    if (!QDir().mkpath(path) || !os::makePrivate(path)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-make-folder"),
                     QStringLiteral("Cannot make the folder %1").arg(path),
                     QStringLiteral("Choose another one, or check your rights"));

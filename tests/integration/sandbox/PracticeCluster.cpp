@@ -125,7 +125,8 @@ void PracticeCluster::killNode(int node) const
 {
     const Result<sandbox::Settings> settings = sandbox::Settings::load(folder());
     ASSERT_TRUE(settings);
-    const std::optional<pid_t> pid = sandbox::processOf(*settings, nameOf(node), sandbox::kNodePid);
+    const std::optional<qint64> pid =
+        sandbox::processOf(*settings, nameOf(node), sandbox::kNodePid);
     ASSERT_TRUE(pid);
     ::kill(*pid, SIGKILL);
 }

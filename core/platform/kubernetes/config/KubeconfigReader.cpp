@@ -349,7 +349,8 @@ void KubeconfigReader::readExec(const Node& value, KubeUser& user, const QString
     out.place = placeOf(*exec);
     out.apiVersion = text(*exec, QStringLiteral("apiVersion"), here);
     out.command = text(*exec, QStringLiteral("command"), here);
-    if (out.command.contains(QLatin1Char('/'))) { // otherwise looked up on the search path
+    // A bare name is looked up on the search path.
+    if (QDir::fromNativeSeparators(out.command).contains(QLatin1Char('/'))) {
         out.command = absolute(out.command);
     }
     out.arguments = texts(*exec, QStringLiteral("args"), here);
