@@ -1,6 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
-project(quorate VERSION 0.1.0 LANGUAGES CXX)
+project(quorate VERSION 0.1.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
+set(quorate_application_id org.quorate.Quorate)
+if(WIN32)
+  enable_language(RC)
+elseif(APPLE)
+  enable_language(OBJCXX)
+endif()
 
 option(QUORATE_WIDGETS "Build the desktop program (needs Qt Widgets, Charts, Svg)" ON)
 option(QUORATE_SANITIZE "Build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
@@ -44,6 +50,7 @@ foreach(folder IN LISTS folders)
     add_subdirectory(${folder})
   endif()
 endforeach()
+add_subdirectory(installer)
 
 if(QUORATE_TESTS)
   enable_testing()

@@ -10,4 +10,4 @@ quorate_program(NAME quorate
   SOURCES DemoDriver.cpp main.cpp
   LINKS quorate::program quorate::service)
 add_dependencies(quorate quorate-helper)
-target_compile_definitions(quorate PRIVATE QUORATE_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(quorate PRIVATE QUORATE_VERSION="${PROJECT_VERSION}" QUORATE_APPLICATION_ID="${quorate_application_id}")

@@ -14,6 +14,7 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
+#include <QIcon>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QStatusBar>
@@ -77,13 +78,16 @@ Arguments parseArguments(const QCoreApplication& app)
         QStringLiteral("verbose"),
         QStringLiteral("Log more detail, and copy the log to standard error."));
     parser.addOptions({home, open, verbose, demo, package, sha256, look, firstPaint});
+    parser.addPositionalArgument(QStringLiteral("file"), QStringLiteral("The same as --open."),
+                                 QStringLiteral("[FILE]"));
     parser.process(app);
     Arguments arguments;
     arguments.home = parser.isSet(home)
                          ? QDir(parser.value(home)).absolutePath()
                          : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
-    arguments.clusterFile =
-        parser.isSet(open) ? QDir().absoluteFilePath(parser.value(open)) : QString();
+    const QString file =
+        parser.isSet(open) ? parser.value(open) : parser.positionalArguments().value(0);
+    arguments.clusterFile = file.isEmpty() ? QString() : QDir().absoluteFilePath(file);
     arguments.demoFolder = parser.value(demo);
     arguments.package = parser.value(package);
     arguments.sha256 = parser.value(sha256);
@@ -156,12 +160,15 @@ bool isForHelp(int argc, char** argv)
 
 int main(int argc, char** argv)
 {
+    os::prepareProcess();
     QCoreApplication::setApplicationName(QStringLiteral("quorate"));
     QCoreApplication::setApplicationVersion(QStringLiteral(QUORATE_VERSION));
     if (isForHelp(argc, argv)) {
         parseArguments(QCoreApplication(argc, argv)); // ends the program
     }
     QApplication app(argc, argv);
+    QApplication::setDesktopFileName(QStringLiteral(QUORATE_APPLICATION_ID));
+    QApplication::setWindowIcon(QIcon(QStringLiteral(":/quorate/icons/application.svg")));
     const Arguments arguments = parseArguments(app);
 
     const log::LogFile logFile(arguments.home, QStringLiteral("quorate"), arguments.verbose);

@@ -40,6 +40,7 @@ quorate_host_tests(keepalived DAILY upgrade)
 quorate_host_tests(patroni DAILY upgrade)
 quorate_host_tests(ssh DAILY oddities)
 quorate_host_tests(key-manager DAILY script_fails)
+set_tests_properties(hosts_key-manager_script_fails PROPERTIES COST 4000) # last, because its lab needs most of two cores
 quorate_host_tests(mss KUBERNETES DAILY linux_installer_fails)
 quorate_host_tests(mss-legacy DAILY upgrade installer_fails)
 quorate_host_tests(ciphertrust DAILY online)

@@ -29,35 +29,6 @@ complete() {
   done
 }
 
-# The repositories of Debian itself that apt uses here, whatever the format they are written in, as deb-src lines.
-source_lines() {
-  local uri release component origin key
-  apt-get indextargets --format '$(REPO_URI)|$(RELEASE)|$(COMPONENT)|$(ORIGIN)|$(SIGNED_BY)' 'Created-By: Packages' |
-    sort -u | while IFS='|' read -r uri release component origin key; do
-    [[ $origin == Debian* && $component == main ]] || continue
-    [[ $key == '$('* ]] && key= # not set
-    printf 'deb-src %s%s %s %s\n' "${key:+[signed-by=$key] }" "$uri" "$release" "$component"
-  done
-}
-
-# apt-get with sources and lists of its own, and the machine's settings for everything else.
-own_apt() {
-  apt-get -q -o Dir::Etc::sourcelist="$work/apt/sources.list" -o Dir::Etc::sourceparts=/dev/null \
-    -o Dir::State::lists="$work/apt/lists" -o APT::Sandbox::User=root "$@"
-}
-
-fetch_source() {
-  mkdir -p "$work/apt/lists/partial" "$work/source"
-  source_lines >"$work/apt/sources.list"
-  if [[ ! -s $work/apt/sources.list ]]; then
-    apt-get -q update
-    source_lines >"$work/apt/sources.list"
-  fi
-  [[ -s $work/apt/sources.list ]] || { say "apt knows no repository of Debian"; return 1; }
-  own_apt update
-  (cd "$work/source" && own_apt source kubernetes)
-}
-
 # Downloads a binary package and unpacks it into $work/NAME without installing it.
 unpack() {
   mkdir "$work/$1"
@@ -174,7 +145,7 @@ if ! complete; then
   trap 'rm -rf "$work"' EXIT
   say "building Kubernetes $kube_version from Debian's source package, log in $cache/build.log"
   # In the background, because `set -e` does not hold on the left of `||`.
-  (fetch_source; unpack_etcd & compile; unpack_client; wait $!) >"$cache/build.log" 2>&1 &
+  ("$(dirname "$0")/../../installer/debian-source.sh" "$work/source" kubernetes; unpack_etcd & compile; unpack_client; wait $!) >"$cache/build.log" 2>&1 &
   wait $! || { tail -n 15 "$cache/build.log" >&2; exit 1; }
   rm -rf "$bin"
   mv "$work/bin" "$bin"

@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What `cmake --install` and `cpack` deliver. The guide and the translations are also compiled into the programs.
+include(GNUInstallDirs)
+set(programs quoratectl quorate-sandbox)
+if(QUORATE_WIDGETS)
+  list(APPEND programs quorate)
+endif()
+
+set(CPACK_PACKAGE_NAME quorate)
+set(CPACK_PACKAGE_VENDOR Quorate)
+set(CPACK_PACKAGE_DIRECTORY ${CMAKE_BINARY_DIR}/packages)
+set(CPACK_PACKAGE_DESCRIPTION "Quorate shows the health, products, certificates and licence use of clusters,
+and upgrades them node by node without costing them their quorum. It comes
+with a window, a command line and a practice cluster.")
+set(CPACK_STRIP_FILES ON)
+
+if(WIN32)
+  include(windows/Install.cmake)
+elseif(APPLE)
+  include(macos/Install.cmake)
+else()
+  include(linux/Install.cmake)
+endif()
+
+install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION ${manual_folder})
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION ${manual_folder} PATTERN *.qrc EXCLUDE)
+if(last_step)
+  install(CODE "${last_step}")
+endif()
+set(CPACK_OUTPUT_CONFIG_FILE ${CMAKE_BINARY_DIR}/CPackConfig.cmake)
+include(CPack)

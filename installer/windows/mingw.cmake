@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Cross-compiles for 64-bit Windows with Debian's MinGW-w64. Pass the dependencies' prefix as CMAKE_FIND_ROOT_PATH.
+set(CMAKE_SYSTEM_NAME Windows)
+set(CMAKE_SYSTEM_PROCESSOR x86_64)
+set(CMAKE_C_COMPILER x86_64-w64-mingw32-gcc-posix)
+set(CMAKE_CXX_COMPILER x86_64-w64-mingw32-g++-posix)
+set(CMAKE_RC_COMPILER x86_64-w64-mingw32-windres)
+set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
+set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
+set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
+set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
+set(PKG_CONFIG_EXECUTABLE false CACHE FILEPATH "It would find this machine's libraries")
+set(QT_HOST_PATH /usr CACHE PATH "")
+file(GLOB host_packages /usr/lib/*/cmake/Qt6HostInfo)
+cmake_path(GET host_packages PARENT_PATH host_packages)
+set(QT_HOST_PATH_CMAKE_DIR ${host_packages} CACHE PATH "")
