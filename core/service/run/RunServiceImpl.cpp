@@ -57,6 +57,15 @@ QString doneText(run::RunCommand command, const std::optional<run::Attention>& a
     return {};
 }
 
+/// Call it before the command is given. An answer names its step.
+QString commandText(const Runner& runner, run::RunCommand command)
+{
+    const QString done = doneText(command, runner.state().attention);
+    const run::RunView view = runner.view();
+    const run::StepView* step = run::answersStep(command) ? run::currentStep(view) : nullptr;
+    return step != nullptr ? QStringLiteral("\"%1\": %2").arg(step->title, done) : done;
+}
+
 Result<void> noteCommand(Context& context, const store::RunRow& row, const QString& done)
 {
     return context.store.log().addActivity(
@@ -118,11 +127,7 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
         }
         const store::RunRow row = entry->row; // the command may end the run
         Runner& runner = *driven->second.runner;
-        QString done = doneText(command, runner.state().attention);
-        if (const run::RunView seen = runner.view();
-            run::answersStep(command) && run::currentStep(seen) != nullptr) {
-            done = QStringLiteral("\"%1\": %2").arg(run::currentStep(seen)->title, done);
-        }
+        const QString done = commandText(runner, command);
         return runner.command(command, m_context.actor(), value).and_then([&] {
             return noteCommand(m_context, row, done);
         });
@@ -323,7 +328,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     }
     Runner& runner = *(*driven)->runner;
     Result<void> taken = runner.load(&m_book.replays());
-    const std::optional<run::Attention> answered = runner.state().attention;
+    const QString done = taken ? commandText(runner, command) : QString();
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
                      QStringLiteral("other-step"), // another process has advanced the run
@@ -337,7 +342,7 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
         m_driven.erase(row.id);
         return taken;
     }
-    auto noted = noteCommand(m_context, row, doneText(command, answered));
+    auto noted = noteCommand(m_context, row, done);
     onRunnerChanged(row.id);
     return noted;
 }
