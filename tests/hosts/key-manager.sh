@@ -7,7 +7,8 @@ readonly package=lab/sshmgr-7.0.0-118.x86_64.tar
 readonly warnings=(--accept={users-cut-off,outage,held-connection,manual-steps})
 
 sql() { lab run 1 /usr/lib/postgresql/15/bin/psql -Atq -h host-1 -U postgres -c "$1"; }
-gui() { lab in curl --noproxy '*' -fsS --cacert lab/ca.crt "${lab_names[@]}" "$link$1" "${@:2}"; } # page [options of curl…]
+# Like a browser, it knows nothing of the SSH aliases under which the hosts are connected.
+gui() { lab in curl --noproxy '*' -fsS --cacert lab/ca.crt "$link$1" "${@:2}"; } # page [options of curl…]
 has_running_job() { [[ $(sql "select count(*) from jobs where state = 'running'") == 1 ]]; }
 
 # The operator knows nothing but what the steps say.
