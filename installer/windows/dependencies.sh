@@ -85,7 +85,7 @@ for package in zlib sqlite3 qt6-base qt6-svg qt6-charts qtkeychain openssl nghtt
   recipe=$(declare -f "build_$package")
   [[ $(cat "$cache/done/$package" 2>/dev/null) != "$recipe" ]] || continue
   echo "Building $package for Windows" >&2
-  work=$cache/work/$package log=$cache/logs/$package.log
+  work=$cache/sources/$package log=$cache/logs/$package.log
   trap 'tail -n 30 "$log" >&2; echo "$package could not be built. The whole log is $log" >&2' ERR
   (
     [[ -e $work/fetched ]] || "$here/../debian-source.sh" "$work" "$package"
