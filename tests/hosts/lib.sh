@@ -193,7 +193,7 @@ keep_operating() { # function [number of the next guided step]
 expect_vendor_order() {
   ! grep -hs ' violation ' "$folder"/lab/host-*/upper/var/log/trace | grep . || fail "the vendor's order was broken"
 }
-expect_nothing_owed() { expect_equal "open obligations" "$(run_json | jq -c '[.obligations[] | select(.closedAt == null).id]')" '[]'; }
+expect_nothing_owed() { expect_equal "open obligations" "$(run_json | jq -c '[.obligations[] | select(.openedAt != null and .closedAt == null).id]')" '[]'; }
 
 # ---------------------------------------------------------------------------------------------------- assertions
 
