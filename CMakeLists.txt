@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
-project(quorate VERSION 0.1.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
+# Raise the version whenever the wording of run reports changes: `verify` expects the same page from the same version.
+project(quorate VERSION 0.2.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
 set(quorate_application_id org.quorate.Quorate)
 if(WIN32)
   enable_language(RC)
@@ -56,7 +57,7 @@ if(QUORATE_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
-if(QUORATE_FUZZ OR (QUORATE_TESTS AND CMAKE_CXX_COMPILER_ID STREQUAL Clang))
+if(QUORATE_FUZZ OR (QUORATE_TESTS AND LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL Clang))
   enable_testing()
   add_subdirectory(tests/fuzz)
 endif()

@@ -22,6 +22,7 @@ ROOT = Path(__file__).resolve().parent.parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "quorate-tidy"
 BATCH_SIZE = 12
 OTHER_SYSTEMS = {f"core/os/{name}.cpp" for name in ("NativeRoots", "Windows", "WindowsConsole", "WindowsFiles")}
+OTHER_SYSTEMS.add("tests/installer/StandInSsh.cpp")
 
 
 def output(*command: str) -> str:

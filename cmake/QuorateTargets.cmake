@@ -155,6 +155,10 @@ endfunction()
 
 function(_quorate_make_plain target libraries links)
   foreach(library IN LISTS libraries)
+    if(library STREQUAL os AND NOT LINUX) # it needs the system's libraries, and on macOS another language
+      target_link_libraries(${target} PUBLIC quorate::os)
+      continue()
+    endif()
     get_target_property(folder quorate_${library} SOURCE_DIR)
     get_target_property(sources quorate_${library} SOURCES)
     list(FILTER sources INCLUDE REGEX "^[^/].*\\.(cpp|h)$")
@@ -205,6 +209,8 @@ file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/test-home)
 set(quorate_test_list ${CMAKE_BINARY_DIR}/generated/tests.txt)
 file(WRITE ${quorate_test_list} "")
 
+add_custom_target(unit_tests)
+
 # quorate_test(NAME quorum_unit LABEL unit SOURCES … LINKS … [PROGRAMS quoratectl …] [GUI] [DBUS] [TIMEOUT seconds])
 # Links tests/support, which brings GoogleTest and main(): with a QCoreApplication, or with GUI a QApplication (offscreen).
 # PROGRAMS are targets that the test starts: built before it.
@@ -231,6 +237,9 @@ function(quorate_test)
   set_target_properties(${arg_NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   if(QUORATE_PCH)
     target_precompile_headers(${arg_NAME} REUSE_FROM quorate_${support})
+  endif()
+  if(arg_LABEL STREQUAL unit)
+    add_dependencies(unit_tests ${arg_NAME})
   endif()
   if(arg_PROGRAMS)
     add_dependencies(${arg_NAME} ${arg_PROGRAMS})

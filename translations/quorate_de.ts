@@ -2226,6 +2226,14 @@ SHA-256 %4</translation>
             <translation>Wartungssperre</translation>
         </message>
         <message>
+            <source>The practice cluster reported an error: %1</source>
+            <translation>Der Übungscluster hat einen Fehler gemeldet: %1</translation>
+        </message>
+        <message>
+            <source>Its logs are in %1</source>
+            <translation>Seine Protokolle liegen in %1</translation>
+        </message>
+        <message>
             <source>as of %1 ago</source>
             <translation>Stand von vor %1</translation>
         </message>
@@ -4236,6 +4244,10 @@ SHA-256 %4</translation>
             <translation>Installieren…</translation>
         </message>
         <message>
+            <source>Install a practice file…</source>
+            <translation>Übungsdatei installieren…</translation>
+        </message>
+        <message>
             <source>Products on each node</source>
             <translation>Produkte auf jedem Knoten</translation>
         </message>
@@ -5280,16 +5292,52 @@ SHA-256 %4</translation>
             <translation>Übersicht</translation>
         </message>
         <message>
-            <source>Products &amp;&amp; services</source>
-            <translation>Produkte &amp;&amp; Dienste</translation>
+            <source>Upgrade</source>
+            <translation>Upgrade</translation>
         </message>
         <message>
             <source>Metering</source>
             <translation>Nutzung</translation>
         </message>
         <message>
-            <source>Packages &amp;&amp; upgrade</source>
-            <translation>Pakete &amp;&amp; Upgrade</translation>
+            <source>Restarts on the old version</source>
+            <translation>Startet mit der alten Version neu</translation>
+        </message>
+        <message>
+            <source>Stays down after a restart</source>
+            <translation>Bleibt nach einem Neustart aus</translation>
+        </message>
+        <message>
+            <source>Fails its verification after an upgrade</source>
+            <translation>Besteht die Prüfung nach einem Upgrade nicht</translation>
+        </message>
+        <message>
+            <source>Has a full disk</source>
+            <translation>Hat eine volle Festplatte</translation>
+        </message>
+        <message>
+            <source>Interrupts uploads</source>
+            <translation>Bricht Uploads ab</translation>
+        </message>
+        <message>
+            <source>Responds slowly</source>
+            <translation>Antwortet langsam</translation>
+        </message>
+        <message>
+            <source>Does not respond</source>
+            <translation>Antwortet nicht</translation>
+        </message>
+        <message>
+            <source>Sends invalid responses</source>
+            <translation>Sendet ungültige Antworten</translation>
+        </message>
+        <message>
+            <source>Responds with server errors</source>
+            <translation>Antwortet mit Serverfehlern</translation>
+        </message>
+        <message>
+            <source>Presents an untrusted certificate</source>
+            <translation>Zeigt ein nicht vertrauenswürdiges Zertifikat</translation>
         </message>
         <message>
             <source>&amp;Practice clusters</source>
@@ -5316,28 +5364,20 @@ SHA-256 %4</translation>
             <translation>%1 wird gestartet.</translation>
         </message>
         <message>
+            <source>Changing %1.</source>
+            <translation>%1 wird geändert.</translation>
+        </message>
+        <message>
+            <source>Power o&amp;ff</source>
+            <translation>&amp;Ausschalten</translation>
+        </message>
+        <message>
+            <source>Power o&amp;n</source>
+            <translation>&amp;Einschalten</translation>
+        </message>
+        <message>
             <source>Starting three practice nodes. This takes some seconds.</source>
             <translation>Drei Übungsknoten werden gestartet. Das dauert einige Sekunden.</translation>
-        </message>
-        <message>
-            <source>The practice cluster can't be started: %1</source>
-            <translation>Der Übungscluster lässt sich nicht starten: %1</translation>
-        </message>
-        <message>
-            <source>Install Quorate again</source>
-            <translation>Installieren Sie Quorate neu</translation>
-        </message>
-        <message>
-            <source>The practice cluster did not stop: %1</source>
-            <translation>Der Übungscluster hat nicht angehalten: %1</translation>
-        </message>
-        <message>
-            <source>The practice cluster did not start: %1</source>
-            <translation>Der Übungscluster ist nicht gestartet: %1</translation>
-        </message>
-        <message>
-            <source>Look at the logs in %1</source>
-            <translation>Sehen Sie sich die Protokolle in %1 an</translation>
         </message>
         <message>
             <source>Not connected</source>
@@ -5611,12 +5651,28 @@ SHA-256 %4</translation>
             <translation>Quelle</translation>
         </message>
         <message>
-            <source>next</source>
-            <translation>als Nächstes</translation>
+            <source>Drain</source>
+            <translation>Räumen</translation>
         </message>
         <message>
-            <source>waiting</source>
-            <translation>wartet</translation>
+            <source>Restart</source>
+            <translation>Neustart</translation>
+        </message>
+        <message>
+            <source>Verify</source>
+            <translation>Kontrolle</translation>
+        </message>
+        <message>
+            <source>Final steps</source>
+            <translation>Abschluss</translation>
+        </message>
+        <message>
+            <source>not started</source>
+            <translation>nicht begonnen</translation>
+        </message>
+        <message>
+            <source>incomplete</source>
+            <translation>unvollständig</translation>
         </message>
         <message>
             <source>Step %1: %2</source>
@@ -5631,8 +5687,12 @@ SHA-256 %4</translation>
             <translation>Diese Prüfung muss innerhalb von %1 gelingen:</translation>
         </message>
         <message>
-            <source>not started</source>
-            <translation>nicht begonnen</translation>
+            <source>next</source>
+            <translation>als Nächstes</translation>
+        </message>
+        <message>
+            <source>waiting</source>
+            <translation>wartet</translation>
         </message>
         <message>
             <source>resuming</source>
@@ -5683,8 +5743,8 @@ SHA-256 %4</translation>
             <translation>Dauer</translation>
         </message>
         <message>
-            <source>Limit</source>
-            <translation>Grenze</translation>
+            <source>Timeout</source>
+            <translation>Timeout</translation>
         </message>
         <message>
             <source>passed</source>
@@ -5799,6 +5859,14 @@ SHA-256 %4</translation>
             <translation>Ich akzeptiere: %1</translation>
         </message>
         <message>
+            <source>Retry on %1</source>
+            <translation>Auf %1 wiederholen</translation>
+        </message>
+        <message>
+            <source>Check again</source>
+            <translation>Erneut prüfen</translation>
+        </message>
+        <message>
             <source>closed %1</source>
             <translation>geschlossen %1</translation>
         </message>
@@ -5825,14 +5893,6 @@ SHA-256 %4</translation>
         <message>
             <source>Nothing is left to undo. The report can be saved.</source>
             <translation>Es ist nichts mehr zurückzunehmen. Der Bericht lässt sich speichern.</translation>
-        </message>
-        <message>
-            <source>Steps</source>
-            <translation>Schritte</translation>
-        </message>
-        <message>
-            <source>Plan again…</source>
-            <translation>Neu planen…</translation>
         </message>
         <message>
             <source>Save the report…</source>
@@ -5875,6 +5935,30 @@ SHA-256 %4</translation>
             <translation>Lauf %1</translation>
         </message>
         <message>
+            <source>End and plan again…</source>
+            <translation>Beenden und neu planen…</translation>
+        </message>
+        <message>
+            <source>Plan again…</source>
+            <translation>Neu planen…</translation>
+        </message>
+        <message>
+            <source>End this run and plan again?</source>
+            <translation>Diesen Lauf beenden und neu planen?</translation>
+        </message>
+        <message>
+            <source>End and plan again</source>
+            <translation>Beenden und neu planen</translation>
+        </message>
+        <message>
+            <source>Keep the run</source>
+            <translation>Lauf beibehalten</translation>
+        </message>
+        <message>
+            <source>A new plan then opens with the same choices. Nothing is installed until you start it.</source>
+            <translation>Danach öffnet sich ein neuer Plan mit denselben Einstellungen. Installiert wird erst, wenn Sie ihn starten.</translation>
+        </message>
+        <message>
             <source>The run starts when the maintenance window opens at %1. Keep Quorate running until then.</source>
             <translation>Der Lauf startet mit dem Beginn des Wartungsfensters (%1). Lassen Sie Quorate bis dahin geöffnet.</translation>
         </message>
@@ -5895,10 +5979,6 @@ SHA-256 %4</translation>
             <translation>Keine</translation>
         </message>
         <message>
-            <source>Keep the run</source>
-            <translation>Lauf beibehalten</translation>
-        </message>
-        <message>
             <source>Save and continue</source>
             <translation>Speichern und fortfahren</translation>
         </message>
@@ -5911,12 +5991,32 @@ SHA-256 %4</translation>
             <translation>Sie bestätigen, dass dies von Hand zurückgenommen wurde: %1. An den Cluster wird nichts gesendet; Ihr Name wird festgehalten.</translation>
         </message>
         <message>
-            <source>Folder for the report</source>
-            <translation>Ordner für den Bericht</translation>
+            <source>Progress</source>
+            <translation>Fortschritt</translation>
+        </message>
+        <message>
+            <source>Phases</source>
+            <translation>Phasen</translation>
+        </message>
+        <message>
+            <source>Timeline</source>
+            <translation>Zeitverlauf</translation>
+        </message>
+        <message>
+            <source>List all steps</source>
+            <translation>Alle Schritte auflisten</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>Schritte</translation>
         </message>
         <message>
             <source>The report is saved</source>
             <translation>Der Bericht ist gespeichert</translation>
+        </message>
+        <message>
+            <source>Folder for the report</source>
+            <translation>Ordner für den Bericht</translation>
         </message>
         <message>
             <source>Outcome</source>
@@ -6223,6 +6323,10 @@ SHA-256 %4</translation>
             <translation>Pakete (*.qpkg)</translation>
         </message>
         <message>
+            <source>Use a practice package</source>
+            <translation>Übungspaket verwenden</translation>
+        </message>
+        <message>
             <source>Upgrades from</source>
             <translation>Upgrade von</translation>
         </message>
@@ -6427,6 +6531,18 @@ SHA-256 %4</translation>
         <message>
             <source>it is not a regular file</source>
             <translation>es ist keine gewöhnliche Datei</translation>
+        </message>
+        <message>
+            <source>Other users can access %1</source>
+            <translation>Andere Benutzer können auf %1 zugreifen</translation>
+        </message>
+        <message>
+            <source>Move the file into your user folder, and remove the access of Everyone and Users on the Security tab of its properties</source>
+            <translation>Verschieben Sie die Datei in Ihren Benutzerordner und entziehen Sie „Jeder“ und „Benutzer“ in den Eigenschaften unter „Sicherheit“ den Zugriff</translation>
+        </message>
+        <message>
+            <source>Make the file private with chmod 600</source>
+            <translation>Schützen Sie die Datei mit chmod 600</translation>
         </message>
         <message>
             <source>%1 is larger than %2</source>
@@ -11866,8 +11982,8 @@ Ausgeliefert von %2</translation>
             <translation>%1 hat das Paket %2, die meisten anderen nicht</translation>
         </message>
         <message>
-            <source>Make a plan that brings all nodes to one version (Packages &amp; upgrade)</source>
-            <translation>Erstellen Sie einen Plan, der alle Knoten auf eine Version bringt (Pakete &amp; Upgrade)</translation>
+            <source>Make a plan that brings all nodes to one version (on the Upgrade tab)</source>
+            <translation>Erstellen Sie auf der Registerkarte „Upgrade“ einen Plan, der alle Knoten auf dieselbe Version bringt</translation>
         </message>
         <message>
             <source>Stage %1 on every node</source>
@@ -13587,8 +13703,8 @@ Ausgeliefert von %2</translation>
             <translation>%1 kam mit einer anderen Version als der Zielversion zurück</translation>
         </message>
         <message>
-            <source>Look at the node's upgrade log. Resume only looks again; to install again, end this run and make a new plan.</source>
-            <translation>Sehen Sie sich das Upgrade-Protokoll des Knotens an. Beim Fortsetzen wird nur neu nachgesehen; um noch einmal zu installieren, beenden Sie diesen Lauf und erstellen Sie einen neuen Plan.</translation>
+            <source>Read the node's upgrade log. To repeat the installation, end this run and plan again.</source>
+            <translation>Lesen Sie das Upgrade-Protokoll des Knotens. Um die Installation zu wiederholen, beenden Sie diesen Lauf und planen Sie neu.</translation>
         </message>
         <message>
             <source>%1 came back, and its own verification failed</source>
@@ -13789,10 +13905,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>The run continues with it, and your name is recorded</source>
             <translation>Der Lauf wird damit fortgesetzt, und Ihr Name wird protokolliert</translation>
-        </message>
-        <message>
-            <source>Check again</source>
-            <translation>Erneut prüfen</translation>
         </message>
         <message>
             <source>Everything is looked at again before anything is sent</source>
@@ -15339,14 +15451,6 @@ Ausgeliefert von %2</translation>
         <message>
             <source>Bring the server back first</source>
             <translation>Bringen Sie zuerst den Server zurück</translation>
-        </message>
-        <message>
-            <source>Non-owners can read %1</source>
-            <translation>Andere als der Besitzer können %1 lesen</translation>
-        </message>
-        <message>
-            <source>Take their rights away: chmod 600 on that file</source>
-            <translation>Nehmen Sie ihnen die Rechte: chmod 600 auf diese Datei</translation>
         </message>
         <message>
             <source>%1 does not say that it is for the authority of this cluster</source>
@@ -17002,14 +17106,6 @@ quoratectl BEFEHL --help zeigt die Optionen eines Befehls.
         <message>
             <source>--days needs a number of days</source>
             <translation>--days braucht eine Zahl von Tagen</translation>
-        </message>
-        <message>
-            <source>Others can read %1</source>
-            <translation>Andere können %1 lesen</translation>
-        </message>
-        <message>
-            <source>Let only its owner read it: chmod 600</source>
-            <translation>Lassen Sie sie nur den Besitzer lesen: chmod 600</translation>
         </message>
         <message>
             <source>exit with 1 if a certificate expires within N days</source>

@@ -125,6 +125,9 @@ bool DemoDriver::isThere()
 {
     auto* service = cluster();
     if (service == nullptr) {
+        if (m_options.packageFile.isEmpty() && !std::exchange(m_hasAskedForCluster, true)) {
+            press(QStringLiteral("welcomePracticeButton"));
+        }
         return false;
     }
     const auto status = service->status();
@@ -178,6 +181,9 @@ bool DemoDriver::openWizard()
         // The methods that take files come first.
         return press(
             QStringLiteral("method-%1").arg(wizard->controller().methods().front().id.value));
+    }
+    if (m_options.packageFile.isEmpty()) {
+        return press(QStringLiteral("practicePackageButton"));
     }
     if (auto* edit = window().findChild<QLineEdit*>(QStringLiteral("packageEdit"))) {
         edit->setText(m_options.packageFile);

@@ -16,7 +16,8 @@ namespace quorate::app {
 /// Automates the guided upgrade of a practice cluster: clicks the buttons of the real window, saves
 /// a screenshot of each stage and the run's report, then quits. Resumes a run that was cut short,
 /// if there is one. With a checksum it upgrades a real cluster over SSH instead, but only one whose
-/// environment is "test". Refuses any other kind of cluster.
+/// environment is "test". Refuses any other kind of cluster. Without a cluster and a package, it
+/// lets the window make both.
 class DemoDriver final : public QObject {
     Q_OBJECT
 
@@ -72,6 +73,7 @@ private:
     int m_pictures = 0;
     std::optional<RunId> m_run;
     int m_picturedStep = 0;
+    bool m_hasAskedForCluster = false;
     bool m_ended = false;
 };
 

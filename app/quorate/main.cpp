@@ -60,9 +60,10 @@ Arguments parseArguments(const QCoreApplication& app)
         QStringLiteral("Play the guided upgrade of a practice cluster, or with --sha256 of a test "
                        "cluster over SSH; pictures and report go into DIR."),
         QStringLiteral("DIR"));
-    const QCommandLineOption package(QStringLiteral("package"),
-                                     QStringLiteral("The package for --demo-drive."),
-                                     QStringLiteral("FILE"));
+    const QCommandLineOption package(
+        QStringLiteral("package"),
+        QStringLiteral("The package for --demo-drive; by default a practice package."),
+        QStringLiteral("FILE"));
     const QCommandLineOption sha256(
         QStringLiteral("sha256"),
         QStringLiteral("The checksum of a vendor's file given with --package."),

@@ -3,6 +3,7 @@
 
 #include "core/base/Secret.h"
 #include "core/base/Text.h"
+#include "core/os/Os.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -37,6 +38,19 @@ Result<void> openPlainFile(QFile& file, const char* code, QIODevice::OpenMode ho
         return fail(unreadable(file, code, file.errorString()));
     }
     return {};
+}
+
+Result<void> requirePrivate(const QFile& file, const char* code, QFile::Permissions forbidden)
+{
+    if (!os::permissionsOf(file).testAnyFlags(forbidden)) {
+        return {};
+    }
+    return fail(ErrorKind::Precondition, QString::fromLatin1(code),
+                QStringLiteral("Other users can access %1").arg(file.fileName()),
+                os::family() == os::Family::Windows
+                    ? QStringLiteral("Move the file into your user folder, and remove the access "
+                                     "of Everyone and Users on the Security tab of its properties")
+                    : QStringLiteral("Make the file private with chmod 600"));
 }
 
 Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax, const char* code)

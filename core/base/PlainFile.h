@@ -11,6 +11,10 @@ namespace quorate {
 /// FIFOs, devices, sockets and folders, which could block forever. Fails with Storage error `code`.
 [[nodiscard]] Result<void> openPlainFile(QFile& file, const char* code = "cannot-read",
                                          QIODevice::OpenMode how = {});
+/// Fails with Precondition error `code` if the file grants one of the `forbidden` permissions.
+[[nodiscard]] Result<void> requirePrivate(const QFile& file, const char* code,
+                                          QFile::Permissions forbidden = QFile::ReadGroup
+                                                                         | QFile::ReadOther);
 /// Reads the whole file. Validation error "file-too-large" if it exceeds `bytesMax`. Leaves no
 /// other copy of the bytes in memory.
 [[nodiscard]] Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax,

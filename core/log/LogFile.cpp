@@ -173,7 +173,7 @@ private:
         }
         const QString folder = folderOf(m_home);
         QDir().mkdir(folder, kReadWrite | QFileDevice::ExeOwner);
-        for (int number = 1; number <= kWritersMax; ++number) {
+        for (int number = 1; number <= kWritersMax && QDir(folder).exists(); ++number) {
             m_stem = QDir(folder).filePath(
                 number == 1 ? m_program : QStringLiteral("%1-%2").arg(m_program).arg(number));
             auto lock = std::make_unique<QLockFile>(m_stem + QLatin1String(".lock"));

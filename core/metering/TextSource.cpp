@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/metering/TextSource.h"
 
+#include "core/os/Os.h"
+
 #include <algorithm>
 
 namespace quorate::metering {
@@ -43,7 +45,8 @@ Result<TextSource> TextSource::open(QIODevice& device, const QString& encoding)
     head = source.nextBytes(4096);
     if (!encoding.isEmpty()) {
         source.m_decoder = QStringDecoder(encoding.toLatin1().constData());
-        if (!source.m_decoder.isValid()) {
+        source.m_codePage = os::codePage(encoding);
+        if (!source.m_decoder.isValid() && source.m_codePage.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("unknown-encoding"),
                         QStringLiteral("There is no encoding \"%1\"").arg(encoding),
                         QStringLiteral("Name it like UTF-8, UTF-16, windows-1252 or windows-1251"));
@@ -85,6 +88,12 @@ bool TextSource::read(std::string& text)
     const QByteArray piece = std::exchange(m_head, {}) + nextBytes(kPieceBytes);
     if (m_decoder.isValid()) {
         text += QString(m_decoder(piece)).toStdString();
+    } else if (!m_codePage.isEmpty()) {
+        QString characters = QString::fromLatin1(piece);
+        for (QChar& character : characters) {
+            character = m_codePage.at(character.unicode());
+        }
+        text += characters.toStdString();
     } else {
         text.append(piece.constData(), std::size_t(piece.size()));
     }

@@ -35,6 +35,7 @@ private:
     QByteArray m_head; ///< read to detect the encoding, and not yet passed on
     std::optional<Error> m_error;
     QStringDecoder m_decoder; ///< invalid if no conversion is needed
+    QString m_codePage;       ///< replaces the decoder where Qt lacks the encoding
 };
 
 /// Reads a file line by line, or a table row by row.

@@ -6,9 +6,11 @@
 #include "core/net/HttpRoute.h"
 #include "core/net/TrustStore.h"
 
+#include <QCoreApplication>
 #include <QHostAddress>
 #include <QNetworkProxyFactory>
 #include <QRegularExpression>
+#include <QThreadPool>
 
 #include <curl/curl.h>
 
@@ -69,6 +71,24 @@ bool isProxy(const QNetworkProxy& proxy)
            || proxy.type() == kTlsProxy;
 }
 
+QNetworkProxy proxyOfSystem(const QUrl& url)
+{
+    const QNetworkProxy none(QNetworkProxy::NoProxy);
+    const QNetworkProxy proxy =
+        QNetworkProxyFactory::systemProxyForQuery(QNetworkProxyQuery(url)).value(0, none);
+    return proxy.type() == kTlsProxy ? none : proxy; // from Qt, it means one that cannot tunnel
+}
+
+/// Not the global pool, where a poll would wait for the checksum of a large package.
+QThreadPool& lookUpThreads()
+{
+    static const auto threads = [] {
+        qAddPostRoutine([] { lookUpThreads().waitForDone(); });
+        return std::make_unique<QThreadPool>();
+    }();
+    return *threads;
+}
+
 } // namespace
 
 std::optional<QNetworkProxy> proxyOfUrl(const QUrl& url)
@@ -91,28 +111,46 @@ std::optional<QNetworkProxy> proxyOfUrl(const QUrl& url)
     return std::nullopt;
 }
 
-QNetworkProxy ProxyChoice::proxyFor(const QUrl& url)
+ProxyChoice::ProxyChoice(std::optional<QNetworkProxy> fixed, AskSystem askSystem)
+    : m_fixed(std::move(fixed))
+    , m_askSystem(askSystem ? std::move(askSystem) : proxyOfSystem)
+{}
+
+void ProxyChoice::choose(const QUrl& url, QObject* context,
+                         std::function<void(const QNetworkProxy&)> use)
+{
+    const Async<QNetworkProxy> answer = lookUp(url);
+    if (answer.isFinished()) {
+        use(*answer.result());
+        return;
+    }
+    deliver(answer, context,
+            [use = std::move(use)](const Result<QNetworkProxy>& proxy) { use(*proxy); });
+}
+
+Async<QNetworkProxy> ProxyChoice::lookUp(const QUrl& url)
 {
     const QString host = url.host();
     if (m_fixed) {
-        return *m_fixed;
+        return ready<QNetworkProxy>(*m_fixed);
     }
     if (host == QStringLiteral("localhost") || QHostAddress(host).isLoopback()) {
-        return QNetworkProxy(QNetworkProxy::NoProxy);
+        return ready<QNetworkProxy>(QNetworkProxy(QNetworkProxy::NoProxy));
     }
     if (const auto named = proxyOfEnvironment(url)) {
-        return *named;
+        return ready<QNetworkProxy>(*named);
     }
     Answer& known = m_answers[hostPortText(host, url.port(443))];
-    if (!known.age.isValid() || known.age.hasExpired(kProxyKept.count())) {
-        const auto proxies = QNetworkProxyFactory::systemProxyForQuery(QNetworkProxyQuery(url));
-        known.proxy = proxies.value(0, QNetworkProxy(QNetworkProxy::NoProxy));
-        if (known.proxy.type() == kTlsProxy) { // from Qt, it means a proxy that cannot tunnel
-            known.proxy = QNetworkProxy(QNetworkProxy::NoProxy);
-        }
+    const bool isNew = !known.age.isValid();
+    if (isNew || (known.latest.isFinished() && known.age.hasExpired(kProxyKept.count()))) {
+        known.expired = isNew ? std::nullopt : std::optional(*known.latest.result());
+        const Resolver<QNetworkProxy> found;
+        known.latest = found.future();
         known.age.start();
+        lookUpThreads().start([found, url, ask = m_askSystem] { found.resolve(ask(url)); });
     }
-    return known.proxy;
+    return known.expired && !known.latest.isFinished() ? ready<QNetworkProxy>(*known.expired)
+                                                       : known.latest;
 }
 
 QString proxyText(const QNetworkProxy& proxy)

@@ -3,9 +3,11 @@
 
 #include "core/base/Secret.h"
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QSslConfiguration>
+#include <QThread>
 
 #include <curl/curl.h>
 
@@ -132,7 +134,12 @@ TlsPolicy::~TlsPolicy() = default;
 std::shared_ptr<const TlsPolicy> TlsPolicy::make(TrustPolicy trust, const ClientIdentity& identity)
 {
     // The clients of one cluster are made in a row, and decoding takes a millisecond for each.
-    thread_local std::weak_ptr<const TlsPolicy> last;
+    // Other threads have no cache: see the note on thread_local in core/os/WindowsConsole.cpp.
+    static std::weak_ptr<const TlsPolicy> lastOfMainThread;
+    std::weak_ptr<const TlsPolicy> unused;
+    const QCoreApplication* app = QCoreApplication::instance();
+    auto& last =
+        app != nullptr && app->thread() == QThread::currentThread() ? lastOfMainThread : unused;
     if (const auto same = last.lock();
         same && same->m_trust == trust && same->m_material->identity == identity) {
         return same;

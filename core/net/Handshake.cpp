@@ -117,8 +117,11 @@ public:
         url.setScheme(QStringLiteral("https"));
         url.setHost(target);
         url.setPort(endpoint.port);
-        m_socket.setProxy(ProxyChoice(options.route.proxy).proxyFor(url));
-        m_socket.connectToHost(target, static_cast<quint16>(endpoint.port));
+        ProxyChoice(options.route.proxy)
+            .choose(url, this, [this, target, port = endpoint.port](const QNetworkProxy& proxy) {
+                m_socket.setProxy(proxy);
+                m_socket.connectToHost(target, static_cast<quint16>(port));
+            });
     }
 
     Async<Served> future(std::stop_token stop)

@@ -144,7 +144,12 @@ void HttpClient::launchNext(const QString& server)
         waiting.pop_front();
         if (exchange && !exchange->hasEnded()) { // it may have timed out in the queue
             m_launched[server].insert(exchange);
-            exchange->launch(*m_loop, m_proxies->proxyFor(exchange->url()));
+            m_proxies->choose(exchange->url(), exchange,
+                              [this, exchange](const QNetworkProxy& proxy) {
+                                  if (!exchange->hasEnded()) {
+                                      exchange->launch(*m_loop, proxy);
+                                  }
+                              });
         }
     }
 }

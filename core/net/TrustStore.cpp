@@ -43,7 +43,7 @@ QString keyText(const QSslCertificate& certificate)
         return key.length() == 256 || key.length() == 384 || key.length() == 521
                    ? QStringLiteral("EC P-%1").arg(key.length())
                    : QStringLiteral("EC %1").arg(key.length());
-    case QSsl::Opaque: break;
+    default: break; // newer versions of Qt have more
     }
     const QByteArray der = certificate.toDer();
     const auto* at = reinterpret_cast<const unsigned char*>(der.constData());

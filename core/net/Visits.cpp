@@ -3,6 +3,7 @@
 #include "core/net/Handshake.h"
 #include "core/net/TrustStore.h"
 
+#include <QCoreApplication>
 #include <QHostAddress>
 #include <QHostInfo>
 #include <QRegularExpression>
@@ -183,15 +184,13 @@ Async<std::vector<Visit>> visitOne(const TlsEndpoint& endpoint, const HandshakeO
     return out.future();
 }
 
-Async<std::vector<Visit>> visitAll(TlsEndpoint endpoint, std::stop_token stop, Millis limit,
-                                   const LookUpHost& lookUp)
+namespace {
+
+Async<std::vector<Visit>> visitThrough(const QNetworkProxy& proxy, const TlsEndpoint& endpoint,
+                                       const std::stop_token& stop, Millis limit,
+                                       const LookUpHost& lookUp)
 {
-    QUrl url;
-    url.setScheme(QStringLiteral("https"));
-    url.setHost(endpoint.host);
-    url.setPort(endpoint.port);
     const bool isAddress = !QHostAddress(endpoint.host).isNull();
-    const QNetworkProxy proxy = ProxyChoice().proxyFor(url);
     const bool isDirect = proxy.type() == QNetworkProxy::NoProxy;
     const Resolver<QStringList> found;
     if (isAddress || !isDirect) {
@@ -230,6 +229,23 @@ Async<std::vector<Visit>> visitAll(TlsEndpoint endpoint, std::stop_token stop, M
                 });
         });
     return out.future();
+}
+
+} // namespace
+
+Async<std::vector<Visit>> visitAll(TlsEndpoint endpoint, std::stop_token stop, Millis limit,
+                                   const LookUpHost& lookUp)
+{
+    QUrl url;
+    url.setScheme(QStringLiteral("https"));
+    url.setHost(endpoint.host);
+    url.setPort(endpoint.port);
+    const Resolver<QNetworkProxy> found;
+    ProxyChoice().choose(url, QCoreApplication::instance(),
+                         [found](const QNetworkProxy& proxy) { found.resolve(proxy); });
+    return andThen(found.future(), [=](const QNetworkProxy& proxy) {
+        return visitThrough(proxy, endpoint, stop, limit, lookUp);
+    });
 }
 
 } // namespace quorate::net

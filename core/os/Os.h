@@ -46,6 +46,10 @@ void syncFolder(const QString& folder);
 /// The root certificates (DER) of a system that keeps them where OpenSSL does not look.
 [[nodiscard]] QByteArrayList nativeRoots();
 
+/// The 256 characters of a single-byte encoding such as windows-1251. Empty if it is unknown, or if
+/// Qt has to provide such encodings on this system.
+[[nodiscard]] QString codePage(const QString& encoding);
+
 /// Prevents child processes from inheriting the open file.
 void keepFromChildren(std::FILE* file);
 

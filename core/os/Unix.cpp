@@ -138,6 +138,8 @@ QByteArray fileIdentity(const QString& path)
                : QByteArray();
 }
 
+QString codePage(const QString& /*encoding*/) { return {}; }
+
 QFileDevice::Permissions permissionsOf(const QFileDevice& file) { return file.permissions(); }
 
 bool makePrivate(const QString& path)

@@ -112,6 +112,11 @@ private:
 
 void prepareProcess()
 {
+#ifdef __MINGW32__
+    // When a std::thread ends, MinGW frees its thread_local objects before it destroys them. Qt has
+    // such an object for regular expressions that are compiled to machine code.
+    qputenv("QT_ENABLE_REGEXP_JIT", "0");
+#endif
     for (std::FILE* file : {stdin, stdout, stderr}) {
         if (_fileno(file) < 0) { // a program with a window may have no streams
             continue;

@@ -3,6 +3,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <qt_windows.h>
 
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <numeric>
 
 namespace quorate::os {
 namespace {
@@ -48,7 +50,41 @@ void syncFolder(const QString& /*folder*/) {} // NTFS journals renames
 
 QByteArray fileIdentity(const QString& path)
 {
-    return QFileInfo::exists(path) ? "there" : ""; // an open file cannot be moved or deleted
+    const HANDLE file = CreateFileW(QDir::toNativeSeparators(path).toStdWString().c_str(), 0,
+                                    FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
+                                    OPEN_EXISTING, 0, nullptr);
+    if (file == INVALID_HANDLE_VALUE) {
+        return {};
+    }
+    BY_HANDLE_FILE_INFORMATION about{};
+    GetFileInformationByHandle(file, &about);
+    CloseHandle(file);
+    return QByteArray::number(quint64(about.dwVolumeSerialNumber)) + ':'
+           + QByteArray::number((quint64(about.nFileIndexHigh) << 32) | about.nFileIndexLow);
+}
+
+QString codePage(const QString& encoding)
+{
+    constexpr UINT kIso8859 = 28590;
+    constexpr UINT kKoi8R = 20866;
+    constexpr int kSize = 256;
+    static const QRegularExpression numbered(
+        QStringLiteral(R"(^(?:windows-?|cp|ibm|(iso-?8859-))(\d+)$)"));
+    const QString name = encoding.toLower();
+    const QRegularExpressionMatch match = numbered.match(name);
+    const UINT page = name == u"koi8-r"
+                          ? kKoi8R
+                          : match.captured(2).toUInt() + (match.hasCaptured(1) ? kIso8859 : 0);
+    CPINFO info{};
+    if (page <= CP_THREAD_ACP || GetCPInfo(page, &info) == 0 || info.MaxCharSize != 1) {
+        return {};
+    }
+    std::array<char, kSize> bytes{};
+    std::iota(bytes.begin(), bytes.end(), '\0');
+    std::array<wchar_t, kSize> characters{};
+    return MultiByteToWideChar(page, 0, bytes.data(), kSize, characters.data(), kSize) == kSize
+               ? QString::fromWCharArray(characters.data(), kSize)
+               : QString();
 }
 
 void keepFromChildren(std::FILE* file)

@@ -171,7 +171,7 @@ void compareRest(Parity& parity, const ClusterSnapshot& snapshot)
                  .node = matrix.nodes[at],
                  .nodeName = name,
                  .text = isVersion ? QStringLiteral("Make a plan that brings all nodes to one "
-                                                    "version (Packages & upgrade)")
+                                                    "version (on the Upgrade tab)")
                                    : QStringLiteral("Stage %1 on every node").arg(row.title)});
         }
     }

@@ -165,6 +165,9 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
     out += QStringLiteral("<title>%1</title></head><body>\n<h1>%1</h1>\n").arg(escaped(view.title));
     out += QStringLiteral("<p class=\"result\">%1: %2</p>\n")
                .arg(escaped(run::toString(view.phase)), escaped(view.sentence));
+    if (!view.cause.isEmpty()) {
+        out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause));
+    }
     out += factsList(view, plan, now);
     out += attentionText(view);
     out += heading(QStringLiteral("Versions")) + nodesTable(nodeLines(plan, history));

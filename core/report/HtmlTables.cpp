@@ -118,14 +118,17 @@ QString nodesTable(const std::vector<NodeLine>& nodes)
 
 QString obligationsTable(const run::RunView& view)
 {
-    if (view.obligations.empty()) {
-        return QStringLiteral("<p>None.</p>\n");
-    }
     QString rows;
     for (const run::ObligationView& obligation : view.obligations) {
+        if (!obligation.openedAt) {
+            continue;
+        }
         const bool isOpen = obligation.isOpen();
         rows += row({obligation.text(), timeText(obligation.openedAt),
                      isOpen ? QStringLiteral("still open") : timeText(obligation.closedAt)});
+    }
+    if (rows.isEmpty()) {
+        return QStringLiteral("<p>None.</p>\n");
     }
     return table(
         {QStringLiteral("To be undone"), QStringLiteral("Since"), QStringLiteral("Undone")}, rows);

@@ -54,8 +54,7 @@ constexpr Wording kWordings[] = {
     {"limit-passed", "\"%2\" on %1 takes longer than its limit",
      "Look at the node's own console. Then wait again, or cancel the run."},
     {"wrong-version", "%1 came back on another version than the target",
-     "Look at the node's upgrade log. Resume only looks again; to install again, end this run and "
-     "make a new plan."},
+     "Read the node's upgrade log. To repeat the installation, end this run and plan again."},
     {"verification-failed", "%1 came back, and its own verification failed",
      "Repair the node with its vendor's tools, then resume."},
     {"obligation-unverified", "\"%2\" was done on %1, but it cannot be seen",

@@ -133,6 +133,7 @@ struct RunState {
     std::optional<Attention> attention;
     bool pauseWished = false;
     bool problem = false; ///< a person ended the run because of a problem
+    QString cause;        ///< that problem, for display
     LeaseState lease = LeaseState::None;
     std::vector<VotersPoint> votersSeen;
     std::vector<NodeId> nodesDown;    ///< stopped by the outage that is under way

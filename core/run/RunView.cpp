@@ -69,6 +69,16 @@ bool answersStep(RunCommand command)
     return false;
 }
 
+bool Attention::isFailure() const
+{
+    static const QStringList problems{
+        QStringLiteral("operation-failed"),    QStringLiteral("wrong-version"),
+        QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
+        QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified"),
+        QStringLiteral("connection-lost"),     QStringLiteral("job-lost")};
+    return problems.contains(code);
+}
+
 QString ObligationView::text() const
 {
     return !node || title.contains(node->value) ? title

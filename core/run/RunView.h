@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/procedure/Plan.h"
+#include "core/run/Phases.h"
 
 namespace quorate::run {
 
@@ -45,6 +45,7 @@ struct StepView {
     QString lookFor{};
     QString link{}; ///< http or https
     procedure::Span span = procedure::Span::None;
+    StepPhase phase = StepPhase::Own;
     bool operator==(const StepView&) const = default;
 };
 
@@ -81,6 +82,8 @@ struct Attention {
     QString unharmed; ///< what is unharmed
     QString next;     ///< the safe next step
     std::optional<Error> error;
+    /// Whether the work itself went wrong. A run that is ended during such a pause has failed.
+    [[nodiscard]] bool isFailure() const;
     bool operator==(const Attention&) const = default;
 };
 
@@ -138,6 +141,13 @@ struct RunView : RunSummary {
     procedure::Window window{};
     std::optional<TimePoint> waitsUntil{}; ///< set while the run waits for its window to open
     QString advice{}; ///< what to do now, because a connection that cannot be reopened is silent
+    bool isEnding = false;     ///< paused while it was being cancelled
+    bool isUnverified = false; ///< the nodes report no version
+    QString cause{};           ///< the failure after which a person ended the run
+    // With `window` and `packagePath`, the choices from which the plan was made.
+    ProcedureId method{};
+    std::map<QString, QString> parameters{};
+    QStringList morePackagePaths{};
     bool operator==(const RunView&) const = default;
 };
 /// Marks all open obligations as closed, after a person has resolved them by hand.

@@ -326,6 +326,20 @@ QString adviceOf(const Plan& plan, const RunState& state)
     return {};
 }
 
+void addChoices(const Plan& plan, RunView& view)
+{
+    view.method = plan.procedure;
+    view.parameters = plan.parameters;
+    if (plan.package) {
+        view.packagePath = plan.package->path;
+        for (const VendorFile& file : plan.package->files) {
+            if (file.path != view.packagePath) {
+                view.morePackagePaths.append(file.path);
+            }
+        }
+    }
+}
+
 void addGuidance(const Plan& plan, const RunState& state, RunView& view)
 {
     view.values = detail::capturedValues(plan, state);
@@ -358,7 +372,9 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.endedAt = state.endedAt;
     view.stepCount = static_cast<int>(plan.steps.size());
     view.order = plan.order;
-    view.packagePath = plan.package ? plan.package->path : QString();
+    addChoices(plan, view);
+    view.cause = state.cause;
+    view.isUnverified = detail::isVersionUnverified(plan);
     view.nodeOut = stillOut(state);
     view.obligations = state.obligations;
     view.votersSeen = state.votersSeen;
@@ -367,12 +383,14 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.stepNumber = isEnded(state.phase) && state.phase == RunPhase::Succeeded
                           ? static_cast<int>(plan.steps.size())
                           : state.current + 1;
-    for (int index = 0; index < static_cast<int>(plan.steps.size()); ++index) {
-        view.steps.push_back(viewOfStep(plan, state, index, now));
+    for (const StepPhase phase : phasesOf(plan)) {
+        view.steps.push_back(viewOfStep(plan, state, static_cast<int>(view.steps.size()), now));
+        view.steps.back().phase = phase;
     }
     if (view.phase == RunPhase::Paused) {
         view.attention = state.live.overlay ? state.live.overlay : state.attention;
         if (view.attention && !state.live.overlay && state.returnTo == RunPhase::Cancelling) {
+            view.isEnding = true;
             view.attention->next =
                 QStringLiteral("This keeps the run from being cancelled cleanly. Solve it and "
                                "continue, or end the run now and leave the node as it is.");

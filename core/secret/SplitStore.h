@@ -5,8 +5,9 @@
 
 namespace quorate::secret {
 
-/// What one entry of the Windows credential store can hold.
-inline constexpr qsizetype kCredentialBytesMax = 2560;
+/// An entry of the Windows credential store holds 2,560 bytes, including what QtKeychain's
+/// encryption adds.
+inline constexpr qsizetype kCredentialBytesMax = 2048;
 
 /// Spreads a secret of more than `entryBytesMax` over several entries of `entries`. The entry that
 /// names the parts is written last, so an interrupted write leaves the previous secret intact.

@@ -26,8 +26,6 @@
 namespace quorate::service {
 namespace {
 
-constexpr auto kStoreName = "quorate.db";
-
 QString programName()
 {
     return QStringLiteral("quorate ") + QCoreApplication::applicationVersion();
@@ -90,7 +88,8 @@ Result<std::unique_ptr<Services>> Services::open(const Options& options)
         return fail(std::move(made).error());
     }
     const auto clock = std::make_shared<const SystemClock>();
-    auto store = store::Store::open(home + QLatin1Char('/') + QLatin1String(kStoreName), *clock);
+    auto store =
+        store::Store::open(home + QLatin1Char('/') + QLatin1String(store::kStoreName), *clock);
     if (!store) {
         return fail(std::move(store).error());
     }

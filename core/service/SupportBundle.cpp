@@ -181,7 +181,7 @@ Result<QStringList> writeSupportBundle(const QString& home, const QString& path,
     QJsonObject settings{{QStringLiteral("window"),
                           bundledWindowSettings(folder.filePath(QStringLiteral("window.ini")))}};
     if (const auto added =
-            addStoredSettings(settings, folder.filePath(QStringLiteral("quorate.db")), clock);
+            addStoredSettings(settings, folder.filePath(QLatin1String(store::kStoreName)), clock);
         !added) {
         problems.append(describe(added.error()));
     }

@@ -9,6 +9,8 @@
 
 namespace quorate::store {
 
+inline constexpr const char* kStoreName = "quorate.db"; ///< in the home folder
+
 /// The SQLite file of a --home folder: WAL, synchronous=FULL, forward-only numbered migrations. A
 /// file from a newer version is rejected. Calls block briefly; use on one thread. Several processes
 /// (GUI and command line) may have it open, and wait up to Database::kBusyMax for a lock. Errors:

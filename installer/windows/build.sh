@@ -6,9 +6,9 @@ cd "$(dirname "$(readlink -f "$0")")/../.."
 
 prefix=$(installer/windows/dependencies.sh)
 readonly prefix build=$PWD/build/windows
-cmake -S . -B "$build" -G Ninja --log-level=WARNING --toolchain installer/windows/mingw.cmake -DCMAKE_BUILD_TYPE=Release \
-  -DCMAKE_CXX_FLAGS_RELEASE='-O1 -DNDEBUG' -DCMAKE_FIND_ROOT_PATH="$prefix" -DCMAKE_PREFIX_PATH="$prefix" -DQUORATE_TESTS=OFF \
-  -DQUORATE_FONT_DIR=/usr/share/fonts/truetype/dejavu -C installer/windows/static-libraries.cmake
+cmake -S . -B "$build" -G Ninja --log-level=WARNING --toolchain installer/windows/clang.cmake -DCMAKE_BUILD_TYPE=Release \
+  -DCMAKE_CXX_FLAGS_RELEASE='-O1 -DNDEBUG' -DCMAKE_FIND_ROOT_PATH="$prefix" -DCMAKE_PREFIX_PATH="$prefix" -DQUORATE_TESTS=ON \
+  -DQUORATE_FONT_DIR=/usr/share/fonts/truetype/dejavu
 cmake --build "$build" -j "$(nproc)" --target quorate quoratectl quorate-sandbox
 cpack --config "$build/CPackConfig.cmake"
 

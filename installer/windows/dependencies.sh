@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Cross-builds Quorate's dependencies for Windows from Debian's source packages, and prints the prefix that holds them.
-# Qt and QtKeychain become DLLs; everything else is static. A package is rebuilt when its function below changes.
+# Qt, QtKeychain and libpq become DLLs; everything else is static. A package is rebuilt when its function below changes.
 set -euo pipefail
 
 readonly here=$(dirname "$(readlink -f "$0")")
@@ -40,26 +40,32 @@ build_openssl() {
   make build_libs
   make install_dev
 }
+# Only libpq, for Qt's PostgreSQL driver.
+build_postgresql-15() {
+  ./configure --host=$target --prefix="$prefix" --with-ssl=openssl --without-{readline,zlib} CFLAGS=-O1 ZIC=true \
+    CPPFLAGS="-I$prefix/include" LDFLAGS="-L$prefix/lib" LIBS='-lcrypt32 -lws2_32 -lgdi32'
+  make -C src/interfaces/libpq install
+  cp src/include/{postgres_ext,pg_config,pg_config_ext,pg_config_os,pg_config_manual}.h "$prefix/include"
+}
 build_nghttp2() {
-  with_configure --enable-lib-only
+  with_configure --enable-lib-only ac_cv_func_clock_gettime=no # its code for that does not link on Windows
   make -C lib install
 }
 build_curl() {
   with_cmake -DBUILD_CURL_EXE=OFF -DHTTP_ONLY=ON -DCURL_USE_OPENSSL=ON -DUSE_NGHTTP2=ON -DCURL_USE_LIBSSH2=OFF -DUSE_LIBIDN2=OFF \
     -DCURL_USE_LIBPSL=OFF -DCURL_CA_BUNDLE=none -DCURL_CA_PATH=none -DOPENSSL_USE_STATIC_LIBS=ON -DCMAKE_C_FLAGS=-DNGHTTP2_STATICLIB
 }
-build_libarchive() {
-  with_cmake -DENABLE_{OPENSSL,CNG,TAR,CPIO,CAT,TEST,WERROR,ICONV,LIBXML2,EXPAT}=OFF
-  rm -f "$prefix"/{bin/libarchive.dll,lib/libarchive.dll.a}
-  [[ ! -e $prefix/lib/libarchive_static.a ]] || mv "$prefix"/lib/libarchive{_static,}.a
+build_libarchive() { # its CMake files crash CMake 3.25 when cross-compiling
+  autoreconf -fi
+  with_configure --disable-{bsdtar,bsdcpio,bsdcat} --without-{openssl,cng,iconv,xml2,expat,bz2lib,lzma,zstd,lz4,libb2}
+  make install-libLTLIBRARIES install-includeHEADERS
 }
 build_yaml-cpp() { with_cmake -DYAML_CPP_BUILD_{TESTS,TOOLS,CONTRIB}=OFF; }
 build_fmtlib() { with_cmake -DFMT_{DOC,TEST}=OFF; }
 build_spdlog() { with_cmake -DSPDLOG_FMT_EXTERNAL=ON -DSPDLOG_BUILD_EXAMPLE=OFF; }
 build_cli11() { with_cmake -DCLI11_BUILD_{TESTS,EXAMPLES,DOCS}=OFF; }
-build_tl-expected() { with_cmake -DEXPECTED_BUILD_{TESTS,PACKAGE}=OFF -DEXPECTED_ENABLE_TESTS=OFF; }
-build_protozero() { cp -r include/protozero "$prefix/include"; }
-build_cpp-httplib() { cp httplib.h "$prefix/include"; }
+# With MinGW it would reject certificates for IP addresses, because old versions lacked inet_pton.
+build_cpp-httplib() { sed 's/^#ifndef __MINGW32__$/#if 1/' httplib.h >"$prefix/include/httplib.h"; }
 build_libharu() {
   with_cmake -DLIBHPDF_SHARED=OFF -DCMAKE_DISABLE_FIND_PACKAGE_PNG=ON
   find "$prefix/lib" -name 'lib*hpdf*.a' ! -name libhpdf.a -exec mv {} "$prefix/lib/libhpdf.a" ';'
@@ -72,23 +78,54 @@ build_jq() {
 }
 build_googletest() { with_cmake; }
 build_qt6-base() {
-  with_qt -DINPUT_opengl=no -DINPUT_openssl=no -DFEATURE_{schannel,system_sqlite,system_zlib}=ON -DQT_BUILD_{EXAMPLES,TESTS}=OFF \
-    -DFEATURE_{dbus,pkg_config,tabletevent,testlib,printsupport,concurrent,sql_odbc,vulkan,direct2d,direct2d1_1,jpeg,gif}=OFF
+  # Without Direct2D, Qt 6.4 refers to an optional font database that it does not build.
+  sed -i 's/^#if QT_CONFIG(directwrite3)$/#if 0/' src/plugins/platforms/windows/qwindowsintegration.cpp
+  with_qt -DINPUT_opengl=no -DINPUT_openssl=no -DFEATURE_{schannel,sql_psql,system_sqlite,system_zlib}=ON -DQT_BUILD_{EXAMPLES,TESTS}=OFF \
+    -DFEATURE_{dbus,pkg_config,tabletevent,printsupport,concurrent,xml,sql_odbc,vulkan,direct2d,direct2d1_1,jpeg,gif}=OFF
 }
-build_qt6-svg() { with_qt; }
-build_qt6-charts() { with_qt; }
-build_qtkeychain() { with_qt -DBUILD_WITH_QT6=ON -DBUILD_{TRANSLATIONS,TEST_APPLICATION}=OFF; }
+# Not every mirror has Debian 12's sources of the next three packages, so they come from neighbouring versions.
+with_qt_module() { # name, folder below src
+  echo "%modules = (\"$1\" => \"\$basedir/src/$2\"); %classnames = (\"qchartglobal.h\" => \"QChartGlobal\");" >sync.profile
+  echo "set(QT_REPO_MODULE_VERSION $(sed -n 's/^#define QT_VERSION_STR "\(.*\)"/\1/p' "$prefix/include/QtCore/qconfig.h"))" >.cmake.conf
+  printf '%s\n' 'cmake_minimum_required(VERSION 3.25)' 'include(.cmake.conf)' "project($1 VERSION \${QT_REPO_MODULE_VERSION} LANGUAGES C CXX)" \
+    'find_package(Qt6 CONFIG REQUIRED COMPONENTS BuildInternals Core Gui Widgets)' 'qt_build_repo()' >CMakeLists.txt
+  rm -rf include
+  with_qt
+}
+build_qt6-svg() {
+  sed -i 's/^ *QT_NO_CONTEXTLESS_CONNECT$/QT_USE_QSTRINGBUILDER/; s/^qt_internal_add_module(Svg$/& GENERATE_CPP_EXPORTS/' src/svg/CMakeLists.txt
+  printf 'add_subdirectory(%s)\n' svg plugins >src/CMakeLists.txt
+  with_qt_module QtSvg svg
+}
+build_qtcharts-opensource-src() {
+  # Qt 6 has no namespace for charts, declares these types itself, and makes QVector the same as QList.
+  grep -rlZ 'QT_CHARTS_NAMESPACE\|QtCharts::' src/charts | xargs -0 sed -i '/^#define QT_CHARTS_NAMESPACE/d; s/\(QT_CHARTS_NAMESPACE\|QtCharts\):://g'
+  sed -i '/^Q_DECLARE_METATYPE(\(QVector\|qreal\)/d' src/charts/animations/*.cpp
+  sed -i '/ replace(QList<QPointF> points);/d' src/charts/xychart/qxyseries.h
+  sed -i '/^void QXYSeries::replace(QList<QPointF>/,/^}/d' src/charts/xychart/qxyseries.cpp
+  sed -i 's/^class QAbstractItemModel;/#include <QAbstractItemModel>/' src/charts/*/*modelmapper.h # for moc
+  cp "$here/charts.cmake" src/charts/CMakeLists.txt
+  echo 'add_subdirectory(charts)' >src/CMakeLists.txt
+  with_qt_module QtCharts charts
+}
+build_qtkeychain() {
+  sed -i '\|/utf-8|d' CMakeLists.txt qtkeychain/CMakeLists.txt # an option of MSVC
+  with_qt -DBUILD_WITH_QT6=ON -DBUILD_{TRANSLATIONS,TEST_APPLICATION}=OFF
+}
 
 mkdir -p "$prefix"/{include,lib} "$cache"/{done,logs}
-for package in zlib sqlite3 qt6-base qt6-svg qt6-charts qtkeychain openssl nghttp2 curl libarchive yaml-cpp fmtlib spdlog cli11 \
-  tl-expected protozero cpp-httplib libharu libonig jq googletest; do
+# These are only headers, and the same for every system.
+(cd /usr && cp -r --parents include/{protozero,tl} share/cmake/tl-expected "$prefix")
+for source in zlib sqlite3 openssl postgresql-15 nghttp2 curl libarchive yaml-cpp fmtlib spdlog cli11 cpp-httplib \
+  libharu libonig jq googletest qt6-base qt6-svg/trixie qtcharts-opensource-src qtkeychain/trixie; do
+  package=${source%/*}
   recipe=$(declare -f "build_$package")
   [[ $(cat "$cache/done/$package" 2>/dev/null) != "$recipe" ]] || continue
   echo "Building $package for Windows" >&2
   work=$cache/sources/$package log=$cache/logs/$package.log
   trap 'tail -n 30 "$log" >&2; echo "$package could not be built. The whole log is $log" >&2' ERR
   (
-    [[ -e $work/fetched ]] || "$here/../debian-source.sh" "$work" "$package"
+    [[ -e $work/fetched ]] || "$here/../debian-source.sh" "$work" "$source"
     touch "$work/fetched"
     cd "$work/$package"-*/
     "build_$package"

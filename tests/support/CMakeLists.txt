@@ -9,6 +9,9 @@ quorate_library(NAME support
   LINKS quorate::base Qt6::Network GTest::gtest GTest::gmock
   PRIVATE_LINKS Qt6::Test)
 quorate_library(NAME support_core SOURCES CoreMain.cpp LINKS quorate::support OWN_HEADERS)
+if(MINGW) # optimising the tests would double the time of their build
+  target_compile_options(quorate_support_core PUBLIC -O0)
+endif()
 if(QUORATE_WIDGETS)
   quorate_library(NAME support_gui SOURCES GuiMain.cpp LINKS quorate::support Qt6::Widgets OWN_HEADERS)
 endif()

@@ -4,7 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <cerrno>
+#ifdef Q_OS_UNIX
 #include <sys/wait.h>
+#endif
 
 namespace quorate::test {
 namespace {
@@ -90,8 +92,12 @@ void ChildProcess::collect() const
 
 bool allChildrenGone()
 {
+#ifdef Q_OS_UNIX
     siginfo_t info{};
     return ::waitid(P_ALL, 0, &info, WEXITED | WNOHANG | WNOWAIT) == -1 && errno == ECHILD;
+#else
+    return true; // no process waits to be reaped there
+#endif
 }
 
 ProgramOutcome runProgram(const QString& program, const QStringList& arguments, Millis limit,

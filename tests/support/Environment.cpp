@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Environment.h"
 
+#include "core/os/Os.h"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -14,6 +16,7 @@ namespace quorate::test {
 
 void prepareProcess()
 {
+    os::prepareProcess();
     QStandardPaths::setTestModeEnabled(true);
     QLocale::setDefault(QLocale::c());
 }

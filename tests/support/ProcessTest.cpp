@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/Os.h"
 #include "tests/support/ChildProcess.h"
 #include "tests/support/Environment.h"
 #include "tests/support/TempDir.h"
@@ -8,8 +9,6 @@
 
 #include <QFileInfo>
 #include <QTcpServer>
-
-#include <csignal>
 
 namespace quorate::test {
 namespace {
@@ -48,7 +47,7 @@ TEST(ChildProcess, IsGoneWhenTheTestGoes)
         process.killNow();
         EXPECT_FALSE(process.isRunning());
     }
-    EXPECT_NE(::kill(static_cast<pid_t>(pid), 0), 0);
+    EXPECT_TRUE(os::commandLineOf(pid).isEmpty());
 }
 
 TEST(ChildProcess, MissingProgramFailsTheTest)

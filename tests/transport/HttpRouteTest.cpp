@@ -62,6 +62,28 @@ TEST_F(Http, ASilentNameServerDoesNotBlockTheEventLoop)
     EXPECT_TRUE(test::waitUntil([] { return silentName().hasGivenUp.load(); }));
 }
 
+TEST(SystemProxy, IsDetectedOnceAndWithoutBlocking)
+{
+    const auto detected = std::make_shared<QSemaphore>();
+    ProxyChoice choice({}, [detected](const QUrl&) {
+        EXPECT_TRUE(detected->tryAcquire(1, 10'000));
+        return QNetworkProxy(QNetworkProxy::HttpProxy, QStringLiteral("proxy.example"), 3128);
+    });
+    QObject context;
+    QStringList chosen;
+    const auto choose = [&] {
+        choice.choose(QUrl(QStringLiteral("https://node.example")), &context,
+                      [&](const QNetworkProxy& proxy) { chosen << proxyText(proxy); });
+    };
+    choose();
+    choose();
+    EXPECT_TRUE(chosen.isEmpty());
+    detected->release();
+    ASSERT_TRUE(test::waitUntil([&] { return chosen.size() == 2; }));
+    choose();
+    EXPECT_EQ(chosen, QStringList(3, QStringLiteral("proxy.example:3128")));
+}
+
 TEST(ProxyVariables, AreReadAsCurlAndKubectlReadThem)
 {
     const auto restore = qScopeGuard([] {

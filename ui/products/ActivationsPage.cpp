@@ -5,6 +5,7 @@
 #include "core/language/ShownText.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
+#include "ui/cluster/Practice.h"
 #include "ui/common/table/FilterBar.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/Labels.h"
@@ -84,7 +85,11 @@ ActivationsPage::ActivationsPage(const UiContext& context, QWidget* parent)
     m_remove->setObjectName(QStringLiteral("removeProductButton"));
     m_install = new QPushButton(tr("Install…"), this);
     m_install->setObjectName(QStringLiteral("installProductButton"));
+    m_practice = new QPushButton(tr("Install a practice file…"), this);
+    m_practice->setObjectName(QStringLiteral("practiceActivationButton"));
+    m_practice->hide();
     m_filter->addWidget(m_age);
+    m_filter->addWidget(m_practice);
     m_filter->addWidget(m_remove);
     m_filter->addWidget(m_install);
     column->addWidget(m_filter);
@@ -101,6 +106,7 @@ ActivationsPage::ActivationsPage(const UiContext& context, QWidget* parent)
 
     connect(m_filter, &FilterBar::textChanged, m_matrix, &MatrixView::setFilterText);
     connect(m_install, &QPushButton::clicked, this, &ActivationsPage::askFiles);
+    connect(m_practice, &QPushButton::clicked, this, &ActivationsPage::installPracticeFile);
     connect(m_remove, &QPushButton::clicked, this, &ActivationsPage::removeChosen);
     connect(m_mend, &QPushButton::clicked, this, &ActivationsPage::mend);
     connect(m_matrix, &MatrixView::choiceChanged, this, &ActivationsPage::refreshActions);
@@ -179,6 +185,7 @@ void ActivationsPage::refreshActions()
     });
     m_install->setEnabled(reason.isEmpty());
     m_install->setToolTip(reason);
+    m_practice->setVisible(reason.isEmpty() && !practiceFolderOf(*cluster()).isEmpty());
     m_remove->setEnabled(reason.isEmpty() && isProduct);
     m_remove->setToolTip(!reason.isEmpty() ? reason
                          : isProduct       ? QString()
@@ -198,6 +205,18 @@ void ActivationsPage::dragEnterEvent(QDragEnterEvent* event)
 }
 
 void ActivationsPage::dropEvent(QDropEvent* event) { install(pathsIn(*event->mimeData())); }
+
+void ActivationsPage::installPracticeFile()
+{
+    deliver(makePracticeActivation(*cluster(), this), this,
+            [this, asked = cluster()](const Result<QString>& path) {
+                if (!path) {
+                    m_context.dialogs.showError(path.error(), [] {});
+                } else if (asked == cluster()) {
+                    install({*path});
+                }
+            });
+}
 
 void ActivationsPage::askFiles()
 {

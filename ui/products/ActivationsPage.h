@@ -40,6 +40,7 @@ private:
     void refreshActions();
     [[nodiscard]] QString whyNotChange() const; ///< empty if changes are allowed
     void askFiles();
+    void installPracticeFile();
     void askInstall(const product::ActivationChoice& choice);
     void removeChosen();
     void removeFrom(const product::NodeProducts& node, const QStringList& files);
@@ -50,6 +51,7 @@ private:
     FilterBar* m_filter = nullptr;
     TextLabel* m_age = nullptr;
     QPushButton* m_install = nullptr;
+    QPushButton* m_practice = nullptr;
     QPushButton* m_remove = nullptr;
     QPushButton* m_mend = nullptr;
     NoticeBar* m_notice = nullptr;

@@ -43,13 +43,13 @@ ClusterHeader::ClusterHeader(const UiContext& context, QWidget* parent)
     column->addWidget(m_banner);
     m_notice = new NoticeBar(theme, this);
     m_notice->setObjectName(QStringLiteral("clusterNotice"));
-    column->addWidget(m_notice);
     m_tabs = new QTabBar(this);
     m_tabs->setObjectName(QStringLiteral("paneTabs"));
     m_tabs->setAccessibleName(tr("Panes"));
     m_tabs->setDrawBase(false);
     m_tabs->setExpanding(false);
     column->addWidget(m_tabs);
+    column->addWidget(m_notice); // below the tabs, which must not move when it appears
     connect(&context.runs, &service::RunService::runsChanged, this, &ClusterHeader::refresh);
     connect(&context.runs, &service::RunService::runChanged, this, &ClusterHeader::refresh);
 }
@@ -92,6 +92,11 @@ void ClusterHeader::refresh()
                              status->identity.address}));
     m_banner->setText(bannerOf(*status, m_context.clock.now()));
     refreshNotice(*status);
+    QMargins margins = layout()->contentsMargins();
+    margins.setBottom(m_notice->isHidden() ? 0 : layout()->spacing());
+    if (margins != layout()->contentsMargins()) {
+        layout()->setContentsMargins(margins);
+    }
 }
 
 void ClusterHeader::refreshNotice(const service::ClusterStatus& status)

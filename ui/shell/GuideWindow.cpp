@@ -9,7 +9,9 @@
 #include <QListWidget>
 #include <QRegularExpression>
 #include <QSplitter>
+#include <QTextBlock>
 #include <QTextBrowser>
+#include <QTextTable>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -30,10 +32,45 @@ bool holds(const QString& text, const QString& words)
         each, [&text](const QString& word) { return text.contains(word, Qt::CaseInsensitive); });
 }
 
+/// Qt sets Markdown without spacing, with double table rules, and with code like running text.
+void typeset(QTextDocument& document, const Theme& theme)
+{
+    document.setDocumentMargin(theme.px(16));
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
+        QTextCursor cursor(block);
+        QTextBlockFormat format = block.blockFormat();
+        const bool isCode = format.hasProperty(QTextFormat::BlockCodeLanguage);
+        const bool goesOn =
+            isCode && block.next().blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
+        format.setTopMargin(format.headingLevel() > 1 ? theme.px(20) : 0);
+        format.setBottomMargin(goesOn || cursor.currentTable() != nullptr
+                                   ? 0
+                                   : theme.px(block.textList() != nullptr ? 4 : 10));
+        if (isCode) {
+            format.setBackground(theme.tokens().bg);
+            format.setNonBreakableLines(false);
+        }
+        cursor.setBlockFormat(format);
+    }
+    for (QTextFrame* frame : document.rootFrame()->childFrames()) {
+        if (auto* table = qobject_cast<QTextTable*>(frame)) {
+            QTextTableFormat format = table->format();
+            format.setBorderCollapse(true);
+            format.setBorder(1);
+            format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+            format.setBorderBrush(theme.tokens().line);
+            format.setCellPadding(theme.px(6));
+            format.setBottomMargin(theme.px(12));
+            table->setFormat(format);
+        }
+    }
+}
+
 } // namespace
 
 GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
     : QDialog(parent)
+    , m_theme(theme)
 {
     setObjectName(QStringLiteral("guideWindow"));
     setWindowTitle(tr("Guide"));
@@ -51,6 +88,9 @@ GuideWindow::GuideWindow(const Theme& theme, QWidget* parent)
     m_list = new QListWidget(splitter);
     m_list->setObjectName(QStringLiteral("guidePages"));
     m_list->setAccessibleName(tr("Pages"));
+    m_list->setWordWrap(true);
+    m_list->setSpacing(theme.px(2));
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text = new QTextBrowser(splitter);
     m_text->setObjectName(QStringLiteral("guideText"));
     m_text->setAccessibleName(tr("Page"));
@@ -91,6 +131,10 @@ void GuideWindow::readPages()
         const bool isFirst = page.name == QLatin1String("index");
         m_pages.insert(isFirst ? m_pages.begin() : m_pages.end(), std::move(page));
     }
+    const QString index = m_pages.front().text; // its links give the order
+    std::ranges::stable_sort(m_pages.begin() + 1, m_pages.end(), {}, [&index](const Page& page) {
+        return index.indexOf(page.name + QLatin1String(".md)"));
+    });
 }
 
 void GuideWindow::search(const QString& words) { m_search->setText(words); }
@@ -124,6 +168,7 @@ void GuideWindow::showList()
 void GuideWindow::showPage(int index)
 {
     m_text->setMarkdown(m_pages[static_cast<size_t>(index)].text);
+    typeset(*m_text->document(), m_theme);
     mark();
 }
 

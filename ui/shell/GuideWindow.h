@@ -32,6 +32,7 @@ private:
     void showPage(int index);
     void mark();
 
+    const Theme& m_theme;
     std::vector<Page> m_pages;
     QLineEdit* m_search = nullptr;
     QListWidget* m_list = nullptr;

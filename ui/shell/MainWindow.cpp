@@ -13,7 +13,6 @@
 #include "ui/shell/NeedBar.h"
 #include "ui/shell/Panes.h"
 #include "ui/shell/PracticeMenu.h"
-#include "ui/shell/PracticeStart.h"
 #include "ui/shell/StatusStrip.h"
 #include "ui/shell/WindowInput.h"
 #include "ui/upgrade/UpgradePane.h"
@@ -294,7 +293,6 @@ void MainWindow::makePlaces()
     column->setSpacing(0);
     m_needBar = new NeedBar(m_context, std::bind_front(&MainWindow::isShown, this), main);
     connect(m_needBar, &NeedBar::needChosen, m_links, &Links::openNeed);
-    column->addWidget(m_needBar);
     m_places = new QStackedWidget(main);
     m_clusterPlace = new QWidget(m_places);
     auto* place = new QVBoxLayout(m_clusterPlace);
@@ -304,6 +302,7 @@ void MainWindow::makePlaces()
     place->addWidget(m_stack, 1);
     m_clusterPlace->hide();
     column->addWidget(m_places, 1);
+    column->addWidget(m_needBar); // below the page, so that the tabs stay where they are
     row->addWidget(grounded(m_list, Surface::Ground::Side, Qt::RightEdge));
     row->addWidget(main, 1);
     setCentralWidget(central);
@@ -349,7 +348,7 @@ void MainWindow::showPlace()
     } else {
         if (m_welcome == nullptr) {
             m_welcome =
-                new WelcomePage(m_context.theme, PracticeStart::isThere(m_context.home), m_places);
+                new WelcomePage(m_context.theme, PracticeMenu::isOffered(m_context), m_places);
             m_places->addWidget(m_welcome);
             connect(m_welcome, &WelcomePage::connectRequested, this,
                     [this] { openConnectDialog(); });

@@ -289,6 +289,14 @@ void MenuBar::showGuide()
     if (m_guide == nullptr) {
         m_guide = new GuideWindow(m_context.theme, &m_window);
     }
+    static const QHash<QString, QString> pages{
+        {QStringLiteral("upgradePane"), QStringLiteral("upgrade")},
+        {QStringLiteral("productsPane"), QStringLiteral("products")},
+        {QStringLiteral("certificatesPane"), QStringLiteral("certificates")},
+        {QStringLiteral("meteringPane"), QStringLiteral("metering")}};
+    const QString pane = m_panes.entry(m_panes.currentIndex()).name;
+    m_guide->openPage(m_panes.isVisible() ? pages.value(pane, QStringLiteral("window"))
+                                          : QStringLiteral("index"));
     m_guide->show();
     m_guide->raise();
     m_guide->activateWindow();

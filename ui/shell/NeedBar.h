@@ -10,7 +10,7 @@ namespace quorate::ui {
 /// Whether the window of `widget` is so short that notices above the page must be brief.
 [[nodiscard]] bool isLow(const Theme& theme, const QWidget& widget);
 
-/// Shows the first need above every page, unless the page already shows it.
+/// Shows the first need below every page, unless the page already shows it.
 class NeedBar final : public NoticeBar {
     Q_OBJECT
 

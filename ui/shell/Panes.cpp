@@ -59,17 +59,17 @@ std::vector<PaneStack::Entry> allPanes(const UiContext& context, NodeActions& no
     };
     add("overviewPane", Pane::tr("Overview"), paneOfNodes<OverviewPane>(context, nodes));
     add("nodesPane", Pane::tr("Nodes"), paneOfNodes<NodesPane>(context, nodes));
-    add("productsPane", Pane::tr("Products && services"), plainPane<ProductsPane>(context));
+    add("upgradePane", Pane::tr("Upgrade"), plainPane<UpgradePane>(context));
+    add("productsPane", Pane::tr("Products"), plainPane<ProductsPane>(context));
     panes.back().hasContent = ProductsPane::hasPages;
-    add("meteringPane", Pane::tr("Metering"), plainPane<MeteringPane>(context), kWorksAlone);
-    panes.back().hasContent = isOfferedBy<platform::Metering>;
-    add("upgradePane", Pane::tr("Packages && upgrade"), plainPane<UpgradePane>(context));
-    add("activityPane", Pane::tr("Activity"), plainPane<ActivityPane>(context));
     if (context.certificates != nullptr) {
         add("certificatesPane", Pane::tr("Certificates"), plainPane<CertificatesPane>(context),
             kWorksAlone);
         panes.back().hasContent = isOfferedBy<platform::Certificates>;
     }
+    add("meteringPane", Pane::tr("Metering"), plainPane<MeteringPane>(context), kWorksAlone);
+    panes.back().hasContent = isOfferedBy<platform::Metering>;
+    add("activityPane", Pane::tr("Activity"), plainPane<ActivityPane>(context));
     return panes;
 }
 

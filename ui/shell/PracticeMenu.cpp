@@ -1,24 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/PracticeMenu.h"
 
+#include "ui/cluster/Practice.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/PlainLabel.h"
-#include "ui/shell/PracticeStart.h"
 
 #include <QFileInfo>
-
-#include <algorithm>
 
 namespace quorate::ui {
 namespace {
 
-/// The folder of a local practice cluster; empty for any other cluster.
-QString folderOf(const service::ClusterService& cluster)
+/// Sixty times as fast, so that an upgrade takes minutes. An existing cluster keeps its settings.
+QStringList startArguments()
 {
-    const ClusterFile file = cluster.clusterFile();
-    return file.practice && !file.practice->credentialsFile.isEmpty()
-               ? QFileInfo(file.practice->credentialsFile).absolutePath()
-               : QString();
+    return {QStringLiteral("up"), QStringLiteral("--system=mss"), QStringLiteral("--nodes=3"),
+            QStringLiteral("--spare=1"), QStringLiteral("--speed=60")};
+}
+
+std::vector<std::pair<const char*, QString>> practiceFaults()
+{
+    return {{"returns-old", PracticeMenu::tr("Restarts on the old version")},
+            {"never-returns", PracticeMenu::tr("Stays down after a restart")},
+            {"verify-fails", PracticeMenu::tr("Fails its verification after an upgrade")},
+            {"disk-full", PracticeMenu::tr("Has a full disk")},
+            {"cut-upload", PracticeMenu::tr("Interrupts uploads")},
+            {"slow", PracticeMenu::tr("Responds slowly")},
+            {"hang", PracticeMenu::tr("Does not respond")},
+            {"garbage", PracticeMenu::tr("Sends invalid responses")},
+            {"http-500", PracticeMenu::tr("Responds with server errors")},
+            {"other-certificate", PracticeMenu::tr("Presents an untrusted certificate")}};
 }
 
 } // namespace
@@ -26,37 +36,71 @@ QString folderOf(const service::ClusterService& cluster)
 PracticeMenu::PracticeMenu(const UiContext& context, QWidget* parent)
     : QMenu(tr("&Practice clusters"), parent)
     , m_context(context)
-    , m_program(new PracticeStart(this))
 {
     menuAction()->setObjectName(QStringLiteral("practiceMenu"));
-    menuAction()->setVisible(PracticeStart::isThere(context.home));
+    menuAction()->setVisible(isOffered(context));
     connect(this, &QMenu::aboutToShow, this, &PracticeMenu::fill);
-    connect(m_program, &PracticeStart::ended, this, &PracticeMenu::onEnded);
     fill();
+}
+
+bool PracticeMenu::isOffered(const UiContext& context)
+{
+    return !context.home.isEmpty() && hasPracticeProgram();
 }
 
 void PracticeMenu::fill()
 {
+    qDeleteAll(findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     clear();
-    QAction* anew = addAction(tr("Start a &new one"), this, &PracticeMenu::startNew);
-    anew->setObjectName(QStringLiteral("newPracticeAction"));
-    anew->setEnabled(!isBusy());
+    addAction(tr("Start a &new one"), this, &PracticeMenu::startNew)
+        ->setObjectName(QStringLiteral("newPracticeAction"));
     for (const ClusterId& id : m_context.clusters.clusters()) {
         const auto& cluster = *m_context.clusters.service(id);
-        const QString folder = folderOf(cluster);
+        const QString folder = practiceFolderOf(cluster);
         if (folder.isEmpty()) {
             continue;
         }
         const bool stops = cluster.status()->nodesReachable > 0;
         const QString name = clusterName(m_context.clusters, cluster.status()->identity);
         const QString text = stops ? tr("Stop %1") : tr("Start %1");
-        QAction* action =
-            addAction(text.arg(captionOf(name)), this, [this, id, folder, stops, name] {
-                m_order = id;
-                begin(folder, stops, (stops ? tr("Stopping %1.") : tr("Starting %1.")).arg(name));
-            });
-        action->setObjectName(QStringLiteral("practice-%1").arg(id.value));
+        addSeparator();
+        addAction(text.arg(captionOf(name)), this, [this, id, folder, stops, name] {
+            run(id, folder, stops ? QStringList(QStringLiteral("down")) : startArguments(),
+                (stops ? tr("Stopping %1.") : tr("Starting %1.")).arg(name));
+        })->setObjectName(QStringLiteral("practice-%1").arg(id.value));
+        for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
+            addNode(id, folder, node.id.value);
+        }
+    }
+    for (QAction* action : actions()) {
         action->setEnabled(!isBusy());
+    }
+}
+
+void PracticeMenu::addNode(const ClusterId& id, const QString& folder, const QString& node)
+{
+    QMenu* menu = addMenu(captionOf(node));
+    const auto add = [&](const QString& title, const QStringList& arguments) {
+        return menu->addAction(title, this, [this, id, folder, node, arguments] {
+            run(id, folder, arguments + QStringList{QStringLiteral("--node"), node},
+                tr("Changing %1.").arg(node));
+        });
+    };
+    add(tr("Power o&ff"), {QStringLiteral("power"), QStringLiteral("off")});
+    add(tr("Power o&n"), {QStringLiteral("power"), QStringLiteral("on")});
+    menu->addSeparator();
+    for (const auto& [name, title] : practiceFaults()) {
+        const QString fault = QLatin1String(name);
+        // The practice cluster keeps each active fault as a file.
+        const bool isOn = QFileInfo::exists(
+            QStringList{folder, node, QStringLiteral("faults"), fault}.join(u'/'));
+        QStringList arguments{QStringLiteral("fault"), fault};
+        if (isOn) {
+            arguments.append(QStringLiteral("--off"));
+        }
+        QAction* action = add(title, arguments);
+        action->setCheckable(true);
+        action->setChecked(isOn);
     }
 }
 
@@ -65,7 +109,7 @@ QString PracticeMenu::newFolder() const
 {
     QStringList taken;
     for (const ClusterId& id : m_context.clusters.clusters()) {
-        taken.append(folderOf(*m_context.clusters.service(id)));
+        taken.append(practiceFolderOf(*m_context.clusters.service(id)));
     }
     const QString first =
         QFileInfo(m_context.home + QStringLiteral("/practice")).absoluteFilePath();
@@ -78,31 +122,30 @@ QString PracticeMenu::newFolder() const
 
 void PracticeMenu::startNew()
 {
-    m_order = {};
-    begin(newFolder(), false, tr("Starting three practice nodes. This takes some seconds."));
+    run({}, newFolder(), startArguments(),
+        tr("Starting three practice nodes. This takes some seconds."));
 }
 
-void PracticeMenu::begin(const QString& folder, bool stops, const QString& what)
+void PracticeMenu::run(const ClusterId& id, const QString& folder, const QStringList& arguments,
+                       const QString& what)
 {
     if (isBusy()) {
         return;
     }
     m_busyWith = what;
     Q_EMIT busyWith(what);
-    stops ? m_program->stop(folder) : m_program->start(folder);
-}
-
-void PracticeMenu::onEnded(const Result<QString>& clusterFile)
-{
-    m_busyWith.clear();
-    Q_EMIT busyWith({});
-    if (!clusterFile) {
-        m_context.dialogs.showError(clusterFile.error(), [] {});
-    } else if (m_order.isEmpty()) {
-        Q_EMIT started(*clusterFile);
-    } else {
-        Q_EMIT changed(m_order);
-    }
+    deliver(runPractice(folder, arguments, this), this,
+            [this, id, folder](const Result<QString>& done) {
+                m_busyWith.clear();
+                Q_EMIT busyWith({});
+                if (!done) {
+                    m_context.dialogs.showError(done.error(), [] {});
+                } else if (id.isEmpty()) {
+                    Q_EMIT started(folder + QStringLiteral("/cluster.json"));
+                } else {
+                    Q_EMIT changed(id);
+                }
+            });
 }
 
 } // namespace quorate::ui

@@ -8,14 +8,13 @@
 
 namespace quorate::ui {
 
-class PracticeStart;
-
-/// Starts new practice clusters, and starts and stops the nodes of those that are known.
+/// Starts new practice clusters, and switches the power and the faults of their nodes.
 class PracticeMenu final : public QMenu {
     Q_OBJECT
 
 public:
     PracticeMenu(const UiContext& context, QWidget* parent);
+    [[nodiscard]] static bool isOffered(const UiContext& context);
     void startNew();
     [[nodiscard]] bool isBusy() const { return !m_busyWith.isEmpty(); }
 
@@ -26,14 +25,14 @@ Q_SIGNALS:
 
 private:
     void fill();
-    void begin(const QString& folder, bool stops, const QString& what);
-    void onEnded(const Result<QString>& clusterFile);
+    void addNode(const ClusterId& id, const QString& folder, const QString& node);
+    /// `id` is empty for a new cluster.
+    void run(const ClusterId& id, const QString& folder, const QStringList& arguments,
+             const QString& what);
     [[nodiscard]] QString newFolder() const;
 
     const UiContext& m_context;
-    PracticeStart* m_program = nullptr;
     QString m_busyWith;
-    ClusterId m_order; ///< the cluster being started or stopped; empty for a new one
 };
 
 } // namespace quorate::ui

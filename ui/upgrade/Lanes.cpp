@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/Format.h"
-#include "ui/upgrade/PlanFacts.h"
+#include "ui/upgrade/PhaseBoard.h"
 
 #include <QCoreApplication>
 
@@ -15,7 +15,31 @@ constexpr Millis kShortest{1000}; ///< a segment that took no time is still draw
 
 struct LanesBuilder {
     LaneChartData data;
+    std::vector<PhaseGroup> groups;
+    std::size_t lastStep = 0;
 
+    /// Joins the steps of a phase into one segment, which stands for its most important step.
+    void add(std::size_t step, const std::optional<NodeId>& node, LaneSegment segment)
+    {
+        const auto group = std::ranges::find_if(
+            groups, [step](const PhaseGroup& each) { return each.contains(step); });
+        std::vector<LaneSegment>& segments = laneOf(group->node ? node : std::nullopt).segments;
+        segment.label = group->title;
+        const bool joins = group->contains(std::exchange(lastStep, step)) && !segments.empty();
+        if (!joins) {
+            segments.push_back(std::move(segment));
+            return;
+        }
+        LaneSegment& joined = segments.back();
+        joined.end = std::max(joined.end, segment.end);
+        if (joined.state == SegmentState::Done) {
+            segment.start = joined.start;
+            segment.end = joined.end;
+            segment.state =
+                segment.state == SegmentState::Planned ? SegmentState::Running : segment.state;
+            joined = std::move(segment);
+        }
+    }
     Lane& laneOf(const std::optional<NodeId>& node)
     {
         const QString id = node ? node->value : QStringLiteral("cluster");
@@ -64,6 +88,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& lea
 {
     LanesBuilder builder;
     builder.addLanes(view.order, leader);
+    builder.groups = phaseGroups(view.steps);
     LaneChartData& data = builder.data;
     data.start = view.startedAt.value_or(now);
     TimePoint planned = std::max(now, data.start);
@@ -79,7 +104,9 @@ LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& lea
         LaneSegment segment{step.id.value, step.title, {}, {}, state, detailOf(step)};
         if (step.startedAt) {
             segment.start = *step.startedAt;
-            segment.end = step.endedAt.value_or(std::max(now, segment.start + step.expected));
+            segment.end = step.endedAt.value_or(state == SegmentState::Running
+                                                    ? std::max(now, segment.start + step.expected)
+                                                    : now);
             planned = std::max(planned, segment.end);
         } else {
             segment.start = planned;
@@ -87,7 +114,7 @@ LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& lea
             planned = segment.end;
         }
         segment.end = std::max(segment.end, segment.start + kShortest);
-        builder.laneOf(step.node).segments.push_back(std::move(segment));
+        builder.add(std::size_t(&step - view.steps.data()), step.node, std::move(segment));
     }
     data.end = std::max(view.endedAt.value_or(planned), data.start + Seconds(10));
     if (!view.endedAt) {
@@ -116,13 +143,20 @@ LaneChartData lanesOf(const procedure::Plan& plan, const std::optional<NodeId>& 
     LaneChartData& data = builder.data;
     data.start = start;
     TimePoint at = start;
+    std::vector<run::StepView> steps;
+    for (const run::StepPhase phase : run::phasesOf(plan)) {
+        run::StepView& step = steps.emplace_back();
+        step.title = plan.steps[steps.size() - 1].title;
+        step.node = plan.steps[steps.size() - 1].node;
+        step.phase = phase;
+    }
+    builder.groups = phaseGroups(steps);
     for (const auto& step : plan.steps) {
         if (step.round > 1 || step.expected.count() == 0) {
             continue;
         }
-        builder.laneOf(step.node).segments.push_back({step.id.value, step.title, at,
-                                                      at + step.expected, SegmentState::Planned,
-                                                      step.waitsFor});
+        builder.add(std::size_t(&step - plan.steps.data()), step.node,
+                    {step.id.value, step.title, at, at + step.expected, SegmentState::Planned, {}});
         at += step.expected;
     }
     data.end = std::max(at, start + Seconds(10));

@@ -48,6 +48,23 @@ std::optional<ProcedureId> onlyUpgradeWithPackage(const std::vector<procedure::P
                : std::nullopt;
 }
 
+void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimePoint now)
+{
+    if (std::ranges::count(wizard.methods(), earlier.method, &procedure::Procedure::id) > 0) {
+        wizard.chooseMethod(earlier.method);
+        for (const auto& [id, value] : earlier.parameters) {
+            wizard.setParameter(id, value);
+        }
+    }
+    // A latest end that has passed is kept, so that the operator has to decide about it.
+    wizard.setWindow(
+        {earlier.window.earliestStart > now ? earlier.window.earliestStart : std::nullopt,
+         earlier.window.latestEnd});
+    if (!earlier.packagePath.isEmpty()) {
+        wizard.beginWith(earlier.packagePath, earlier.morePackagePaths);
+    }
+}
+
 QString whatMethodLacks(const UpgradeController& wizard, TimePoint now)
 {
     const procedure::Procedure* chosen = wizard.method();

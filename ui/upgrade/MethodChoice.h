@@ -16,5 +16,7 @@ onlyFitting(const std::vector<procedure::Procedure>& methods, const ClusterSnaps
 onlyUpgradeWithPackage(const std::vector<procedure::Procedure>& methods);
 /// What is still missing on the Method page, as one sentence; empty if nothing is.
 [[nodiscard]] QString whatMethodLacks(const UpgradeController& wizard, TimePoint now);
+/// Makes the choices of an earlier run again. The checks, the plan and the consent are not kept.
+void repeatChoices(UpgradeController& wizard, const run::RunView& earlier, TimePoint now);
 
 } // namespace quorate::ui

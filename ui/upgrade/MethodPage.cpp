@@ -142,6 +142,16 @@ void MethodPage::addWindowEnd(Card& card, const QString& title, const QString& n
                           : std::nullopt;
         m_controller.setWindow(chosen);
     };
+    connect(&m_controller, &UpgradeController::changed, check, [this, check, edit, end] {
+        if (const auto at = m_controller.window().*end;
+            at && !check->isChecked()) { // from an earlier run
+            const QSignalBlocker quietCheck(check);
+            const QSignalBlocker quietEdit(edit);
+            check->setChecked(true);
+            edit->setDateTime(QDateTime::fromMSecsSinceEpoch(at->time_since_epoch().count()));
+            edit->show();
+        }
+    });
     connect(check, &QCheckBox::toggled, this, apply);
     connect(edit, &QDateTimeEdit::dateTimeChanged, this, apply);
 }
@@ -150,7 +160,16 @@ void MethodPage::addWindowEnd(Card& card, const QString& title, const QString& n
 void MethodPage::showParameters(const procedure::Procedure* method)
 {
     const ProcedureId shown = method != nullptr ? method->id : ProcedureId{};
-    if (shown == m_shownMethod) {
+    // The fields are also rebuilt when the choices of an earlier run replace what they show.
+    const auto isShown = [this](const procedure::ParameterSpec& spec) {
+        const QString name = QStringLiteral("parameter-%1").arg(spec.id);
+        const QString value = m_controller.parameter(spec);
+        const auto* check = m_parameters->findChild<QCheckBox*>(name);
+        return check != nullptr ? check->isChecked() == (value == QLatin1String("true"))
+                                : m_parameters->findChild<QLineEdit*>(name)->text() == value;
+    };
+    if (shown == m_shownMethod
+        && (method == nullptr || std::ranges::all_of(method->parameters, isShown))) {
         return;
     }
     m_shownMethod = shown;

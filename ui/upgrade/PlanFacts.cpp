@@ -50,21 +50,6 @@ QVariant sortTime(const Get& at)
     return QVariant(at ? qint64(at->time_since_epoch().count()) : qint64(0));
 }
 
-StateMark markOf(run::StepState state)
-{
-    using run::StepState;
-    switch (state) {
-    case StepState::Planned: return {Glyph::None, Tone::Muted, tr("planned")};
-    case StepState::Next: return {Glyph::None, Tone::Muted, tr("next")};
-    case StepState::Running: return {Glyph::Turning, Tone::Accent, tr("running")};
-    case StepState::Waiting: return {Glyph::Turning, Tone::Accent, tr("waiting")};
-    case StepState::Done: return {Glyph::Check, Tone::Ok, tr("done")};
-    case StepState::Skipped: return {Glyph::ArrowRight, Tone::Muted, tr("skipped")};
-    case StepState::Failed: return {Glyph::Cross, Tone::Bad, tr("failed")};
-    }
-    return {};
-}
-
 QString scriptOf(const act::Command& command, const QStringList& steps)
 {
     QStringList lines{QLatin1String("# ")
@@ -125,6 +110,21 @@ bool waitsForPerson(const run::RunView& view, const run::StepView& step)
         return waits || step.state == run::StepState::Running;
     }
     return waits && step.kind == procedure::StepKind::Manual && !run::isEnded(view.phase);
+}
+
+StateMark markOf(run::StepState state)
+{
+    using run::StepState;
+    switch (state) {
+    case StepState::Planned: return {Glyph::None, Tone::Muted, tr("planned")};
+    case StepState::Next: return {Glyph::None, Tone::Muted, tr("next")};
+    case StepState::Running: return {Glyph::Turning, Tone::Accent, tr("running")};
+    case StepState::Waiting: return {Glyph::Turning, Tone::Accent, tr("waiting")};
+    case StepState::Done: return {Glyph::Check, Tone::Ok, tr("done")};
+    case StepState::Skipped: return {Glyph::ArrowRight, Tone::Muted, tr("skipped")};
+    case StepState::Failed: return {Glyph::Cross, Tone::Bad, tr("failed")};
+    }
+    return {};
 }
 
 StateMark markOf(run::RunPhase phase)
@@ -221,12 +221,12 @@ SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent)
                        .glyph = [](const Row& row) { return row.state.glyph; }});
     columns.push_back(waitingColumn(tr("Details")));
     columns.push_back(
-        {.info = {.id = QStringLiteral("since"), .title = tr("Since"), .numeric = true},
+        {.info = {.id = QStringLiteral("since"), .title = tr("Started"), .numeric = true},
          .text =
              [](const Row& row) { return row.since ? clockSecondsText(*row.since) : QString(); },
          .sortValue = [](const Row& row) { return sortTime(row.since); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("limit"), .title = tr("Limit"), .numeric = true},
+        {.info = {.id = QStringLiteral("limit"), .title = tr("Timeout"), .numeric = true},
          .text =
              [](const Row& row) {
                  return row.limitAt ? clockSecondsText(*row.limitAt) : QString();

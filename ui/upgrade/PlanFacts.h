@@ -47,6 +47,7 @@ struct CheckRow {
 /// Whether the step needs the user: the run is paused there, or it is a manual step. Any other
 /// waiting step is waiting for the cluster.
 [[nodiscard]] bool waitsForPerson(const run::RunView& view, const run::StepView& step);
+[[nodiscard]] StateMark markOf(run::StepState state);
 [[nodiscard]] StateMark markOf(run::RunPhase phase);
 /// The lanes of a run: solid for the past, dashed for the forecast.
 [[nodiscard]] LaneChartData lanesOf(const run::RunView& view, const std::optional<NodeId>& leader,

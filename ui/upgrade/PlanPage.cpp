@@ -81,8 +81,8 @@ PlanPage::PlanPage(const UiContext& context, UpgradeController& controller, QWid
     m_summary->setObjectName(QStringLiteral("planSummary"));
     m_summary->setWordWrap(true);
     m_column->addWidget(m_summary);
-    m_column->addWidget(makeDecisions());
     m_column->addWidget(makeFacts());
+    m_column->addWidget(makeDecisions());
     auto* lanesCard = new Card(theme(), tr("Forecast"), this);
     m_lanes = new LaneChart(theme(), lanesCard);
     m_lanes->setObjectName(QStringLiteral("planLanes"));
@@ -125,6 +125,11 @@ QWidget* PlanPage::makeDecisions()
     m_decisions->add(m_consentLabel);
     m_decisions->add(m_consent);
     connect(m_consent, &QLineEdit::textChanged, &m_controller, &UpgradeController::typeConsent);
+    connect(m_consent, &QLineEdit::returnPressed, this, [this] {
+        if (m_controller.nextPage()) { // Enter never starts a run
+            m_controller.goOn();
+        }
+    });
     return m_decisions;
 }
 
@@ -214,6 +219,11 @@ void PlanPage::refresh()
     if (const QByteArray& sha256 = plan->cluster.definitionSha256; !sha256.isEmpty()) {
         facts.push_back(
             {tr("Definition"), QString::fromLatin1(sha256.toHex().left(16)), TextStyle::Fixed});
+    }
+    for (const procedure::PlanWarning& note : plan->warnings) {
+        if (note.severity == Severity::Info) {
+            facts.push_back({tr("Note"), note.text});
+        }
     }
     m_facts->setItems(facts);
     const auto& summary = m_controller.simulation();

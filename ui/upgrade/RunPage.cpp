@@ -2,22 +2,21 @@
 #include "ui/upgrade/RunPage.h"
 
 #include "core/language/ShownText.h"
-#include "ui/cluster/EvidenceText.h"
 #include "ui/common/Format.h"
-#include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
 #include "ui/common/widget/Notices.h"
-#include "ui/common/widget/PageScroll.h"
 #include "ui/upgrade/GuidedStep.h"
-#include "ui/upgrade/StepOutput.h"
+#include "ui/upgrade/RunProgress.h"
+#include "ui/upgrade/SaveReport.h"
 
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -25,7 +24,27 @@
 namespace quorate::ui {
 namespace {
 
-constexpr int kBesideSteps = 900; ///< any narrower and the output goes below the steps
+bool stoppedBecause(const run::RunView& view, const char* code)
+{
+    return view.attention && view.attention->code == QLatin1String(code);
+}
+
+/// The retry of a step that is known to have failed, which needs no second question.
+bool isPlainRetry(const run::RunView& view, const run::CommandOffer& offer)
+{
+    return offer.command == run::RunCommand::RetryStep && stoppedBecause(view, "operation-failed");
+}
+
+QString offerTitle(const run::RunView& view, const run::CommandOffer& offer)
+{
+    const run::StepView* step = run::currentStep(view);
+    if (isPlainRetry(view, offer) && step != nullptr && step->node) {
+        return RunPage::tr("Retry on %1").arg(step->node->value);
+    }
+    const bool onlyChecks =
+        offer.command == run::RunCommand::Resume && stoppedBecause(view, "wrong-version");
+    return onlyChecks ? RunPage::tr("Check again") : offer.title;
+}
 
 /// Once a run has ended, its steps can no longer close obligations.
 QString stateText(const run::ObligationView& obligation, bool ended)
@@ -42,7 +61,8 @@ QString choicesText(const run::RunView& view)
 {
     QStringList lines;
     for (const auto& each : view.offers) {
-        lines.append(sentences({QStringLiteral("%1: %2").arg(each.title, each.consequence)}));
+        lines.append(
+            sentences({QStringLiteral("%1: %2").arg(offerTitle(view, each), each.consequence)}));
     }
     if (!lines.isEmpty()) {
         return lines.join(QLatin1Char('\n'));
@@ -78,34 +98,12 @@ RunPage::RunPage(const UiContext& context, QWidget* parent)
     column->addWidget(m_attention);
     m_guided = new GuidedStep(context, this);
     column->addWidget(m_guided);
-    auto* lanesCard = new Card(theme, {}, this);
-    m_lanes = new LaneChart(theme, lanesCard);
-    m_lanes->setObjectName(QStringLiteral("runLanes"));
-    lanesCard->add(m_lanes, 1);
-
-    auto* row = new AdaptiveRow(theme, 700, this);
-    row->add(lanesCard, 7);
-    row->add(makeSide(), 3);
-    column->addWidget(row, 5);
-    auto* tableCard = new Card(theme, {}, this, Card::Padding::Flush);
-    m_model = makeRunTableModel(this);
-    m_table = new TableView(theme, tableCard);
-    m_table->setObjectName(QStringLiteral("stepTable"));
-    m_table->setAccessibleName(tr("Steps"));
-    m_table->setTable(m_model);
-    m_table->setSortingEnabled(false);
-    m_table->rememberLayout(context.settings, QStringLiteral("runSteps"));
-    tableCard->add(m_table, 1);
-    auto* steps = new AdaptiveRow(theme, kBesideSteps, this);
-    steps->add(tableCard, 4);
-    m_output = new StepOutput(theme, this);
-    steps->add(m_output, 3);
-    column->addWidget(steps, 5);
-    connect(m_table, &TableView::selectedIdsChanged, this, &RunPage::refreshOutput);
-    connect(m_lanes, &LaneChart::segmentChosen, m_table, &TableView::selectId);
+    m_progress = new RunProgress(context, makeSide(), this);
+    column->addWidget(m_progress, 1);
     connect(&context.runs, &service::RunService::commandFailed, this,
             [this](const RunId& id, const Error& error) {
                 if (id == m_run) {
+                    m_replanning = Replanning::No;
                     m_context.dialogs.showError(error, [] {});
                 }
             });
@@ -136,13 +134,13 @@ QWidget* RunPage::makeHead()
     row->setSpacing(theme.px(8));
     m_offerRow = new FlowLayout(theme.px(8));
     row->addLayout(m_offerRow, 1);
-    m_planAgain = new QPushButton(tr("Plan again…"), head);
+    m_planAgain = new QPushButton(head);
     m_planAgain->setObjectName(QStringLiteral("planAgainButton"));
-    connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planRequested);
+    connect(m_planAgain, &QPushButton::clicked, this, &RunPage::planAgain);
     row->addWidget(m_planAgain, 0, Qt::AlignBottom);
     m_report = new QPushButton(tr("Save the report…"), head);
     m_report->setObjectName(QStringLiteral("saveReportButton"));
-    connect(m_report, &QPushButton::clicked, this, &RunPage::exportReport);
+    connect(m_report, &QPushButton::clicked, this, [this] { saveReport(m_context, *m_run, this); });
     row->addWidget(m_report, 0, Qt::AlignBottom);
     auto* close = new QPushButton(tr("All runs"), head);
     close->setObjectName(QStringLiteral("allRunsButton"));
@@ -187,8 +185,9 @@ QWidget* RunPage::makeSide()
 
 void RunPage::showRun(const std::optional<RunId>& id)
 {
-    m_run = id;
-    m_followed.clear();
+    if (std::exchange(m_run, id) != id) {
+        m_replanning = Replanning::No;
+    }
     refresh();
 }
 
@@ -198,7 +197,7 @@ void RunPage::takeFocus() { m_title->setFocus(); }
 
 void RunPage::showObligations()
 {
-    m_restored->isHidden() ? m_table->setFocus() : m_restored->setFocus();
+    m_restored->isHidden() ? m_progress->focusSteps() : m_restored->setFocus();
     for (QWidget* at = m_obligations->parentWidget(); at != nullptr; at = at->parentWidget()) {
         if (auto* scroll = qobject_cast<QScrollArea*>(at)) {
             scroll->ensureWidgetVisible(m_obligations);
@@ -231,41 +230,58 @@ void RunPage::refresh()
     }
     meta.append(tr("run %1").arg(view->id.value.left(8)));
     m_meta->setText(dotted(meta));
-    m_planAgain->setVisible(run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded);
+    const bool hasStopped = view->attention && view->attention->isFailure() && !view->isEnding;
+    m_planAgain->setText(hasStopped ? tr("End and plan again…") : tr("Plan again…"));
+    m_planAgain->setVisible(
+        hasStopped || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded));
     m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);
-    auto* cluster = m_context.clusters.service(view->cluster.id);
-    const auto leader = cluster != nullptr ? cluster->status()->assessment.leader : std::nullopt;
-    m_lanes->setData(lanesOf(*view, leader, now));
     refreshOffers(*view);
     refreshAttention(*view);
     m_guided->showRun(*view);
-    refreshSteps(*view);
+    m_progress->showRun(view);
     refreshSide(*view);
+    continueToPlan(*view);
 }
 
-void RunPage::refreshSteps(const run::RunView& view)
+void RunPage::planAgain()
 {
-    m_model->setRows(stepRows(view, m_context.clock.now()));
-    const QString current = run::currentStepId(view).value;
-    const bool hasStopped =
-        !std::exchange(m_neededAttention, view.attention.has_value()) && m_neededAttention;
-    if (!current.isEmpty() && (current != m_followed || hasStopped)) {
-        // Someone who reads another step's output is interrupted only if the run needs them.
-        const QString chosen = m_table->chosenId();
-        const bool isReading = !m_output->isHidden() && !m_followed.isEmpty() && !chosen.isEmpty()
-                               && chosen != m_followed;
-        m_followed = current;
-        if (!isReading || hasStopped) {
-            m_table->selectId(current);
-        }
+    const auto view = m_context.runs.view(*m_run);
+    const auto cancel =
+        std::ranges::find(view->offers, run::RunCommand::Cancel, &run::CommandOffer::command);
+    if (run::isEnded(view->phase) || cancel == view->offers.end()) {
+        Q_EMIT planRequested();
+        return;
     }
-    refreshOutput();
+    m_context.dialogs.confirm(
+        {.title = tr("End this run and plan again?"),
+         .action = tr("End and plan again"),
+         .decline = tr("Keep the run"),
+         .consequence = sentences(
+             {cancel->consequence, tr("A new plan then opens with the same choices. Nothing is "
+                                      "installed until you start it.")})},
+        [this, id = *m_run](bool yes) {
+            if (yes && id == m_run) {
+                m_replanning = Replanning::Cancelling;
+                send(id, run::RunCommand::Cancel);
+            }
+        });
 }
 
-void RunPage::refreshOutput()
+void RunPage::continueToPlan(const run::RunView& view)
 {
-    if (const auto view = m_run ? m_context.runs.view(*m_run) : nullptr) {
-        m_output->showStep(*view, StepId{m_table->chosenId()});
+    if (m_replanning != Replanning::No && run::isEnded(view.phase)) {
+        m_replanning = Replanning::No;
+        QTimer::singleShot(0, this, [this, id = view.id] { // once the service has released the run
+            if (id == m_run) {
+                Q_EMIT planRequested();
+            }
+        });
+    } else if (m_replanning == Replanning::Cancelling && view.isEnding
+               && stoppedBecause(view, "wrong-version")
+               && std::ranges::none_of(view.obligations, &run::ObligationView::isOpen)) {
+        // The node is back on its old version, and waiting cannot change that.
+        m_replanning = Replanning::Ending;
+        send(view.id, run::RunCommand::Cancel);
     }
 }
 
@@ -283,13 +299,15 @@ void RunPage::refreshOffers(const run::RunView& view)
         delete item;
     }
     for (const auto& each : m_offers) {
-        auto* button = new QPushButton(captionOf(shownWord(each.title)), m_title->parentWidget());
+        auto* button =
+            new QPushButton(captionOf(shownWord(offerTitle(view, each))), m_title->parentWidget());
         button->setObjectName(QStringLiteral("offer-%1").arg(run::toString(each.command)));
         button->setToolTip(shownText(each.consequence));
         button->setAccessibleDescription(button->toolTip());
-        button->setProperty("kind", each.command == run::RunCommand::Resume
-                                        ? QStringLiteral("primary")
-                                        : QString());
+        const bool isMain =
+            isPlainRetry(view, each)
+            || (each.command == run::RunCommand::Resume && !stoppedBecause(view, "wrong-version"));
+        button->setProperty("kind", isMain ? QStringLiteral("primary") : QString());
         connect(button, &QPushButton::clicked, this, [this, each] { offer(each); });
         m_offerRow->addWidget(button);
         button->show();
@@ -301,6 +319,16 @@ void RunPage::refreshOffers(const run::RunView& view)
 
 void RunPage::refreshAttention(const run::RunView& view)
 {
+    if (run::isEnded(view.phase)) {
+        const bool isDoubtful = view.phase == run::RunPhase::Cancelled
+                                || (view.phase == run::RunPhase::Succeeded && view.isUnverified);
+        const StateMark mark =
+            isDoubtful ? StateMark{Glyph::Triangle, Tone::Warn, {}} : markOf(view.phase);
+        m_attention->setNotice(
+            mark.glyph, mark.tone,
+            localTimes(sentences({view.cause, view.sentence}), m_context.clock.now()));
+        return;
+    }
     if (!view.attention) {
         const QString wait =
             view.waitsUntil ? tr("The run starts when the maintenance window opens at %1. Keep "
@@ -316,7 +344,8 @@ void RunPage::refreshAttention(const run::RunView& view)
     // GuidedStep shows the instructions.
     const QString next = attention.code == QLatin1String("manual") ? view.advice : attention.next;
     m_attention->setNotice(
-        Glyph::Triangle, Tone::Warn,
+        attention.isFailure() ? Glyph::Cross : Glyph::Triangle,
+        attention.isFailure() ? Tone::Bad : Tone::Warn,
         localTimes(sentences({attention.title, attention.unharmed, next}), m_context.clock.now()));
 }
 
@@ -370,6 +399,7 @@ void RunPage::offer(const run::CommandOffer& chosen)
     const bool isGuided = view->attention && view->attention->code == QLatin1String("manual");
     const bool harmless = chosen.command == run::RunCommand::Pause
                           || chosen.command == run::RunCommand::Resume
+                          || isPlainRetry(*view, chosen)
                           || (chosen.command == run::RunCommand::ConfirmDone && isGuided);
     if (chosen.asks) {
         askValue(chosen);
@@ -417,6 +447,7 @@ void RunPage::askValue(const run::CommandOffer& offer)
 void RunPage::send(const RunId& id, run::RunCommand command)
 {
     if (const auto done = m_context.runs.command(id, command); !done) {
+        m_replanning = Replanning::No;
         m_context.dialogs.showError(done.error(), [] {});
     }
 }
@@ -442,43 +473,6 @@ void RunPage::confirmRestored()
                 m_context.dialogs.showError(done.error(), [] {});
             }
         });
-}
-
-void RunPage::exportReport()
-{
-    if (!m_run) {
-        return;
-    }
-    m_context.dialogs.askDirectory(
-        {.title = tr("Folder for the report"), .fileName = {}, .filters = {}},
-        [this, id = *m_run](const QString& folder) {
-            if (folder.isEmpty()) {
-                return;
-            }
-            deliver(m_context.runs.exportReport(id, folder), this,
-                    [this](const Result<QStringList>& files) {
-                        if (!files) {
-                            m_context.dialogs.showError(files.error(), [] {});
-                            return;
-                        }
-                        onReportSaved(*files);
-                    });
-        });
-}
-
-void RunPage::onReportSaved(const QStringList& files)
-{
-    deliver(m_context.evidence(), this,
-            [this, files](const Result<service::EvidenceIdentity>& identity) {
-                const QString evidence =
-                    identity ? evidenceText(*identity) : describe(identity.error());
-                m_context.dialogs.showMessage(
-                    {.tone = Tone::Ok,
-                     .title = tr("The report is saved"),
-                     .text = files.join(QLatin1Char('\n')) + QStringLiteral("\n\n") + evidence,
-                     .details = {}},
-                    [] {});
-            });
 }
 
 } // namespace quorate::ui

@@ -17,12 +17,11 @@ class FlowLayout;
 class GuidedStep;
 class KeyValueList;
 class NoticeBar;
-class StepOutput;
-class TableView;
+class RunProgress;
 class TextLabel;
 
-/// Shows a run: lanes, ready voters, steps and what each waits for, open obligations, available
-/// actions, and finally the report.
+/// Shows a run: its result or why it has stopped, the available actions, its progress, and what it
+/// has left open.
 class RunPage final : public QWidget {
     Q_OBJECT
 
@@ -44,14 +43,12 @@ private:
     void refreshOffers(const run::RunView& view);
     void refreshAttention(const run::RunView& view);
     void refreshSide(const run::RunView& view);
-    void refreshSteps(const run::RunView& view);
-    void refreshOutput();
+    void planAgain();
+    void continueToPlan(const run::RunView& view);
     void offer(const run::CommandOffer& offer);
     void askValue(const run::CommandOffer& offer);
     void send(const RunId& id, run::RunCommand command);
     void confirmRestored();
-    void exportReport();
-    void onReportSaved(const QStringList& files);
 
     const UiContext& m_context;
     std::optional<RunId> m_run;
@@ -61,10 +58,7 @@ private:
     std::vector<run::CommandOffer> m_offers;
     NoticeBar* m_attention = nullptr;
     GuidedStep* m_guided = nullptr;
-    LaneChart* m_lanes = nullptr;
-    TableView* m_table = nullptr;
-    SnapshotTableModel<StepRow>* m_model = nullptr;
-    StepOutput* m_output = nullptr;
+    RunProgress* m_progress = nullptr;
     Card* m_nowCard = nullptr;
     TextLabel* m_now = nullptr;
     KeyValueList* m_obligations = nullptr;
@@ -73,8 +67,8 @@ private:
     TextLabel* m_undo = nullptr;
     QPushButton* m_report = nullptr;
     QPushButton* m_planAgain = nullptr;
-    QString m_followed; ///< the step that the table was scrolled to
-    bool m_neededAttention = false;
+    enum class Replanning { No, Cancelling, Ending };
+    Replanning m_replanning = Replanning::No; ///< a new plan opens once the run has ended
 };
 
 } // namespace quorate::ui

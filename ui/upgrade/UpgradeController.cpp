@@ -277,7 +277,7 @@ void UpgradeController::forgetPackage()
 void UpgradeController::chooseFiles(const service::PackageRequest& files)
 {
     dropFrom(Page::Package);
-    m_path = files.paths.value(0);
+    m_paths = files.paths;
     m_package.reset();
     m_read = {0, 0};
     setBusy(true);
@@ -311,7 +311,7 @@ void UpgradeController::chooseFiles(const service::PackageRequest& files)
             });
 }
 
-void UpgradeController::beginWith(const QString& path)
+void UpgradeController::beginWith(const QString& path, const QStringList& more)
 {
     if (m_staging
         || (takesVendorFiles()
@@ -323,7 +323,7 @@ void UpgradeController::beginWith(const QString& path)
         m_parameters.clear();
     }
     m_page = takesVendorFiles() && m_method ? Page::Package : firstPage();
-    choosePackage(path);
+    chooseFiles({.paths = QStringList(path) + more});
 }
 
 void UpgradeController::runChecks()
@@ -400,6 +400,7 @@ std::vector<procedure::PlanWarning> UpgradeController::warnings() const
                             QStringLiteral("%1: %2").arg(result.title, result.text)});
         }
     }
+    std::erase_if(list, [](const auto& each) { return each.severity == Severity::Info; });
     return list;
 }
 

@@ -41,9 +41,10 @@ public:
     /// Whether packages are the vendor's own files. Then the method is chosen first.
     [[nodiscard]] bool takesVendorFiles() const;
     /// Starts over with this package, unless one is being staged.
-    void beginWith(const QString& path);
+    void beginWith(const QString& path, const QStringList& more = {});
     [[nodiscard]] const std::optional<Package>& package() const { return m_package; }
-    [[nodiscard]] const QString& packagePath() const { return m_path; } ///< even if refused
+    [[nodiscard]] QString packagePath() const { return m_paths.value(0); } ///< even if refused
+    [[nodiscard]] const QStringList& packagePaths() const { return m_paths; }
     [[nodiscard]] std::pair<qint64, qint64> readProgress() const { return m_read; }
     // Method
     [[nodiscard]] const std::vector<procedure::Procedure>& methods() const { return m_methods; }
@@ -115,7 +116,7 @@ private:
     Page m_page = Page::Package;
     bool m_busy = false;
     std::optional<Error> m_problem;
-    QString m_path;
+    QStringList m_paths;
     std::optional<Package> m_package;
     std::pair<qint64, qint64> m_read;
     std::vector<procedure::Procedure> m_methods;

@@ -2,6 +2,7 @@
 #include "ui/upgrade/UpgradePane.h"
 
 #include "ui/common/widget/PageScroll.h"
+#include "ui/upgrade/MethodChoice.h"
 #include "ui/upgrade/RunPage.h"
 #include "ui/upgrade/StartPage.h"
 #include "ui/upgrade/UpgradeWizard.h"
@@ -34,15 +35,7 @@ UpgradePane::UpgradePane(const UiContext& context, QWidget* parent)
         if (wasOpen || wizard() == nullptr) {
             return;
         }
-        for (const procedure::Procedure& method : wizard()->controller().methods()) {
-            if (ended->title == method.title
-                || ended->title.endsWith(QStringLiteral(" · ") + method.title)) {
-                wizard()->controller().chooseMethod(method.id);
-            }
-        }
-        if (!ended->packagePath.isEmpty()) {
-            offerPackage(ended->packagePath);
-        }
+        repeatChoices(wizard()->controller(), *ended, m_context.clock.now());
     });
     connect(m_run, &RunPage::closed, this, [this] {
         m_kept[shown()].run.reset();

@@ -169,7 +169,7 @@ void VendorFilesPage::refresh()
     if (const QString& path = m_controller.packagePath();
         std::exchange(m_shownPath, path) != path) { // from an earlier run
         const QSignalBlocker quiet(m_files);
-        m_files->setPlainText(path);
+        m_files->setPlainText(m_controller.packagePaths().join(u'\n'));
     }
     m_verify->setEnabled(!m_files->lines().isEmpty());
     m_bar->setVisible(m_controller.isBusy());

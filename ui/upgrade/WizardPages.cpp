@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/WizardPages.h"
 
+#include "ui/cluster/Practice.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
 #include "ui/common/widget/Card.h"
@@ -50,6 +51,9 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
     m_column->addWidget(m_path);
     row->addWidget(read);
     row->addWidget(browse);
+    if (hasPracticeProgram() && !practiceFolderOf(controller.cluster()).isEmpty()) {
+        row->addWidget(makePracticeButton());
+    }
     m_column->addLayout(row);
     m_bar = new QProgressBar(this);
     m_bar->setTextVisible(false);
@@ -80,6 +84,26 @@ PackagePage::PackagePage(const UiContext& context, UpgradeController& controller
                                       });
     });
     connect(&controller, &UpgradeController::stagingChanged, this, &PackagePage::refreshProgress);
+}
+
+QWidget* PackagePage::makePracticeButton()
+{
+    auto* button = new QPushButton(tr("Use a practice package"), this);
+    button->setObjectName(QStringLiteral("practicePackageButton"));
+    connect(button, &QPushButton::clicked, this, [this, button] {
+        button->setEnabled(false);
+        deliver(makePracticePackage(m_controller.cluster(), this), this,
+                [this, button](const Result<QString>& path) {
+                    button->setEnabled(true);
+                    if (path) {
+                        m_path->setText(*path);
+                        m_controller.choosePackage(*path);
+                    } else {
+                        m_context.dialogs.showError(path.error(), [] {});
+                    }
+                });
+    });
+    return button;
 }
 
 void PackagePage::refreshProgress()

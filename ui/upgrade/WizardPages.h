@@ -54,6 +54,7 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
+    QWidget* makePracticeButton();
     void refreshProgress();
     QLineEdit* m_path = nullptr;
     QProgressBar* m_bar = nullptr;

@@ -4,7 +4,6 @@
 #include "app/quoratectl/Output.h"
 #include "core/base/PlainFile.h"
 #include "core/net/TrustStore.h"
-#include "core/os/Os.h"
 
 namespace quorate::ctl {
 
@@ -113,16 +112,13 @@ Result<std::optional<int>> askedDays(const Arguments& arguments)
 
 Result<std::shared_ptr<const Secret>> keyPassword(const Arguments& arguments)
 {
-    constexpr auto kOthers = QFileDevice::ReadGroup | QFileDevice::ReadOther;
     constexpr qint64 kBytesMax = 4096;
     const QString path = arguments.value("--key-password");
     if (path.isEmpty()) {
         return std::make_shared<const Secret>();
     }
-    if ((os::permissionsOf(QFile(path)) & kOthers) != 0) {
-        return fail(ErrorKind::Precondition, QStringLiteral("password-exposed"),
-                    QStringLiteral("Others can read %1").arg(path),
-                    QStringLiteral("Let only its owner read it: chmod 600"));
+    if (auto checked = requirePrivate(QFile(path), "password-exposed"); !checked) {
+        return fail(std::move(checked).error());
     }
     return readPlainFile(path, kBytesMax).map([](QByteArray text) {
         while (text.endsWith('\n') || text.endsWith('\r')) {

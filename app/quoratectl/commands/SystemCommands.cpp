@@ -7,7 +7,6 @@
 #include "core/base/Log.h"
 #include "core/base/PlainFile.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/os/Os.h"
 #include "core/service/cluster/Account.h"
 #include "core/service/cluster/Systems.h"
 #include "core/system/Folders.h"
@@ -32,10 +31,8 @@ Result<SecretSettings> secretsIn(const Arguments& arguments)
         if (given.indexOf(u'=') < 1 || !QFileInfo(path).isFile()) { // it may be the secret itself
             return fail(usage(QStringLiteral("--secret needs ID=FILE, and the file must exist")));
         }
-        if (os::permissionsOf(QFile(path)).testAnyFlags(QFile::ReadGroup | QFile::ReadOther)) {
-            return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
-                        QStringLiteral("Non-owners can read %1").arg(path),
-                        QStringLiteral("Take their rights away: chmod 600 on that file"));
+        if (auto checked = requirePrivate(QFile(path), "credentials-exposed"); !checked) {
+            return fail(std::move(checked).error());
         }
         auto bytes = readPlainFile(path, kSecretBytesMax);
         while (bytes && (bytes->endsWith('\n') || bytes->endsWith('\r'))) {

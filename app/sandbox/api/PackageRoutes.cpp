@@ -147,6 +147,7 @@ void finishUpload(Api& api, const httplib::Request& in, httplib::Response& out,
             QStringLiteral("The whole file is not what its SHA-256 says; start again at byte 0"));
         return;
     }
+    writer.close();
     const Result<QString> staged = api.node().software().stage(api.uploads().partPath(upload.id),
                                                                upload.id, digest, upload.signature);
     const Result<void> completed =

@@ -220,7 +220,7 @@ Uploads::Writer::Writer(Uploads& uploads, Upload upload, std::unique_ptr<QFile> 
 
 Uploads::Writer::~Writer()
 {
-    const bool kept = flush();
+    const bool kept = !m_file->isOpen() || flush();
     m_file->close();
     m_uploads.release(m_upload.id, kept ? std::move(m_digest) : nullptr, kept ? m_offset : -1);
 }
@@ -243,6 +243,12 @@ bool Uploads::Writer::flush()
     const bool all = done == m_buffer.size();
     m_buffer.resize(0);
     return all;
+}
+
+void Uploads::Writer::close()
+{
+    flush();
+    m_file->close();
 }
 
 void Uploads::Writer::rollBack()

@@ -62,6 +62,8 @@ public:
         /// Returns false on a disk error, or if the data exceeds the declared length.
         bool write(const char* data, size_t size);
         bool flush();
+        /// Ends the writing. Windows cannot move a file that is open.
+        void close();
         /// Discards everything that this writer wrote.
         void rollBack();
         /// Discards all data uploaded so far.

@@ -10,17 +10,6 @@ namespace quorate::run::detail {
 
 namespace {
 
-/// Pauses caused by a problem with the upgrade itself. A run ended during one counts as failed.
-bool isProblem(const QString& code)
-{
-    static const QStringList problems{
-        QStringLiteral("operation-failed"),    QStringLiteral("wrong-version"),
-        QStringLiteral("verification-failed"), QStringLiteral("outcome-unknown"),
-        QStringLiteral("limit-passed"),        QStringLiteral("obligation-unverified"),
-        QStringLiteral("connection-lost"),     QStringLiteral("job-lost")};
-    return problems.contains(code);
-}
-
 /// Pauses that need no operator once the coordinator is back.
 bool goesOnByItself(const Attention& attention)
 {
@@ -139,10 +128,13 @@ void Commands::cancelCommanded()
 {
     const bool paused = m_state.phase == RunPhase::Paused;
     const QString code = m_state.attention ? m_state.attention->code : QString();
-    m_state.problem = m_state.problem || (paused && isProblem(code));
+    const bool wasPaused = paused || (m_state.phase == RunPhase::Resuming && m_state.pausedBefore);
+    if (!m_state.problem && wasPaused && m_state.attention && m_state.attention->isFailure()) {
+        m_state.problem = true;
+        m_state.cause = m_state.attention->title;
+    }
     m_state.pauseWished = false;
     if (m_state.phase == RunPhase::Resuming) {
-        m_state.problem = m_state.problem || (m_state.pausedBefore && isProblem(code));
         m_state.pausedBefore = false;
         m_state.attention.reset();
         m_state.returnTo =

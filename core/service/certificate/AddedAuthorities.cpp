@@ -16,7 +16,7 @@ std::vector<certificate::Certificate> addedAuthorities(store::Store& store)
 
 std::vector<certificate::Certificate> addedAuthorities(const QString& home)
 {
-    const QString path = home + QLatin1String("/quorate.db");
+    const QString path = home + u'/' + QLatin1String(store::kStoreName);
     if (!QFile::exists(path)) {
         return {};
     }

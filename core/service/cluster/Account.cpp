@@ -3,7 +3,6 @@
 
 #include "core/base/Json.h"
 #include "core/base/PlainFile.h"
-#include "core/os/Os.h"
 #include "core/service/cluster/KeptPassword.h"
 
 #include <QCryptographicHash>
@@ -67,11 +66,9 @@ Result<PracticeCredentials> readPracticeCredentials(const ClusterFile& file)
     if (auto opened = openPlainFile(in, kUnreadable, QIODevice::Unbuffered); !opened) {
         return fail(std::move(opened).error());
     }
-    if (os::permissionsOf(in)
-        & kNotOwner) { // checked on the open file, so it cannot be swapped in between
-        return fail(ErrorKind::Precondition, QStringLiteral("credentials-exposed"),
-                    QStringLiteral("Non-owners can read %1").arg(path),
-                    QStringLiteral("Take their rights away: chmod 600 on that file"));
+    // The open file is checked, so that it cannot be swapped in between.
+    if (auto checked = requirePrivate(in, "credentials-exposed", kNotOwner); !checked) {
+        return fail(std::move(checked).error());
     }
     QByteArray text = in.read(kFileBytesMax);
     const auto object = parseJsonObject(text);

@@ -205,7 +205,9 @@ TEST_F(Panes, EveryKnownPracticeClusterCanBeStartedAndStoppedFromTheMenu)
     Q_EMIT menu->aboutToShow();
     QStringList texts;
     for (const QAction* action : menu->actions()) {
-        texts.append(action->text());
+        if (!action->isSeparator() && action->menu() == nullptr) {
+            texts.append(action->text());
+        }
     }
     EXPECT_EQ(texts.join(QLatin1Char('|')),
               QStringLiteral("Start a &new one|Stop gateway-prod|Start off"))

@@ -299,7 +299,7 @@ TEST_F(SshHosts, AFailedStepShowsItsOutputAsPlainText)
     running.attention.reset();
     runs.add(running);
     window->showPane(QStringLiteral("upgradePane"));
-    find<TableView>("stepTable")->selectId(failed.steps[0].id.value);
+    ASSERT_TRUE(press("phase-0001"));
     EXPECT_EQ(textOf("stepCommandText"), failed.steps[0].command);
 
     runs.update(failed);

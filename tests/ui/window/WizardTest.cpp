@@ -242,7 +242,8 @@ TEST_F(Wizard, StagingStopsAndGoesOnAndThenTheRunStarts)
     ASSERT_TRUE(press("wizardNextButton"));
     ASSERT_EQ(runs.started.size(), 1U);
     EXPECT_TRUE(runs.started[0].consented);
-    EXPECT_EQ(runs.started[0].acceptedWarnings.size(), upgrades.nextPlan->warnings.size());
+    EXPECT_EQ(runs.started[0].acceptedWarnings.size(), upgrades.nextPlan->warnings.size() - 1)
+        << "one is only a note";
     ASSERT_TRUE(test::waitUntil([&] { return window->upgradePane().wizard() == nullptr; }));
 }
 

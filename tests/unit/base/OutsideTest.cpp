@@ -16,6 +16,7 @@ namespace {
 
 using test::text;
 
+#ifdef Q_OS_UNIX
 TEST(PlainFile, WhatIsNoPlainFileIsRefusedAtOnce)
 {
     const test::TempDir folder;
@@ -29,6 +30,7 @@ TEST(PlainFile, WhatIsNoPlainFileIsRefusedAtOnce)
     }
     EXPECT_EQ(readPlainFile(folder.path(text("absent")), 100).error().code, text("cannot-read"));
 }
+#endif
 
 TEST(PlainFile, IsReadWholeOrNotAtAll)
 {
@@ -39,6 +41,7 @@ TEST(PlainFile, IsReadWholeOrNotAtAll)
     EXPECT_EQ(readPlainFile(folder.write(text("empty"), ""), 4).value(), QByteArray());
 }
 
+#ifdef Q_OS_UNIX
 TEST(PlainFile, IsWrittenOnlyWhereNothingElseIs)
 {
     const test::TempDir folder;
@@ -54,6 +57,7 @@ TEST(PlainFile, IsWrittenOnlyWhereNothingElseIs)
     ASSERT_TRUE(savePlainFile(path, "after"));
     EXPECT_EQ(readPlainFile(path, 10).value(), QByteArray("after"));
 }
+#endif
 
 TEST(PlainFile, LiesInAFolderOnlyWhenNoLinkLeadsOut)
 {

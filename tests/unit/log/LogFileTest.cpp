@@ -10,7 +10,9 @@
 #include <QLockFile>
 #include <QProcess>
 
+#ifdef Q_OS_UNIX
 #include <sys/resource.h>
+#endif
 
 #include <csignal>
 #include <thread>
@@ -146,6 +148,7 @@ TEST_F(LogFiles, ThatCannotBeWrittenAreSkippedUntilTheyCan)
     EXPECT_THAT(read("later/logs/quorate.log"), HasSubstr("at last"));
 }
 
+#ifdef Q_OS_UNIX
 TEST_F(LogFiles, CarryOnAfterTheDiskWasFull)
 {
     const LogFile file(home.path(), text("quorate"), false);
@@ -163,6 +166,7 @@ TEST_F(LogFiles, CarryOnAfterTheDiskWasFull)
     EXPECT_THAT(read(),
                 testing::AllOf(HasSubstr("before"), Not(HasSubstr("dropped")), HasSubstr("after")));
 }
+#endif
 
 TEST_F(LogFiles, APollIsInTheMainLogOnlyWhenItsOutcomeChanges)
 {

@@ -7,8 +7,6 @@
 #include <QDir>
 #include <QFile>
 
-#include <unistd.h>
-
 namespace quorate::test {
 namespace {
 
@@ -22,10 +20,12 @@ QString programs()
     return versions.isEmpty() ? QString() : all.filePath(versions.last()) + QStringLiteral("/bin/");
 }
 
+bool isRoot() { return runProgram(QStringLiteral("id"), {QStringLiteral("-u")}).output == "0\n"; }
+
 /// The server refuses to run as root.
 QStringList asNobodyImportant(const QStringList& command)
 {
-    return ::geteuid() == 0
+    return isRoot()
                ? QStringList{QStringLiteral("setpriv"), QStringLiteral("--reuid=postgres"),
                              QStringLiteral("--regid=postgres"), QStringLiteral("--clear-groups")}
                      + command
@@ -40,7 +40,7 @@ Postgres::Postgres()
     : m_port(freePort())
 {
     const QString data = m_folder.path(QStringLiteral("data"));
-    if (::geteuid() == 0) {
+    if (isRoot()) {
         QDir().mkpath(data);
         EXPECT_EQ(runProgram(QStringLiteral("chown"),
                              {QStringLiteral("-R"), QStringLiteral("postgres"), m_folder.path()})

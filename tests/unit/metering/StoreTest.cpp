@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/Os.h"
 #include "core/store/UsageStore.h"
 
 #include "core/report/UsageSummary.h"
@@ -156,7 +157,7 @@ TEST(UsageStores, KeepUsageInAFile)
 {
     const test::TempDir folder;
     useStore(folder.path(text("usage.db")));
-    EXPECT_EQ(QFileInfo(folder.path(text("usage.db"))).permissions() & QFile::ReadOther, 0);
+    EXPECT_EQ(os::permissionsOf(QFile(folder.path(text("usage.db")))) & QFile::ReadOther, 0);
     EXPECT_EQ(UsageStore::open(folder.path()).error().kind, ErrorKind::Storage);
 }
 

@@ -54,8 +54,8 @@ TEST(SplitSecrets, AnySizeComesBackAndLeavesNoParts)
     const auto store = makeSplitStore(entries, kCredentialBytesMax);
     const QString key = QStringLiteral("cluster/1/password");
     for (const QByteArray& bytes :
-         {bytesOfSize(6000), bytesOfSize(2561), QByteArray("quorate-parts:x:2"), bytesOfSize(5120),
-          bytesOfSize(2560)}) {
+         {bytesOfSize(6000), bytesOfSize(2049), QByteArray("quorate-parts:x:2"), bytesOfSize(4096),
+          bytesOfSize(2048)}) {
         ASSERT_TRUE(test::waitFor(store->write(key, Secret(bytes))));
         EXPECT_EQ(stored(*store, key), bytes);
     }

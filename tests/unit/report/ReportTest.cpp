@@ -153,6 +153,17 @@ TEST(RunHtml, WritingCannotBeTurnedRound)
               QStringLiteral("Kn\u00F6ten \u2212 1"));
 }
 
+TEST(RunPage, BeginsWithTheCauseAndListsNothingThatDidNotHappen)
+{
+    const SampleRun& run = upgradedRun();
+    Replayed made = replayed(run);
+    made.view.cause = QStringLiteral("node-3 <broke>");
+    made.view.obligations = {{.title = QStringLiteral("Never opened")}};
+    const QString page = runHtml(made.view, run.plan, run.endedAt, made.history);
+    EXPECT_TRUE(page.section(QStringLiteral("<h2"), 0, 0).contains(u"node-3 &lt;broke&gt;"));
+    EXPECT_FALSE(page.contains(u"Never opened"));
+}
+
 TEST(VotersChart, HasOneRiseOrFallForEachChange)
 {
     const run::RunView view = viewWithVoters({3, 3, 2, 2, 3, 2, 3, 3});

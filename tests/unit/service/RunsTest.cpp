@@ -416,6 +416,7 @@ TEST_F(Runs, ProceduresOfTheOperatorStandBesideOurs)
         << upgrades.procedureErrors().front().message.toStdString();
 }
 
+#ifdef Q_OS_UNIX
 TEST_F(Runs, WhatIsNoFileAmongTheProceduresIsNamed)
 {
     const QDir home(context->home);
@@ -427,6 +428,7 @@ TEST_F(Runs, WhatIsNoFileAmongTheProceduresIsNamed)
     EXPECT_TRUE(errors[0].message.contains(text("folder.yaml")));
     EXPECT_TRUE(errors[1].message.contains(text("pipe.yaml")));
 }
+#endif
 
 } // namespace
 } // namespace quorate::service

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Files of strangers: which secrets of this computer they can have sent, and whom they can have
 // trusted.
+#include "core/os/Os.h"
 #include "core/platform/kubernetes/KubeconfigOpening.h"
 #include "core/service/cluster/ClusterRegistryImpl.h"
 #include "tests/fixtures/OfflinePlatform.h"
@@ -250,7 +251,7 @@ TEST_F(Trust, CredentialsOfAPracticeClusterAreForItsOwnAuthorityOnly)
         const QString path = folder.write(text("credentials.json"),
                                           R"({"user":"ops","password":"secret","authority":")"
                                               + authority + R"("})");
-        EXPECT_TRUE(QFile::setPermissions(path, QFile::ReadOwner | QFile::WriteOwner));
+        EXPECT_TRUE(os::makePrivate(path));
         ConnectRequest wanted = request(ca);
         wanted.file.environment = Environment::Practice;
         wanted.file.practice = PracticeSettings{.credentialsFile = path};

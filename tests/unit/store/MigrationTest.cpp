@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/os/Os.h"
 #include "core/store/Migrations.h"
 
 #include "core/store/Sql.h"
@@ -122,7 +123,7 @@ TEST_F(StoreTest, FilesAreTheOwnersAlone)
                              | QFileDevice::ReadOther | QFileDevice::WriteOther;
     for (const QString& suffix : {QString(), QStringLiteral("-wal"), QStringLiteral("-shm")}) {
         ASSERT_TRUE(QFile::exists(path() + suffix)) << suffix.toStdString();
-        EXPECT_FALSE(QFile::permissions(path() + suffix) & kOthers) << suffix.toStdString();
+        EXPECT_FALSE(os::permissionsOf(QFile(path() + suffix)) & kOthers) << suffix.toStdString();
     }
 }
 
@@ -132,7 +133,7 @@ TEST_F(StoreTest, LooseRightsAreTightened)
     ASSERT_TRUE(QFile::setPermissions(path(), QFileDevice::ReadOwner | QFileDevice::WriteOwner
                                                   | QFileDevice::ReadOther));
     reopen();
-    EXPECT_FALSE(QFile::permissions(path()) & QFileDevice::ReadOther);
+    EXPECT_FALSE(os::permissionsOf(QFile(path())) & QFileDevice::ReadOther);
 }
 
 TEST_F(StoreTest, AStoreOfTheFirstSchemaKeepsItsClusters)

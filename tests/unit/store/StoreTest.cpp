@@ -20,7 +20,8 @@ ClusterProfile sampleProfile(const QString& id)
     file.publisherName = QStringLiteral("Practice publisher");
     file.publisherCertificate = "-----BEGIN CERTIFICATE-----\nMIJ\n-----END CERTIFICATE-----\n";
     file.practice = PracticeSettings{
-        .speed = 60, .credentialsFile = QStringLiteral("/srv/practice/credentials")};
+        .speed = 60,
+        .credentialsFile = QDir::rootPath() + QStringLiteral("srv/practice/credentials")};
     return {.id = ClusterId{id},
             .file = file,
             .user = QStringLiteral("admin"),

@@ -336,20 +336,18 @@ QString Theme::styleSheet() const
     }
     QString sheet = QString::fromUtf8(file.readAll());
     const Tokens& t = *m_tokens;
-    const std::pair<const char*, QColor> names[] = {{"bg", t.bg},
-                                                    {"panel", t.panel},
-                                                    {"side", t.side},
-                                                    {"line", t.line},
-                                                    {"border", t.border},
-                                                    {"text", t.text},
-                                                    {"muted", t.muted},
-                                                    {"accent", t.accent},
-                                                    {"onAccent", t.onAccent},
-                                                    {"ok", t.ok},
-                                                    {"warn", t.warn},
-                                                    {"bad", t.bad},
-                                                    {"selection", t.selection},
-                                                    {"hover", t.hover}};
+    const QColor disabled((t.muted.red() + t.panel.red()) / 2,
+                          (t.muted.green() + t.panel.green()) / 2,
+                          (t.muted.blue() + t.panel.blue()) / 2);
+    const std::pair<const char*, QColor> names[] = {
+        {"bg", t.bg},         {"panel", t.panel},
+        {"side", t.side},     {"line", t.line},
+        {"border", t.border}, {"text", t.text},
+        {"muted", t.muted},   {"disabled", disabled},
+        {"accent", t.accent}, {"onAccent", t.onAccent},
+        {"ok", t.ok},         {"warn", t.warn},
+        {"bad", t.bad},       {"selection", t.selection},
+        {"hover", t.hover}};
     for (const auto& [name, color] : names) {
         sheet.replace(QLatin1Char('@') + QLatin1String(name) + QLatin1Char('@'), color.name());
     }

@@ -1,0 +1,90 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+name: Build, test and package
+on: [push, pull_request]
+permissions:
+  contents: read
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  # The labs need root and namespaces of their own. The Windows programs are cross-built and tested under Wine here.
+  debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: linux, command: .ci/run && ./dev package, packages: build/release/packages/quorate*}
+          - {name: windows, command: ./dev windows --test, packages: build/windows/packages/quorate*}
+    name: ${{ matrix.name }} on Debian
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    container:
+      image: debian:12
+      options: --privileged --init
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates zstd && git config --global --add safe.directory '*'
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the lint rules compare with an earlier commit
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache
+          key: ${{ matrix.name }}-${{ github.sha }}
+          restore-keys: ${{ matrix.name }}-
+      - run: ${{ matrix.command }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.name }}
+          path: ${{ matrix.packages }}
+
+  windows:
+    needs: debian
+    runs-on: windows-2025
+    timeout-minutes: 30
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: windows
+      - name: Install, and upgrade a practice cluster in the window
+        shell: pwsh
+        run: |
+          Start-Process -Wait (Get-Item quorate-*-setup.exe) /S
+          $folder = "$env:LOCALAPPDATA\Programs\Quorate"
+          $window = Start-Process -PassThru "$folder\quorate.exe" '--home data --demo-drive pictures'
+          $window.WaitForExit()
+          & "$folder\quorate-sandbox.exe" down --dir data\practice
+          exit $window.ExitCode
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: windows-pictures
+          path: pictures
+
+  macos:
+    runs-on: macos-26
+    timeout-minutes: 300
+    env:
+      VCPKG_BINARY_SOURCES: clear;files,${{ github.workspace }}/vcpkg-cache,readwrite
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/cache@v4
+        with:
+          path: vcpkg-cache
+          key: macos-${{ hashFiles('vcpkg.json') }}
+      - run: brew install ninja jq autoconf autoconf-archive automake libtool font-dejavu
+      - name: Get the pinned vcpkg
+        run: |
+          git clone https://github.com/microsoft/vcpkg "$RUNNER_TEMP/vcpkg"
+          git -C "$RUNNER_TEMP/vcpkg" checkout "$(jq -r '."builtin-baseline"' vcpkg.json)"
+      - name: Build
+        run: |
+          cmake -S . -B build/macos -G Ninja -DCMAKE_BUILD_TYPE=Release -DVCPKG_TARGET_TRIPLET=arm64-osx-dynamic \
+            -DVCPKG_MANIFEST_FEATURES=tests --toolchain "$RUNNER_TEMP/vcpkg/scripts/buildsystems/vcpkg.cmake"
+          cmake --build build/macos --target quorate quoratectl quorate-sandbox unit_tests
+      - run: cpack --config build/macos/CPackConfig.cmake
+      - uses: actions/upload-artifact@v4
+        with:
+          name: macos
+          path: build/macos/packages/*.dmg
+      - run: ctest --test-dir build/macos -L unit -LE rare --output-on-failure

@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Like mingw.cmake and with the same libraries, but with clang, which compiles Quorate in less than half the time.
+include(${CMAKE_CURRENT_LIST_DIR}/mingw.cmake)
+execute_process(COMMAND ${CMAKE_C_COMPILER} -print-libgcc-file-name OUTPUT_VARIABLE libgcc)
+cmake_path(GET libgcc PARENT_PATH gcc)
+set(target x86_64-w64-mingw32)
+set(CMAKE_CXX_COMPILER clang++)
+set(CMAKE_CXX_COMPILER_TARGET ${target})
+# Clang 14 does not find Debian's MinGW by itself. Thread-local storage must be emulated, as it is in libstdc++.
+string(JOIN " " CMAKE_CXX_FLAGS_INIT -nostdlibinc -isystem ${gcc}/include/c++ -isystem ${gcc}/include/c++/${target}
+  -idirafter /usr/${target}/include -femulated-tls -pthread -Xclang -fno-pch-timestamp)
+set(CMAKE_EXE_LINKER_FLAGS_INIT "-Wno-unused-command-line-argument -fuse-ld=lld -B${gcc} -L${gcc}")
+
+# The static libraries of dependencies.sh do not say what they need themselves.
+string(APPEND CMAKE_CXX_FLAGS_INIT " -DCURL_STATICLIB -DLIBARCHIVE_STATIC")
+string(APPEND CMAKE_EXE_LINKER_FLAGS_INIT " -L${CMAKE_FIND_ROOT_PATH}/lib")
+set(CMAKE_CXX_STANDARD_LIBRARIES
+  "-lnghttp2 -lonig -lssl -lcrypto -lz -lws2_32 -lcrypt32 -lbcrypt -lshlwapi -ladvapi32 -lshell32 -luser32" CACHE STRING "")
+set(CMAKE_TRY_COMPILE_PLATFORM_VARIABLES CMAKE_FIND_ROOT_PATH)
+set(CMAKE_AUTORCC_OPTIONS --no-zstd) # this machine's rcc has it, but the cross-built Qt does not

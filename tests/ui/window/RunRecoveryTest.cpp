@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The phases of a run, and the ways on from a stopped one.
+#include "tests/ui/window/WindowFixture.h"
+
+#include "ui/common/table/TableView.h"
+#include "ui/common/widget/Notices.h"
+#include "ui/upgrade/UpgradePane.h"
+#include "ui/upgrade/UpgradeWizard.h"
+
+namespace quorate::ui {
+namespace {
+
+class RunRecovery : public WindowFixture {
+protected:
+    void show(const run::RunView& view)
+    {
+        runs.add(view);
+        open(fixtures::gatewayProdUpgrading());
+        window->showRun(view.id);
+    }
+    QString phaseState(const char* name)
+    {
+        return find<QWidget>(name)->accessibleName().section(u' ', -1);
+    }
+    TableView& steps() { return *find<TableView>("stepTable"); }
+};
+
+TEST_F(RunRecovery, OnlyTheStepsOfOnePhaseAreListed)
+{
+    run::RunView view = fixtures::runAtNodeTwo();
+    show(view);
+    EXPECT_EQ(phaseState("phase-0008"), u"done");
+    EXPECT_EQ(phaseState("phase-0012"), u"running");
+    EXPECT_EQ(phaseState("phase-0013"), u"planned");
+    EXPECT_EQ(steps().model()->rowCount(), 1);
+    ASSERT_TRUE(press("phase-0001"));
+    EXPECT_EQ(steps().model()->rowCount(), 2);
+    ++view.stepNumber;
+    runs.update(view);
+    EXPECT_EQ(steps().chosenId(), u"0001") << "somebody is reading it";
+    runs.update(fixtures::runPausedWrongVersion());
+    EXPECT_EQ(steps().chosenId(), u"0013");
+    EXPECT_EQ(phaseState("phase-0013"), u"stopped");
+    ASSERT_TRUE(press("allStepsCheck"));
+    EXPECT_EQ(steps().model()->rowCount(), int(view.steps.size()));
+}
+
+TEST_F(RunRecovery, AFailedStepIsRetriedWithOneClick)
+{
+    run::RunView view = fixtures::runPausedWrongVersion();
+    view.attention = run::Attention{};
+    view.attention->code = QStringLiteral("operation-failed");
+    show(view);
+    EXPECT_EQ(find<QAbstractButton>("offer-retry-step")->text(), u"Retry on node-2");
+    ASSERT_TRUE(press("offer-retry-step"));
+    EXPECT_TRUE(dialogs.confirmations.empty());
+    EXPECT_EQ(runs.commands.size(), 1U);
+}
+
+TEST_F(RunRecovery, EndAndPlanAgainKeepsTheChoicesAndLeavesNothingOpen)
+{
+    run::RunView view = fixtures::runPausedWrongVersion();
+    view.packagePath = QStringLiteral("new.qpkg");
+    view.window.latestEnd = fixtures::sceneTime() + std::chrono::hours(2);
+    show(view);
+    dialogs.confirmAnswers = {true};
+    ASSERT_TRUE(press("planAgainButton"));
+    view.isEnding = true;
+    runs.update(view);
+    EXPECT_EQ(runs.commands.size(), 1U) << "obligations are open, so the operator decides";
+    view.obligations.clear();
+    runs.update(view);
+    runs.update(view);
+    ASSERT_EQ(runs.commands.size(), 2U);
+    EXPECT_EQ(runs.commands[1].second, run::RunCommand::Cancel);
+    EXPECT_EQ(window->upgradePane().wizard(), nullptr);
+
+    view.phase = run::RunPhase::Failed;
+    view.cause = QStringLiteral("It broke.");
+    view.attention.reset();
+    runs.update(view);
+    EXPECT_TRUE(find<NoticeBar>("runAttention")->text().startsWith(view.cause));
+    ASSERT_TRUE(test::waitUntil([this] { return window->upgradePane().wizard() != nullptr; }));
+    const UpgradeController& again = window->upgradePane().wizard()->controller();
+    EXPECT_EQ(again.packagePath(), view.packagePath);
+    EXPECT_EQ(again.window(), view.window);
+    EXPECT_TRUE(find<QAbstractButton>("windowEndCheck")->isChecked());
+}
+
+} // namespace
+} // namespace quorate::ui

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/cluster/Practice.h"
+
+#include "core/base/Async.h"
+#include "ui/cluster/Pane.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileInfo>
+#include <QProcess>
+#include <QStandardPaths>
+
+namespace quorate::ui {
+namespace {
+
+constexpr qsizetype kPracticeErrorMax = 400; ///< characters of the program's error output
+
+QString practiceProgram()
+{
+    return QStandardPaths::findExecutable(QStringLiteral("quorate-sandbox"),
+                                          {QCoreApplication::applicationDirPath()});
+}
+
+/// It follows the oldest node, so that an interrupted upgrade keeps its target.
+QString nextPracticeVersion(const service::ClusterService& cluster)
+{
+    Version oldest;
+    for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
+        if (node.last && (oldest.isNull() || node.last->self.version < oldest)) {
+            oldest = node.last->self.version;
+        }
+    }
+    return Version{.major = oldest.major, .minor = oldest.minor + 1}.toString();
+}
+
+} // namespace
+
+bool hasPracticeProgram() { return !practiceProgram().isEmpty(); }
+
+QString practiceFolderOf(const service::ClusterService& cluster)
+{
+    const ClusterFile file = cluster.clusterFile();
+    return file.practice && !file.practice->credentialsFile.isEmpty()
+               ? QFileInfo(file.practice->credentialsFile).absolutePath()
+               : QString();
+}
+
+Async<QString> runPractice(const QString& folder, const QStringList& arguments, QObject* context)
+{
+    const Resolver<QString> out;
+    auto* process = new QProcess(context);
+    const auto failWith = [out, folder](const QString& reason) {
+        out.resolve(fail(ErrorKind::Precondition, QStringLiteral("practice-not-started"),
+                         Pane::tr("The practice cluster reported an error: %1")
+                             .arg(reason.trimmed().left(kPracticeErrorMax)),
+                         Pane::tr("Its logs are in %1").arg(QDir::toNativeSeparators(folder))));
+    };
+    QObject::connect(process, &QProcess::errorOccurred, process, [process, failWith] {
+        failWith(process->errorString());
+        process->deleteLater();
+    });
+    QObject::connect(process, &QProcess::finished, process, [process, out, failWith](int code) {
+        if (code == 0) {
+            out.resolve(QString::fromLocal8Bit(process->readAllStandardOutput()).trimmed());
+        } else {
+            failWith(QString::fromLocal8Bit(process->readAllStandardError()));
+        }
+        process->deleteLater();
+    });
+    process->start(practiceProgram(), arguments + QStringList{QStringLiteral("--dir"), folder});
+    return out.future();
+}
+
+Async<QString> makePracticePackage(const service::ClusterService& cluster, QObject* context)
+{
+    const QString folder = practiceFolderOf(cluster);
+    const QString version = nextPracticeVersion(cluster);
+    const QString path = folder + QStringLiteral("/practice-") + version + QStringLiteral(".qpkg");
+    if (QFileInfo::exists(path) && QFileInfo::exists(path + QStringLiteral(".p7s"))) {
+        return ready<QString>(path); // a new one would differ from the copies on the nodes
+    }
+    return andThen(runPractice(folder,
+                               {QStringLiteral("package"), QStringLiteral("--version"), version,
+                                QStringLiteral("-o"), path},
+                               context),
+                   [path](const QString&) { return Result<QString>(path); });
+}
+
+Async<QString> makePracticeActivation(const service::ClusterService& cluster, QObject* context)
+{
+    const QString folder = practiceFolderOf(cluster);
+    return runPractice(folder,
+                       {QStringLiteral("activation"), QStringLiteral("--product"),
+                        QStringLiteral("host_access_for_the_cloud"), QStringLiteral("--version"),
+                        nextPracticeVersion(cluster), QStringLiteral("-o"), folder},
+                       context);
+}
+
+} // namespace quorate::ui

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/service/cluster/ClusterService.h"
+
+namespace quorate::ui {
+
+/// Whether quorate-sandbox is installed beside this program.
+[[nodiscard]] bool hasPracticeProgram();
+/// The folder of a practice cluster on this computer; empty for any other cluster.
+[[nodiscard]] QString practiceFolderOf(const service::ClusterService& cluster);
+/// Runs quorate-sandbox on the cluster in `folder`, and returns what it printed.
+[[nodiscard]] Async<QString> runPractice(const QString& folder, const QStringList& arguments,
+                                         QObject* context);
+
+/// These create a file for the next minor version in the cluster's folder, and return its path.
+[[nodiscard]] Async<QString> makePracticePackage(const service::ClusterService& cluster,
+                                                 QObject* context);
+[[nodiscard]] Async<QString> makePracticeActivation(const service::ClusterService& cluster,
+                                                    QObject* context);
+
+} // namespace quorate::ui

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/upgrade/PhaseBoard.h"
+
+#include "core/language/ShownText.h"
+#include "ui/common/Format.h"
+#include "ui/common/widget/FlowLayout.h"
+#include "ui/common/widget/Labels.h"
+
+#include <QButtonGroup>
+#include <QGridLayout>
+#include <QPushButton>
+#include <QStyle>
+
+#include <algorithm>
+#include <span>
+
+namespace quorate::ui {
+namespace {
+
+constexpr int kPhaseTitleWidth = 220; ///< the tool tip has the rest of a longer title
+
+QString phaseTitle(const run::StepView& step)
+{
+    switch (step.phase) {
+    case run::StepPhase::Own: break;
+    case run::StepPhase::Check: return PhaseBoard::tr("Check");
+    case run::StepPhase::Drain: return PhaseBoard::tr("Drain");
+    case run::StepPhase::Install: return PhaseBoard::tr("Install");
+    case run::StepPhase::Restart: return PhaseBoard::tr("Restart");
+    case run::StepPhase::Verify: return PhaseBoard::tr("Verify");
+    case run::StepPhase::Finish: return PhaseBoard::tr("Final steps");
+    }
+    return shownText(step.title);
+}
+
+const char* styleOf(Tone tone)
+{
+    return tone == Tone::Ok       ? "ok"
+           : tone == Tone::Bad    ? "bad"
+           : tone == Tone::Warn   ? "warn"
+           : tone == Tone::Accent ? "accent"
+                                  : "muted";
+}
+
+} // namespace
+
+std::vector<PhaseGroup> phaseGroups(const std::vector<run::StepView>& steps)
+{
+    std::vector<PhaseGroup> groups;
+    for (std::size_t at = 0; at < steps.size(); ++at) {
+        const run::StepView& step = steps[at];
+        const auto node = step.phase == run::StepPhase::Finish ? std::nullopt : step.node;
+        if (at == 0 || step.phase == run::StepPhase::Own || step.phase != steps[at - 1].phase
+            || node != groups.back().node) {
+            groups.push_back({.title = phaseTitle(step), .node = node, .first = at});
+        }
+        groups.back().end = at + 1;
+    }
+    return groups;
+}
+
+StateMark markOf(const PhaseGroup& group, const run::RunView& view)
+{
+    using enum run::StepState;
+    const auto steps = std::span(view.steps).subspan(group.first, group.end - group.first);
+    const auto count = [&steps](run::StepState state) {
+        return std::ranges::count(steps, state, &run::StepView::state);
+    };
+    const auto ahead = count(Planned) + count(Next);
+    if (count(Failed) > 0) {
+        return markOf(Failed);
+    }
+    if (count(Done) + count(Skipped) == std::ssize(steps)) {
+        return markOf(count(Done) > 0 ? Done : Skipped);
+    }
+    if (ahead + count(Skipped) == std::ssize(steps)) {
+        return {Glyph::Ring, Tone::Muted,
+                run::isEnded(view.phase) ? PhaseBoard::tr("not started") : markOf(Planned).word};
+    }
+    if (run::isEnded(view.phase)) {
+        return {Glyph::Stop, Tone::Warn, PhaseBoard::tr("incomplete")};
+    }
+    if (view.attention && view.attention->isFailure()) {
+        return {Glyph::Cross, Tone::Bad, PhaseBoard::tr("stopped")};
+    }
+    return view.attention ? markOf(run::RunPhase::Paused) : markOf(Running);
+}
+
+PhaseBoard::PhaseBoard(const Theme& theme, QWidget* parent)
+    : ThemedWidget(theme, parent)
+    , m_buttons(new QButtonGroup(this))
+{
+    setObjectName(QStringLiteral("phaseBoard"));
+    (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
+    connect(m_buttons, &QButtonGroup::idClicked, this,
+            [this](int index) { Q_EMIT phaseChosen(PhaseGroup(m_groups.at(std::size_t(index)))); });
+}
+
+void PhaseBoard::rebuild(const run::RunView& view)
+{
+    delete m_rows;
+    m_rows = new QWidget(this);
+    auto* grid = new QGridLayout(m_rows);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(theme().px(16));
+    grid->setVerticalSpacing(theme().px(8));
+    grid->setColumnStretch(1, 1);
+    std::map<std::optional<NodeId>, FlowLayout*> rows;
+    int index = 0;
+    for (const PhaseGroup& group : m_groups) {
+        if (!rows.contains(group.node)) {
+            const int row = int(rows.size());
+            auto* name = new TextLabel(theme(), TextStyle::Strong,
+                                       group.node ? group.node->value : tr("Cluster"), m_rows);
+            name->setMinimumHeight(theme().px(28));
+            name->setAlignment(Qt::AlignVCenter);
+            grid->addWidget(name, row, 0, Qt::AlignTop);
+            grid->addLayout(rows[group.node] = new FlowLayout(theme().px(6)), row, 1);
+        }
+        auto* button = new QPushButton(m_rows);
+        button->setText(captionOf(button->fontMetrics().elidedText(group.title, Qt::ElideRight,
+                                                                   theme().px(kPhaseTitleWidth))));
+        button->setObjectName(QStringLiteral("phase-") + view.steps[group.first].id.value);
+        button->setProperty("kind", QStringLiteral("phase"));
+        button->setCheckable(true);
+        rows[group.node]->addWidget(button);
+        m_buttons->addButton(button, index++);
+    }
+    grid->setRowStretch(int(rows.size()), 1);
+    layout()->addWidget(m_rows);
+    m_rows->show();
+}
+
+void PhaseBoard::showRun(const run::RunView& view, std::size_t chosenStep)
+{
+    if (auto groups = phaseGroups(view.steps); groups != m_groups) {
+        m_groups = std::move(groups);
+        rebuild(view);
+    }
+    int index = 0;
+    for (const PhaseGroup& group : m_groups) {
+        QAbstractButton* button = m_buttons->button(index++);
+        const StateMark mark = markOf(group, view);
+        const QString name =
+            shownText(dotted({group.node.value_or(NodeId{}).value, group.title, mark.word}));
+        button->setChecked(group.contains(chosenStep));
+        if (name != button->accessibleName()) {
+            button->setAccessibleName(name);
+            button->setToolTip(name.toHtmlEscaped());
+            button->setIcon(theme().icon(mark.glyph, mark.tone));
+            button->setProperty("tone", QLatin1String(styleOf(mark.tone)));
+            button->style()->unpolish(button);
+            button->style()->polish(button);
+        }
+    }
+}
+
+} // namespace quorate::ui

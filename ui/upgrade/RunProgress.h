@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/context/UiContext.h"
+#include "ui/upgrade/PlanFacts.h"
+
+#include <QWidget>
+
+class QCheckBox;
+
+namespace quorate::ui {
+
+class PhaseBoard;
+class StepOutput;
+class TableView;
+
+/// How far a run has come: its phases or its timeline, the steps of one phase, and their output.
+/// It follows the current step until the user selects another, and returns when the run stops.
+class RunProgress final : public QWidget {
+    Q_OBJECT
+
+public:
+    /// `side` is placed beside the phases.
+    RunProgress(const UiContext& context, QWidget* side, QWidget* parent);
+    void showRun(service::RunViewPtr view);
+    void focusSteps();
+
+private:
+    QWidget* makeOverview();
+    QWidget* makeSteps();
+    void choose(const QString& step);
+    void refresh();
+
+    const UiContext& m_context;
+    service::RunViewPtr m_view;
+    QString m_chosen; ///< the ID of the selected step
+    bool m_isRefreshing = false;
+    PhaseBoard* m_board = nullptr;
+    LaneChart* m_lanes = nullptr;
+    QCheckBox* m_allSteps = nullptr;
+    TableView* m_table = nullptr;
+    SnapshotTableModel<StepRow>* m_model = nullptr;
+    StepOutput* m_output = nullptr;
+};
+
+} // namespace quorate::ui

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/context/UiContext.h"
+
+namespace quorate::ui {
+
+/// Asks for a folder, saves the run's report there, and says who has signed it.
+void saveReport(const UiContext& context, const RunId& id, QObject* owner);
+
+} // namespace quorate::ui
