@@ -6163,6 +6163,10 @@ SHA-256 %4</translation>
             <translation>Stellen Sie das Paket zuerst auf jedem Knoten bereit.</translation>
         </message>
         <message>
+            <source>The check &quot;%1&quot; did not pass: %2</source>
+            <translation>Die Prüfung „%1“ wurde nicht bestanden: %2</translation>
+        </message>
+        <message>
             <source>This cluster takes no packages</source>
             <translation>Dieser Cluster nimmt keine Pakete an</translation>
         </message>

@@ -76,10 +76,17 @@ int countUpgraded(const Plan& plan, const RunState& state)
 /// Whether a cancel still carries out the restart that follows an installation, even a failed one.
 bool restartsWhenCancelled(const Plan& plan, const RunState& state, const NodeId& node)
 {
-    return std::any_of(
-        plan.steps.begin() + state.current + 1, plan.steps.end(), [&node](const PlanStep& step) {
-            return step.node == node && detail::restarts(step) && !detail::isInstall(step);
-        });
+    for (int index = state.current; index < static_cast<int>(plan.steps.size()); ++index) {
+        const PlanStep& step = detail::stepAt(plan, index);
+        if (step.node == node && step.kind == StepKind::WaitBack) {
+            return false; // once the node is back, a cancel leaves out its later restarts
+        }
+        if (index > state.current && step.node == node && detail::restarts(step)
+            && !detail::isInstall(step)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 QString cancelConsequence(const Plan& plan, const RunState& state)

@@ -110,6 +110,7 @@ build_qtcharts-opensource-src() {
 }
 build_qtkeychain() {
   sed -i '\|/utf-8|d' CMakeLists.txt qtkeychain/CMakeLists.txt # an option of MSVC
+  sed -i 's/CRED_MAX_CREDENTIAL_BLOB_SIZE/2560/' qtkeychain/keychain_win.cpp # MinGW has the 512 bytes of Windows XP
   with_qt -DBUILD_WITH_QT6=ON -DBUILD_{TRANSLATIONS,TEST_APPLICATION}=OFF
 }
 

@@ -18,7 +18,7 @@ class Relay(socketserver.StreamRequestHandler):
     disable_nagle_algorithm = True
 
     def handle(self) -> None:
-        askpass, server, token, *arguments = self.rfile.read(int(self.rfile.readline())).decode().split("\0")
+        askpass, server, token, *arguments = self.rfile.read(int(self.rfile.readline())).decode("cp1252").split("\0")
         environment = os.environ | {
             "SSH_ASKPASS": os.path.abspath(__file__),
             "SSH_ASKPASS_REQUIRE": "force",

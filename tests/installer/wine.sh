@@ -10,9 +10,17 @@ readonly results=$build/wine work=$(mktemp -d)
 export WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree=;mshtml=;winedbg.exe=' LC_ALL=C.UTF-8 WINEPATH='C:\Prögram Files\Quorate'
 readonly installed="$WINEPREFIX/drive_c/Prögram Files/Quorate" data="$WINEPREFIX/drive_c/Jörg's données 数据"
 
-clean_up() {
-  grep -lsz "^WINEPREFIX=$WINEPREFIX\$" /proc/[0-9]*/environ | cut -d / -f 3 | xargs -r kill -KILL 2>/dev/null || true
+# Ends the lab and every program in this Wine prefix, so that a failed check does not slow down the next.
+stop_programs() {
   [[ ! -d $work/lab ]] || "$here/../lab/hosts.sh" down "$work/lab" || true
+  wineserver -k || true
+  local file
+  for file in $(grep -lsz "^WINEPREFIX=$WINEPREFIX\$" /proc/[0-9]*/environ); do
+    kill -KILL "${file//[^0-9]/}" 2>/dev/null || true
+  done
+}
+clean_up() {
+  stop_programs
   jobs -p | xargs -r kill 2>/dev/null || true
   rm -rf --one-file-system "$work"
 }
@@ -27,7 +35,8 @@ wait_for() { # command…
   fail "timed out waiting for: $*"
 }
 ctl() { wine quoratectl --home "C:/${data##*/}/$check" "$@"; }
-start_cluster() { wine quorate-sandbox up --dir "$check cluster" --speed 120 </dev/null && ctl connect "$check cluster/cluster.json"; }
+upgraded_nodes() { ctl status --json | jq '[.nodes[] | select(.version == "14.2.0")] | length'; }
+start_cluster() { wine quorate-sandbox up --dir "$check cluster" --speed 60 </dev/null && ctl connect "$check cluster/cluster.json"; }
 
 check_unit() {
   local name failed=() filter
@@ -47,7 +56,7 @@ check_unit() {
 # From an empty home, the window starts a practice cluster and upgrades it.
 check_window() {
   wine quorate.exe --home "$check" --demo-drive "Z:$results/pictures" --demo-look 700
-  (($(ctl status | grep -c 'node-.*14\.2\.0') == 3)) || fail "the nodes were not upgraded"
+  (($(upgraded_nodes) == 3)) || fail "the nodes were not upgraded"
   wine quorate-sandbox down --dir "$check/practice"
 }
 
@@ -80,13 +89,14 @@ check_interrupt() {
   ctl package stage "nöw.qpkg"
   ctl plan --procedure mss-appliance --package "nöw.qpkg" -o plan.yaml
   set -m # or the shell would start it with SIGINT ignored
-  wine quoratectl --home "$check" upgrade --plan plan.yaml --yes --accept snapshot-taken --json >upgrade.json &
+  wine quoratectl --home "$check" upgrade --plan plan.yaml --yes --accept snapshot-taken --accept users-cut-off --json >upgrade.json &
   set +m
   wait_for grep -q 'Install the package' upgrade.json
   kill -INT $!
   wait $! || true
-  tail -n 1 upgrade.json | jq -e '.result == "paused"'
-  (($(ctl status | grep -c 'node-.*14\.2\.0') == 1)) || fail "the run did not pause after the first node"
+  tail -n 3 upgrade.json
+  tail -n 1 upgrade.json | jq -e '.result == "paused" and .attention.code == "paused"'
+  (($(upgraded_nodes) == 1)) || fail "the run did not pause after the first node"
   wine quorate-sandbox down --dir "$check cluster"
 }
 
@@ -100,7 +110,7 @@ check_ssh() {
   ssh-keygen -q -p -N geheim -f "$work/lab/key"
   cp "$package" .
   wineserver -k && wineserver -w # the next one runs on the lab's network
-  STAND_IN_SSH_PORT=2200 WINEPATH="$WINEPATH;Z:$build/tests/installer" "$lab" in "$work/lab" bash -euc '
+  STAND_IN_SSH_PORT=2200 WINEPATH="$WINEPATH;Z:$build" "$lab" in "$work/lab" bash -euc '
     "$1/ssh-relay.py" 2200 & trap "kill $!" EXIT
     ctl() { wine quoratectl --home ssh --password-stdin "$@" <<<geheim; }
     ctl connect --system etcd --ssh-config "Z:$2/ssh_config" --environment test host-1 host-2 host-3
@@ -110,11 +120,10 @@ check_ssh() {
     ctl status --json | jq -e "[.nodes[].version | startswith(\"3.5\")] == [true, true, true]"
   ' bash "$here" "$work/lab" "${package##*/}"
   "$lab" verdict "$work/lab"
-  wineserver -k || true
 }
 
 mkdir -p "$results"
-Xvfb -displayfd 3 -screen 0 1366x900x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
+env -u WINEPREFIX Xvfb -displayfd 3 -screen 0 1366x900x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
 wait_for test -s "$work/display"
 export DISPLAY=:$(<"$work/display")
 wine winecfg -v win10 2>/dev/null
@@ -137,6 +146,7 @@ for check; do
     echo "FAILED: $check"
     ((++failures))
   fi
+  stop_programs
 done
 
 touch "$installed/notes.txt"

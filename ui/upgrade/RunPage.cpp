@@ -16,6 +16,7 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QStyle>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -232,6 +233,14 @@ void RunPage::refresh()
     m_meta->setText(dotted(meta));
     const bool hasStopped = view->attention && view->attention->isFailure() && !view->isEnding;
     m_planAgain->setText(hasStopped ? tr("End and plan again…") : tr("Plan again…"));
+    const QString kind = hasStopped && stoppedBecause(*view, "wrong-version")
+                             ? QStringLiteral("primary")
+                             : QString();
+    if (m_planAgain->property("kind").toString() != kind) {
+        m_planAgain->setProperty("kind", kind);
+        m_planAgain->style()->unpolish(m_planAgain);
+        m_planAgain->style()->polish(m_planAgain);
+    }
     m_planAgain->setVisible(
         hasStopped || (run::isEnded(view->phase) && view->phase != run::RunPhase::Succeeded));
     m_report->setVisible(run::isEnded(view->phase) || view->phase == run::RunPhase::Paused);

@@ -51,7 +51,7 @@ QWidget* RunProgress::makeOverview()
 {
     const Theme& theme = m_context.theme;
     auto* card = new Card(theme, {}, this);
-    auto* tabs = new QTabBar(card);
+    auto* tabs = m_tabs = new QTabBar(card);
     tabs->setObjectName(QStringLiteral("runViews"));
     tabs->setAccessibleName(tr("Progress"));
     tabs->setDrawBase(false);
@@ -102,6 +102,10 @@ void RunProgress::showRun(service::RunViewPtr view)
         || (m_view->attention && !before->attention)) {
         m_chosen = run::currentStepId(*m_view).value;
     }
+    if (m_view->attention && before != nullptr && !before->attention) {
+        m_tabs->setCurrentIndex(0); // the timeline would push the step out of view
+        revealChosen();
+    }
     const auto* cluster = m_context.clusters.service(m_view->cluster.id);
     // After a run, the current leader says nothing about the order in which the nodes went.
     const bool marksLeader = cluster != nullptr && !run::isEnded(m_view->phase);
@@ -112,6 +116,14 @@ void RunProgress::showRun(service::RunViewPtr view)
 }
 
 void RunProgress::focusSteps() { m_table->setFocus(); }
+
+/// Waits for the new rows and the banner to be laid out.
+void RunProgress::revealChosen()
+{
+    QTimer::singleShot(0, m_table, [table = m_table] {
+        table->scrollTo(table->currentIndex().siblingAtColumn(0));
+    });
+}
 
 void RunProgress::choose(const QString& step)
 {
@@ -138,6 +150,7 @@ void RunProgress::refresh()
     m_model->setRows(std::move(rows));
     if (m_table->selectedIds().size() < 2 && (hasNewRows || m_table->chosenId() != m_chosen)) {
         m_table->selectId(m_chosen);
+        revealChosen();
     }
     m_board->showRun(*m_view, chosen);
     m_output->showStep(*m_view, StepId{m_chosen});

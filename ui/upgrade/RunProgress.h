@@ -7,6 +7,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QTabBar;
 
 namespace quorate::ui {
 
@@ -30,11 +31,13 @@ private:
     QWidget* makeSteps();
     void choose(const QString& step);
     void refresh();
+    void revealChosen();
 
     const UiContext& m_context;
     service::RunViewPtr m_view;
     QString m_chosen; ///< the ID of the selected step
     bool m_isRefreshing = false;
+    QTabBar* m_tabs = nullptr;
     PhaseBoard* m_board = nullptr;
     LaneChart* m_lanes = nullptr;
     QCheckBox* m_allSteps = nullptr;

@@ -391,13 +391,18 @@ std::vector<procedure::PlanWarning> UpgradeController::warnings() const
     if (m_plan) {
         list = m_plan->warnings;
     }
+    const auto planned = std::ssize(list);
     for (const CheckResult& result : m_checks) {
-        const bool known =
-            std::ranges::any_of(list, [&](const auto& each) { return each.id == result.id; });
-        if (!known && result.severity == Severity::Warning
-            && result.outcome != CheckOutcome::Passed) {
-            list.push_back({result.id, Severity::Warning,
-                            QStringLiteral("%1: %2").arg(result.title, result.text)});
+        if (result.severity != Severity::Warning || result.outcome == CheckOutcome::Passed) {
+            continue;
+        }
+        const auto known = std::ranges::find(list, result.id, &procedure::PlanWarning::id);
+        if (known == list.end()) {
+            list.push_back(
+                {result.id, Severity::Warning,
+                 tr("The check \"%1\" did not pass: %2").arg(result.title, result.text)});
+        } else if (known - list.begin() >= planned && !known->text.contains(result.text)) {
+            known->text += u'\n' + result.text; // the same check on another node
         }
     }
     std::erase_if(list, [](const auto& each) { return each.severity == Severity::Info; });

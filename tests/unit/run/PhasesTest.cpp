@@ -27,6 +27,17 @@ TEST(Phases, AnUnknownActionIsNotGivenTheNameOfAnother)
     EXPECT_EQ(phasesOf(plan).at(std::size_t(drain - plan.steps.begin())), StepPhase::Own);
 }
 
+TEST(Phases, ACancelDoesNotThreatenARestartAfterTheNodeHasRestarted)
+{
+    test::RunBench bench(test::mssPlan(3));
+    bench.start();
+    bench.stepTo(QStringLiteral("Wait"));
+    ASSERT_TRUE(bench.state.installedInHold);
+    const CommandOffer cancel = offersOf(bench.plan, bench.state).back();
+    ASSERT_EQ(cancel.command, RunCommand::Cancel);
+    EXPECT_FALSE(cancel.consequence.contains(u"restarted"));
+}
+
 TEST(Phases, AFailedRunKeepsItsCause)
 {
     test::RunBench bench(test::cmPlan(3));

@@ -146,6 +146,7 @@ TEST_F(Runs, ALockThatCameWithACopyOfTheHomeHoldsNobodyOff)
     QFile file(context->home + text("/run-r1.lock"));
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     QByteArray theirs = file.readAll();
+    file.close();
     EXPECT_FALSE(
         RunServiceImpl(*context, *registry, pool, store->journal()).damagedRuns(cluster).size())
         << "a living program of this machine has it";
