@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 if(WIN32)
   quorate_library(NAME os SOURCES NativeRoots.cpp Windows.cpp WindowsConsole.cpp WindowsFiles.cpp LINKS Qt6::Network ntdll)
+  if(MINGW)
+    target_link_options(quorate_os INTERFACE LINKER:--wrap=exit)
+  endif()
 elseif(APPLE)
   quorate_library(NAME os SOURCES NativeRoots.cpp Unix.cpp ALONE MacOs.mm LINKS Qt6::Network "-framework Foundation" OWN_HEADERS)
 else()

@@ -8,6 +8,7 @@
 
 #include <qt_windows.h>
 
+#include <process.h>
 #include <shellapi.h>
 #include <winternl.h>
 
@@ -139,3 +140,13 @@ void limitThisProcess(std::size_t memoryBytes, std::chrono::seconds timeout)
 void ignoreBrokenPipes() {} // Windows has no such signal
 
 } // namespace quorate::os
+
+#ifdef __MINGW32__
+/// The linker puts this in the place of exit. It does not unload the DLLs, because libstdc++ can
+/// then wait forever for a lock whose thread has already been ended.
+extern "C" void __wrap_exit(int code)
+{
+    _cexit(); // runs the program's destructors and flushes its streams
+    TerminateProcess(GetCurrentProcess(), UINT(code));
+}
+#endif

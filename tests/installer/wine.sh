@@ -42,9 +42,10 @@ check_unit() {
   local name failed=() filter
   filter=-$(sed 's/#.*//' "$here/not-on-windows.txt" | tr -s ' \n' :)
   cp "$(sed -n 's/^Qt6_DIR:PATH=//p' "$build/CMakeCache.txt")/../../../bin/Qt6Test.dll" "$installed"
+  cd "$WINEPREFIX/drive_c" # GoogleTest cannot restart itself in a folder with Chinese letters
   for name in $(awk '$2 == "unit" { print $1 }' "$build/generated/tests.txt"); do
     cp "$build/tests/$name.exe" "$installed"
-    QUORATE_SOURCE_DIR=Z:$here/../.. QUORATE_BINARY_DIR=Z:$build QUORATE_TEST_SLOWNESS=3 WINEQT_PLUGIN_PATH=$WINEPATH \
+    QUORATE_SOURCE_DIR=Z:$here/../.. QUORATE_BINARY_DIR=Z:$build QUORATE_TEST_SLOWNESS=3 WINEQT_PLUGIN_PATH=Z:$build/files \
       timeout 600 wine "$name.exe" --gtest_filter="$filter" --gtest_color=no >"$results/$name.log" 2>&1 || failed+=("$name")
     rm "$installed/$name.exe"
   done

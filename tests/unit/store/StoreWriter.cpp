@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // store_writer FILE: creates run "r1" and appends batches of three records until it is killed. Each
 // line of standard output is the last record of a batch that the store called durable.
+#include "core/os/Os.h"
 #include "core/store/Store.h"
 
 #include <QCoreApplication>
@@ -11,6 +12,7 @@ using namespace quorate;
 
 int main(int argc, char** argv)
 {
+    quorate::os::prepareProcess();
     const QCoreApplication application(argc, argv);
     const SystemClock clock;
     auto store = store::Store::open(application.arguments().value(1), clock);
