@@ -108,6 +108,14 @@ bool DemoDriver::advance()
         return true;
     case Stage::Nodes:
         picture(QStringLiteral("nodes"));
+        if (m_hasAskedForCluster) {
+            window().showPane(QStringLiteral("meteringPane"));
+        }
+        return true;
+    case Stage::Metering:
+        if (m_hasAskedForCluster) {
+            picture(QStringLiteral("metering"));
+        }
         window().showPane(QStringLiteral("upgradePane"));
         return startOver();
     case Stage::Package:

@@ -40,7 +40,8 @@ private:
         Connect,
         Overview,
         Nodes,
-        Package, ///< over SSH the wizard has these two pages in the other order
+        Metering, ///< shown only for a practice cluster that the window has started
+        Package,  ///< over SSH the wizard has these two pages in the other order
         Method,
         Checks,
         Plan,

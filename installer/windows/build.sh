@@ -17,6 +17,6 @@ cmake --install "$build" --strip --prefix "$build/files" >/dev/null
 find "$build/files" -mindepth 1 -depth \( -type d -printf 'RMDir "$INSTDIR/%P"\n' -o -printf 'Delete "$INSTDIR/%P"\n' \) |
   tr / '\\' >"$build/removals.nsh"
 version=$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$build/CMakeCache.txt")
-makensis -V2 -DVERSION="$version" -DFILES="$build/files" -DREMOVALS="$build/removals.nsh" \
+makensis -V2 -INPUTCHARSET UTF8 -DVERSION="$version" -DFILES="$build/files" -DREMOVALS="$build/removals.nsh" \
   -DOUTPUT="$build/packages/quorate-$version-windows-x64-setup.exe" installer/windows/quorate.nsi
 ls "$build"/packages/quorate-*

@@ -13,6 +13,7 @@ OutFile "${OUTPUT}"
 RequestExecutionLevel user
 InstallDir "$LOCALAPPDATA\Programs\Quorate"
 InstallDirRegKey HKCU "${KEY}" InstallLocation
+AllowSkipFiles off
 SetCompressor /SOLID lzma
 
 !insertmacro MUI_PAGE_DIRECTORY
@@ -22,7 +23,26 @@ SetCompressor /SOLID lzma
 !insertmacro MUI_LANGUAGE English
 !insertmacro MUI_LANGUAGE German
 
+LangString running ${LANG_ENGLISH} "Quorate is running. Stop any practice cluster, quit Quorate, and then choose Retry."
+LangString running ${LANG_GERMAN} "Quorate läuft. Stoppen Sie alle Übungscluster, beenden Sie Quorate und wählen Sie dann Wiederholen."
+
+; Every program of Quorate loads this library, and a loaded library cannot be opened for writing.
+!macro RequireNotRunning
+  check:
+  IfFileExists "$INSTDIR\Qt6Core.dll" 0 free
+  ClearErrors
+  FileOpen $0 "$INSTDIR\Qt6Core.dll" a
+  IfErrors +3
+  FileClose $0
+  Goto free
+  MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "$(running)" /SD IDCANCEL IDRETRY check
+  SetErrorLevel 2
+  Abort
+  free:
+!macroend
+
 Section
+  !insertmacro RequireNotRunning
   SetOutPath "$INSTDIR"
   File /r "${FILES}/*"
   WriteUninstaller "$INSTDIR\uninstall.exe"
@@ -39,6 +59,7 @@ SectionEnd
 
 ; Only the files that were installed are deleted, because the folder may hold others.
 Section Uninstall
+  !insertmacro RequireNotRunning
   !include "${REMOVALS}"
   Delete "$INSTDIR\uninstall.exe"
   RMDir "$INSTDIR"

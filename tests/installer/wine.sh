@@ -56,7 +56,7 @@ check_unit() {
 
 # From an empty home, the window starts a practice cluster and upgrades it.
 check_window() {
-  wine quorate.exe --home "$check" --demo-drive "Z:$results/pictures" --demo-look 700
+  wine quorate.exe --home "$check" --demo-drive "Z:$results/pictures" --demo-look 2500
   (($(upgraded_nodes) == 3)) || fail "the nodes were not upgraded"
   wine quorate-sandbox down --dir "$check/practice"
 }
@@ -81,6 +81,18 @@ check_files() {
   ctl meter sessions --from 2026-01-05 --to 2026-01-06 --json | jq -e '.sessions[0].user == "Иван"'
   ctl meter report --from 2026-01-05 --to 2026-01-06 --pdf -o "Bericht März.pdf"
   pdftotext "Bericht März.pdf" - | grep Terminal
+}
+
+# While a program runs, neither the installer nor the uninstaller may change anything.
+check_running() {
+  wine quorate-sandbox up --dir "$check cluster" --nodes 1
+  local before status=0
+  before=$(find "$installed" -type f -printf '%p %C@\n')
+  wine "$build"/packages/quorate-*-setup.exe /S || status=$?
+  ((status == 2)) || fail "the installer ended with $status"
+  wine "$installed/uninstall.exe" /S
+  sleep 5 # it goes on in a copy of itself
+  [[ $(find "$installed" -type f -printf '%p %C@\n') == "$before" ]] || fail "files were changed"
 }
 
 # Wine turns SIGINT into the console's Ctrl-C event.
@@ -136,7 +148,7 @@ wine "$build"/packages/quorate-*-setup.exe /S '/D=C:\Prögram' 'Files\Quorate' #
 mkdir "$data"
 cd "$data"
 
-(($# > 0)) || set -- unit window secret files interrupt ssh
+(($# > 0)) || set -- unit window secret files running interrupt ssh
 failures=0
 for check; do
   ("check_$check") >"$results/$check.log" 2>&1 </dev/null &

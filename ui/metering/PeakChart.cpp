@@ -56,6 +56,7 @@ PeakChart::PeakChart(const Theme& theme, metering::Zone zone, QWidget* parent)
     chart()->addAxis(m_counts, Qt::AlignLeft);
     m_times->setTickCount(kTimeTicks);
     m_counts->setLabelFormat(QStringLiteral("%d"));
+    m_counts->setTickInterval(1); // with 0, older versions of Qt Charts add ticks forever
     m_counts->setTickType(QValueAxis::TicksDynamic);
     connect(&theme, &Theme::changed, this, &PeakChart::draw);
     styleAxes();
@@ -142,6 +143,8 @@ void PeakChart::draw()
     m_times->setFormat(until - from > 400 * metering::kDayMs ? QStringLiteral("MMM yyyy")
                        : until - from > 3 * metering::kDayMs ? QStringLiteral("d MMM")
                                                              : QStringLiteral("ddd HH:mm"));
+    m_counts->setTickInterval(
+        std::max(m_counts->tickInterval(), tickFor(most))); // few ticks meanwhile
     m_counts->setRange(0, most * kHeadroom);
     m_counts->setTickInterval(tickFor(most));
 
