@@ -102,7 +102,7 @@ check_interrupt() {
   ctl package stage "nöw.qpkg"
   ctl plan --procedure mss-appliance --package "nöw.qpkg" -o plan.yaml
   set -m # or the shell would start it with SIGINT ignored
-  wine quoratectl --home "$check" upgrade --plan plan.yaml --yes --accept snapshot-taken --accept users-cut-off --json >upgrade.json &
+  wine "$installed/quoratectl.exe" --home "$check" upgrade --plan plan.yaml --yes --accept snapshot-taken --accept users-cut-off --json >upgrade.json &
   set +m
   wait_for grep -q 'Install the package' upgrade.json
   kill -INT $!
