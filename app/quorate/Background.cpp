@@ -3,7 +3,7 @@
 
 #include "app/quorate/AlertSound.h"
 #include "app/quorate/DesktopNotice.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/shell/MainWindow.h"
 
 #include <QApplication>
@@ -113,8 +113,8 @@ void Background::tell(const service::Need& need)
 /// Desktops parse notifications as HTML, and the text contains node names.
 void Background::notify(const QString& title, const QString& text)
 {
-    const QString head = shownText(title);
-    const QString plain = shownText(text).replace(QLatin1Char('<'), QChar(0x2039));
+    const QString head = visibleText(title);
+    const QString plain = visibleText(text).replace(QLatin1Char('<'), QChar(0x2039));
     Q_EMIT notified(head, plain);
     sendDesktopNotice(head, plain, this, [this, head, text] {
         if (!QSystemTrayIcon::isSystemTrayAvailable()) {
@@ -128,7 +128,7 @@ void Background::notify(const QString& title, const QString& text)
             });
         }
         m_tray.show(); // only a visible icon can show a message
-        m_tray.showMessage(head, shownText(text).replace(QLatin1Char('<'), QChar(0x2039)));
+        m_tray.showMessage(head, visibleText(text).replace(QLatin1Char('<'), QChar(0x2039)));
     });
 }
 

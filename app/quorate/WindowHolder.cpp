@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quorate/WindowHolder.h"
 
-#include "core/language/Languages.h"
+#include "core/translation/Languages.h"
 
 #include <QSettings>
 

@@ -3,8 +3,8 @@
 #include "app/quorate/Instance.h"
 #include "app/quorate/WindowHolder.h"
 #include "core/base/Log.h"
-#include "core/language/Languages.h"
-#include "core/language/ShownText.h"
+#include "core/translation/Languages.h"
+#include "core/base/VisibleText.h"
 #include "core/log/LogFile.h"
 #include "core/os/Os.h"
 #include "ui/common/dialog/WidgetDialogs.h"
@@ -132,7 +132,7 @@ ui::UiContext contextOf(service::Services& all, ui::Theme& theme, ui::Dialogs& d
 
 int showFailure(const ui::Theme& theme, const Error& error, const QString& home)
 {
-    QTextStream(stderr) << shownText(describe(error)) << Qt::endl;
+    QTextStream(stderr) << visibleText(describe(error)) << Qt::endl;
     ui::WidgetDialogs dialogs(theme, nullptr);
     QApplication::setQuitOnLastWindowClosed(false);
     ui::showStartFailure(dialogs, error, home, qApp, [] { QApplication::exit(1); });

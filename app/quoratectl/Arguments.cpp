@@ -74,7 +74,7 @@ Result<QStringList> plainWords(const CLI::App& parser)
             optionsEnded = true;
         } else {
             const bool isLong = word.startsWith(QLatin1String("--"));
-            return fail(usage(QStringLiteral("There is no option %1")
+            return fail(usage(Text::tr("There is no option %1")
                                   .arg(isLong ? word.section(u'=', 0, 0) : word)));
         }
     }
@@ -102,14 +102,14 @@ Result<QStringList> splitOptions(const QStringList& words, platform::Given& give
     } catch (const CLI::ParseError&) { // the last word is an option without its value
         const OptionSpec& last = options.at(words.last().toStdString());
         return fail(
-            usage(QStringLiteral("%1 needs %2").arg(words.last(), QLatin1String(last.value))));
+            usage(Text::tr("%1 needs %2").arg(words.last(), QLatin1String(last.value))));
     }
     for (const CLI::Option* option : parser.get_options()) {
         const bool isSwitch = option->get_expected_max() == 0;
         for (const std::string& value : option->results()) {
             const QString name = QString::fromStdString(option->get_name());
             if (isSwitch && value.ends_with('\0')) {
-                return fail(usage(QStringLiteral("%1 takes no value").arg(name)));
+                return fail(usage(Text::tr("%1 takes no value").arg(name)));
             }
             given[name].append(isSwitch ? QString() : unguarded(value));
         }
@@ -122,7 +122,7 @@ Result<QStringList> splitOptions(const QStringList& words, platform::Given& give
 Error usage(const QString& message, const QString& cure)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("usage"), message,
-                     cure.isEmpty() ? QStringLiteral("See quoratectl --help") : cure);
+                     cure.isEmpty() ? Text::tr("See quoratectl --help") : cure);
 }
 
 const std::vector<OptionSpec>& commonOptions()
@@ -212,12 +212,12 @@ Result<void> Arguments::checkFiles() const
             return !word.isEmpty() && QFileInfo::exists(word) && realPath(word) == realPath(file);
         };
         if (std::ranges::any_of(read, isFile)) {
-            return fail(usage(QStringLiteral("%1 would be overwritten by its own output").arg(file),
-                              QStringLiteral("Give another name after %1").arg(option)));
+            return fail(usage(Text::tr("%1 would be overwritten by its own output").arg(file),
+                              Text::tr("Give another name after %1").arg(option)));
         }
         if (written.contains(realPath(file))) {
-            return fail(usage(QStringLiteral("%1 would be written twice").arg(file),
-                              QStringLiteral("Give another name after %1").arg(option)));
+            return fail(usage(Text::tr("%1 would be written twice").arg(file),
+                              Text::tr("Give another name after %1").arg(option)));
         }
         written.append(realPath(file));
     }
@@ -238,7 +238,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
             return result;
         }
         return fail(
-            usage(QStringLiteral("There is no command \"%1\"").arg(plain.join(QLatin1Char(' ')))));
+            usage(Text::tr("There is no command \"%1\"").arg(plain.join(QLatin1Char(' ')))));
     }
     const CommandSpec& command = *result.m_command;
     result.m_positionals =
@@ -246,7 +246,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     for (auto it = result.m_options.cbegin(); it != result.m_options.cend(); ++it) {
         if (!isAllowed(command, it.key())) {
             return fail(
-                usage(QStringLiteral("%1 has no option %2").arg(result.command(), it.key())));
+                usage(Text::tr("%1 has no option %2").arg(result.command(), it.key())));
         }
     }
     const QString wanted = QString::fromLatin1(command.positionals);
@@ -256,8 +256,8 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     const bool isTooMuch = given > most && !wanted.contains(QLatin1String("..."));
     if (!result.has("--help") && (given < least || isTooMuch)) {
         return fail(usage(most == 0
-                              ? QStringLiteral("%1 takes no more arguments").arg(result.command())
-                              : QStringLiteral("%1 needs %2").arg(result.command(), wanted)));
+                              ? Text::tr("%1 takes no more arguments").arg(result.command())
+                              : Text::tr("%1 needs %2").arg(result.command(), wanted)));
     }
     return result.checkFiles().map([&result] { return result; });
 }

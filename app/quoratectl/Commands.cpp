@@ -37,7 +37,7 @@ Handler inSession(std::function<void(Session&)> start)
         options.userName = os::userName();
         options.onKeychainWait = [] {
             printError(
-                QStringLiteral("Waiting for the keychain; it may be asking to be unlocked…"));
+                Text::tr("Waiting for the keychain; it may be asking to be unlocked…"));
         };
         auto services = service::Services::open(options);
         if (!services) {

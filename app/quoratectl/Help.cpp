@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/quoratectl/Help.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 namespace quorate::ctl {
 namespace {
@@ -11,7 +11,7 @@ constexpr int kHelpColumn = 32; ///< wider than every command and option
 QString helpLine(const QString& left, const char* help)
 {
     return QStringLiteral("  ") + left.leftJustified(kHelpColumn)
-           + shownText(QString::fromUtf8(help)) + QLatin1Char('\n');
+           + visibleText(QString::fromUtf8(help)) + QLatin1Char('\n');
 }
 
 QString optionLines(const std::vector<OptionSpec>& options)
@@ -29,7 +29,7 @@ QString optionLines(const std::vector<OptionSpec>& options)
 
 QString helpText()
 {
-    QString text = shownLines(QStringLiteral(
+    QString text = visibleLines(Text::tr(
         "quoratectl: see clustered appliances as their nodes do, and upgrade them without "
         "losing quorum.\n\nquoratectl [OPTIONS] COMMAND …\n\nCommands\n"));
     for (const CommandSpec& command : commands()) {
@@ -39,9 +39,9 @@ QString helpText()
                 .trimmed();
         text += helpLine(left, command.help);
     }
-    text += shownLines(QStringLiteral("\nOptions of every command\n"));
+    text += visibleLines(Text::tr("\nOptions of every command\n"));
     text += optionLines(commonOptions());
-    text += shownLines(QStringLiteral(
+    text += visibleLines(Text::tr(
         "\nExit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 could not tell.\n"
         "Of status: 0 quorate, 1 at risk, 2 lost, 3 unknown, also when it cannot be asked.\n"
         "quoratectl COMMAND --help shows the options of a command.\n"));
@@ -50,11 +50,11 @@ QString helpText()
 
 QString helpText(const CommandSpec& command)
 {
-    QString text = QStringLiteral("quoratectl %1 %2\n%3\n")
+    QString text = Text::tr("quoratectl %1 %2\n%3\n")
                        .arg(QLatin1String(command.words), QLatin1String(command.positionals),
-                            shownText(QString::fromLatin1(command.help)));
+                            visibleText(QString::fromLatin1(command.help)));
     text += optionLines(command.options);
-    return text + shownLines(QStringLiteral("Options of every command: quoratectl --help\n"));
+    return text + visibleLines(Text::tr("Options of every command: quoratectl --help\n"));
 }
 
 } // namespace quorate::ctl

@@ -4,7 +4,6 @@
 #include "app/quoratectl/Json.h"
 #include "core/base/Log.h"
 #include "core/base/VisibleText.h"
-#include "core/language/ShownText.h"
 #include "core/os/Os.h"
 
 #include <algorithm>
@@ -62,13 +61,13 @@ int endedWith(int code, const QString& command)
     }
     const QString reason = qt_error_string(outputErrno);
     log::failure(makeError(ErrorKind::Storage, QStringLiteral("cannot-write-output"), reason));
-    printError(QStringLiteral("quoratectl: Not everything could be written to standard output: %1")
+    printError(Text::tr("quoratectl: Not everything could be written to standard output: %1")
                    .arg(reason));
     return command == QLatin1String("status") ? kCouldNotTell : code == kDone ? kRefused : code;
 }
 
-void print(const QString& text) { write(stdout, shownText(text).toUtf8()); }
-void printError(const QString& text) { write(stderr, shownText(text).toUtf8()); }
+void print(const QString& text) { write(stdout, visibleText(text).toUtf8()); }
+void printError(const QString& text) { write(stderr, visibleText(text).toUtf8()); }
 void printLines(const QString& text) { write(stdout, visibleLines(text).toUtf8()); }
 void printErrorLines(const QString& text) { write(stderr, visibleLines(text).toUtf8()); }
 void printJson(const QJsonObject& object) { write(stdout, visibleJson(object)); }
@@ -83,8 +82,8 @@ void printBytes(const QByteArray& bytes) { writeBytes(stdout, bytes); }
 void printHead(const QString& head, const QString& rest)
 {
     const bool isBold = colorsAllowed && os::isTerminal(stdout);
-    const QByteArray first = shownText(head).toUtf8();
-    write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first) + shownText(rest).toUtf8());
+    const QByteArray first = visibleText(head).toUtf8();
+    write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first) + visibleText(rest).toUtf8());
 }
 
 void reportError(const Error& error, const QString& lead)
@@ -110,7 +109,7 @@ void printTable(QStringList head, std::vector<QStringList> rows, bool translated
     std::ranges::transform(head, head.begin(), shownWord);
     for (QStringList& row : rows) {
         for (QString& cell : row) {
-            cell = translated ? shownText(cell) : visibleText(cell);
+            cell = translated ? visibleText(cell) : visibleText(cell);
         }
     }
     std::vector<qsizetype> widths;

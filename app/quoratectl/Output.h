@@ -24,24 +24,23 @@ int endedWith(int code, const QString& command);
 
 // All output goes through these functions. It includes text from nodes, files and servers, so it is
 // escaped and cannot control a terminal or fake a line (core/base/VisibleText.h). Messages are
-// translated (core/language); data and JSON are not.
-void print(const QString& text);      ///< standard output, one line
-void printError(const QString& text); ///< standard error, one line
+// translated (core/base/Text.h); data and JSON are not.
+void print(const Text& text);      ///< standard output, one line
+void printError(const Text& text); ///< standard error, one line
 /// Like print(), with `head` in bold if standard output is a terminal and colours are enabled.
-void printHead(const QString& head, const QString& rest = {});
-void printLines(const QString& text);      ///< multi-line, not translated: plans, help, requests
-void printErrorLines(const QString& text); ///< the same on standard error
+void printHead(const Text& head, const Text& rest = {});
+void printLines(const Text& text);      ///< multi-line: plans, help, requests
+void printErrorLines(const Text& text); ///< the same on standard error
 /// Prints a line of data for another program. It is escaped only on a terminal.
 void printData(const QString& text);
 void printBytes(const QByteArray& bytes);  ///< binary data (PDF), never for a terminal
 void printJson(const QJsonObject& object); ///< one line
 /// Prints the error after `lead` on standard error, and logs it.
-void reportError(const Error& error, const QString& lead = {});
+void reportError(const Error& error, const Text& lead = {});
 /// Like reportError(). With `json`, also prints an object with "error" to standard output.
 void sayError(const Error& error, bool json);
 /// Columns are as wide as their widest cell.
-/// `translated` is false for cells that hold the user's own data.
-void printTable(QStringList head, std::vector<QStringList> rows, bool translated = true);
+void printTable(const TextList& head, const std::vector<TextList>& rows);
 [[nodiscard]] bool hasOutputFailed(); ///< a write to standard output
 void setColors(bool allowed);
 bool isTerminal(); ///< checks both standard input and output: can we prompt the user?

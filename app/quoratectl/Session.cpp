@@ -145,9 +145,9 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
         } else if (all.size() == 1) {
             useId(all.front());
         } else {
-            endWith(usage(all.empty() ? QStringLiteral("No cluster was connected yet")
-                                      : QStringLiteral("Several clusters are known"),
-                          QStringLiteral("Name one with --cluster FILE, ID or NAME")));
+            endWith(usage(all.empty() ? Text::tr("No cluster was connected yet")
+                                      : Text::tr("Several clusters are known"),
+                          Text::tr("Name one with --cluster FILE, ID or NAME")));
         }
         return;
     }
@@ -175,7 +175,7 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         return;
     }
     if (reference.isEmpty()) {
-        endWith(usage(QStringLiteral("connect needs FILE or ADDRESS, or %1").arg(accessOptions())));
+        endWith(usage(Text::tr("connect needs FILE or ADDRESS, or %1").arg(accessOptions())));
         return;
     }
     const auto named = known(reference);
@@ -196,7 +196,7 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         if (reference.contains(QLatin1Char('/')) || reference.endsWith(QLatin1String(".json"))) {
             endWith(makeError(
                 ErrorKind::Validation, QStringLiteral("no-cluster-file"),
-                QStringLiteral("There is no cluster file %1").arg(withoutPassword(reference))));
+                Text::tr("There is no cluster file %1").arg(withoutPassword(reference))));
             return;
         }
         connectAddress(reference, std::move(use));
@@ -226,15 +226,15 @@ Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments)
     }
     QFile in;
     if (!in.open(stdin, QIODevice::ReadOnly)) {
-        return fail(usage(QStringLiteral("Cannot read the password from standard input"), {}));
+        return fail(usage(Text::tr("Cannot read the password from standard input"), {}));
     }
     QByteArray line = in.readLine(kPasswordMax);
     while (line.endsWith('\n') || line.endsWith('\r')) {
         line.chop(1);
     }
     if (line.isEmpty()) {
-        return fail(usage(QStringLiteral("Standard input holds no password"),
-                          QStringLiteral("Write it there, followed by a newline")));
+        return fail(usage(Text::tr("Standard input holds no password"),
+                          Text::tr("Write it there, followed by a newline")));
     }
     auto secret = std::make_shared<Secret>(line);
     wipeBytes(line);
@@ -289,7 +289,7 @@ void Session::onOutcome(const service::ConnectOutcome& outcome,
         return;
     }
     if (outcome.reason) {
-        reportError(*outcome.reason, QStringLiteral("quoratectl: connected, but "));
+        reportError(*outcome.reason, Text::tr("quoratectl: connected, but "));
     }
     use(*outcome.cluster);
 }
@@ -302,13 +302,13 @@ bool Session::endIfNeedsInput(const service::ConnectOutcome& outcome)
         sayCertificates(outcome);
         endWith(
             outcome.reason.value_or(makeError(ErrorKind::Tls, QStringLiteral("certificate-unknown"),
-                                              QStringLiteral("The certificate is not known"))));
+                                              Text::tr("The certificate is not known"))));
         break;
     case service::ConnectOutcome::Need::Password:
         endWith(outcome.reason.value_or(
             makeError(ErrorKind::Unauthorized, QStringLiteral("password-needed"),
-                      QStringLiteral("There is no password for this cluster"),
-                      QStringLiteral("Give it with --user NAME --password-stdin"))));
+                      Text::tr("There is no password for this cluster"),
+                      Text::tr("Give it with --user NAME --password-stdin"))));
         break;
     }
     return true;
@@ -319,20 +319,20 @@ void Session::sayCertificates(const service::ConnectOutcome& outcome)
     const bool ofFile = outcome.reason && outcome.reason->code == QLatin1String("trust-widened");
     for (std::size_t index = 0; index < outcome.certificates.size(); ++index) {
         const net::CertificateInfo& info = outcome.certificates[index];
-        printError((ofFile ? QStringLiteral("The file now names a different %1:")
-                           : QStringLiteral("%1 shows a certificate that nobody has accepted:"))
+        printError((ofFile ? Text::tr("The file now names a different %1:")
+                           : Text::tr("%1 shows a certificate that nobody has accepted:"))
                        .arg(outcome.hostPorts[index]));
         printError(QStringLiteral("  subject  ") + info.subject);
         printError(QStringLiteral("  issuer   ") + info.issuer);
         printError(QStringLiteral("  names    ") + info.names.join(QStringLiteral(", ")));
-        printError(QStringLiteral("  valid    %1 to %2")
+        printError(Text::tr("  valid    %1 to %2")
                        .arg(info.notBefore.toUTC().toString(Qt::ISODate),
                             info.notAfter.toUTC().toString(Qt::ISODate)));
         printError(QStringLiteral("  key      ") + info.keyText);
         printError(QStringLiteral("  SHA-256  ") + net::fingerprintText(info.sha256));
     }
-    printError(ofFile ? QStringLiteral("To accept it, repeat with --accept-certificate SHA256.")
-                      : QStringLiteral("Compare it with what the node itself shows, then repeat "
+    printError(ofFile ? Text::tr("To accept it, repeat with --accept-certificate SHA256.")
+                      : Text::tr("Compare it with what the node itself shows, then repeat "
                                        "with --accept-certificate SHA256."));
 }
 
@@ -370,8 +370,8 @@ std::optional<Error> Session::strayOption() const
     for (const QString& option : QStringList{QStringLiteral("--lease-namespace")} + more) {
         if (m_arguments.options().contains(option)) {
             return makeError(ErrorKind::Validation, QStringLiteral("usage"),
-                             QStringLiteral("%1 goes with %2").arg(option, accessOptions()),
-                             QStringLiteral("For a connected cluster, change the namespace with "
+                             Text::tr("%1 goes with %2").arg(option, accessOptions()),
+                             Text::tr("For a connected cluster, change the namespace with "
                                             "quoratectl cluster lease-namespace NAME"));
         }
     }

@@ -17,21 +17,21 @@ Error notAnswered(const Prompt& prompt, const QString& cure)
     if (prompt.host.isEmpty()) { // a secret setting
         return makeError(
             ErrorKind::Precondition, QStringLiteral("secret-needed"),
-            QStringLiteral("No value was given for \"%1\"; give one with --secret ID=FILE")
+            Text::tr("No value was given for \"%1\"; give one with --secret ID=FILE")
                 .arg(prompt.text.chopped(1)));
     }
     if (const auto key =
             QRegularExpression(QStringLiteral("SHA256:[A-Za-z0-9+/]+")).match(prompt.text);
         key.hasMatch() && prompt.kind == Prompt::Kind::Confirmation) {
         return makeError(ErrorKind::Tls, QStringLiteral("host-key-unknown"),
-                         QStringLiteral("The host key of %1 is not known; it is %2")
+                         Text::tr("The host key of %1 is not known; it is %2")
                              .arg(prompt.host, key.captured()),
-                         QStringLiteral("Verify this fingerprint, then accept it on a terminal or "
+                         Text::tr("Verify this fingerprint, then accept it on a terminal or "
                                         "add it to your known hosts"));
     }
     return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-                     (prompt.isRetry ? QStringLiteral("%1 rejected the answer to \"%2\"")
-                                     : QStringLiteral("%1 asks \"%2\", and no answer was given"))
+                     (prompt.isRetry ? Text::tr("%1 rejected the answer to \"%2\"")
+                                     : Text::tr("%1 asks \"%2\", and no answer was given"))
                          .arg(prompt.host, prompt.text.simplified()),
                      cure);
 }
@@ -45,7 +45,7 @@ Result<Typed> answerIn(QByteArray line, const Prompt& prompt)
                                : line.isEmpty();
     if (!isComplete || isRefused) {
         wipeBytes(line);
-        return fail(notAnswered(prompt, QStringLiteral("Repeat the command to be asked again")));
+        return fail(notAnswered(prompt, Text::tr("Repeat the command to be asked again")));
     }
     return std::make_shared<const Secret>(std::move(line));
 }
@@ -58,8 +58,8 @@ Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
             out->resolve(answerIn(std::move(line), prompt));
         })) {
         if (!prompt.host.isEmpty()) {
-            printError((prompt.isRetry ? QStringLiteral("That was rejected. Logging in to %1:")
-                                       : QStringLiteral("Logging in to %1:"))
+            printError((prompt.isRetry ? Text::tr("That was rejected. Logging in to %1:")
+                                       : Text::tr("Logging in to %1:"))
                            .arg(prompt.host));
         }
         printErrorLines(prompt.text);
@@ -67,7 +67,7 @@ Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
     }
     return ready<Typed>(fail(notAnswered(
         prompt,
-        QStringLiteral("Run this on a terminal, or give a password with --password-stdin"))));
+        Text::tr("Run this on a terminal, or give a password with --password-stdin"))));
 }
 
 } // namespace
@@ -82,7 +82,7 @@ Prompter terminalPrompter(const Arguments& arguments, QObject* owner)
         }
         if (prompt.isRetry) {
             return ready<Typed>(
-                fail(notAnswered(prompt, QStringLiteral("Check the password on standard input"))));
+                fail(notAnswered(prompt, Text::tr("Check the password on standard input"))));
         }
         if (!*given) {
             *given = readPassword(arguments);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/screenshots/Scenes.h"
-#include "core/language/Languages.h"
+#include "core/translation/Languages.h"
 #include "ui/common/SceneRenderer.h"
 
 #include <QApplication>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/Error.h"
 
-#include <algorithm>
-
 namespace quorate {
 
 QString toString(ErrorKind kind)
@@ -26,29 +24,25 @@ QString toString(ErrorKind kind)
     return {};
 }
 
-Error Error::withContext(QString text) const
+Error Error::withContext(Text text) const
 {
     Error copy = *this;
     copy.context.append(std::move(text));
     return copy;
 }
 
-QString describe(const Error& error)
+Text describe(const Error& error)
 {
-    QStringList parts = error.context;
-    std::reverse(parts.begin(), parts.end());
+    TextList parts(error.context.rbegin(), error.context.rend());
     parts.append(error.message);
-    QString text = parts.join(QStringLiteral(": "));
+    Text text = Text::join(parts, ": ");
     if (!error.code.isEmpty()) {
-        text += QStringLiteral(" (%1)").arg(error.code);
+        text = Text::layout("%1 (%2)").arg(text, error.code);
     }
-    if (!error.cure.isEmpty()) {
-        text += QStringLiteral(". ") + error.cure;
-    }
-    return text;
+    return Text::join({text, error.cure}, ". ");
 }
 
-Error makeError(ErrorKind kind, QString code, QString message, QString cure)
+Error makeError(ErrorKind kind, QString code, Text message, Text cure)
 {
     Error error;
     error.kind = kind;

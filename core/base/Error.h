@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
-#include <QStringList>
+#include "core/base/Text.h"
 
 #include <memory>
 
@@ -29,29 +28,28 @@ enum class ErrorKind {
 QString toString(ErrorKind kind);
 
 /// A failure as a value. Layers add context (which node, which step) and never flatten it to a
-/// string. User-facing text is built from the fields, by `describe` (command line, journal) or in
-/// ui (translated).
+/// string. User-facing text is built from the fields, by `describe` or by ui::errorText.
 struct Error {
     ErrorKind kind = ErrorKind::Internal;
     int httpStatus = 0; ///< 0: there was none
     QString code; ///< stable, kebab-case: "package-unsigned", "certificate-changed"; the server's
                   ///< own if it sent one
-    QString message;  ///< what happened, one sentence, no secrets
-    QString cure;     ///< what to do next, one sentence; may be empty
+    Text message;  ///< what happened, one sentence, no secrets
+    Text cure;     ///< what to do next, one sentence; may be empty
     QString endpoint; ///< scheme://host:port/path without query
     QString requestId;
-    QStringList context; ///< outermost last: "observing node-2", "step 12 Install"
+    TextList context; ///< outermost last: "observing node-2", "step 12 Install"
     bool retryable = false;
 
-    [[nodiscard]] Error withContext(QString text) const;
+    [[nodiscard]] Error withContext(Text text) const;
     bool operator==(const Error&) const = default;
 };
 
 /// "node-2: step 12 Install: the certificate has changed (certificate-changed). Compare the
 /// fingerprints …"
-QString describe(const Error& error);
+Text describe(const Error& error);
 
 /// Shorthand for the common case.
-Error makeError(ErrorKind kind, QString code, QString message, QString cure = {});
+Error makeError(ErrorKind kind, QString code, Text message, Text cure = {});
 
 } // namespace quorate

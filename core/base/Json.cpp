@@ -20,7 +20,7 @@ std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limit
 {
     if (text.size() > limits.bytesMax) {
         return protocolError(
-            QStringLiteral("The answer is larger than %1 bytes").arg(limits.bytesMax));
+            Text::tr("The answer is larger than %1 bytes").arg(limits.bytesMax));
     }
     int depth = 0;
     int values = 1;
@@ -47,7 +47,7 @@ std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limit
         }
         if (depth > limits.depthMax || values > limits.valuesMax) {
             return protocolError(
-                QStringLiteral("The answer is nested deeper than %1 or has more than %2 values")
+                Text::tr("The answer is nested deeper than %1 or has more than %2 values")
                     .arg(limits.depthMax)
                     .arg(limits.valuesMax));
         }
@@ -65,12 +65,12 @@ Result<QJsonObject> parseJsonObject(const QByteArray& text, const JsonLimits& li
     QJsonParseError parseError;
     const auto document = QJsonDocument::fromJson(text, &parseError);
     if (parseError.error != QJsonParseError::NoError) {
-        return fail(protocolError(QStringLiteral("Not JSON at byte %1: %2")
+        return fail(protocolError(Text::tr("Not JSON at byte %1: %2")
                                       .arg(parseError.offset)
                                       .arg(parseError.errorString())));
     }
     if (!document.isObject()) {
-        return fail(protocolError(QStringLiteral("The answer is JSON, but not an object")));
+        return fail(protocolError(Text::tr("The answer is JSON, but not an object")));
     }
     return document.object();
 }
@@ -90,7 +90,7 @@ void JsonReader::reject(const char* key, const QString& expected)
 {
     if (!m_error) {
         m_error =
-            protocolError(QStringLiteral("Field \"%1\": expected %2").arg(pathOf(key), expected));
+            protocolError(Text::tr("Field \"%1\": expected %2").arg(pathOf(key), expected));
     }
 }
 
@@ -129,9 +129,9 @@ std::optional<QJsonValue> JsonReader::optionalValue(const char* key, QJsonValue:
 
 QString JsonReader::string(const char* key)
 {
-    const QString text = required(key, QJsonValue::String, QStringLiteral("a text")).toString();
+    const QString text = required(key, QJsonValue::String, Text::tr("a text")).toString();
     if (text.size() > kTextMax) {
-        reject(key, QStringLiteral("a shorter text"));
+        reject(key, Text::tr("a shorter text"));
         return {};
     }
     return text;
@@ -139,7 +139,7 @@ QString JsonReader::string(const char* key)
 
 std::optional<QString> JsonReader::optionalString(const char* key)
 {
-    if (!optionalValue(key, QJsonValue::String, QStringLiteral("a text"))) {
+    if (!optionalValue(key, QJsonValue::String, Text::tr("a text"))) {
         return std::nullopt;
     }
     return string(key);
@@ -153,9 +153,9 @@ QString JsonReader::stringOr(const char* key, const QString& fallback)
 qint64 JsonReader::integer(const char* key)
 {
     const double value =
-        required(key, QJsonValue::Double, QStringLiteral("a whole number")).toDouble();
+        required(key, QJsonValue::Double, Text::tr("a whole number")).toDouble();
     if (std::floor(value) != value || std::fabs(value) > kSafeIntegerMax) {
-        reject(key, QStringLiteral("a whole number"));
+        reject(key, Text::tr("a whole number"));
         return 0;
     }
     return static_cast<qint64>(value);
@@ -163,7 +163,7 @@ qint64 JsonReader::integer(const char* key)
 
 std::optional<qint64> JsonReader::optionalInteger(const char* key)
 {
-    if (!optionalValue(key, QJsonValue::Double, QStringLiteral("a whole number"))) {
+    if (!optionalValue(key, QJsonValue::Double, Text::tr("a whole number"))) {
         return std::nullopt;
     }
     return integer(key);
@@ -171,23 +171,23 @@ std::optional<qint64> JsonReader::optionalInteger(const char* key)
 
 double JsonReader::number(const char* key)
 {
-    return required(key, QJsonValue::Double, QStringLiteral("a number")).toDouble();
+    return required(key, QJsonValue::Double, Text::tr("a number")).toDouble();
 }
 
 std::optional<double> JsonReader::optionalNumber(const char* key)
 {
-    const auto value = optionalValue(key, QJsonValue::Double, QStringLiteral("a number"));
+    const auto value = optionalValue(key, QJsonValue::Double, Text::tr("a number"));
     return value ? std::optional(value->toDouble()) : std::nullopt;
 }
 
 bool JsonReader::boolean(const char* key)
 {
-    return required(key, QJsonValue::Bool, QStringLiteral("true or false")).toBool();
+    return required(key, QJsonValue::Bool, Text::tr("true or false")).toBool();
 }
 
 bool JsonReader::booleanOr(const char* key, bool fallback)
 {
-    const auto value = optionalValue(key, QJsonValue::Bool, QStringLiteral("true or false"));
+    const auto value = optionalValue(key, QJsonValue::Bool, Text::tr("true or false"));
     return value ? value->toBool() : fallback;
 }
 
@@ -195,7 +195,7 @@ TimePoint JsonReader::time(const char* key)
 {
     const auto parsed = fromIso(string(key));
     if (!parsed) {
-        reject(key, QStringLiteral("an ISO 8601 time"));
+        reject(key, Text::tr("an ISO 8601 time"));
         return {};
     }
     return *parsed;
@@ -203,7 +203,7 @@ TimePoint JsonReader::time(const char* key)
 
 std::optional<TimePoint> JsonReader::optionalTime(const char* key)
 {
-    if (!optionalValue(key, QJsonValue::String, QStringLiteral("an ISO 8601 time"))) {
+    if (!optionalValue(key, QJsonValue::String, Text::tr("an ISO 8601 time"))) {
         return std::nullopt;
     }
     return time(key);
@@ -213,10 +213,10 @@ QStringList JsonReader::strings(const char* key)
 {
     QStringList list;
     if (const auto value =
-            optionalValue(key, QJsonValue::Array, QStringLiteral("a list of texts"))) {
+            optionalValue(key, QJsonValue::Array, Text::tr("a list of texts"))) {
         for (const QJsonValue element : value->toArray()) {
             if (!element.isString() || element.toString().size() > kTextMax) {
-                reject(key, QStringLiteral("a list of texts"));
+                reject(key, Text::tr("a list of texts"));
                 return {};
             }
             list.append(element.toString());
@@ -227,27 +227,27 @@ QStringList JsonReader::strings(const char* key)
 
 JsonReader JsonReader::object(const char* key)
 {
-    return JsonReader(required(key, QJsonValue::Object, QStringLiteral("an object")).toObject(),
+    return JsonReader(required(key, QJsonValue::Object, Text::tr("an object")).toObject(),
                       pathOf(key));
 }
 
 std::optional<QJsonObject> JsonReader::optionalObject(const char* key)
 {
-    const auto value = optionalValue(key, QJsonValue::Object, QStringLiteral("an object"));
+    const auto value = optionalValue(key, QJsonValue::Object, Text::tr("an object"));
     return value ? std::optional(value->toObject()) : std::nullopt;
 }
 
 std::vector<JsonReader> JsonReader::objects(const char* key)
 {
     std::vector<JsonReader> list;
-    const auto value = optionalValue(key, QJsonValue::Array, QStringLiteral("a list of objects"));
+    const auto value = optionalValue(key, QJsonValue::Array, Text::tr("a list of objects"));
     if (!value) {
         return list;
     }
     const QJsonArray array = value->toArray();
     for (qsizetype index = 0; index < array.size(); ++index) {
         if (!array.at(index).isObject()) {
-            reject(key, QStringLiteral("a list of objects"));
+            reject(key, Text::tr("a list of objects"));
             return {};
         }
         list.emplace_back(array.at(index).toObject(),

@@ -15,15 +15,15 @@ namespace {
 Error unreadable(const QFile& file, const char* code, const QString& reason)
 {
     return makeError(ErrorKind::Storage, QString::fromLatin1(code),
-                     QStringLiteral("%1 cannot be read: %2").arg(file.fileName(), reason),
-                     QStringLiteral("Check the path and your rights"));
+                     Text::tr("%1 cannot be read: %2").arg(file.fileName(), reason),
+                     Text::tr("Check the path and your rights"));
 }
 
 Error unwritten(const QString& path, const char* code, const QString& reason)
 {
     return makeError(ErrorKind::Storage, QString::fromLatin1(code),
-                     QStringLiteral("Cannot write %1: %2").arg(path, reason),
-                     QStringLiteral("Choose another place, or make room"));
+                     Text::tr("Cannot write %1: %2").arg(path, reason),
+                     Text::tr("Choose another place, or make room"));
 }
 
 } // namespace
@@ -32,7 +32,7 @@ Result<void> openPlainFile(QFile& file, const char* code, QIODevice::OpenMode ho
 {
     const QFileInfo info(file.fileName());
     if (info.exists() && !info.isFile()) {
-        return fail(unreadable(file, code, QStringLiteral("it is not a regular file")));
+        return fail(unreadable(file, code, Text::tr("it is not a regular file")));
     }
     if (!file.open(QIODevice::ReadOnly | how)) {
         return fail(unreadable(file, code, file.errorString()));
@@ -46,11 +46,11 @@ Result<void> requirePrivate(const QFile& file, const char* code, QFile::Permissi
         return {};
     }
     return fail(ErrorKind::Precondition, QString::fromLatin1(code),
-                QStringLiteral("Other users can access %1").arg(file.fileName()),
+                Text::tr("Other users can access %1").arg(file.fileName()),
                 os::family() == os::Family::Windows
-                    ? QStringLiteral("Move the file into your user folder, and remove the access "
+                    ? Text::tr("Move the file into your user folder, and remove the access "
                                      "of Everyone and Users on the Security tab of its properties")
-                    : QStringLiteral("Make the file private with chmod 600"));
+                    : Text::tr("Make the file private with chmod 600"));
 }
 
 Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax, const char* code)
@@ -62,8 +62,8 @@ Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax, const cha
     const qint64 size = file.size();
     if (size > bytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
-                    QStringLiteral("%1 is larger than %2").arg(path, toBytesText(bytesMax)),
-                    QStringLiteral("Name the right file"));
+                    Text::tr("%1 is larger than %2").arg(path, toBytesText(bytesMax)),
+                    Text::tr("Name the right file"));
     }
     QByteArray bytes = file.read(size);
     if (file.error() != QFileDevice::NoError) {
@@ -77,7 +77,7 @@ Result<void> mayWrite(const QString& path, const char* code)
     const QFileInfo info(path);
     if (info.exists() && !info.isFile()) {
         return fail(
-            unwritten(path, code, QStringLiteral("something other than a regular file is there")));
+            unwritten(path, code, Text::tr("something other than a regular file is there")));
     }
     return {};
 }
@@ -106,8 +106,8 @@ Result<void> mayTakeName(const QString& path, const QByteArray& bytes)
     }
     return isSame ? Result<void>()
                   : fail(ErrorKind::Conflict, QStringLiteral("file-taken"),
-                         QStringLiteral("%1 already exists with different contents").arg(path),
-                         QStringLiteral("Choose another place, or move it away first"));
+                         Text::tr("%1 already exists with different contents").arg(path),
+                         Text::tr("Choose another place, or move it away first"));
 }
 
 QString realPath(const QString& path)

@@ -29,7 +29,7 @@ struct AsyncValue<QFuture<tl::expected<T, Error>>> {
 inline Error cancelledError()
 {
     return makeError(ErrorKind::Cancelled, QStringLiteral("cancelled"),
-                     QStringLiteral("The request was cancelled"));
+                     Text::tr("The request was cancelled"));
 }
 
 /// Returns a future that is already finished.

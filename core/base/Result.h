@@ -16,7 +16,7 @@ using Result = tl::expected<T, Error>;
 /// `return fail(ErrorKind::Validation, u"no-nodes"_qs, u"…"_qs);` works in any function that
 /// returns a Result.
 inline tl::unexpected<Error> fail(Error error) { return tl::make_unexpected(std::move(error)); }
-inline tl::unexpected<Error> fail(ErrorKind kind, QString code, QString message, QString cure = {})
+inline tl::unexpected<Error> fail(ErrorKind kind, QString code, Text message, Text cure = {})
 {
     return fail(makeError(kind, std::move(code), std::move(message), std::move(cure)));
 }

@@ -38,14 +38,14 @@ QString groupOf(const BoardRow& row)
 Problem otherThan(const BoardRow& row, const BoardRow& usual, qsizetype others)
 {
     const QString where = others == 1 ? usual.place.endpoint + QLatin1Char(' ') + usual.address
-                                      : QStringLiteral("%1 others").arg(others);
+                                      : Text::tr("%1 others").arg(others);
     const bool sameLeaf = row.chain.front().sha256 == usual.chain.front().sha256;
     return {
         QStringLiteral("differs"),
         sameLeaf || !row.place.isShared
-            ? QStringLiteral("The chain served here differs from %1").arg(where.trimmed())
-            : QStringLiteral("The certificate served here differs from %1").arg(where.trimmed()),
-        QStringLiteral("Install the same on all of them"), false};
+            ? Text::tr("The chain served here differs from %1").arg(where.trimmed())
+            : Text::tr("The certificate served here differs from %1").arg(where.trimmed()),
+        Text::tr("Install the same on all of them"), false};
 }
 
 /// Flags rows that differ from the most common chain in their group.
@@ -204,7 +204,7 @@ BoardRow boardRow(const Sighting& sighting, const std::vector<Certificate>& auth
     if (shown.certificates.empty()) {
         if (!row.error) {
             row.error = makeError(ErrorKind::Protocol, QStringLiteral("not-checked"),
-                                  QStringLiteral("Its certificate cannot be read"));
+                                  Text::tr("Its certificate cannot be read"));
         }
         return row;
     }

@@ -119,21 +119,21 @@ QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now, int wait
         add(QStringLiteral("UID:not-checked@quorate"));
         add(QStringLiteral("DTSTAMP:") + calendarTime(now));
         add(QStringLiteral("DTSTART:") + calendarTime(now));
-        add(QStringLiteral("SUMMARY:") + QStringLiteral("Not all certificates were checked"));
+        add(QStringLiteral("SUMMARY:") + Text::tr("Not all certificates were checked"));
         add(QStringLiteral("DESCRIPTION:")
             + escaped((QStringList(verdict.text) + verdict.unchecked).join(QLatin1Char('\n'))));
         add(QStringLiteral("END:VEVENT"));
     }
     for (const Ending& ending : endingsOf(rows)) {
         const Certificate& certificate = *ending.certificate;
-        const QString summary = QStringLiteral("Certificate of %1 expires").arg(certificate.name);
+        const QString summary = Text::tr("Certificate of %1 expires").arg(certificate.name);
         add(QStringLiteral("BEGIN:VEVENT"));
         add(QStringLiteral("UID:%1@quorate").arg(QString::fromLatin1(certificate.sha256.toHex())));
         add(QStringLiteral("DTSTAMP:") + calendarTime(now));
         add(QStringLiteral("DTSTART:") + calendarTime(certificate.notAfter));
         add(QStringLiteral("SUMMARY:") + escaped(summary));
         add(QStringLiteral("DESCRIPTION:")
-            + escaped(QStringLiteral("Issued by %1\nServed by %2")
+            + escaped(Text::tr("Issued by %1\nServed by %2")
                           .arg(certificate.issuerName, ending.places.join(QStringLiteral(", ")))));
         for (const int days : kReminderDays) {
             add(QStringLiteral("BEGIN:VALARM"));

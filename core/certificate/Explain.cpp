@@ -31,44 +31,44 @@ Problem missingIssuer(const Certificate& last)
 {
     const QString where = last.issuerUrls.isEmpty()
                               ? QString()
-                              : QStringLiteral(" (it is at %1)").arg(last.issuerUrls.first());
-    const QString text = QStringLiteral("%1 was issued by %2, whose certificate is missing")
+                              : Text::tr(" (it is at %1)").arg(last.issuerUrls.first());
+    const QString text = Text::tr("%1 was issued by %2, whose certificate is missing")
                              .arg(last.name, last.issuerName);
     if (last.isAuthority) {
         return refusal(
             "unknown-authority", text,
-            QStringLiteral("Add it after the others%1, or trust it if it is your own root")
+            Text::tr("Add it after the others%1, or trust it if it is your own root")
                 .arg(where));
     }
     return refusal("missing-intermediate", text,
-                   QStringLiteral("Add it after the server's certificate%1").arg(where));
+                   Text::tr("Add it after the server's certificate%1").arg(where));
 }
 
 Problem wrongHost(const Certificate& leaf, const Question& question)
 {
     QStringList names = leaf.names.mid(0, kNamesShown);
     if (leaf.names.size() > kNamesShown) {
-        names.append(QStringLiteral("%1 more").arg(leaf.names.size() - kNamesShown));
+        names.append(Text::tr("%1 more").arg(leaf.names.size() - kNamesShown));
     }
     return refusal(
         "wrong-host",
-        QStringLiteral("It is for %1, not for %2")
+        Text::tr("It is for %1, not for %2")
             .arg(names.isEmpty() ? leaf.name : names.join(QStringLiteral(", ")), question.host),
-        QStringLiteral("Have one issued that names %1").arg(question.host));
+        Text::tr("Have one issued that names %1").arg(question.host));
 }
 
 Problem wrongPurpose(const Objection& objection)
 {
     if (objection.depth > 0) {
         return refusal("not-an-authority",
-                       QStringLiteral("%1 may not issue certificates for servers")
+                       Text::tr("%1 may not issue certificates for servers")
                            .arg(objection.certificate.name),
-                       QStringLiteral("Have the certificate issued by an authority that may"));
+                       Text::tr("Have the certificate issued by an authority that may"));
     }
     return refusal(
         "no-server-purpose",
-        QStringLiteral("The certificate of %1 is not for a server").arg(objection.certificate.name),
-        QStringLiteral("Have one issued with the extended key usage \"serverAuth\""));
+        Text::tr("The certificate of %1 is not for a server").arg(objection.certificate.name),
+        Text::tr("Have one issued with the extended key usage \"serverAuth\""));
 }
 
 Problem problemOf(const Objection& objection, const Question& question)
@@ -78,48 +78,48 @@ Problem problemOf(const Objection& objection, const Question& question)
     switch (objection.error) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
         return refusal("expired",
-                       QStringLiteral("The certificate of %1 expired on %2")
+                       Text::tr("The certificate of %1 expired on %2")
                            .arg(name, dayOf(certificate.notAfter)),
                        objection.depth == 0
-                           ? QStringLiteral("Renew it")
-                           : QStringLiteral("Replace it with the authority's current one"));
+                           ? Text::tr("Renew it")
+                           : Text::tr("Replace it with the authority's current one"));
     case X509_V_ERR_CERT_NOT_YET_VALID:
         return refusal("not-yet-valid",
-                       QStringLiteral("The certificate of %1 is valid only from %2")
+                       Text::tr("The certificate of %1 is valid only from %2")
                            .arg(name, toIso(certificate.notBefore)),
-                       QStringLiteral("Wait until then; if that has passed, correct the clock"));
+                       Text::tr("Wait until then; if that has passed, correct the clock"));
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
     case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE: return missingIssuer(certificate);
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-        return refusal("self-signed", QStringLiteral("%1 vouches for itself").arg(name),
-                       QStringLiteral("Have an authority sign it, or let every client trust it"));
+        return refusal("self-signed", Text::tr("%1 vouches for itself").arg(name),
+                       Text::tr("Have an authority sign it, or let every client trust it"));
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-        return refusal("unknown-authority", QStringLiteral("The root %1 is not trusted").arg(name),
-                       QStringLiteral("Trust it if it is your own"));
+        return refusal("unknown-authority", Text::tr("The root %1 is not trusted").arg(name),
+                       Text::tr("Trust it if it is your own"));
     case X509_V_ERR_INVALID_CA:
     case X509_V_ERR_KEYUSAGE_NO_CERTSIGN:
         return refusal("not-an-authority",
-                       QStringLiteral("%1 may not issue certificates").arg(name),
-                       QStringLiteral("Have the certificate issued by an authority that may"));
+                       Text::tr("%1 may not issue certificates").arg(name),
+                       Text::tr("Have the certificate issued by an authority that may"));
     case X509_V_ERR_PATH_LENGTH_EXCEEDED:
         return refusal(
             "too-many-authorities",
-            QStringLiteral("There are more authorities below %1 than it allows").arg(name),
-            QStringLiteral("Have the certificate issued by one that is nearer to it"));
+            Text::tr("There are more authorities below %1 than it allows").arg(name),
+            Text::tr("Have the certificate issued by one that is nearer to it"));
     case X509_V_ERR_INVALID_PURPOSE: return wrongPurpose(objection);
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH: return wrongHost(certificate, question);
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         return refusal("wrong-signature",
-                       QStringLiteral("%1 was not signed by the %2 that is here")
+                       Text::tr("%1 was not signed by the %2 that is here")
                            .arg(name, certificate.issuerName),
-                       QStringLiteral("Take the certificate of the authority that did sign it"));
+                       Text::tr("Take the certificate of the authority that did sign it"));
     default:
         return refusal("not-verifiable",
                        QStringLiteral("%1: %2").arg(
                            name, QLatin1String(X509_verify_cert_error_string(objection.error))),
-                       QStringLiteral("Have it reissued without this"));
+                       Text::tr("Have it reissued without this"));
     }
 }
 
@@ -130,17 +130,17 @@ void adviseOnStrength(const Certificate& certificate, std::vector<Problem>& out)
     if (key != nullptr && EVP_PKEY_get_security_bits(key) < kStrengthMin) {
         out.push_back(advice(
             "weak-key",
-            QStringLiteral("The key of %1 is weak: %2").arg(certificate.name, certificate.key),
-            QStringLiteral("Make a new one, RSA 2048 or EC P-256 at least")));
+            Text::tr("The key of %1 is weak: %2").arg(certificate.name, certificate.key),
+            Text::tr("Make a new one, RSA 2048 or EC P-256 at least")));
     }
     int strength = kStrengthMin;
     if (!certificate.isSelfIssued
         && X509_get_signature_info(x509, nullptr, nullptr, &strength, nullptr) == 1
         && strength < kStrengthMin) {
         out.push_back(advice("weak-signature",
-                             QStringLiteral("The signature of %1 is weak: %2")
+                             Text::tr("The signature of %1 is weak: %2")
                                  .arg(certificate.name, certificate.signature),
-                             QStringLiteral("Have it reissued with SHA-256")));
+                             Text::tr("Have it reissued with SHA-256")));
     }
 }
 
@@ -150,21 +150,21 @@ void adviseOnServer(const Certificate& leaf, const Bundle& bundle, std::vector<P
         bundle.keys, [&leaf](const PrivateKey& key) { return key.belongsTo(leaf); });
     if (!bundle.keys.empty() && !hasKey) {
         out.push_back(advice("key-mismatch",
-                             QStringLiteral("The private key does not match %1").arg(leaf.name),
-                             QStringLiteral("Use the key its signing request was made with")));
+                             Text::tr("The private key does not match %1").arg(leaf.name),
+                             Text::tr("Use the key its signing request was made with")));
     }
     if (leaf.isAuthority) {
         out.push_back(
             advice("authority-as-server",
-                   QStringLiteral("%1 is an authority, which no server should be").arg(leaf.name),
-                   QStringLiteral("Have a certificate issued for the server alone")));
+                   Text::tr("%1 is an authority, which no server should be").arg(leaf.name),
+                   Text::tr("Have a certificate issued for the server alone")));
     }
     if (leaf.names.isEmpty()) {
         out.push_back(
             advice("name-only-in-cn",
-                   QStringLiteral("It names %1 only in its CN, which clients no longer read")
+                   Text::tr("It names %1 only in its CN, which clients no longer read")
                        .arg(leaf.name),
-                   QStringLiteral("Have one issued that has it as subject alternative name")));
+                   Text::tr("Have one issued that has it as subject alternative name")));
     }
 }
 
@@ -176,9 +176,9 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
             && dayOf(path[at].notAfter) != dayOf(path.front().notAfter)) {
             out.push_back(advice(
                 "authority-ends-earlier",
-                QStringLiteral("The authority %1 expires on %2, before the server's certificate")
+                Text::tr("The authority %1 expires on %2, before the server's certificate")
                     .arg(path[at].name, dayOf(path[at].notAfter)),
-                QStringLiteral("Renew both by then")));
+                Text::tr("Renew both by then")));
         }
     }
     std::size_t next = 0; // counts the path's certificates that appear in order
@@ -192,8 +192,8 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
     if (bundle.isOrdered && next < there) {
         out.push_back(advice(
             "wrong-order",
-            QStringLiteral("The certificates are not in the order in which a server sends them"),
-            QStringLiteral("Put the server's first, then each issuer in order")));
+            Text::tr("The certificates are not in the order in which a server sends them"),
+            Text::tr("Put the server's first, then each issuer in order")));
     }
 }
 
@@ -206,10 +206,10 @@ void adviseOnUnused(const std::vector<Certificate>& path, const Bundle& bundle,
         const auto isIssued = [&one](const Certificate& below) { return isSignedBy(below, one); };
         if (one.notAfter < end && (bundle.isServed || std::ranges::any_of(path, isIssued))) {
             out.push_back(advice("unused-certificate",
-                                 QStringLiteral("The chain does not need %1 from %2, whose expiry "
+                                 Text::tr("The chain does not need %1 from %2, whose expiry "
                                                 "date is %3, but older clients may rely on it")
                                      .arg(one.name, one.issuerName, dayOf(one.notAfter)),
-                                 QStringLiteral("Remove or replace it")));
+                                 Text::tr("Remove or replace it")));
         }
     }
 }
@@ -218,8 +218,8 @@ void adviseOnUnused(const std::vector<Certificate>& path, const Bundle& bundle,
 
 Problem onlyKeys()
 {
-    return refusal("no-certificate", QStringLiteral("There is a private key, but no certificate"),
-                   QStringLiteral("Add the certificate that belongs to it"));
+    return refusal("no-certificate", Text::tr("There is a private key, but no certificate"),
+                   Text::tr("Add the certificate that belongs to it"));
 }
 
 std::vector<Problem> explain(const Path& path, const Bundle& bundle, const Question& question)

@@ -42,23 +42,23 @@ void readFolder(detail::Reader& reader, const QString& path)
         if (entries.isEmpty() && (folder == top || !folder.isReadable())) {
             reader.addGap(
                 "no-certificate",
-                QStringLiteral("The folder %1 is empty or cannot be read").arg(folder.path()),
-                QStringLiteral("Check the path and your rights"));
+                Text::tr("The folder %1 is empty or cannot be read").arg(folder.path()),
+                Text::tr("Check the path and your rights"));
         }
         for (const QFileInfo& entry : entries) {
             if (--left < 0) {
                 reader.addGap("too-many",
-                              QStringLiteral("Only the first %1 entries of %2 are read")
+                              Text::tr("Only the first %1 entries of %2 are read")
                                   .arg(ReadLimits::kFilesMax)
                                   .arg(path),
-                              QStringLiteral("Read fewer at once"));
+                              Text::tr("Read fewer at once"));
                 return;
             }
             if (!entry.isDir()) {
                 const QString name = top.relativeFilePath(entry.absoluteFilePath());
                 if (const auto read = readOne(reader, entry.filePath(), name, false); !read) {
                     reader.addGap("unreadable-file", visibleText(read.error().message),
-                                  QStringLiteral("Check the path and your rights"));
+                                  Text::tr("Check the path and your rights"));
                 }
             } else if (!seen.contains(entry.canonicalFilePath())) {
                 seen.insert(entry.canonicalFilePath());
@@ -125,8 +125,8 @@ Result<Bundle> readAuthorities(const QStringList& paths, const Secret& password)
         }
         if (bundle->certificates.empty() && bundle->revocations.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("no-authority"),
-                        QStringLiteral("%1 holds no certificate to trust").arg(path),
-                        QStringLiteral("Name the file with the authority's certificate"));
+                        Text::tr("%1 holds no certificate to trust").arg(path),
+                        Text::tr("Name the file with the authority's certificate"));
         }
         merge(all, *std::move(bundle));
     }

@@ -229,15 +229,15 @@ void readJavaStore(Reader& reader, const QByteArray& bytes)
             if (const QByteArrayView der = in.block();
                 in.isGood() && !reader.readCertificates(der.toByteArray())) {
                 reader.addGap("damaged",
-                              QStringLiteral("A certificate in the key store is damaged"),
-                              QStringLiteral("Get it again from its source"));
+                              Text::tr("A certificate in the key store is damaged"),
+                              Text::tr("Get it again from its source"));
             }
         }
     }
     ERR_clear_error();
     if (!in.isGood() || in.left() != kSha1Size) { // a checksum ends the file
-        reader.addGap("damaged", QStringLiteral("The key store is damaged or incomplete"),
-                      QStringLiteral("Get it again from its source"));
+        reader.addGap("damaged", Text::tr("The key store is damaged or incomplete"),
+                      Text::tr("Get it again from its source"));
     }
 }
 

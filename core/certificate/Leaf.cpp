@@ -72,9 +72,9 @@ Result<QString> hostFrom(const QString& text)
     }
     if (!name.match(host).hasMatch()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-host"),
-                    QStringLiteral("\"%1\" is not a host name or an IP address")
+                    Text::tr("\"%1\" is not a host name or an IP address")
                         .arg(text.section(QLatin1Char('@'), -1).left(200)),
-                    QStringLiteral("Enter the name or URL that clients connect to"));
+                    Text::tr("Enter the name or URL that clients connect to"));
     }
     return host.toLower();
 }
@@ -125,9 +125,9 @@ std::optional<Problem> detail::choiceOf(const Certificate& leaf, const Bundle& b
         return std::nullopt;
     }
     return Problem{QStringLiteral("several-certificates"),
-                   QStringLiteral("There are %1 server certificates, and only %2 was checked")
+                   Text::tr("There are %1 server certificates, and only %2 was checked")
                        .arg(QString::number(servers), identityOf(leaf)),
-                   QStringLiteral("To check another one, name its host or supply it alone"), false,
+                   Text::tr("To check another one, name its host or supply it alone"), false,
                    isGuess};
 }
 

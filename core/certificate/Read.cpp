@@ -19,7 +19,7 @@ bool isCompanion(const QByteArray& label)
     return label == "EC PARAMETERS" || label == "DH PARAMETERS";
 }
 
-const QString kCopyAgain = QStringLiteral("Copy the whole text again from its source");
+const QString kCopyAgain = Text::tr("Copy the whole text again from its source");
 
 using Pkcs7Ptr = Owned<PKCS7, PKCS7_free>;
 using Pkcs12Ptr = Owned<PKCS12, PKCS12_free>;
@@ -68,7 +68,7 @@ qint64 roundsOf(const X509_ALGOR* algorithm)
 
 void Reader::addCutShort()
 {
-    addGap("cut-short", QStringLiteral("Part of it is cut off"), kCopyAgain);
+    addGap("cut-short", Text::tr("Part of it is cut off"), kCopyAgain);
 }
 
 void Reader::readBlock(PemBlock& block)
@@ -76,18 +76,18 @@ void Reader::readBlock(PemBlock& block)
     m_rest = 0;
     const bool isGap = !block.label.endsWith(" KEY");
     if (block.isCut) {
-        addGap("cut-short", QStringLiteral("A block of the text has no end"), kCopyAgain);
+        addGap("cut-short", Text::tr("A block of the text has no end"), kCopyAgain);
     } else if (block.der.isEmpty()) {
         addProblem("damaged",
-                   QStringLiteral("The block %1 is damaged").arg(QString::fromLatin1(block.label)),
+                   Text::tr("The block %1 is damaged").arg(QString::fromLatin1(block.label)),
                    kCopyAgain, isGap);
     } else if (block.headers.contains("ENCRYPTED")) {
         readOldKey(block);
     } else if (!isCompanion(block.label) && !readDer(block.der)) {
         addProblem("unknown-content",
-                   QStringLiteral("The block %1 holds neither a certificate nor a private key")
+                   Text::tr("The block %1 holds neither a certificate nor a private key")
                        .arg(QString::fromLatin1(block.label)),
-                   QStringLiteral("Leave it out, or look for the right file"), isGap);
+                   Text::tr("Leave it out, or look for the right file"), isGap);
     }
 }
 
@@ -192,8 +192,8 @@ bool Reader::readOther(const QByteArray& der)
     const Owned<X509_REQ, X509_REQ_free> request(d2i_X509_REQ(nullptr, &at, der.size()));
     if (request) {
         addProblem("signing-request",
-                   QStringLiteral("This is a signing request, not a certificate"),
-                   QStringLiteral("Send it to the authority, and take what comes back"));
+                   Text::tr("This is a signing request, not a certificate"),
+                   Text::tr("Send it to the authority, and take what comes back"));
     }
     return request != nullptr;
 }
@@ -215,8 +215,8 @@ void Reader::add(const PKCS8_PRIV_KEY_INFO* info)
         add(key.get());
     } else {
         addProblem("unknown-key",
-                   QStringLiteral("A private key is of a kind that is not known here"),
-                   QStringLiteral("Use one of RSA, EC or Ed25519"));
+                   Text::tr("A private key is of a kind that is not known here"),
+                   Text::tr("Use one of RSA, EC or Ed25519"));
     }
 }
 
@@ -257,13 +257,13 @@ void Reader::addGap(const char* code, const QString& text, const QString& cure)
 
 void Reader::addLocked(bool isKey)
 {
-    const QString what = isKey ? QStringLiteral("private key") : QStringLiteral("file");
+    const QString what = isKey ? Text::tr("private key") : QStringLiteral("file");
     if (m_password.isEmpty()) {
-        addProblem("password-needed", QStringLiteral("The %1 is encrypted").arg(what),
-                   QStringLiteral("Give its password"), !isKey);
+        addProblem("password-needed", Text::tr("The %1 is encrypted").arg(what),
+                   Text::tr("Give its password"), !isKey);
     } else {
-        addProblem("wrong-password", QStringLiteral("The password does not open the %1").arg(what),
-                   QStringLiteral("Enter the one it was encrypted with"), !isKey);
+        addProblem("wrong-password", Text::tr("The password does not open the %1").arg(what),
+                   Text::tr("Enter the one it was encrypted with"), !isKey);
     }
 }
 
@@ -274,10 +274,10 @@ bool Reader::isFull()
         return false;
     }
     addGap("too-many",
-           QStringLiteral("Only the first %1 certificates and %2 keys are read")
+           Text::tr("Only the first %1 certificates and %2 keys are read")
                .arg(ReadLimits::kCertificatesMax)
                .arg(ReadLimits::kKeysMax),
-           QStringLiteral("Read fewer at once"));
+           Text::tr("Read fewer at once"));
     return true;
 }
 
@@ -286,9 +286,9 @@ Bundle Reader::take()
     if (m_usedOldCiphers) {
         m_bundle.problems.push_back(
             {QStringLiteral("old-encryption"),
-             QStringLiteral("It is encrypted with a cipher that is broken and that new programs "
+             Text::tr("It is encrypted with a cipher that is broken and that new programs "
                             "refuse"),
-             QStringLiteral("Export it again with a modern one, such as AES-256")});
+             Text::tr("Export it again with a modern one, such as AES-256")});
     }
     const bool isNothing = m_bundle.certificates.empty() && m_bundle.keys.empty();
     if (isNothing && m_bundle.problems.empty()) {
@@ -306,9 +306,9 @@ bool Reader::spend(qint64 rounds, bool isKey)
 {
     if (rounds < 0 || rounds > ReadLimits::kRoundsMax - m_spent.rounds) {
         addProblem("too-many-rounds",
-                   QStringLiteral("Its password is hashed with more than %1 rounds")
+                   Text::tr("Its password is hashed with more than %1 rounds")
                        .arg(ReadLimits::kRoundsMax),
-                   QStringLiteral("Export it again with fewer"), !isKey);
+                   Text::tr("Export it again with fewer"), !isKey);
         return false;
     }
     m_spent.rounds += rounds;

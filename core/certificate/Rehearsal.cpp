@@ -52,37 +52,37 @@ void addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehea
         out.places.push_back({place, outlook, text});
     };
     if (!place.place.host.isEmpty() && !covers(out.chain.front(), place.place.host)) {
-        say(Outlook::Bad, QStringLiteral("name not covered"));
+        say(Outlook::Bad, Text::tr("name not covered"));
         return;
     }
     if (place.chain.empty()) {
-        say(Outlook::Doubtful, QStringLiteral("not checked, because it does not answer"));
+        say(Outlook::Doubtful, Text::tr("not checked, because it does not answer"));
         return;
     }
     const QString former = place.chain.back().issuerName;
     const auto keeps = keepsTrust(place, offer, now);
     if (!keeps) {
-        say(Outlook::Doubtful, QStringLiteral("cannot be verified without %1").arg(former));
+        say(Outlook::Doubtful, Text::tr("cannot be verified without %1").arg(former));
         warnOnce(out,
-                 QStringLiteral("Both chains name %1 as their root, but that cannot be verified "
+                 Text::tr("Both chains name %1 as their root, but that cannot be verified "
                                 "without its certificate")
                      .arg(former));
     } else if (*keeps) {
         say(Outlook::Good,
-            offer.isTrustedBySystem ? QStringLiteral("trusted by system roots")
+            offer.isTrustedBySystem ? Text::tr("trusted by system roots")
             : offer.isTrustedHere
-                ? QStringLiteral("trusted by whoever trusts %1").arg(offer.authority)
-                : QStringLiteral("trusted as it is now: by clients that trust %1").arg(former));
+                ? Text::tr("trusted by whoever trusts %1").arg(offer.authority)
+                : Text::tr("trusted as it is now: by clients that trust %1").arg(former));
     } else {
         say(offer.isTrustedHere ? Outlook::Doubtful : Outlook::Bad,
-            QStringLiteral("clients will stop trusting it unless they trust %1")
+            Text::tr("clients will stop trusting it unless they trust %1")
                 .arg(offer.authority));
         warnOnce(out,
                  former == offer.authority
-                     ? QStringLiteral("The new %1 is not the one in use today, despite its "
+                     ? Text::tr("The new %1 is not the one in use today, despite its "
                                       "name; clients must be given the new one")
                            .arg(former)
-                     : QStringLiteral("Clients that trust only %1 will reject it").arg(former));
+                     : Text::tr("Clients that trust only %1 will reject it").arg(former));
     }
 }
 
@@ -107,7 +107,7 @@ void completeChain(const Bundle& candidate, const RehearsalInput& input, TimePoi
     }
     for (const Certificate& one : given) {
         if (one.isAuthority && !one.isSelfIssued && std::ranges::count(out.chain, one) == 0) {
-            warnOnce(out, QStringLiteral("%1 from %2 will not be served, because it has expired or "
+            warnOnce(out, Text::tr("%1 from %2 will not be served, because it has expired or "
                                          "belongs to another chain")
                               .arg(one.name, one.issuerName));
         }
@@ -115,7 +115,7 @@ void completeChain(const Bundle& candidate, const RehearsalInput& input, TimePoi
     for (const BoardRow& place : input.places) {
         for (const Certificate& one : place.unused) {
             if (isCross(one)) {
-                warnOnce(out, QStringLiteral("The cross-certificate for %1 is served today but is "
+                warnOnce(out, Text::tr("The cross-certificate for %1 is served today but is "
                                              "missing here; clients that trust only %2 need it")
                                   .arg(one.name, one.issuerName));
             }
@@ -138,18 +138,18 @@ void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint n
             addForecast(place, offer, now, out);
         } else if (!place.chain.empty()) {
             warnOnce(out,
-                     QStringLiteral("%1 serves both an EC and an RSA certificate, and only one "
+                     Text::tr("%1 serves both an EC and an RSA certificate, and only one "
                                     "is being replaced")
                          .arg(place.place.endpoint));
         }
     }
     if (input.places.empty()) {
-        out.warnings.append(QStringLiteral("No endpoint is known to serve this certificate, so the "
+        out.warnings.append(Text::tr("No endpoint is known to serve this certificate, so the "
                                            "effect on clients was not checked"));
     }
     if (!verdict.isTrusted && out.isGood()) {
         out.warnings.prepend(
-            QStringLiteral("Clients that do not trust %1 will get a certificate error")
+            Text::tr("Clients that do not trust %1 will get a certificate error")
                 .arg(offer.authority));
     }
 }
@@ -166,8 +166,8 @@ void checkNames(const RehearsalInput& input, Rehearsal& out)
         }
         const QString what =
             check.isCovered
-                ? QStringLiteral("%1 is not its CN, which this product asks for").arg(needed.name)
-                : QStringLiteral("%1 is missing: %2 will see a name error")
+                ? Text::tr("%1 is not its CN, which this product asks for").arg(needed.name)
+                : Text::tr("%1 is missing: %2 will see a name error")
                       .arg(needed.name, needed.who);
         (needed.isRequired && !check.isCovered ? out.blocking : out.warnings).append(what);
     }
@@ -189,7 +189,7 @@ void checkFormerNames(const RehearsalInput& input, Rehearsal& out)
     }
     if (!lost.isEmpty()) {
         out.warnings.append(
-            QStringLiteral("The present certificate is also for %1, this one is not")
+            Text::tr("The present certificate is also for %1, this one is not")
                 .arg(lost.join(QStringLiteral(", "))));
     }
 }
@@ -200,7 +200,7 @@ void checkLife(const Certificate& leaf, const RehearsalInput& input, Rehearsal& 
         return !place.chain.empty() && place.chain.front().notAfter > leaf.notAfter;
     });
     if (longer != input.places.end()) {
-        out.warnings.append(QStringLiteral("It expires on %1, earlier than what %2 serves now (%3)")
+        out.warnings.append(Text::tr("It expires on %1, earlier than what %2 serves now (%3)")
                                 .arg(day(leaf.notAfter), longer->place.endpoint,
                                      day(longer->chain.front().notAfter)));
     }
@@ -222,11 +222,11 @@ void checkSharing(const RehearsalInput& input, Rehearsal& out)
                 other.place.host.isEmpty() || covers(out.chain.front(), other.place.host);
             out.places.push_back(
                 {other, isCovered ? Outlook::Doubtful : Outlook::Bad,
-                 isCovered ? QStringLiteral("shares the present certificate: import it there too")
-                           : QStringLiteral("shares the present certificate, and its name is not "
+                 isCovered ? Text::tr("shares the present certificate: import it there too")
+                           : Text::tr("shares the present certificate, and its name is not "
                                             "covered")});
             out.warnings.append(
-                QStringLiteral("%1 shares the present certificate and needs the new "
+                Text::tr("%1 shares the present certificate and needs the new "
                                "one too")
                     .arg(other.place.endpoint));
         }
@@ -250,7 +250,7 @@ QString chainText(const Bundle& bundle)
 {
     const Certificate* leaf = findLeaf(bundle);
     return leaf == nullptr ? QStringLiteral("none")
-                           : QStringLiteral("%1 by %2 until %3, chain of %4, SHA-256 %5")
+                           : Text::tr("%1 by %2 until %3, chain of %4, SHA-256 %5")
                                  .arg(leaf->name, leaf->issuerName, day(leaf->notAfter))
                                  .arg(bundle.certificates.size())
                                  .arg(fingerprintOf(leaf->sha256));
@@ -261,7 +261,7 @@ QString keyText(const Bundle& bundle)
     const Certificate* leaf = findLeaf(bundle);
     return leaf == nullptr
                ? QStringLiteral("none")
-               : QStringLiteral("%1, public half %2…")
+               : Text::tr("%1, public half %2…")
                      .arg(leaf->key,
                           fingerprintOf(QCryptographicHash::hash(leaf->publicPart,
                                                                  QCryptographicHash::Sha256))
@@ -275,7 +275,7 @@ QStringList differences(const QByteArray& beforePem, const QByteArray& afterPem)
     const Bundle before = readBundle(beforePem);
     const Bundle after = readBundle(afterPem);
     const auto line = [](const QString& what, const QString& then, const QString& now) {
-        return then == now ? QStringLiteral("%1: stays %2").arg(what, then)
+        return then == now ? Text::tr("%1: stays %2").arg(what, then)
                            : QStringLiteral("%1: %2 → %3").arg(what, then, now);
     };
     return {line(QStringLiteral("certificate"), chainText(before), chainText(after)),
@@ -291,7 +291,7 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
     out.problems = verdict.problems;
     out.chain = verdict.chain;
     if (out.chain.empty()) {
-        out.blocking.append(QStringLiteral("There is no certificate for a server in it"));
+        out.blocking.append(Text::tr("There is no certificate for a server in it"));
         return out;
     }
     const Certificate& leaf = verdict.chain.front();
@@ -301,7 +301,7 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
         out.key = key->kind;
     } else {
         out.blocking.append(
-            QStringLiteral("The private key of %1 is missing; add its file").arg(leaf.name));
+            Text::tr("The private key of %1 is missing; add its file").arg(leaf.name));
     }
     for (const Problem& problem : out.problems) {
         if (forbids(problem)) {

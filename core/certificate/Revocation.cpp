@@ -74,22 +74,22 @@ std::optional<Problem> problemIn(const Statement& said, const QString& name, Tim
 {
     if (said.revokedAt != nullptr && !said.isVerified) {
         return Problem{QStringLiteral("revocation-unverified"),
-                       QStringLiteral("A CRL or OCSP response lists %1 as revoked, but its "
+                       Text::tr("A CRL or OCSP response lists %1 as revoked, but its "
                                       "signature could not be verified")
                            .arg(name),
-                       QStringLiteral("Add the issuer's certificate, or ask the CA"), false, true};
+                       Text::tr("Add the issuer's certificate, or ask the CA"), false, true};
     }
     if (said.revokedAt != nullptr && timeOf(said.revokedAt) <= at) {
         return Problem{QStringLiteral("revoked"),
-                       QStringLiteral("The certificate of %1 was revoked on %2")
+                       Text::tr("The certificate of %1 was revoked on %2")
                            .arg(name, toIso(timeOf(said.revokedAt)).left(10)),
-                       QStringLiteral("Replace it, using a new key"), true};
+                       Text::tr("Replace it, using a new key"), true};
     }
     if (said.isVerified && said.nextUpdate != nullptr && timeOf(said.nextUpdate) < at) {
         return Problem{QStringLiteral("revocation-outdated"),
-                       QStringLiteral("The CRL or OCSP response for %1 expired on %2")
+                       Text::tr("The CRL or OCSP response for %1 expired on %2")
                            .arg(name, toIso(timeOf(said.nextUpdate)).left(10)),
-                       QStringLiteral("Get a current one from the CA")};
+                       Text::tr("Get a current one from the CA")};
     }
     return std::nullopt;
 }

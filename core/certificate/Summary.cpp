@@ -30,14 +30,14 @@ Summary concluded(Summary summary, QStringList sentences, int waiting = 0)
 {
     const qsizetype count = summary.unchecked.size() + waiting;
     if (waiting > 0) {
-        summary.unchecked.append(QStringLiteral("still waiting for %1").arg(waiting));
+        summary.unchecked.append(Text::tr("still waiting for %1").arg(waiting));
     }
     if (!summary.unchecked.isEmpty()) {
         QStringList named = summary.unchecked.mid(0, kGapsNamed);
         if (summary.unchecked.size() > kGapsNamed) {
-            named.append(QStringLiteral("%1 more").arg(summary.unchecked.size() - kGapsNamed));
+            named.append(Text::tr("%1 more").arg(summary.unchecked.size() - kGapsNamed));
         }
-        sentences.append(QStringLiteral("Not checked: %1 (%2).")
+        sentences.append(Text::tr("Not checked: %1 (%2).")
                              .arg(QString::number(count), named.join(QStringLiteral("; "))));
     }
     summary.text = sentences.join(QLatin1Char(' '));
@@ -125,8 +125,8 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
     }
     out.checked = int(all.size());
     QStringList sentences{all.isEmpty()
-                              ? QStringLiteral("No certificate was checked.")
-                              : QStringLiteral("Certificates checked: %1.").arg(all.size())};
+                              ? Text::tr("No certificate was checked.")
+                              : Text::tr("Certificates checked: %1.").arg(all.size())};
     const auto count = [&](RowStatus status, const QString& sentence) {
         const int size = int(groups[status].size());
         if (size > 0) {
@@ -134,18 +134,18 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
         }
         return size;
     };
-    out.invalid += count(RowStatus::Expired, QStringLiteral("Expired: %1."));
-    out.invalid += count(RowStatus::Revoked, QStringLiteral("Revoked: %1."));
-    out.invalid += count(RowStatus::NotYetValid, QStringLiteral("Not yet valid: %1."));
-    out.untrusted = count(RowStatus::Untrusted, QStringLiteral("Not trusted: %1."));
-    out.expiring = count(RowStatus::Expiring, QStringLiteral("Expiring soon: %1."));
+    out.invalid += count(RowStatus::Expired, Text::tr("Expired: %1."));
+    out.invalid += count(RowStatus::Revoked, Text::tr("Revoked: %1."));
+    out.invalid += count(RowStatus::NotYetValid, Text::tr("Not yet valid: %1."));
+    out.untrusted = count(RowStatus::Untrusted, Text::tr("Not trusted: %1."));
+    out.expiring = count(RowStatus::Expiring, Text::tr("Expiring soon: %1."));
     if (out.standing() == Standing::Clear && scope.waiting == 0) {
-        sentences.append(scope.days ? QStringLiteral("None expires before %1.")
+        sentences.append(scope.days ? Text::tr("None expires before %1.")
                                           .arg(toIso(now + std::chrono::days(*scope.days)).left(10))
-                                    : QStringLiteral("None expires soon."));
+                                    : Text::tr("None expires soon."));
     }
     if (!rootless.isEmpty()) {
-        sentences.append(QStringLiteral("Root not available, so its expiry is unknown: %1.")
+        sentences.append(Text::tr("Root not available, so its expiry is unknown: %1.")
                              .arg(rootless.size()));
     }
     return concluded(std::move(out), std::move(sentences), scope.waiting);
@@ -157,10 +157,10 @@ Summary summarize(const Verdict& verdict, const QString& host)
     addGaps(verdict.problems, out);
     const QString text =
         verdict.isTrusted
-            ? (host.isEmpty() ? QStringLiteral("Trusted as a TLS server")
-                              : QStringLiteral("Trusted as a TLS server for %1").arg(host))
-            : (host.isEmpty() ? QStringLiteral("Not trusted as a TLS server")
-                              : QStringLiteral("Not trusted as a TLS server for %1").arg(host));
+            ? (host.isEmpty() ? Text::tr("Trusted as a TLS server")
+                              : Text::tr("Trusted as a TLS server for %1").arg(host))
+            : (host.isEmpty() ? Text::tr("Not trusted as a TLS server")
+                              : Text::tr("Not trusted as a TLS server for %1").arg(host));
     const QString sentence = out.unchecked.isEmpty() ? text : text + QLatin1Char('.');
     return concluded(std::move(out), {sentence});
 }
@@ -178,13 +178,13 @@ Summary summarize(const Rehearsal& rehearsal)
         }
     }
     const QString sentence =
-        !rehearsal.isGood() ? QStringLiteral("It cannot be applied.")
+        !rehearsal.isGood() ? Text::tr("It cannot be applied.")
         : out.untrusted > 0
-            ? QStringLiteral("It can be applied, but clients of %1 of %2 endpoints will reject it.")
+            ? Text::tr("It can be applied, but clients of %1 of %2 endpoints will reject it.")
                   .arg(out.untrusted)
                   .arg(rehearsal.places.size())
-        : out.expiring > 0 ? QStringLiteral("It can be applied, but read the warnings first.")
-                           : QStringLiteral("It can be applied.");
+        : out.expiring > 0 ? Text::tr("It can be applied, but read the warnings first.")
+                           : Text::tr("It can be applied.");
     return concluded(std::move(out), {sentence});
 }
 

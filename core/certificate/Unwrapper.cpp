@@ -80,9 +80,9 @@ void Unwrapper::readEntry(const QString& name, const QByteArray& bytes, bool isC
         m_reader.source.isEmpty() ? shown : m_reader.source + QLatin1Char('/') + shown);
     if (bytes.size() > ReadLimits::kBytesMax) {
         m_reader.addGap("too-large",
-                        QStringLiteral("It is over %1 MB, too large for a certificate")
+                        Text::tr("It is over %1 MB, too large for a certificate")
                             .arg(ReadLimits::kBytesMax / 1024 / 1024),
-                        QStringLiteral("Look for the right file"));
+                        Text::tr("Look for the right file"));
         return;
     }
     const int before = m_reader.findings();
@@ -101,16 +101,16 @@ void Unwrapper::readEntry(const QString& name, const QByteArray& bytes, bool isC
         return;
     }
     m_reader.addGap(
-        "no-certificate", QStringLiteral("There is neither a certificate nor a key in it"),
-        QStringLiteral("Use a file in PEM, DER, PKCS#7, PKCS#12, JKS, JCEKS or ZIP format"));
+        "no-certificate", Text::tr("There is neither a certificate nor a key in it"),
+        Text::tr("Use a file in PEM, DER, PKCS#7, PKCS#12, JKS, JCEKS or ZIP format"));
 }
 
 bool Unwrapper::readBinary(const QByteArray& bytes)
 {
     const QScopedValueRollback nesting(m_nesting, m_nesting + 1);
     if (m_nesting > ReadLimits::kNestingMax + 1) {
-        m_reader.addGap("too-many", QStringLiteral("Its contents are nested too deeply"),
-                        QStringLiteral("Unpack it first"));
+        m_reader.addGap("too-many", Text::tr("Its contents are nested too deeply"),
+                        Text::tr("Unpack it first"));
     } else if (bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce")) {
         readJavaStore(m_reader, bytes);
     } else if (bytes.startsWith("PK\x03\x04")) {
@@ -161,8 +161,8 @@ void Unwrapper::readText(const QByteArray& bytes)
         wipeBytes(inner);
     } else if (!isText(bytes)) {
         m_reader.addGap("damaged",
-                        QStringLiteral("It mixes text with binary data that was not read"),
-                        QStringLiteral("Unpack it, or keep them in separate files"));
+                        Text::tr("It mixes text with binary data that was not read"),
+                        Text::tr("Unpack it, or keep them in separate files"));
     }
     wipeBytes(text);
 }
@@ -207,8 +207,8 @@ void Unwrapper::readZip(const QByteArray& bytes)
             continue;
         }
         if (++m_entries > ReadLimits::kFilesMax || m_unpacked > ReadLimits::kUnpackedMax) {
-            m_reader.addGap("too-many", QStringLiteral("The archive is too large to read in full"),
-                            QStringLiteral("Unpack it first"));
+            m_reader.addGap("too-many", Text::tr("The archive is too large to read in full"),
+                            Text::tr("Unpack it first"));
             return;
         }
         const char* path = archive_entry_pathname(entry);
@@ -224,13 +224,13 @@ void Unwrapper::readZip(const QByteArray& bytes)
         } else {
             m_reader.addGap(
                 "damaged",
-                QStringLiteral("The entry %1 is encrypted or damaged").arg(visibleText(name)),
-                QStringLiteral("Unpack it first"));
+                Text::tr("The entry %1 is encrypted or damaged").arg(visibleText(name)),
+                Text::tr("Unpack it first"));
         }
     }
     if (state != ARCHIVE_EOF) {
-        m_reader.addGap("damaged", QStringLiteral("The archive is damaged or incomplete"),
-                        QStringLiteral("Get it again from its source"));
+        m_reader.addGap("damaged", Text::tr("The archive is damaged or incomplete"),
+                        Text::tr("Get it again from its source"));
     }
 }
 

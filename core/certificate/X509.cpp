@@ -123,7 +123,7 @@ TimePoint timeOf(const ASN1_TIME* time)
 QString keyText(const EVP_PKEY* key)
 {
     if (key == nullptr) {
-        return QStringLiteral("unknown key");
+        return Text::tr("unknown key");
     }
     std::array<char, 64> group{};
     if (EVP_PKEY_get_base_id(key) == EVP_PKEY_EC
@@ -133,7 +133,7 @@ QString keyText(const EVP_PKEY* key)
     }
     const char* type = EVP_PKEY_get0_type_name(key);
     const QString name =
-        type != nullptr ? QString::fromLatin1(type) : QStringLiteral("unknown key");
+        type != nullptr ? QString::fromLatin1(type) : Text::tr("unknown key");
     const bool hasSize = EVP_PKEY_get_base_id(key) == EVP_PKEY_RSA
                          || EVP_PKEY_get_base_id(key) == EVP_PKEY_RSA_PSS
                          || EVP_PKEY_get_base_id(key) == EVP_PKEY_DSA;
@@ -179,7 +179,7 @@ Certificate describe(X509* x509)
     const auto first = [](const QStringList& candidates) {
         const auto found = std::ranges::find_if(
             candidates, [](const QString& candidate) { return !candidate.isEmpty(); });
-        return found == candidates.end() ? QStringLiteral("(without a name)") : *found;
+        return found == candidates.end() ? Text::tr("(without a name)") : *found;
     };
     out.name = first({commonNameOf(subject), out.names.value(0), out.subject});
     out.issuerName = first({commonNameOf(issuer), out.issuer});
@@ -231,9 +231,9 @@ QString identityOf(const Certificate& certificate)
     const QString day = toIso(certificate.notAfter).left(10);
     const QString print = fingerprintOf(certificate.sha256);
     return certificate.isSelfIssued
-               ? QStringLiteral("%1 (self-signed, expires %2, SHA-256 %3)")
+               ? Text::tr("%1 (self-signed, expires %2, SHA-256 %3)")
                      .arg(certificate.name, day, print)
-               : QStringLiteral("%1 (issued by %2, expires %3, SHA-256 %4)")
+               : Text::tr("%1 (issued by %2, expires %3, SHA-256 %4)")
                      .arg(certificate.name, certificate.issuerName, day, print);
 }
 

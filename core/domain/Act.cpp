@@ -279,7 +279,7 @@ struct FieldReader {
             a.variables[it.key()] = it->toString();
         }
         if (!a.setTraits(in.strings("traits"))) {
-            in.reject("traits", QStringLiteral("the traits of an action"));
+            in.reject("traits", Text::tr("the traits of an action"));
         }
     }
 
@@ -290,7 +290,7 @@ struct FieldReader {
     {
         const auto read = in.optionalInteger(key);
         if (read && (*read < 0 || *read > kDaySeconds)) {
-            in.reject(key, QStringLiteral("0 to %1 seconds").arg(kDaySeconds));
+            in.reject(key, Text::tr("0 to %1 seconds").arg(kDaySeconds));
         }
         value = read ? std::optional(static_cast<int>(std::clamp<qint64>(*read, 0, kDaySeconds)))
                      : std::nullopt;
@@ -370,7 +370,7 @@ Result<Act> actFromJson(const QJsonObject& object)
     const QString name = in.string("act");
     const auto known = std::ranges::find(everyAct(), name, actName);
     if (known == everyAct().end()) {
-        in.reject("act", QStringLiteral("the name of an act"));
+        in.reject("act", Text::tr("the name of an act"));
         return in.finish(Act{});
     }
     Act value = *known;

@@ -21,7 +21,7 @@ constexpr int kSecretScanDepthMax = 32; ///< JsonLimits::depthMax
 
 Error invalid(const QString& code, const QString& message, const QString& cure = {})
 {
-    return makeError(ErrorKind::Validation, code, QStringLiteral("Cluster file: ") + message, cure);
+    return makeError(ErrorKind::Validation, code, Text::tr("Cluster file: ") + message, cure);
 }
 
 /// A value from a fixed set, however it was typed.
@@ -79,8 +79,8 @@ void readSystem(JsonReader& in, ClusterFile& file)
     const bool usesSsh = factsOf(file.platform).usesSsh;
     const auto system = (usesSsh ? anySystemFrom : systemKindFrom)(keywordIn(in, "system"));
     if (!system) {
-        in.reject("system", usesSsh ? QStringLiteral("the id of a system definition")
-                                    : QStringLiteral("mss, cm or generic"));
+        in.reject("system", usesSsh ? Text::tr("the id of a system definition")
+                                    : Text::tr("mss, cm or generic"));
     }
     file.system = system.value_or(SystemKind::Generic);
     if (!usesSsh) {
@@ -90,7 +90,7 @@ void readSystem(JsonReader& in, ClusterFile& file)
     const QJsonObject settings = in.optionalObject("settings").value_or(QJsonObject());
     for (auto it = settings.begin(); it != settings.end(); ++it) {
         if (!it->isString()) {
-            in.reject("settings", QStringLiteral("names with texts"));
+            in.reject("settings", Text::tr("names with texts"));
         }
         file.settings[it.key()] = it->toString().trimmed();
     }
@@ -110,32 +110,32 @@ std::optional<Error> readNodes(JsonReader& in, ClusterFile& file)
         }
         if (node.id.isEmpty() || seen.contains(node.id.value)) {
             return invalid(QStringLiteral("bad-node-id"),
-                           QStringLiteral("node id \"%1\" is empty or given twice")
+                           Text::tr("node id \"%1\" is empty or given twice")
                                .arg(node.id.value.left(60)));
         }
         if (factsOf(file.platform).usesSsh) {
             if (!isSshAddress(node.address)) {
                 return invalid(
                     QStringLiteral("bad-address"),
-                    QStringLiteral("the address of node \"%1\" is not an SSH address")
+                    Text::tr("the address of node \"%1\" is not an SSH address")
                         .arg(node.id.value),
-                    QStringLiteral(
+                    Text::tr(
                         "Write it as ssh://host or ssh://user@host:22, without a password"));
             }
         } else if (!node.address.isValid() || node.address.scheme() != QLatin1String("https")
                    || node.address.host().isEmpty() || !node.address.userInfo().isEmpty()) {
             return invalid(
                 QStringLiteral("bad-address"),
-                QStringLiteral("the address of node \"%1\" is not an https address")
+                Text::tr("the address of node \"%1\" is not an https address")
                     .arg(node.id.value),
-                QStringLiteral("Write it as https://host:9443, without user or password"));
+                Text::tr("Write it as https://host:9443, without user or password"));
         }
         seen.insert(node.id.value);
         file.nodes.push_back(std::move(node));
     }
     if (file.nodes.empty() || file.nodes.size() > ClusterFile::kNodesMax) {
         return invalid(QStringLiteral("bad-node-count"),
-                       QStringLiteral("it lists %1 nodes; 1 to %2 are possible")
+                       Text::tr("it lists %1 nodes; 1 to %2 are possible")
                            .arg(file.nodes.size())
                            .arg(ClusterFile::kNodesMax));
     }
@@ -156,14 +156,14 @@ std::optional<Error> readPractice(JsonReader& in, ClusterFile& file, const QStri
     if (file.environment != Environment::Practice) {
         return invalid(
             QStringLiteral("not-practice"),
-            QStringLiteral(
+            Text::tr(
                 "only a practice cluster may have practice settings or a credentials file"),
-            QStringLiteral(
+            Text::tr(
                 "Remove the field \"practice\", or set \"environment\" to \"practice\""));
     }
     if (!(settings.speed >= 1 && settings.speed <= kSpeedMax)) {
         return invalid(QStringLiteral("bad-speed"),
-                       QStringLiteral("practice.speed must be between 1 and %1").arg(kSpeedMax));
+                       Text::tr("practice.speed must be between 1 and %1").arg(kSpeedMax));
     }
     if (!credentials.isEmpty()) {
         settings.credentialsFile = QDir(folder).absoluteFilePath(credentials);
@@ -191,8 +191,8 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     if (auto field = secretField(*object)) {
         return fail(
             invalid(QStringLiteral("secret-in-file"),
-                    QStringLiteral("the field \"%1\" looks like a secret").arg(*field),
-                    QStringLiteral("Remove it; Quorate keeps secrets in the system's keychain")));
+                    Text::tr("the field \"%1\" looks like a secret").arg(*field),
+                    Text::tr("Remove it; Quorate keeps secrets in the system's keychain")));
     }
     JsonReader in(*object);
     ClusterFile file;
@@ -201,7 +201,7 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     }
     file.name = in.string("name").trimmed();
     if (file.name.isEmpty()) {
-        in.reject("name", QStringLiteral("a name"));
+        in.reject("name", Text::tr("a name"));
     }
     file.platform = keywordIn(in, "platform");
     readSystem(in, file);
@@ -211,7 +211,7 @@ Result<ClusterFile> ClusterFile::parse(const QByteArray& text, const QString& fo
     const auto environment =
         environmentFrom(in.stringOr("environment", QStringLiteral("untagged")));
     if (!environment) {
-        in.reject("environment", QStringLiteral("production, staging, test, practice or untagged"));
+        in.reject("environment", Text::tr("production, staging, test, practice or untagged"));
     }
     file.environment = environment.value_or(Environment::Untagged);
     file.caPem = in.stringOr("ca", {}).toUtf8();
@@ -249,17 +249,17 @@ Result<ClusterFile> ClusterFile::read(const QString& path)
         return fail(
             invalid(
                 QStringLiteral("ssh-config-in-file"),
-                QStringLiteral(
+                Text::tr(
                     "sshConfig is not allowed, because an SSH configuration can run commands"),
-                QStringLiteral("Remove the field, and choose the configuration when you connect"))
+                Text::tr("Remove the field, and choose the configuration when you connect"))
                 .withContext(path));
     }
     // The file is untrusted: it must not make us read arbitrary files on this computer.
     const QString credentials = parsed->practice ? parsed->practice->credentialsFile : QString();
     if (!credentials.isEmpty() && !liesIn(folder, credentials)) {
         return fail(invalid(QStringLiteral("credentials-elsewhere"),
-                            QStringLiteral("practice.credentials names a file of another folder"),
-                            QStringLiteral("Use the cluster file where the practice cluster has "
+                            Text::tr("practice.credentials names a file of another folder"),
+                            Text::tr("Use the cluster file where the practice cluster has "
                                            "written it"))
                         .withContext(path));
     }
@@ -276,11 +276,11 @@ Result<ClusterFile> ClusterFile::ofAddress(const QString& address)
         || !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-address"),
-            QStringLiteral("\"%1\" is not the address of a node")
+            Text::tr("\"%1\" is not the address of a node")
                 .arg(withoutPassword(text).left(80)),
             text.contains(u'@')
-                ? QStringLiteral("Leave the user name and the password out of the address")
-                : QStringLiteral("Write host or host:port, for example gateway.example.com:9443"));
+                ? Text::tr("Leave the user name and the password out of the address")
+                : Text::tr("Write host or host:port, for example gateway.example.com:9443"));
     }
     ClusterFile file;
     for (const QString& name : platformNames()) {

@@ -105,10 +105,10 @@ std::optional<Severity> severityFrom(const QString& text) { return valueOf(kSeve
 QString displayName(const SystemKind& value)
 {
     if (value == SystemKind::Mss) {
-        return QStringLiteral("MSS appliance");
+        return Text::tr("MSS appliance");
     }
     if (value == SystemKind::Cm) {
-        return QStringLiteral("CipherTrust Manager");
+        return Text::tr("CipherTrust Manager");
     }
     return value == SystemKind::Generic ? QStringLiteral("Cluster") : value.id;
 }

@@ -24,8 +24,8 @@ Result<VersionRange> VersionRange::parse(const QString& text)
     const auto match = form.match(text.trimmed());
     if (!match.hasMatch()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-version-range"),
-                    QStringLiteral("\"%1\" is not a version range").arg(text.left(60)),
-                    QStringLiteral("Write it as \">=14.0.0 <14.2.0\""));
+                    Text::tr("\"%1\" is not a version range").arg(text.left(60)),
+                    Text::tr("Write it as \">=14.0.0 <14.2.0\""));
     }
     // Our own form comes first: plans contain ranges as "2.10.0", even if they were written "2.10".
     const auto bound = [](const QString& part) {
@@ -42,8 +42,8 @@ Result<VersionRange> VersionRange::parse(const QString& text)
     }
     if (*from >= *below) {
         return fail(ErrorKind::Validation, QStringLiteral("empty-version-range"),
-                    QStringLiteral("No version falls within \"%1\"").arg(text.left(60)),
-                    QStringLiteral("Put the lower version first"));
+                    Text::tr("No version falls within \"%1\"").arg(text.left(60)),
+                    Text::tr("Put the lower version first"));
     }
     return VersionRange{*from, *below};
 }

@@ -18,27 +18,27 @@ std::optional<Mistake> mistakeAt(const QString& text, qsizetype at)
 {
     const QChar here = text.at(at);
     if (const QString name = oddSpaceName(here); !name.isEmpty()) {
-        return Mistake{at, QStringLiteral("%1 is not allowed here").arg(name),
-                       QStringLiteral("Replace it with an ordinary space")};
+        return Mistake{at, Text::tr("%1 is not allowed here").arg(name),
+                       Text::tr("Replace it with an ordinary space")};
     }
     if (here == u'`') {
-        return Mistake{at, QStringLiteral("a Markdown code fence is not part of the file"),
-                       QStringLiteral("Remove the lines with backticks")};
+        return Mistake{at, Text::tr("a Markdown code fence is not part of the file"),
+                       Text::tr("Remove the lines with backticks")};
     }
     if (here == u'/' || here == u'#') {
-        return Mistake{at, QStringLiteral("JSON does not allow comments"),
-                       QStringLiteral("Remove the comment")};
+        return Mistake{at, Text::tr("JSON does not allow comments"),
+                       Text::tr("Remove the comment")};
     }
     if (QStringView(u"'\u2018\u2019\u201c\u201d\u201e").contains(here)) {
-        return Mistake{at, QStringLiteral("JSON allows only straight double quotation marks"),
-                       QStringLiteral("Replace it with \"")};
+        return Mistake{at, Text::tr("JSON allows only straight double quotation marks"),
+                       Text::tr("Replace it with \"")};
     }
     if (here == u',') {
         const QStringView rest = QStringView(text).mid(at + 1);
         const auto next = std::ranges::find_if_not(rest, [](QChar c) { return c.isSpace(); });
         if (next != rest.end() && (*next == u'}' || *next == u']')) {
-            return Mistake{at, QStringLiteral("JSON does not allow a trailing comma"),
-                           QStringLiteral("Remove the comma")};
+            return Mistake{at, Text::tr("JSON does not allow a trailing comma"),
+                           Text::tr("Remove the comma")};
         }
     }
     return std::nullopt;
@@ -77,11 +77,11 @@ QString oddSpaceName(QChar character)
 {
     const char16_t code = character.unicode();
     if (code == 0xa0 || code == 0x202f || code == 0x2007) {
-        return QStringLiteral("a no-break space");
+        return Text::tr("a no-break space");
     }
     const bool isOdd =
         code > 0x7f && (character.isSpace() || character.category() == QChar::Other_Format);
-    return isOdd ? QStringLiteral("an invisible character (U+%1)")
+    return isOdd ? Text::tr("an invisible character (U+%1)")
                        .arg(QString::number(code, 16).toUpper().rightJustified(4, u'0'))
                  : QString();
 }
@@ -91,7 +91,7 @@ Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& li
     const QByteArray utf8 = asPlainUtf8(bytes);
     if (utf8.trimmed().isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("not-json"),
-                    QStringLiteral("the file is empty"));
+                    Text::tr("the file is empty"));
     }
     auto object = parseJsonObject(utf8, limits);
     if (object || !object.error().message.startsWith(QLatin1String("Not JSON"))) {
@@ -103,10 +103,10 @@ Result<QJsonObject> parseTypedJson(const QByteArray& bytes, const JsonLimits& li
     const qsizetype end = QString::fromUtf8(utf8.left(error.offset)).size();
     const Mistake mistake = firstMistake(text, end).value_or(
         Mistake{std::max<qsizetype>(end - 1, 0), error.errorString(),
-                QStringLiteral("Correct the file at this place")});
+                Text::tr("Correct the file at this place")});
     const QStringView before = QStringView(text).left(mistake.at);
     return fail(ErrorKind::Validation, QStringLiteral("not-json"),
-                QStringLiteral("line %1, column %2: %3")
+                Text::tr("line %1, column %2: %3")
                     .arg(before.count(u'\n') + 1)
                     .arg(before.size() - before.lastIndexOf(u'\n'))
                     .arg(mistake.what),

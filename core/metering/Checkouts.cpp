@@ -100,12 +100,12 @@ void Checkouts::finish(Collector& into, const std::function<qint64(qint64)>& toU
     }
     if (strays > 0) {
         into.addNote(
-            QStringLiteral("%1 licences were returned that were checked out before the log starts")
+            Text::tr("%1 licences were returned that were checked out before the log starts")
                 .arg(strays));
     }
     if (m_cut > 0) {
         into.addNote(
-            QStringLiteral(
+            Text::tr(
                 "%1 sessions were cut off when the licence server restarted; they end there")
                 .arg(m_cut));
     }
@@ -119,7 +119,7 @@ std::optional<quint32> parseCount(QStringView text)
 
 QString countTrouble(const QString& text)
 {
-    return QStringLiteral("%1 is not a number of licences from 1 to %2")
+    return Text::tr("%1 is not a number of licences from 1 to %2")
         .arg(excerpt(text), QString::number(kCountMax));
 }
 
@@ -133,10 +133,10 @@ Error ambiguousDates(const Trouble& first)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("ambiguous-dates"),
-        QStringLiteral("The date %1 in line %2 can be read in more than one way, and no other "
+        Text::tr("The date %1 in line %2 can be read in more than one way, and no other "
                        "date of the file shows which")
             .arg(first.text, QString::number(first.line)),
-        QStringLiteral("Use --dates dmy (day first), mdy (month first) or ymd (year first)"));
+        Text::tr("Use --dates dmy (day first), mdy (month first) or ymd (year first)"));
 }
 
 } // namespace quorate::metering::detail

@@ -38,16 +38,16 @@ Result<QByteArray> Gunzip::next(qint64 size)
             inflateReset(&stream); // `gzip >> file` appends members
         } else if (outcome != Z_OK) {
             return fail(ErrorKind::Validation, QStringLiteral("damaged-file"),
-                        QStringLiteral("The gzip file is damaged or incomplete"),
-                        QStringLiteral("Copy it again from its source"));
+                        Text::tr("The gzip file is damaged or incomplete"),
+                        Text::tr("Copy it again from its source"));
         }
     }
     piece.chop(stream.avail_out);
     m_total += piece.size();
     if (m_total > kBytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
-                    QStringLiteral("The gzip file expands to more than 4 GiB"),
-                    QStringLiteral("Decompress it, then import the result"));
+                    Text::tr("The gzip file expands to more than 4 GiB"),
+                    Text::tr("Decompress it, then import the result"));
     }
     return piece;
 }

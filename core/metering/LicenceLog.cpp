@@ -103,7 +103,7 @@ public:
             return;
         }
         if (!parts.hasMatch() || !readTime(parts.captured(1))) {
-            refuse(QStringLiteral("%1 is not a line of a FlexNet log").arg(excerpt(text)));
+            refuse(Text::tr("%1 is not a line of a FlexNet log").arg(excerpt(text)));
             return;
         }
         m_isOfManager = parts.capturedView(2).startsWith(QLatin1String("lmgrd"))
@@ -114,7 +114,7 @@ public:
             return;
         }
         if (usage.match(message).hasMatch()) {
-            refuse(QStringLiteral("%1 does not name a feature and a user@machine")
+            refuse(Text::tr("%1 does not name a feature and a user@machine")
                        .arg(excerpt(message)));
         } else if (!readStatus(message) && m_others++ == 0) {
             m_firstOther = {line, excerpt(message)};
@@ -127,20 +127,20 @@ public:
         const bool isDated = m_firstDay || std::ranges::all_of(m_times, &LogTime::isUtc);
         if (!isDated && m_into.reading().rows > m_into.reading().unreadable) {
             return fail(ErrorKind::Validation, QStringLiteral("no-date"),
-                        QStringLiteral("The log names no date, only times of day"),
-                        QStringLiteral("Give the date of its first line: --date 2024-03-15"));
+                        Text::tr("The log names no date, only times of day"),
+                        Text::tr("Give the date of its first line: --date 2024-03-15"));
         }
         if (isDated) {
             addAll();
         }
         if (m_queued > 0) {
-            m_into.addNote(QStringLiteral("Requests that waited in the queue, which count as "
+            m_into.addNote(Text::tr("Requests that waited in the queue, which count as "
                                           "neither use nor denials: %1")
                                .arg(m_queued));
         }
         if (m_others > 0) {
             m_into.addNote(
-                QStringLiteral("Unknown server messages that were ignored: %1. The first is in "
+                Text::tr("Unknown server messages that were ignored: %1. The first is in "
                                "line %2: %3")
                     .arg(QString::number(m_others), QString::number(m_firstOther.line),
                          m_firstOther.text));
@@ -247,7 +247,7 @@ private:
                 m_alive->time += skipped * kDayMs;
             }
         } else if (skipped > 0 && m_hasUndatedEvents && !isStart) {
-            m_into.addNote(QStringLiteral("The date jumps ahead in line %1, so events just before "
+            m_into.addNote(Text::tr("The date jumps ahead in line %1, so events just before "
                                           "it may be dated too early")
                                .arg(m_line));
         }
@@ -390,7 +390,7 @@ private:
         const bool isKnown =
             isChange || kind == QLatin1String("OUT") || kind == QLatin1String("IN");
         if (!isDenial && (!isKnown || !match.hasMatch() || match.captured(3).contains(counted))) {
-            return QStringLiteral("%1 is not a known kind of event")
+            return Text::tr("%1 is not a known kind of event")
                 .arg(excerpt(kind + u':' + u' ' + rest));
         }
         const auto count = match.capturedView(2).isEmpty() ? 1U : parseCount(match.capturedView(2));

@@ -68,8 +68,8 @@ public:
             return;
         }
         refuse(text.contains(failure)
-                   ? QStringLiteral("lmstat reported an error: %1").arg(excerpt(text))
-                   : QStringLiteral("%1 is not a readable lmstat line").arg(excerpt(text)));
+                   ? Text::tr("lmstat reported an error: %1").arg(excerpt(text))
+                   : Text::tr("%1 is not a readable lmstat line").arg(excerpt(text)));
     }
 
     [[nodiscard]] Result<void> finish()
@@ -78,8 +78,8 @@ public:
         if (!m_hasDate && (m_hasFeature || m_into.reading().unreadable == 0)) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("no-date"),
-                QStringLiteral("The output of lmstat has no line \"status on\" with its date"),
-                QStringLiteral("Keep all that lmstat -a prints, from its first line on"));
+                Text::tr("The output of lmstat has no line \"status on\" with its date"),
+                Text::tr("Keep all that lmstat -a prints, from its first line on"));
         }
         for (const auto& [key, lastSeen] : m_seen) {
             m_into.addMark({key.first.first,
@@ -90,7 +90,7 @@ public:
         }
         for (const auto& [pool, most] : m_waiting) {
             m_into.addNote(
-                QStringLiteral("%1: lmstat also lists %2 reserved licences and %3 queued "
+                Text::tr("%1: lmstat also lists %2 reserved licences and %3 queued "
                                "requests, which do not count as use")
                     .arg(pool, QString::number(most.first), QString::number(most.second)));
         }
@@ -99,7 +99,7 @@ public:
         }
         addSilences(m_into.reading(), m_moments);
         if (m_firstGuess != 0) {
-            m_into.addNote(QStringLiteral("Some lines do not show where the user name ends, so the "
+            m_into.addNote(Text::tr("Some lines do not show where the user name ends, so the "
                                           "machine was guessed; the first is line %1")
                                .arg(m_firstGuess));
         }
@@ -170,7 +170,7 @@ private:
             R"(Total of (\d+) licen[sc]es? issued;\s+Total of (\d+) (?:[\w-]+ )*licen[sc]es? in use)"));
         m_hasFeature = true;
         if (totals.contains(QLatin1String("unsupported"))) {
-            m_into.addNote(QStringLiteral("The server does not serve some features of its licence "
+            m_into.addNote(Text::tr("The server does not serve some features of its licence "
                                           "file; they were ignored"));
             return true;
         }
@@ -224,7 +224,7 @@ private:
         const auto count = match.capturedView(8).isEmpty() ? 1U : parseCount(match.capturedView(8));
         if (!start || !count) {
             refuse(count
-                       ? QStringLiteral("%1 has no valid start time").arg(excerpt(match.captured()))
+                       ? Text::tr("%1 has no valid start time").arg(excerpt(match.captured()))
                        : countTrouble(match.captured(8)));
             return;
         }
@@ -263,7 +263,7 @@ private:
             ++m_into.reading().rows;
             m_into.addTrouble(
                 block.line,
-                QStringLiteral("lmstat counts %1 licences of %2 in use, but lists users for %3")
+                Text::tr("lmstat counts %1 licences of %2 in use, but lists users for %3")
                     .arg(QString::number(stated), block.name, QString::number(block.listed)));
         }
         if (block.reserved > 0 || block.queued > 0) {

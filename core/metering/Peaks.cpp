@@ -271,8 +271,8 @@ Result<Groups> group(const Usage& usage, const Selection& selection, const std::
     if (numbers.isFull()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("too-many-groups"),
-            QStringLiteral("There are more than %1 groups").arg(kGroupsMax),
-            QStringLiteral("Group by something with fewer distinct values, or select less data"));
+            Text::tr("There are more than %1 groups").arg(kGroupsMax),
+            Text::tr("Group by something with fewer distinct values, or select less data"));
     }
     return groups;
 }

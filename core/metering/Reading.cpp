@@ -39,7 +39,7 @@ bool hasLine(const QString& head, const char* pattern)
 Error unsupported(const QString& what)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("unsupported-format"), what,
-                     QStringLiteral("Import a table (CSV, TSV or .xlsx), a FlexNet debug log or "
+                     Text::tr("Import a table (CSV, TSV or .xlsx), a FlexNet debug log or "
                                     "lmstat output; text files may be compressed with gzip"));
 }
 
@@ -47,25 +47,25 @@ Error unsupported(const QString& what)
 std::optional<Error> otherFormat(const std::string& bytes, const QString& head)
 {
     if (bytes.starts_with("\xd0\xcf\x11\xe0")) {
-        return unsupported(QStringLiteral("The file is an .xls workbook or an encrypted workbook, "
+        return unsupported(Text::tr("The file is an .xls workbook or an encrypted workbook, "
                                           "which is not supported"));
     }
     if (bytes.starts_with("%PDF") || bytes.starts_with("BZh") || head.contains(QChar::Null)) {
-        return unsupported(QStringLiteral("The file is binary, in a format that is not supported"));
+        return unsupported(Text::tr("The file is binary, in a format that is not supported"));
     }
     for (const Foreign& each : kOtherServers) {
         if (hasLine(head, each.pattern)) {
             return unsupported(
-                QStringLiteral(
+                Text::tr(
                     "The file is output of the %1 licence server, which is not supported")
                     .arg(QLatin1String(each.name)));
         }
     }
     if (hasLine(head, R"(\A\s*(\{\s*"|\[\s*\{|<[?!\w]))")) {
-        return unsupported(QStringLiteral("The file is JSON, XML or HTML, which is not supported"));
+        return unsupported(Text::tr("The file is JSON, XML or HTML, which is not supported"));
     }
     if (!hasLine(head, R"([,;\t|])")) {
-        return unsupported(QStringLiteral("The format of the file is not recognised"));
+        return unsupported(Text::tr("The format of the file is not recognised"));
     }
     return std::nullopt;
 }
@@ -73,8 +73,8 @@ std::optional<Error> otherFormat(const std::string& bytes, const QString& head)
 Error emptyFile()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("empty-file"),
-                     QStringLiteral("The file is empty"),
-                     QStringLiteral("Export it again; the last export may have failed"));
+                     Text::tr("The file is empty"),
+                     Text::tr("Export it again; the last export may have failed"));
 }
 
 /// Reads every sheet that has a table of usage, and reports the others.
@@ -98,11 +98,11 @@ Result<void> readSheets(QIODevice& device, const ReadOptions& options, detail::C
         }
         if (!done) {
             ++reading.rows;
-            into.addTrouble(1, QStringLiteral("No columns with the times of sessions were found"));
+            into.addTrouble(1, Text::tr("No columns with the times of sessions were found"));
         }
         for (std::size_t at = before; sheets->size() > 1 && at < reading.troubles.size(); ++at) {
             QString& text = reading.troubles[at].text;
-            text = QStringLiteral("Sheet %1: %2").arg(sheet.name, text);
+            text = Text::tr("Sheet %1: %2").arg(sheet.name, text);
         }
         if (done || &sheet == &sheets->front()) {
             first = std::move(done);
@@ -132,7 +132,7 @@ Result<void> readTextFile(QIODevice& device, const ReadOptions& options, detail:
             R"(\d:\d\d:\d\d[^\s,;"]*( [A-Z]{2,3})?[ \t]+\(((lmgrd|lmadmin)\)|[\w.-]+\) )"
             R"(+((OUT|IN|DENIED|UPGRADE|QUEUED|UNSUPPORTED): |TIMESTAMP |\(@|Server started on )))")
         && !hasLine(head, R"(^\d\d/\d\d \d\d:\d\d:\d\d \()")) {
-        into.reading().kind = QStringLiteral("licence log");
+        into.reading().kind = Text::tr("licence log");
         return detail::readLicenceLog(device, options, into);
     }
     if (hasLine(head, R"(^[ \t]*(Users of .{1,200}:\s+\(|Flexible License Manager status on |)"
@@ -157,7 +157,7 @@ void noteSpellings(detail::Collector& into)
         const QString key = name.normalized(QString::NormalizationForm_KC).toCaseFolded();
         QString& first = spellings[key.endsWith(u'.') ? key.chopped(1) : key];
         if (!first.isEmpty()) {
-            into.addNote(QStringLiteral("Names with nearly identical spelling, such as \"%1\" and "
+            into.addNote(Text::tr("Names with nearly identical spelling, such as \"%1\" and "
                                         "\"%2\", count as different products")
                              .arg(first, name));
             return;
@@ -229,7 +229,7 @@ void Collector::addNote(const QString& text)
 
 void Collector::noteZone(const Zone& zone)
 {
-    addNote(QStringLiteral("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
+    addNote(Text::tr("Times name no zone; they were read as %1 (--zone)").arg(zone.name()));
 }
 
 void Collector::addTrouble(qint64 line, const QString& text)
@@ -246,13 +246,13 @@ void Collector::noteTimes(const TimeReader& times, const Zone& zone)
         noteZone(zone);
     }
     if (times.twice() > 0) {
-        addNote(QStringLiteral("%1 times fall in the hour that repeats when clocks go back in %2; "
+        addNote(Text::tr("%1 times fall in the hour that repeats when clocks go back in %2; "
                                "the first was used")
                     .arg(times.twice())
                     .arg(zone.name()));
     }
     if (times.clockless() > 0) {
-        addNote(QStringLiteral("%1 dates have no time of day; they were read as midnight")
+        addNote(Text::tr("%1 dates have no time of day; they were read as midnight")
                     .arg(times.clockless()));
     }
     int strays = 0;
@@ -261,7 +261,7 @@ void Collector::noteTimes(const TimeReader& times, const Zone& zone)
     }
     if (strays > 0) {
         addNote(
-            QStringLiteral("%1 names are not in UTF-8; they were read as Windows-1252 (--encoding)")
+            Text::tr("%1 names are not in UTF-8; they were read as Windows-1252 (--encoding)")
                 .arg(strays));
     }
 }

@@ -41,9 +41,9 @@ QString quoted(std::string_view cell)
 QString orderWords(quint8 order)
 {
     switch (order) {
-    case YearFirst: return QStringLiteral("year, month, day");
-    case DayFirst: return QStringLiteral("day, month, year");
-    default: return QStringLiteral("month, day, year");
+    case YearFirst: return Text::tr("year, month, day");
+    case DayFirst: return Text::tr("day, month, year");
+    default: return Text::tr("month, day, year");
     }
 }
 
@@ -117,7 +117,7 @@ public:
         }
         ++m_into.reading().rows;
         if (const QString wrong =
-                row.isTorn() ? QStringLiteral("A quote is never closed") : judgeCount(cells);
+                row.isTorn() ? Text::tr("A quote is never closed") : judgeCount(cells);
             !wrong.isEmpty()) {
             m_into.addTrouble(row.line(), wrong);
             return;
@@ -157,7 +157,7 @@ public:
         checkouts.finish(m_into, std::identity());
         if (m_ignored > 0) {
             m_into.addNote(
-                QStringLiteral("Events that are neither use nor denials were ignored: %1")
+                Text::tr("Events that are neither use nor denials were ignored: %1")
                     .arg(m_ignored));
         }
     }
@@ -187,12 +187,12 @@ private:
             }
             session.count = *count;
         } else if (m_head.count >= 0 && m_uncounted++ == 0) {
-            m_into.addNote(QStringLiteral("Rows without a number of licences count as one"));
+            m_into.addNote(Text::tr("Rows without a number of licences count as one"));
         }
         if (m_head.isOfSessions()) {
             m_into.add(session);
         } else if (event == TableEvent::Unknown) {
-            return QStringLiteral("%1 is not a known kind of event")
+            return Text::tr("%1 is not a known kind of event")
                 .arg(quoted(cells[std::size_t(m_head.event)]));
         } else if (event == TableEvent::Harmless) {
             ++m_ignored;
@@ -251,7 +251,7 @@ private:
         if (cells.size() >= wanted && !isTooLong) {
             return {};
         }
-        return QStringLiteral("It has %1 columns, the header has %2").arg(cells.size()).arg(wanted);
+        return Text::tr("It has %1 columns, the header has %2").arg(cells.size()).arg(wanted);
     }
 
     [[nodiscard]] QString readTimes(const std::vector<std::string_view>& cells, Session& session)
@@ -260,10 +260,10 @@ private:
             timeIn(cells, m_head.startColumn(), m_head.startClock, m_startText);
         const auto from = m_times.read(start);
         if (!from) {
-            return QStringLiteral("%1 is not a readable time").arg(quoted(start));
+            return Text::tr("%1 is not a readable time").arg(quoted(start));
         }
         if (*from < kTimeFirst || *from >= kTimeEnd) {
-            return QStringLiteral("%1 is not a time from 1980 to 2099").arg(quoted(start));
+            return Text::tr("%1 is not a time from 1980 to 2099").arg(quoted(start));
         }
         session.start = *from;
         if (!m_head.isOfSessions()) {
@@ -285,7 +285,7 @@ private:
             until = *from + *length;
         }
         if (!until) {
-            return QStringLiteral("%1 is not a readable %2")
+            return Text::tr("%1 is not a readable %2")
                 .arg(quoted(end),
                      m_head.end >= 0 ? QStringLiteral("time") : QStringLiteral("duration"));
         }
@@ -293,7 +293,7 @@ private:
             return {}; // the year 9999 means that it has not ended
         }
         session.end = *until;
-        return *until < *from ? QStringLiteral("It ends (%1) before it begins (%2)")
+        return *until < *from ? Text::tr("It ends (%1) before it begins (%2)")
                                     .arg(quoted(end), quoted(start))
                               : QString();
     }
@@ -346,7 +346,7 @@ Result<quint8> findOrder(QIODevice& device, const ReadOptions& options, const Ta
             left &= time->orders;
             if ((left & (left - 1)) == 0) {
                 if (open) {
-                    into.addNote(QStringLiteral("Dates were read as %1, since line %2 has %3")
+                    into.addNote(Text::tr("Dates were read as %1, since line %2 has %3")
                                      .arg(orderWords(left))
                                      .arg(rows->line())
                                      .arg(quoted(cell)));
@@ -371,12 +371,12 @@ void noteColumns(const TableHead& head, Collector& into)
         unused.append(head.cells.at(column));
     }
     if (!unused.isEmpty()) {
-        into.addNote(QStringLiteral("These columns were not imported: %1 (--column)")
+        into.addNote(Text::tr("These columns were not imported: %1 (--column)")
                          .arg(unused.join(QStringLiteral(", "))));
     }
     if (head.count >= 0) {
         into.addNote(
-            QStringLiteral("The column \"%1\" was read as the number of licences that each "
+            Text::tr("The column \"%1\" was read as the number of licences that each "
                            "row holds (--column)")
                 .arg(head.cells.at(head.count)));
     }
@@ -399,7 +399,7 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
         return fail(std::move(rows).error());
     }
     collector.reading().kind =
-        head->isOfEvents() ? QStringLiteral("table of events") : QStringLiteral("table");
+        head->isOfEvents() ? Text::tr("table of events") : QStringLiteral("table");
     collector.reading().names.attributes = head->attributes;
     collector.reading().head = headText(head->cells);
     collector.reading().columns = options.columns;
@@ -410,7 +410,7 @@ Result<void> readTable(QIODevice& device, const ReadOptions& options, Collector&
         }
         if (!words.isEmpty()) {
             collector.addNote(
-                QStringLiteral(
+                Text::tr(
                     "Columns were mapped as in the last file with this header: %1 (--column)")
                     .arg(words.join(QStringLiteral(", "))));
         }

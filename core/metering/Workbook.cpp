@@ -28,16 +28,16 @@ constexpr int kSheetRowsMax = 1'048'576;
 Error damagedWorkbook()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("damaged-file"),
-                     QStringLiteral("The workbook is damaged or incomplete"),
-                     QStringLiteral("Save it again, or save it as CSV"));
+                     Text::tr("The workbook is damaged or incomplete"),
+                     Text::tr("Save it again, or save it as CSV"));
 }
 
 Error hugeWorkbook()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("file-too-large"),
-                     QStringLiteral("The workbook is too large: the limit is 128 MiB of text in "
+                     Text::tr("The workbook is too large: the limit is 128 MiB of text in "
                                     "256 sheets"),
-                     QStringLiteral("Save its sheets as CSV"));
+                     Text::tr("Save its sheets as CSV"));
 }
 
 /// Ignores the namespace, which differs between strict and transitional files.
@@ -178,8 +178,8 @@ public:
         if (listed && !*listed) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("unsupported-format"),
-                QStringLiteral("The file is a ZIP archive, but not an .xlsx workbook"),
-                QStringLiteral("Extract the archive, or save the spreadsheet as .xlsx or CSV"));
+                Text::tr("The file is a ZIP archive, but not an .xlsx workbook"),
+                Text::tr("Extract the archive, or save the spreadsheet as .xlsx or CSV"));
         }
         const auto ready =
             listed.and_then([this](bool) { return readStrings(); }).and_then([this](bool) {

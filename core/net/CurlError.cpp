@@ -22,19 +22,19 @@ Error handshake(const QString& reason)
     if (says("alert") && (says("certificate") || says("unknown ca"))) {
         return makeError(
             ErrorKind::Tls, QStringLiteral("client-certificate-refused"),
-            QStringLiteral("The server wants another client certificate: %1").arg(reason),
-            QStringLiteral("Give one that its authority has signed"));
+            Text::tr("The server wants another client certificate: %1").arg(reason),
+            Text::tr("Give one that its authority has signed"));
     }
     return makeError(ErrorKind::Tls, QStringLiteral("tls-handshake-failed"),
-                     QStringLiteral("No secure connection could be made: %1").arg(reason),
-                     QStringLiteral("Check that the port is the node's HTTPS port"));
+                     Text::tr("No secure connection could be made: %1").arg(reason),
+                     Text::tr("Check that the port is the node's HTTPS port"));
 }
 
 Error noProxy(const QString& proxy, const QString& what)
 {
     return transport(QStringLiteral("proxy-unreachable"),
-                     QStringLiteral("The proxy %1 on the way to the node %2").arg(proxy, what),
-                     QStringLiteral("Check that the proxy is up (an ssh tunnel?) and that its "
+                     Text::tr("The proxy %1 on the way to the node %2").arg(proxy, what),
+                     Text::tr("Check that the proxy is up (an ssh tunnel?) and that its "
                                     "address is right"));
 }
 
@@ -45,12 +45,12 @@ Error notConnected(const FailedTransfer& failed, const QString& reason)
     curl_easy_getinfo(failed.handle, CURLINFO_OS_ERRNO, &number);
     const bool isRefused = number == ECONNREFUSED || number == kWinsockRefused;
     if (!failed.proxy.isEmpty()) {
-        return noProxy(failed.proxy, isRefused ? QStringLiteral("refuses connections")
-                                               : QStringLiteral("cannot be reached: ") + reason);
+        return noProxy(failed.proxy, isRefused ? Text::tr("refuses connections")
+                                               : Text::tr("cannot be reached: ") + reason);
     }
     return isRefused ? transport(QStringLiteral("connection-refused"),
-                                 QStringLiteral("The node refuses connections"),
-                                 QStringLiteral("Check that it is up, and its port"))
+                                 Text::tr("The node refuses connections"),
+                                 Text::tr("Check that it is up, and its port"))
                      : transport(QStringLiteral("connection-failed"), reason);
 }
 
@@ -63,18 +63,18 @@ Error explain(const FailedTransfer& failed)
         if (proxyStatus == 0 && failed.proxy.startsWith(QLatin1String("https:"))) {
             return transport(
                 QStringLiteral("proxy-certificate"),
-                QStringLiteral("The certificate of the proxy %1 is not trusted").arg(failed.proxy),
-                QStringLiteral("It must name the proxy, and its authority must be among those "
+                Text::tr("The certificate of the proxy %1 is not trusted").arg(failed.proxy),
+                Text::tr("It must name the proxy, and its authority must be among those "
                                "that are trusted for the server"));
         }
         return failed.trust.refusal(failed.endpoint);
     }
     if (proxyStatus >= 300) {
         return transport(QStringLiteral("proxy-refused"),
-                         QStringLiteral("The proxy %1 answered with status %2")
+                         Text::tr("The proxy %1 answered with status %2")
                              .arg(failed.proxy)
                              .arg(proxyStatus),
-                         QStringLiteral("Check the proxy's address, user and password"));
+                         Text::tr("Check the proxy's address, user and password"));
     }
     switch (failed.code) {
     case CURLE_SSL_CONNECT_ERROR:
@@ -83,28 +83,28 @@ Error explain(const FailedTransfer& failed)
     case CURLE_SSL_CLIENTCERT: return handshake(reason);
     case CURLE_OPERATION_TIMEDOUT:
         return timeoutError(QStringLiteral("connect-timeout"),
-                            QStringLiteral("No connection within %1 s"), failed.limits.connect);
+                            Text::tr("No connection within %1 s"), failed.limits.connect);
     case CURLE_COULDNT_RESOLVE_HOST:
     case CURLE_COULDNT_RESOLVE_PROXY: // libcurl reports this only for some proxies
         return failed.proxy.isEmpty()
                    ? transport(QStringLiteral("host-not-found"),
-                               QStringLiteral("The name of the node cannot be resolved"),
-                               QStringLiteral("Check the address and the name service"))
-                   : noProxy(failed.proxy, QStringLiteral("has a name that cannot be resolved"));
+                               Text::tr("The name of the node cannot be resolved"),
+                               Text::tr("Check the address and the name service"))
+                   : noProxy(failed.proxy, Text::tr("has a name that cannot be resolved"));
     case CURLE_PROXY: // the proxy responded but did not connect us
         return transport(
             QStringLiteral("proxy-refused"),
-            QStringLiteral("The proxy %1 does not connect us to the node: %2")
+            Text::tr("The proxy %1 does not connect us to the node: %2")
                 .arg(failed.proxy, reason),
-            QStringLiteral("Check that the node is up, and may be reached from there"));
+            Text::tr("Check that the node is up, and may be reached from there"));
     case CURLE_COULDNT_CONNECT: return notConnected(failed, reason);
     case CURLE_UNSUPPORTED_PROTOCOL: // also reported for a response without headers
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_BAD_CONTENT_ENCODING:
         return makeError(ErrorKind::Protocol, QStringLiteral("not-http"),
-                         QStringLiteral("The answer is not HTTP"));
+                         Text::tr("The answer is not HTTP"));
     case CURLE_OUT_OF_MEMORY: // also reported for a header line over libcurl's own limit
-        return tooLargeError(QStringLiteral("The header of the answer"),
+        return tooLargeError(Text::tr("The header of the answer"),
                              failed.limits.headerBytesMax);
     case CURLE_GOT_NOTHING:
     case CURLE_HTTP2:
@@ -118,7 +118,7 @@ Error explain(const FailedTransfer& failed)
             return handshake(reason);
         }
         return transport(QStringLiteral("connection-cut"),
-                         QStringLiteral("The connection was cut before the answer was complete"));
+                         Text::tr("The connection was cut before the answer was complete"));
     default: // libcurl's list is open-ended; any other code means no response
         return transport(QStringLiteral("connection-failed"), reason);
     }
@@ -137,8 +137,8 @@ Error throughProxy(Error error, const QString& proxy)
 {
     const bool isSilence = error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
     if (!proxy.isEmpty() && isSilence && !error.code.startsWith(QLatin1String("proxy-"))) {
-        error.message += QStringLiteral(" (through the proxy %1)").arg(proxy);
-        error.cure = QStringLiteral("Check the proxy, and the node behind it");
+        error.message += Text::tr(" (through the proxy %1)").arg(proxy);
+        error.cure = Text::tr("Check the proxy, and the node behind it");
     }
     return error;
 }
@@ -153,14 +153,14 @@ Millis transferTime(void* handle)
 Error tooLargeError(const QString& what, qint64 limit)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("answer-too-large"),
-                     QStringLiteral("%1 is larger than %2 bytes").arg(what).arg(limit));
+                     Text::tr("%1 is larger than %2 bytes").arg(what).arg(limit));
 }
 
 Error timeoutError(const QString& code, const QString& text, Millis limit)
 {
     return makeError(ErrorKind::Timeout, code,
                      text.arg(static_cast<double>(limit.count()) / 1000.0),
-                     QStringLiteral("Check that the node is up and not overloaded"));
+                     Text::tr("Check that the node is up and not overloaded"));
 }
 
 } // namespace quorate::net

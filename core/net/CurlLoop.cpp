@@ -29,13 +29,13 @@ Error badLine(const QByteArray& line)
     const bool isToken = name == "Authorization";
     return makeError(
         ErrorKind::Validation, isToken ? QStringLiteral("bad-token") : QStringLiteral("bad-header"),
-        QStringLiteral("%1 has a line break or another control character in it, so "
+        Text::tr("%1 has a line break or another control character in it, so "
                        "nothing was sent")
-            .arg(isToken ? QStringLiteral("The token")
-                         : QStringLiteral("The request's header %1")
+            .arg(isToken ? Text::tr("The token")
+                         : Text::tr("The request's header %1")
                                .arg(QString::fromLatin1(name.left(60)).simplified())),
-        isToken ? QStringLiteral("Give it as one line, with nothing before or after it")
-                : QStringLiteral("Correct the name that is sent in it"));
+        isToken ? Text::tr("Give it as one line, with nothing before or after it")
+                : Text::tr("Correct the name that is sent in it"));
 }
 
 } // namespace

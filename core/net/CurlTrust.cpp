@@ -258,7 +258,7 @@ void CurlTrust::apply(CURL* handle) const
     if (!isUsable) {
         m_state->verdict = TrustVerdict{
             TrustDecision::Broken,
-            QStringLiteral("No certificate can be verified, because this computer's libcurl does "
+            Text::tr("No certificate can be verified, because this computer's libcurl does "
                            "not use OpenSSL. Install a libcurl that does")};
         curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "http");
         return;

@@ -22,12 +22,12 @@ Result<void> FileWindow::open(qint64 sizeBytes)
     }
     if (m_file.size() != sizeBytes) {
         return fail(ErrorKind::Validation, QStringLiteral("package-changed"),
-                    QStringLiteral("%1 is no longer the file that was checked: it has %2 bytes "
+                    Text::tr("%1 is no longer the file that was checked: it has %2 bytes "
                                    "instead of %3")
                         .arg(m_file.fileName())
                         .arg(m_file.size())
                         .arg(sizeBytes),
-                    QStringLiteral("Choose the package again"));
+                    Text::tr("Choose the package again"));
     }
     m_size = sizeBytes;
     return {};

@@ -120,8 +120,8 @@ Error stoodStillError()
 {
     Error error = makeError(
         ErrorKind::Cancelled, QStringLiteral("stood-still"),
-        QStringLiteral("This computer was asleep, or this program stalled, before the answer came"),
-        QStringLiteral("Try again"));
+        Text::tr("This computer was asleep, or this program stalled, before the answer came"),
+        Text::tr("Try again"));
     error.retryable = true;
     return error;
 }
@@ -130,11 +130,11 @@ Error errorForStatus(const HttpResponse& response)
 {
     Error error =
         makeError(kindForStatus(response.status), QStringLiteral("http-%1").arg(response.status),
-                  QStringLiteral("The server answered with status %1").arg(response.status));
+                  Text::tr("The server answered with status %1").arg(response.status));
     if (response.status < 400) {
         error.code = QStringLiteral("redirect-refused");
-        error.message = QStringLiteral("The server sent a redirect, which is not allowed");
-        error.cure = QStringLiteral("Enter the node's own address");
+        error.message = Text::tr("The server sent a redirect, which is not allowed");
+        error.cure = Text::tr("Enter the node's own address");
     } else if (response.header("Content-Type").contains("json")) {
         readProblem(response.body, error);
     }

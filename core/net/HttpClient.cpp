@@ -113,12 +113,12 @@ Async<HttpResponse> HttpClient::sendAs(const QString& peerName, HttpRequest requ
         || request.url.host().isEmpty() || !request.url.userInfo().isEmpty()) {
         return ready<HttpResponse>(
             fail(ErrorKind::Validation, QStringLiteral("not-https"),
-                 QStringLiteral("\"%1\" is not an https address").arg(endpointOf(request.url)),
-                 QStringLiteral("Write it as https://host:port")));
+                 Text::tr("\"%1\" is not an https address").arg(endpointOf(request.url)),
+                 Text::tr("Write it as https://host:port")));
     }
     if (hasControls(request.method)) { // CurlHeaders and QUrl check the headers and the URL
         return ready<HttpResponse>(fail(ErrorKind::Validation, QStringLiteral("bad-method"),
-                                        QStringLiteral("The request's method is not a word")));
+                                        Text::tr("The request's method is not a word")));
     }
     noticeGap();
     auto* exchange = new HttpExchange(std::move(request), peerName, *m_settings, this);

@@ -71,7 +71,7 @@ QByteArray OpeningTalk::take(const QByteArray& received)
 {
     m_received += received;
     if (m_received.size() > kBytesMax) {
-        refuse(QStringLiteral("The server keeps sending and won't start TLS"));
+        refuse(Text::tr("The server keeps sending and won't start TLS"));
         return {};
     }
     switch (m_opening) {
@@ -89,8 +89,8 @@ void OpeningTalk::takePostgreSql()
         m_state = State::Ready;
     } else if (!m_received.isEmpty()) {
         refuse(m_received.startsWith('N')
-                   ? QStringLiteral("This PostgreSQL server has TLS switched off")
-                   : QStringLiteral("The server does not answer as PostgreSQL does"));
+                   ? Text::tr("This PostgreSQL server has TLS switched off")
+                   : Text::tr("The server does not answer as PostgreSQL does"));
     }
 }
 
@@ -103,10 +103,10 @@ QByteArray OpeningTalk::takeSmtp()
     const QByteArray reply = std::exchange(m_received, {});
     const QByteArray wanted = m_step == 1 ? "250" : "220";
     if (!last.startsWith(wanted)) {
-        refuse(QStringLiteral("The mail server refuses: %1")
+        refuse(Text::tr("The mail server refuses: %1")
                    .arg(visibleText(QString::fromUtf8(last.left(200)))));
     } else if (m_step == 1 && !reply.toUpper().contains("STARTTLS")) {
-        refuse(QStringLiteral("This mail server offers no STARTTLS"));
+        refuse(Text::tr("This mail server offers no STARTTLS"));
     } else if (m_step == 2) {
         m_state = State::Ready;
     } else {
@@ -126,9 +126,9 @@ void OpeningTalk::takeLdap()
     const auto response = id ? readElement(message->content.mid(id->size)) : std::nullopt;
     const auto code = response ? readElement(response->content) : std::nullopt;
     if (!code || response->tag != kExtendedResponse) {
-        refuse(QStringLiteral("The server does not answer as LDAP does"));
+        refuse(Text::tr("The server does not answer as LDAP does"));
     } else if (code->content != QByteArray(1, '\0')) {
-        refuse(QStringLiteral("This LDAP server refuses to begin TLS (result %1)")
+        refuse(Text::tr("This LDAP server refuses to begin TLS (result %1)")
                    .arg(code->content.isEmpty() ? 0 : int(code->content.at(0))));
     } else {
         m_state = State::Ready;

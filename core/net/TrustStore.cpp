@@ -50,7 +50,7 @@ QString keyText(const QSslCertificate& certificate)
     const std::unique_ptr<X509, decltype(&X509_free)> x509(d2i_X509(nullptr, &at, der.size()),
                                                            &X509_free);
     EVP_PKEY* publicKey = x509 ? X509_get0_pubkey(x509.get()) : nullptr;
-    return publicKey == nullptr ? QStringLiteral("unknown key")
+    return publicKey == nullptr ? Text::tr("unknown key")
                                 : QString::fromLatin1(EVP_PKEY_get0_type_name(publicKey));
 }
 
@@ -75,13 +75,13 @@ TrustVerdict judgeDates(const QSslCertificate& leaf, const QString& hostPort, Ti
 {
     if (toTimePoint(leaf.expiryDate()) < now) {
         return verdict(TrustDecision::Expired,
-                       QStringLiteral("The certificate of %1 expired on %2; renew it on the node")
+                       Text::tr("The certificate of %1 expired on %2; renew it on the node")
                            .arg(hostPort, leaf.expiryDate().toUTC().toString(Qt::ISODate)));
     }
     if (toTimePoint(leaf.effectiveDate()) > now) {
         return verdict(
             TrustDecision::NotYetValid,
-            QStringLiteral("The certificate of %1 is valid only from %2; compare the clocks of the "
+            Text::tr("The certificate of %1 is valid only from %2; compare the clocks of the "
                            "node and of this workstation")
                 .arg(hostPort, leaf.effectiveDate().toUTC().toString(Qt::ISODate)));
     }
@@ -94,7 +94,7 @@ TrustVerdict judgePinned(const QByteArray& pin, const QString& hostPort,
     if (certificateSha256(leaf) != pin) {
         return verdict(
             TrustDecision::Changed,
-            QStringLiteral("The certificate of %1 is no longer the one that was accepted; compare "
+            Text::tr("The certificate of %1 is no longer the one that was accepted; compare "
                            "its fingerprint with the node's before you accept it")
                 .arg(hostPort));
     }
@@ -175,13 +175,13 @@ CertificateInfo describeCertificate(const QSslCertificate& certificate, const QS
     const TimePoint begin = toTimePoint(info.notBefore);
     const TimePoint end = toTimePoint(info.notAfter);
     if (end < now) {
-        info.problems.append(QStringLiteral("expired %1 ago").arg(toDurationText(now - end)));
+        info.problems.append(Text::tr("expired %1 ago").arg(toDurationText(now - end)));
     }
     if (begin > now) {
-        info.problems.append(QStringLiteral("valid only in %1").arg(toDurationText(begin - now)));
+        info.problems.append(Text::tr("valid only in %1").arg(toDurationText(begin - now)));
     }
     if (!host.isEmpty() && !certificateNamesHost(certificate, host)) {
-        info.problems.append(QStringLiteral("does not name %1").arg(host));
+        info.problems.append(Text::tr("does not name %1").arg(host));
     }
     return info;
 }
@@ -193,7 +193,7 @@ TrustVerdict judge(const TrustPolicy& policy, const QString& host, int port,
     const QString hostPort = hostPortText(host, port);
     if (chain.isEmpty() || chain.constFirst().isNull()) {
         return verdict(TrustDecision::Broken,
-                       QStringLiteral("%1 showed no certificate that can be read; check the node's "
+                       Text::tr("%1 showed no certificate that can be read; check the node's "
                                       "TLS settings")
                            .arg(hostPort));
     }
@@ -212,19 +212,19 @@ TrustVerdict judge(const TrustPolicy& policy, const QString& host, int port,
     if (has(TrustDecision::Broken)) {
         return verdict(
             TrustDecision::Broken,
-            QStringLiteral("The certificate of %1 cannot be relied on: %2; renew it on the node")
+            Text::tr("The certificate of %1 cannot be relied on: %2; renew it on the node")
                 .arg(hostPort, errors.constFirst().errorString()));
     }
     if (has(TrustDecision::Unknown)) {
         return verdict(TrustDecision::Unknown,
-                       QStringLiteral("Nobody that this cluster trusts vouches for the certificate "
+                       Text::tr("Nobody that this cluster trusts vouches for the certificate "
                                       "of %1; compare its fingerprint and accept it, or add its CA")
                            .arg(hostPort));
     }
     if (has(TrustDecision::WrongHost)) {
         return verdict(
             TrustDecision::WrongHost,
-            QStringLiteral("The certificate of %1 names %2 instead; use one of these "
+            Text::tr("The certificate of %1 names %2 instead; use one of these "
                            "names, or renew the certificate")
                 .arg(hostPort,
                      certificateNames(chain.constFirst()).join(QStringLiteral(", ")).left(300)));
@@ -234,7 +234,7 @@ TrustVerdict judge(const TrustPolicy& policy, const QString& host, int port,
         if (dates.decision == TrustDecision::Trusted) { // an issuer's dates, or the clocks differ
             dates.decision =
                 has(TrustDecision::Expired) ? TrustDecision::Expired : TrustDecision::NotYetValid;
-            dates.text = QStringLiteral("A certificate in the chain of %1 is outside its validity; "
+            dates.text = Text::tr("A certificate in the chain of %1 is outside its validity; "
                                         "renew the chain on the node")
                              .arg(hostPort);
         }

@@ -99,10 +99,10 @@ void UploadTransfer::begin()
 {
     if (m_handle == nullptr) {
         failWith(makeError(ErrorKind::Internal, QStringLiteral("no-memory"),
-                           QStringLiteral("No transfer could be made")));
+                           Text::tr("No transfer could be made")));
     } else if (!m_outcome.url.isEmpty() && !sameServer(m_outcome.url, m_target.createUrl)) {
         failWith(makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
-                           QStringLiteral("The upload location points to another server")));
+                           Text::tr("The upload location points to another server")));
     } else if (m_outcome.url.isEmpty()) {
         create();
     } else {
@@ -229,8 +229,8 @@ void UploadTransfer::onDone(int curlCode)
     m_paused = false;
     if (m_fileFailed) {
         failWith(makeError(ErrorKind::Storage, QStringLiteral("package-not-readable"),
-                           QStringLiteral("The package can no longer be read to its end"),
-                           QStringLiteral("Choose the package again")));
+                           Text::tr("The package can no longer be read to its end"),
+                           Text::tr("Choose the package again")));
     } else if (status >= 300) {
         onStatusError(static_cast<int>(status)); // even if the server then closed the connection
     } else if (curlCode != CURLE_OK) {
@@ -250,7 +250,7 @@ void UploadTransfer::onAnswer(int status)
         if (location.isEmpty() || !sameServer(url, m_target.createUrl)) {
             failWith(
                 makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
-                          QStringLiteral(
+                          Text::tr(
                               "The server created an upload but gave no location on that server")));
             return;
         }
@@ -271,7 +271,7 @@ void UploadTransfer::onOffset()
     const qint64 offset = answer.header("Upload-Offset").toLongLong(&isNumber);
     if (!isNumber || offset < 0 || offset > m_pack.options.sizeBytes) {
         failWith(makeError(ErrorKind::Protocol, QStringLiteral("bad-offset"),
-                           QStringLiteral("The server names no usable Upload-Offset")));
+                           Text::tr("The server names no usable Upload-Offset")));
         return;
     }
     if (offset > m_furthest) {
@@ -289,7 +289,7 @@ void UploadTransfer::onOffset()
         finish();
     } else if (m_state == State::Sending) {
         tryAgain(makeError(ErrorKind::Transport, QStringLiteral("connection-cut"),
-                           QStringLiteral("The server took only a part")));
+                           Text::tr("The server took only a part")));
     } else {
         sendRest();
     }
@@ -315,7 +315,7 @@ void UploadTransfer::tryAgain(Error error)
 {
     ++m_attempt;
     if (m_attempt >= m_pack.options.retry.attemptsMax) {
-        failWith(error.withContext(QStringLiteral("after %1 attempts").arg(m_attempt)));
+        failWith(error.withContext(Text::tr("after %1 attempts").arg(m_attempt)));
         return;
     }
     call().failed(error, transferTime(m_handle));
@@ -371,17 +371,17 @@ void UploadTransfer::tick()
     curl_multi_remove_handle(static_cast<CURLM*>(m_pack.multi), m_handle);
     m_paused = false;
     tryAgain(verifying ? limitError(QStringLiteral("verify-timeout"),
-                                    QStringLiteral("The server has not finished checking the file"),
+                                    Text::tr("The server has not finished checking the file"),
                                     limit)
                        : limitError(QStringLiteral("upload-stalled"),
-                                    QStringLiteral("No bytes were accepted"), limit));
+                                    Text::tr("No bytes were accepted"), limit));
 }
 
 Error UploadTransfer::limitError(const QString& code, const QString& what, Millis limit) const
 {
     return makeError(ErrorKind::Timeout, code,
-                     QStringLiteral("%1 within %2").arg(what, toDurationText(limit)),
-                     QStringLiteral("Try again: what has arrived is kept"));
+                     Text::tr("%1 within %2").arg(what, toDurationText(limit)),
+                     Text::tr("Try again: what has arrived is kept"));
 }
 
 Error UploadTransfer::curlError(int code) const
@@ -390,11 +390,11 @@ Error UploadTransfer::curlError(int code) const
     curl_easy_getinfo(m_handle, CURLINFO_PRETRANSFER_TIME_T, &connectedAfter);
     if (code == CURLE_OPERATION_TIMEDOUT && connectedAfter > 0) {
         return timeoutError(QStringLiteral("answer-timeout"),
-                            QStringLiteral("No complete answer within %1 s"),
+                            Text::tr("No complete answer within %1 s"),
                             Millis(kAnswerLimitMs));
     }
     if (code == CURLE_WRITE_ERROR) {
-        return tooLargeError(QStringLiteral("The answer"), kAnswerBytesMax);
+        return tooLargeError(Text::tr("The answer"), kAnswerBytesMax);
     }
     HttpLimits limits;
     limits.connect = m_pack.options.connectLimit;

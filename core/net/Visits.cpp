@@ -57,8 +57,8 @@ Async<QStringList> lookUpBySystem(const QString& host)
         addresses.removeDuplicates();
         if (addresses.isEmpty()) {
             out.resolve(fail(ErrorKind::Transport, QStringLiteral("unknown-host"),
-                             QStringLiteral("No address is known for %1").arg(host),
-                             QStringLiteral("Check the name, or give the address itself")));
+                             Text::tr("No address is known for %1").arg(host),
+                             Text::tr("Check the name, or give the address itself")));
         } else {
             out.resolve(std::move(addresses));
         }
@@ -117,8 +117,8 @@ Result<TlsEndpoint> parseEndpoint(const QString& text)
         || scheme == std::end(kSchemes) || !hasPort || url.port() == 0) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-endpoint"),
-            QStringLiteral("\"%1\" is not an endpoint").arg(text.section(u'@', -1).left(200)),
-            QStringLiteral("Write HOST:PORT, or a URL that begins with https://, postgresql://, "
+            Text::tr("\"%1\" is not an endpoint").arg(text.section(u'@', -1).left(200)),
+            Text::tr("Write HOST:PORT, or a URL that begins with https://, postgresql://, "
                            "smtp:// or ldap://"));
     }
     const int port = url.port(scheme->port);
@@ -198,8 +198,8 @@ Async<std::vector<Visit>> visitThrough(const QNetworkProxy& proxy, const TlsEndp
     } else {
         QTimer::singleShot(limit, [found, host = endpoint.host] {
             found.resolve(fail(ErrorKind::Timeout, QStringLiteral("connect-timeout"),
-                               QStringLiteral("No address of %1 was found in time").arg(host),
-                               QStringLiteral("Check the name server")));
+                               Text::tr("No address of %1 was found in time").arg(host),
+                               Text::tr("Check the name server")));
         });
         quorate::detail::onAnswer<QStringList>(
             lookUp ? lookUp(endpoint.host) : lookUpBySystem(endpoint.host),

@@ -30,25 +30,25 @@ QMap<QByteArray, QByteArray> gpgvStatus(const QByteArray& output)
 /// gpgv exits with 0 for an expired or revoked key, so its status lines decide.
 Result<void> judgeGpgvStatus(const QMap<QByteArray, QByteArray>& status, const QString& path)
 {
-    const QString renew = QStringLiteral("Get the vendor's current key and signature");
+    const QString renew = Text::tr("Get the vendor's current key and signature");
     if (status.contains("BADSIG")) {
         return fail(ErrorKind::Validation, QStringLiteral("package-signature-broken"),
-                    QStringLiteral("The signature %1 does not match its file").arg(path),
-                    QStringLiteral("Download the file and its signature again"));
+                    Text::tr("The signature %1 does not match its file").arg(path),
+                    Text::tr("Download the file and its signature again"));
     }
     if (status.contains("REVKEYSIG")) {
         return fail(ErrorKind::Validation, QStringLiteral("package-signer-revoked"),
-                    QStringLiteral("The key that made the signature %1 has been revoked").arg(path),
+                    Text::tr("The key that made the signature %1 has been revoked").arg(path),
                     renew);
     }
     if (status.contains("EXPKEYSIG") || status.contains("EXPSIG")) {
         return fail(ErrorKind::Validation, QStringLiteral("package-signer-expired"),
-                    QStringLiteral("The signature %1 or its key has expired").arg(path), renew);
+                    Text::tr("The signature %1 or its key has expired").arg(path), renew);
     }
     if (status.contains("NO_PUBKEY")) {
         return fail(
             ErrorKind::Validation, QStringLiteral("package-signed-by-stranger"),
-            QStringLiteral("The signature %1 was made with key %2, which is not in the keyring")
+            Text::tr("The signature %1 was made with key %2, which is not in the keyring")
                 .arg(path, QString::fromLatin1(status["NO_PUBKEY"])),
             renew);
     }
@@ -92,7 +92,7 @@ Result<void> Gpgv::start(const QByteArray& keys, const QString& signaturePath)
     if (!m_folder.isValid()) {
         return fail(
             ErrorKind::Storage, QStringLiteral("cannot-write"),
-            QStringLiteral("Cannot create a temporary folder: %1").arg(m_folder.errorString()));
+            Text::tr("Cannot create a temporary folder: %1").arg(m_folder.errorString()));
     }
     auto copied =
         readPlainFile(signaturePath, kSignatureBytesMax, "package-unreadable")
@@ -112,9 +112,9 @@ Result<void> Gpgv::start(const QByteArray& keys, const QString& signaturePath)
         QStringLiteral("--homedir . --status-fd 1 --keyring ./keys.gpg signature -").split(u' '));
     if (!m_process.waitForStarted(kGpgvSilenceMsMax)) {
         return fail(ErrorKind::Precondition, QStringLiteral("gpgv-missing"),
-                    QStringLiteral("The signature %1 cannot be checked, because gpgv was not found")
+                    Text::tr("The signature %1 cannot be checked, because gpgv was not found")
                         .arg(signaturePath),
-                    QStringLiteral("Install GnuPG, or verify the file by its SHA-256 instead"));
+                    Text::tr("Install GnuPG, or verify the file by its SHA-256 instead"));
     }
     return {};
 }
@@ -148,9 +148,9 @@ Result<QString> Gpgv::finish()
     const QByteArray key = status["VALIDSIG"].split(' ').value(kPrimaryKeyField);
     if (!hasSucceeded || key.isEmpty() || !status.contains("GOODSIG")) {
         return fail(ErrorKind::Validation, QStringLiteral("package-signature-broken"),
-                    QStringLiteral("gpgv does not accept %1 as a detached PGP signature")
+                    Text::tr("gpgv does not accept %1 as a detached PGP signature")
                         .arg(m_signaturePath),
-                    QStringLiteral("Download the file and its signature again"));
+                    Text::tr("Download the file and its signature again"));
     }
     const QString name =
         QString::fromUtf8(status["GOODSIG"]).section(u' ', 1).left(kSignerCharsMax);

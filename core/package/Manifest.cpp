@@ -17,8 +17,8 @@ Error manifestError(const Error& cause)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-manifest"),
-        QStringLiteral("The package's manifest is wrong: %1").arg(cause.message),
-        QStringLiteral("Fetch the package again; if this persists, ask its publisher"));
+        Text::tr("The package's manifest is wrong: %1").arg(cause.message),
+        Text::tr("Fetch the package again; if this persists, ask its publisher"));
 }
 
 struct ReadManifest {
@@ -32,13 +32,13 @@ void readRanges(JsonReader& in, PackageManifest& manifest)
     for (const QString& text : texts) {
         const auto range = VersionRange::parse(text);
         if (!range || !(range->from < range->below)) {
-            in.reject("from", QStringLiteral("ranges of versions such as \">=14.0.0 <14.2.0\""));
+            in.reject("from", Text::tr("ranges of versions such as \">=14.0.0 <14.2.0\""));
             return;
         }
         manifest.from.push_back(*range);
     }
     if (texts.isEmpty() || texts.size() > kRangesMax) {
-        in.reject("from", QStringLiteral("1 to %1 ranges of versions").arg(kRangesMax));
+        in.reject("from", Text::tr("1 to %1 ranges of versions").arg(kRangesMax));
     }
 }
 
@@ -55,23 +55,23 @@ Result<ReadManifest> readManifest(const QByteArray& json)
     ReadManifest out;
     out.manifest.name = in.string("name");
     if (!nameForm.match(out.manifest.name).hasMatch()) {
-        in.reject("name", QStringLiteral("small letters, digits and dashes"));
+        in.reject("name", Text::tr("small letters, digits and dashes"));
     }
     const auto system = systemKindFrom(in.string("system"));
     if (!system) {
-        in.reject("system", QStringLiteral("mss, cm or generic"));
+        in.reject("system", Text::tr("mss, cm or generic"));
     }
     out.manifest.system = system.value_or(SystemKind::Generic);
     const auto version = Version::parse(in.string("version"));
     if (!version || version->isNull()) {
-        in.reject("version", QStringLiteral("a version such as 14.2.0"));
+        in.reject("version", Text::tr("a version such as 14.2.0"));
     }
     out.manifest.version = version.value_or(Version{});
     readRanges(in, out.manifest);
     out.manifest.notes = in.stringOr("notes", {});
     out.payloadBytes = in.integer("payloadSizeBytes");
     if (out.payloadBytes < 0 || out.payloadBytes > kPayloadMax) {
-        in.reject("payloadSizeBytes", QStringLiteral("a number of bytes"));
+        in.reject("payloadSizeBytes", Text::tr("a number of bytes"));
     }
     if (in.error()) {
         return fail(manifestError(*in.error()));
@@ -82,15 +82,15 @@ Result<ReadManifest> readManifest(const QByteArray& json)
 Error truncated()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("package-truncated"),
-                     QStringLiteral("The package file ends inside its manifest"),
-                     QStringLiteral("The download was cut short; fetch the file again"));
+                     Text::tr("The package file ends inside its manifest"),
+                     Text::tr("The download was cut short; fetch the file again"));
 }
 
 Error notAPackage(const QString& message)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-not-a-package"), message,
-        QStringLiteral("Choose the package file itself, not its archive or its signature"));
+        Text::tr("Choose the package file itself, not its archive or its signature"));
 }
 
 } // namespace
@@ -104,7 +104,7 @@ Result<Head> parseHead(const QByteArray& bytes)
         if (!bytes.isEmpty() && magic.startsWith(bytes)) {
             return fail(truncated());
         }
-        return fail(notAPackage(QStringLiteral("The file does not begin like a package")));
+        return fail(notAPackage(Text::tr("The file does not begin like a package")));
     }
     if (bytes.size() < kMagicBytes + kLengthBytes) {
         return fail(truncated());
@@ -112,7 +112,7 @@ Result<Head> parseHead(const QByteArray& bytes)
     const quint32 length = qFromBigEndian<quint32>(bytes.constData() + kMagicBytes);
     if (length == 0 || length > quint32(kManifestBytesMax)) {
         return fail(notAPackage(
-            QStringLiteral("The package's manifest would be %1 bytes long; at most %2 are allowed")
+            Text::tr("The package's manifest would be %1 bytes long; at most %2 are allowed")
                 .arg(length)
                 .arg(kManifestBytesMax)));
     }

@@ -20,15 +20,15 @@ Error unreadable(const QString& path, const QString& reason)
 {
     return makeError(
         ErrorKind::Storage, QString::fromLatin1(kUnreadable),
-        QStringLiteral("%1 cannot be read: %2").arg(path, reason),
-        QStringLiteral(
+        Text::tr("%1 cannot be read: %2").arg(path, reason),
+        Text::tr(
             "Check that the file exists, that you may read it, and that its disk is connected"));
 }
 
 Error stopped()
 {
     return makeError(ErrorKind::Cancelled, QStringLiteral("cancelled"),
-                     QStringLiteral("Reading the package was stopped"));
+                     Text::tr("Reading the package was stopped"));
 }
 
 Result<QByteArray> readSignature(const QString& path)
@@ -36,8 +36,8 @@ Result<QByteArray> readSignature(const QString& path)
     const QString beside = path + QStringLiteral(".p7s");
     if (!QFileInfo::exists(beside)) {
         return fail(ErrorKind::Validation, QStringLiteral("package-unsigned"),
-                    QStringLiteral("The package has no signature: %1 is missing").arg(beside),
-                    QStringLiteral("Put the publisher's .p7s file beside the package"));
+                    Text::tr("The package has no signature: %1 is missing").arg(beside),
+                    Text::tr("Put the publisher's .p7s file beside the package"));
     }
     return readPlainFile(beside, detail::kSignatureBytesMax, kUnreadable);
 }
@@ -50,14 +50,14 @@ Result<void> checkLength(const detail::Head& head, qint64 bytes)
     if (bytes < *head.fileBytes) {
         return fail(
             ErrorKind::Validation, QStringLiteral("package-truncated"),
-            QStringLiteral("The package file has %1 of %2 bytes").arg(bytes).arg(*head.fileBytes),
-            QStringLiteral("The download was cut short; fetch the file again"));
+            Text::tr("The package file has %1 of %2 bytes").arg(bytes).arg(*head.fileBytes),
+            Text::tr("The download was cut short; fetch the file again"));
     }
     return fail(ErrorKind::Validation, QStringLiteral("package-manifest"),
-                QStringLiteral(
+                Text::tr(
                     "The package's manifest is wrong: payloadSizeBytes: the file has %1 bytes more")
                     .arg(bytes - *head.fileBytes),
-                QStringLiteral("Fetch the package again; if this persists, ask its publisher"));
+                Text::tr("Fetch the package again; if this persists, ask its publisher"));
 }
 
 } // namespace
@@ -93,7 +93,7 @@ public:
         const QByteArray chunk = m_device.read(kChunkBytes);
         if (chunk.isEmpty()) {
             if (!m_device.atEnd()) {
-                m_error = unreadable(QStringLiteral("The package"), m_device.errorString());
+                m_error = unreadable(Text::tr("The package"), m_device.errorString());
             }
             return false;
         }
@@ -233,7 +233,7 @@ Result<FileStamp> stampOf(const QString& path)
 {
     const QFileInfo info(path);
     if (!info.isFile()) {
-        return fail(unreadable(path, QStringLiteral("there is no such file")));
+        return fail(unreadable(path, Text::tr("there is no such file")));
     }
     return FileStamp{info.size(), TimePoint(Millis(info.lastModified().toMSecsSinceEpoch()))};
 }
@@ -265,8 +265,8 @@ Result<void> confirmUnchanged(const QString& path, const PackageFacts& facts,
 {
     const auto changed = [&](const QString& what) {
         return fail(ErrorKind::Validation, QStringLiteral("package-changed"),
-                    QStringLiteral("%1 was changed after it was verified: %2").arg(path, what),
-                    QStringLiteral(
+                    Text::tr("%1 was changed after it was verified: %2").arg(path, what),
+                    Text::tr(
                         "Fetch the package again, or make a new plan with the file as it is now"));
     };
     const auto stamp = stampOf(path);
@@ -274,7 +274,7 @@ Result<void> confirmUnchanged(const QString& path, const PackageFacts& facts,
         return fail(stamp.error());
     }
     if (stamp->sizeBytes != facts.sizeBytes) {
-        return changed(QStringLiteral("it has %1 bytes, expected %2")
+        return changed(Text::tr("it has %1 bytes, expected %2")
                            .arg(stamp->sizeBytes)
                            .arg(facts.sizeBytes));
     }
@@ -286,7 +286,7 @@ Result<void> confirmUnchanged(const QString& path, const PackageFacts& facts,
         return fail(sha256.error());
     }
     if (*sha256 != facts.sha256) {
-        return changed(QStringLiteral("its SHA-256 is different"));
+        return changed(Text::tr("its SHA-256 is different"));
     }
     return {};
 }

@@ -28,7 +28,7 @@ Error broken(const QString& message)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-signature-broken"), message,
-        QStringLiteral("Fetch the package and its signature again from the publisher"));
+        Text::tr("Fetch the package and its signature again from the publisher"));
 }
 
 QString subjectOf(const X509* certificate)
@@ -53,8 +53,8 @@ Result<std::vector<CertificatePtr>> readPublishers(const PublisherTrust& trust)
         ERR_clear_error(); // OpenSSL reports the end of PEM input as an error
         if (out.size() == before) {
             return fail(ErrorKind::Validation, QStringLiteral("publisher-unreadable"),
-                        QStringLiteral("The certificate of a trusted publisher cannot be read"),
-                        QStringLiteral("Set the publisher's certificate again, as PEM"));
+                        Text::tr("The certificate of a trusted publisher cannot be read"),
+                        Text::tr("Set the publisher's certificate again, as PEM"));
         }
     }
     return out;
@@ -100,10 +100,10 @@ Error expired(int code, const QString& signer)
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-signer-expired"),
         isEarly
-            ? QStringLiteral("The certificate that signed the package is not valid yet: %1")
+            ? Text::tr("The certificate that signed the package is not valid yet: %1")
                   .arg(signer)
-            : QStringLiteral("The certificate that signed the package has expired: %1").arg(signer),
-        QStringLiteral(
+            : Text::tr("The certificate that signed the package has expired: %1").arg(signer),
+        Text::tr(
             "Check the clock of this workstation; otherwise ask the publisher for a package "
             "signed with a valid certificate"));
 }
@@ -112,9 +112,9 @@ Error stranger(const QString& signer, const QString& reason)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-signed-by-stranger"),
-        QStringLiteral("The package is signed by %1, whom this cluster does not trust (%2)")
-            .arg(signer.isEmpty() ? QStringLiteral("an unnamed signer") : signer, reason),
-        QStringLiteral("Use a package of the cluster's publisher, or add this publisher if you "
+        Text::tr("The package is signed by %1, whom this cluster does not trust (%2)")
+            .arg(signer.isEmpty() ? Text::tr("an unnamed signer") : signer, reason),
+        Text::tr("Use a package of the cluster's publisher, or add this publisher if you "
                        "know that it is right"));
 }
 
@@ -141,15 +141,15 @@ Result<Signature> Signature::parse(const QByteArray& der)
     CmsPtr cms(d2i_CMS_ContentInfo(nullptr, &at, long(der.size())));
     ERR_clear_error();
     if (!cms || at != end || OBJ_obj2nid(CMS_get0_type(cms.get())) != NID_pkcs7_signed) {
-        return fail(broken(QStringLiteral("The signature file is not a CMS signature (DER)")));
+        return fail(broken(Text::tr("The signature file is not a CMS signature (DER)")));
     }
     STACK_OF(CMS_SignerInfo)* signers = CMS_get0_SignerInfos(cms.get());
     if (sk_CMS_SignerInfo_num(signers) != 1) {
-        return fail(broken(QStringLiteral("The signature file has %1 signatures, expected 1")
+        return fail(broken(Text::tr("The signature file has %1 signatures, expected 1")
                                .arg(std::max(0, sk_CMS_SignerInfo_num(signers)))));
     }
     if (CMS_is_detached(cms.get()) != 1) {
-        return fail(broken(QStringLiteral("The signature is not detached from its content")));
+        return fail(broken(Text::tr("The signature is not detached from its content")));
     }
     Signature out;
     out.m_state = std::make_unique<State>();
@@ -158,13 +158,13 @@ Result<Signature> Signature::parse(const QByteArray& der)
     const auto digest = digestOf(info);
     if (!digest) {
         return fail(broken(
-            QStringLiteral("The signature uses a digest that is not accepted; expected SHA-256")));
+            Text::tr("The signature uses a digest that is not accepted; expected SHA-256")));
     }
     out.m_state->digest = *digest;
     out.m_state->contentDigest = signedDigest(cms.get(), info);
     if (out.m_state->contentDigest.isEmpty()) {
         ERR_clear_error();
-        return fail(broken(QStringLiteral("The signature has no signed digest of its content")));
+        return fail(broken(Text::tr("The signature has no signed digest of its content")));
     }
     out.m_state->certificates.reset(CMS_get1_certs(cms.get()));
     for (int i = 0; i < sk_X509_num(out.m_state->certificates.get()); ++i) {
@@ -176,7 +176,7 @@ Result<Signature> Signature::parse(const QByteArray& der)
     ERR_clear_error();
     if (out.m_state->signer == nullptr) {
         return fail(
-            broken(QStringLiteral("The signature does not contain the certificate of its signer")));
+            broken(Text::tr("The signature does not contain the certificate of its signer")));
     }
     out.m_state->cms = std::move(cms);
     return out;
@@ -199,7 +199,7 @@ Result<void> Signature::verifyAttributes() const
     const bool isGood = CMS_SignerInfo_verify(m_state->info) == 1;
     ERR_clear_error();
     return isGood ? Result<void>{}
-                  : fail(broken(QStringLiteral("The signature was not made with the key of the "
+                  : fail(broken(Text::tr("The signature was not made with the key of the "
                                                "certificate in it: the signature was changed")));
 }
 
@@ -207,7 +207,7 @@ Result<void> Signature::verifyContent(const QByteArray& digest) const
 {
     return digest == m_state->contentDigest
                ? Result<void>{}
-               : fail(broken(QStringLiteral("The package is not what was signed: it was changed, "
+               : fail(broken(Text::tr("The package is not what was signed: it was changed, "
                                             "or the signature belongs to another file")));
 }
 
@@ -237,7 +237,7 @@ Result<void> Signature::verifySigner(const PublisherTrust& trust, TimePoint now)
         const bool maySign = (X509_get_key_usage(m_state->signer) & KU_DIGITAL_SIGNATURE) != 0;
         return maySign
                    ? Result<void>{}
-                   : fail(stranger(signer(), QStringLiteral("its certificate is not for signing")));
+                   : fail(stranger(signer(), Text::tr("its certificate is not for signing")));
     }
     if (code == X509_V_ERR_CERT_HAS_EXPIRED || code == X509_V_ERR_CERT_NOT_YET_VALID) {
         const X509* which = X509_STORE_CTX_get_current_cert(context.get());

@@ -37,9 +37,9 @@ Result<VendorKeys> readVendorKeys(const VendorTrust& trust)
             VendorKeys keys{detail::pgpKeysIn(bytes), hasCertificates ? bytes : trust.publisher};
             if (keys.pgp.isEmpty() && !hasCertificates) {
                 return fail(ErrorKind::Validation, QStringLiteral("keyring-unreadable"),
-                            QStringLiteral("%1 holds neither PGP public keys nor PEM certificates")
+                            Text::tr("%1 holds neither PGP public keys nor PEM certificates")
                                 .arg(trust.keyring),
-                            QStringLiteral("Use the key file that the vendor publishes, or the "
+                            Text::tr("Use the key file that the vendor publishes, or the "
                                            "output of gpg --export"));
             }
             return keys;
@@ -59,9 +59,9 @@ Result<QByteArrayList> parseSums(const QStringList& typed)
             const QRegularExpressionMatch match = form.match(line);
             if (!match.hasMatch()) {
                 return fail(ErrorKind::Validation, QStringLiteral("bad-sha256"),
-                            QStringLiteral("\"%1\" is not a SHA-256 checksum")
+                            Text::tr("\"%1\" is not a SHA-256 checksum")
                                 .arg(line.left(kQuotedCharsMax)),
-                            QStringLiteral(
+                            Text::tr(
                                 "Copy all 64 hexadecimal digits from the vendor's download page"));
             }
             sums.append(QByteArray::fromHex(match.captured(1).toLatin1()));
@@ -77,21 +77,21 @@ Result<void> judgeVendorNames(const std::vector<VendorFile>& files)
         QStringLiteral(R"(^[.-]|^$|[\\/\p{Cc}\p{Cf}\p{Zl}\p{Zp}])"));
     const QString code = QStringLiteral("package-file-name");
     if (files.empty()) {
-        return fail(ErrorKind::Validation, code, QStringLiteral("No package file was given"));
+        return fail(ErrorKind::Validation, code, Text::tr("No package file was given"));
     }
     for (const VendorFile& file : files) {
         if (!file.name.isValidUtf16() || file.name.contains(unsafe)) {
             return fail(ErrorKind::Validation, code,
-                        QStringLiteral("The file name \"%1\" cannot be used on the nodes")
+                        Text::tr("The file name \"%1\" cannot be used on the nodes")
                             .arg(file.name.simplified()),
-                        QStringLiteral("Rename the file. Its name must not start with a dot or a "
+                        Text::tr("Rename the file. Its name must not start with a dot or a "
                                        "dash, or contain a backslash or a control character"));
         }
         if (std::ranges::count(files, file.name, &VendorFile::name) > 1) {
             return fail(
                 ErrorKind::Validation, code,
-                QStringLiteral("The package has more than one file named %1").arg(file.name),
-                QStringLiteral("List each file once"));
+                Text::tr("The package has more than one file named %1").arg(file.name),
+                Text::tr("List each file once"));
         }
     }
     return {};
@@ -159,8 +159,8 @@ Result<CheckedFile> checkVendorFile(VendorFile file, const VendorKeys& keys, Tim
     }
     if (file.sizeBytes == 0) {
         return fail(ErrorKind::Validation, QStringLiteral("package-empty"),
-                    QStringLiteral("%1 is empty").arg(file.path),
-                    QStringLiteral("Download the file again"));
+                    Text::tr("%1 is empty").arg(file.path),
+                    Text::tr("Download the file again"));
     }
     file.sha256 = *sha256;
     CheckedFile checked{std::move(file), {}};
@@ -168,14 +168,14 @@ Result<CheckedFile> checkVendorFile(VendorFile file, const VendorKeys& keys, Tim
         if (const auto same = cms->verifyContent(cmsDigest->result()); !same) {
             return fail(inSignatureFile(same.error(), cmsPath));
         }
-        checked.verifiedBy = QStringLiteral("CMS signature of %1").arg(cms->signer());
+        checked.verifiedBy = Text::tr("CMS signature of %1").arg(cms->signer());
     }
     for (detail::Gpgv& each : pgp) {
         const auto signer = each.finish();
         if (!signer) {
             return fail(signer.error());
         }
-        checked.verifiedBy = QStringLiteral("PGP signature of %1").arg(*signer);
+        checked.verifiedBy = Text::tr("PGP signature of %1").arg(*signer);
     }
     return checked;
 }
@@ -189,7 +189,7 @@ Result<void> applySums(const QByteArrayList& sums, std::vector<CheckedFile>& fil
             actual.append(QStringLiteral("%1 (%2)").arg(
                 QString::fromLatin1(each.file.sha256.toHex()), each.file.name));
         } else if (each.verifiedBy.isEmpty()) {
-            each.verifiedBy = QStringLiteral("SHA-256 checksum");
+            each.verifiedBy = Text::tr("SHA-256 checksum");
         }
         unmatched.removeAll(each.file.sha256);
     }
@@ -200,14 +200,14 @@ Result<void> applySums(const QByteArrayList& sums, std::vector<CheckedFile>& fil
     const QString sum = QString::fromLatin1(unmatched.first().toHex());
     if (actual.isEmpty()) {
         return fail(ErrorKind::Validation, code,
-                    QStringLiteral("The SHA-256 %1 belongs to none of the files").arg(sum),
-                    QStringLiteral("Add the missing file, or leave this checksum out"));
+                    Text::tr("The SHA-256 %1 belongs to none of the files").arg(sum),
+                    Text::tr("Add the missing file, or leave this checksum out"));
     }
     return fail(
         ErrorKind::Validation, code,
-        QStringLiteral("The SHA-256 does not match: expected %1, but found %2")
+        Text::tr("The SHA-256 does not match: expected %1, but found %2")
             .arg(sum, actual.join(QStringLiteral(", "))),
-        QStringLiteral(
+        Text::tr(
             "Check that the checksum belongs to this file. If it does, download the file again"));
 }
 

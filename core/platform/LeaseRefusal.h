@@ -10,9 +10,9 @@ namespace quorate::platform {
 {
     return makeError(
         ErrorKind::Forbidden, QStringLiteral("lease-not-permitted"),
-        QStringLiteral("The maintenance lease cannot be written in the namespace \"%1\": %2")
+        Text::tr("The maintenance lease cannot be written in the namespace \"%1\": %2")
             .arg(nameSpace, why),
-        QStringLiteral("Grant this user the rights to get, create and update leases there, or "
+        Text::tr("Grant this user the rights to get, create and update leases there, or "
                        "choose another namespace (the same on every console): quoratectl cluster "
                        "lease-namespace NAME, or in the window when you reconnect"));
 }

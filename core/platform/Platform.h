@@ -166,7 +166,7 @@ protected:
     [[nodiscard]] static Result<void*> notOffered()
     {
         return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
-                    QStringLiteral("This kind of cluster does not offer that"));
+                    Text::tr("This kind of cluster does not offer that"));
     }
 };
 

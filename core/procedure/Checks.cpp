@@ -123,7 +123,7 @@ std::vector<CheckResult> runChecks(const std::vector<CheckSpec>& specs,
             entry != nullptr
                 ? entry->check(detail::CheckInput{spec, snapshot, context, assessment})
                 : detail::Findings{detail::unknown(
-                    QStringLiteral("This version of Quorate has no check \"%1\"").arg(spec.id))};
+                    Text::tr("This version of Quorate has no check \"%1\"").arg(spec.id))};
         for (const detail::Finding& finding : findings) {
             out.push_back(resultOf(spec, finding));
         }

@@ -30,10 +30,10 @@ Finding judgeBystander(const CheckInput& in, const NodeRecord& node)
     const QString name = in.nameOf(node.id);
     if (!node.isReachable()
         || in.context.now - node.last->observedAt > in.context.policy.freshnessMax) {
-        return unknown(QStringLiteral("%1 does not answer").arg(name), node.id);
+        return unknown(Text::tr("%1 does not answer").arg(name), node.id);
     }
     if (node.last->self.state != NodeState::Ready) {
-        return failed(QStringLiteral("%1 is %2").arg(name, toString(node.last->self.state)),
+        return failed(Text::tr("%1 is %2").arg(name, toString(node.last->self.state)),
                       node.id);
     }
     return passed({});
@@ -62,9 +62,9 @@ Findings checkAllReady(const CheckInput& in)
         }
     }
     if (out.empty() && in.snapshot.nodes.empty()) {
-        out.push_back(unknown(QStringLiteral("No node is known")));
+        out.push_back(unknown(Text::tr("No node is known")));
     } else if (out.empty()) {
-        out.push_back(passed(QStringLiteral("%1 of %1 nodes ready").arg(judged)));
+        out.push_back(passed(Text::tr("%1 of %1 nodes ready").arg(judged)));
     }
     return out;
 }
@@ -74,24 +74,24 @@ Findings checkMargin(const CheckInput& in)
     const quorum::Assessment& a = in.assessment;
     const int needed = a.majority + in.context.policy.reserve;
     if (a.voters == 0) {
-        return {unknown(QStringLiteral("No voter is known"))};
+        return {unknown(Text::tr("No voter is known"))};
     }
     if (a.voters == 1 && a.ready == 1) {
-        return {passed(QStringLiteral("The cluster has one node; it stops while the node is out"))};
+        return {passed(Text::tr("The cluster has one node; it stops while the node is out"))};
     }
     if (!a.rules.empty()) {
         if (a.margin > in.context.policy.reserve) {
-            return {passed(QStringLiteral("The availability rules hold while a node is out"))};
+            return {passed(Text::tr("The availability rules hold while a node is out"))};
         }
         const auto tightest = std::ranges::min(a.rules, {}, &quorum::RuleCount::margin);
-        const QString text = QStringLiteral("No node can be spared for the rule \"%1\"")
+        const QString text = Text::tr("No node can be spared for the rule \"%1\"")
                                  .arg(tightest.rule.toString());
         return {a.unknown > 0 ? unknown(text) : failed(text)};
     }
     const QString text =
         (a.proofMissing.isEmpty()
-             ? QStringLiteral("%1 of %2 voters remain while a node is out, %3 needed")
-             : QStringLiteral("%1 of %2 known voters remain while a node is out, %3 needed"))
+             ? Text::tr("%1 of %2 voters remain while a node is out, %3 needed")
+             : Text::tr("%1 of %2 known voters remain while a node is out, %3 needed"))
             .arg(std::max(a.ready - 1, 0))
             .arg(a.voters)
             .arg(needed);
@@ -108,10 +108,10 @@ Findings checkDisagreements(const CheckInput& in)
         out.push_back(failed(disagreement.text));
     }
     if (out.empty() && in.assessment.state == quorum::ClusterState::Unknown) {
-        out.push_back(unknown(QStringLiteral("Too few nodes answer to compare what they say")));
+        out.push_back(unknown(Text::tr("Too few nodes answer to compare what they say")));
     }
     if (out.empty()) {
-        out.push_back(passed(QStringLiteral("The nodes agree on members and leader")));
+        out.push_back(passed(Text::tr("The nodes agree on members and leader")));
     }
     return out;
 }
@@ -137,16 +137,16 @@ Findings checkForeignWork(const CheckInput& in)
     for (const NodeRecord& node : in.snapshot.nodes) {
         if (isCordonedByOthers(in, node)) {
             out.push_back(
-                failed(QStringLiteral("%1 is cordoned").arg(in.nameOf(node.id)), node.id));
+                failed(Text::tr("%1 is cordoned").arg(in.nameOf(node.id)), node.id));
         }
         if (node.last && isAtWork(node.last->self.state)) {
             out.push_back(failed(
-                QStringLiteral("%1 is %2").arg(in.nameOf(node.id), toString(node.last->self.state)),
+                Text::tr("%1 is %2").arg(in.nameOf(node.id), toString(node.last->self.state)),
                 node.id));
         }
     }
     if (out.empty()) {
-        out.push_back(passed(QStringLiteral("No node is at work on something else")));
+        out.push_back(passed(Text::tr("No node is at work on something else")));
     }
     return out;
 }
@@ -155,14 +155,14 @@ Findings checkOddVoters(const CheckInput& in)
 {
     const int voters = in.assessment.voters;
     if (voters == 0) {
-        return {unknown(QStringLiteral("No voter is known"))};
+        return {unknown(Text::tr("No voter is known"))};
     }
     if (voters % 2 == 0) {
-        return {failed(QStringLiteral("%1 voters survive no more failures than %2")
+        return {failed(Text::tr("%1 voters survive no more failures than %2")
                            .arg(voters)
                            .arg(voters - 1))};
     }
-    return {passed(QStringLiteral("%1 voters").arg(voters))};
+    return {passed(Text::tr("%1 voters").arg(voters))};
 }
 
 Findings checkMixedVersions(const CheckInput& in)
@@ -175,34 +175,34 @@ Findings checkMixedVersions(const CheckInput& in)
         }
     }
     if (versions.empty() && in.context.doneNodes.empty()) {
-        return {unknown(QStringLiteral("No node has said its version"))};
+        return {unknown(Text::tr("No node has said its version"))};
     }
     if (versions.size() < 2) {
         return {passed(in.context.doneNodes.empty()
-                           ? QStringLiteral("All nodes run the same version")
-                           : QStringLiteral("The nodes still to do run the same version"))};
+                           ? Text::tr("All nodes run the same version")
+                           : Text::tr("The nodes still to do run the same version"))};
     }
     QStringList names;
     for (const Version& version : versions) {
         names.append(version.toString());
     }
-    return {failed(QStringLiteral("The nodes run %1").arg(names.join(QStringLiteral(" and "))))};
+    return {failed(Text::tr("The nodes run %1").arg(names.join(QStringLiteral(" and "))))};
 }
 
 Findings checkBackup(const CheckInput& in)
 {
     if (in.context.haveBackup) {
-        return {passed(QStringLiteral("Backup and key are downloaded"))};
+        return {passed(Text::tr("Backup and key are downloaded"))};
     }
     if (!in.context.nextNode) {
-        return {passed(QStringLiteral("The run takes and downloads it first"))};
+        return {passed(Text::tr("The run takes and downloads it first"))};
     }
-    return {failed(QStringLiteral("This run has not downloaded a backup and its key yet"))};
+    return {failed(Text::tr("This run has not downloaded a backup and its key yet"))};
 }
 
 Findings checkSnapshotTaken(const CheckInput&)
 {
-    return {unknown(QStringLiteral(
+    return {unknown(Text::tr(
         "Quorate cannot see snapshots of the machines; confirm that you have taken them"))};
 }
 

@@ -19,7 +19,7 @@ Findings eachNode(const CheckInput& in, const QString& good, Judge judge)
             continue;
         }
         if (!node.last) {
-            out.push_back(unknown(QStringLiteral("%1 has not answered yet").arg(in.nameOf(node.id)),
+            out.push_back(unknown(Text::tr("%1 has not answered yet").arg(in.nameOf(node.id)),
                                   node.id));
         } else if (std::optional<Finding> finding = judge(node, node.last->self)) {
             finding->node = node.id;
@@ -27,7 +27,7 @@ Findings eachNode(const CheckInput& in, const QString& good, Judge judge)
         }
     }
     if (in.snapshot.nodes.empty()) {
-        out.push_back(unknown(QStringLiteral("No node is known")));
+        out.push_back(unknown(Text::tr("No node is known")));
     }
     if (out.empty()) {
         out.push_back(passed(good));
@@ -45,16 +45,16 @@ const StagedPackage* stagedOf(const NodeSelf& self, const CheckContext& context)
 std::optional<QString> stagingProblem(const StagedPackage* staged, const CheckContext& context)
 {
     if (staged == nullptr) {
-        return QStringLiteral("does not have the package");
+        return Text::tr("does not have the package");
     }
     if (!staged->problem.isEmpty()) {
-        return QStringLiteral("refuses the package: %1").arg(staged->problem);
+        return Text::tr("refuses the package: %1").arg(staged->problem);
     }
     if (!staged->verified) {
-        return QStringLiteral("has not verified the package");
+        return Text::tr("has not verified the package");
     }
     if (context.packageSha256 && staged->sha256 != *context.packageSha256) {
-        return QStringLiteral("has a package with another SHA-256");
+        return Text::tr("has a package with another SHA-256");
     }
     return std::nullopt;
 }
@@ -64,12 +64,12 @@ std::optional<QString> stagingProblem(const StagedPackage* staged, const CheckCo
 Findings checkConditions(const CheckInput& in)
 {
     return eachNode(
-        in, QStringLiteral("No node reports an error"),
+        in, Text::tr("No node reports an error"),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             for (const Condition& condition : self.conditions) {
                 if (condition.severity == Severity::Error) {
                     return failed(
-                        QStringLiteral("%1 reports: %2").arg(in.nameOf(node.id), condition.text));
+                        Text::tr("%1 reports: %2").arg(in.nameOf(node.id), condition.text));
                 }
             }
             return std::nullopt;
@@ -80,12 +80,12 @@ Findings checkConditions(const CheckInput& in)
 Findings checkActivations(const CheckInput& in)
 {
     return eachNode(
-        in, QStringLiteral("No node has an obsolete activation file"),
+        in, Text::tr("No node has an obsolete activation file"),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             for (const Condition& condition : self.conditions) {
                 if (condition.id == QLatin1String("obsolete-activation")) {
                     return failed(
-                        QStringLiteral("%1 reports: %2").arg(in.nameOf(node.id), condition.text));
+                        Text::tr("%1 reports: %2").arg(in.nameOf(node.id), condition.text));
                 }
             }
             return std::nullopt;
@@ -95,21 +95,21 @@ Findings checkActivations(const CheckInput& in)
 Findings checkVerification(const CheckInput& in)
 {
     return eachNode(
-        in, QStringLiteral("Nothing installed waits for, or failed, its verification"),
+        in, Text::tr("Nothing installed waits for, or failed, its verification"),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             const QString& state = self.verification;
             if (state == QLatin1String("failed")) {
-                return failed(QStringLiteral("On %1 the verification of what was installed failed")
+                return failed(Text::tr("On %1 the verification of what was installed failed")
                                   .arg(in.nameOf(node.id)));
             }
             if (state == QLatin1String("running")) {
-                return failed(QStringLiteral("On %1 the verification is still running")
+                return failed(Text::tr("On %1 the verification is still running")
                                   .arg(in.nameOf(node.id)));
             }
             const bool isGood = state.isEmpty() || state == QLatin1String("passed")
                                 || state == QLatin1String("none");
             if (!isGood) {
-                return unknown(QStringLiteral("%1 says \"%2\" of its verification")
+                return unknown(Text::tr("%1 says \"%2\" of its verification")
                                    .arg(in.nameOf(node.id), state));
             }
             return std::nullopt;
@@ -123,29 +123,29 @@ Findings checkVersions(const CheckInput& in)
                                      : QString());
     const Version target = in.context.targetVersion;
     if (target.isNull()) {
-        return {unknown(QStringLiteral("The version to go to is not known"))};
+        return {unknown(Text::tr("The version to go to is not known"))};
     }
     return eachNode(
-        in, QStringLiteral("Every node can go to %1").arg(target.toString()),
+        in, Text::tr("Every node can go to %1").arg(target.toString()),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             const QString name = in.nameOf(node.id);
             const QString runs = self.version.toString();
             if (self.version.isNull()) {
-                return unknown(QStringLiteral("%1 does not say its version").arg(name));
+                return unknown(Text::tr("%1 does not say its version").arg(name));
             }
             if (self.version == target) {
                 return std::nullopt;
             }
             if (in.isDone(node.id)) {
-                return failed(QStringLiteral("%1 was upgraded, but runs %2 and not %3")
+                return failed(Text::tr("%1 was upgraded, but runs %2 and not %3")
                                   .arg(name, runs, target.toString()));
             }
             if (self.version > target && in.number("downgrade") == 0) {
                 return failed(
-                    QStringLiteral("%1 runs %2, newer than %3").arg(name, runs, target.toString()));
+                    Text::tr("%1 runs %2, newer than %3").arg(name, runs, target.toString()));
             }
             if (!supportsPath(paths, self.version, target)) {
-                return failed(QStringLiteral("%1 runs %2; no tested path leads to %3")
+                return failed(Text::tr("%1 runs %2; no tested path leads to %3")
                                   .arg(name, runs, target.toString()));
             }
             return std::nullopt;
@@ -155,7 +155,7 @@ Findings checkVersions(const CheckInput& in)
 Findings checkStaged(const CheckInput& in)
 {
     if (!in.context.package) {
-        return {unknown(QStringLiteral("No package is chosen"))};
+        return {unknown(Text::tr("No package is chosen"))};
     }
     const auto isNeeded = [&in](const NodeRecord& node) {
         return node.last && !in.isWorker(node) && !in.isDone(node.id)
@@ -164,9 +164,9 @@ Findings checkStaged(const CheckInput& in)
     const bool isAnyNeeded = std::ranges::any_of(in.snapshot.nodes, isNeeded);
     return eachNode(
         in,
-        isAnyNeeded ? QStringLiteral("Every node holds %1 and has verified it")
+        isAnyNeeded ? Text::tr("Every node holds %1 and has verified it")
                           .arg(in.context.package->value)
-                    : QStringLiteral("No node needs %1: each runs %2 already")
+                    : Text::tr("No node needs %1: each runs %2 already")
                           .arg(in.context.package->value, in.context.targetVersion.toString()),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             if (!isNeeded(node)) {
@@ -185,20 +185,20 @@ Findings checkDisk(const CheckInput& in)
     const qint64 copies = in.number("package-copies");
     const qint64 base = in.number("bytes-min") + copies * in.context.packageBytes;
     return eachNode(
-        in, QStringLiteral("Every node has at least %1 free").arg(toBytesText(base)),
+        in, Text::tr("Every node has at least %1 free").arg(toBytesText(base)),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             if (in.isDone(node.id)) {
                 return std::nullopt;
             }
             if (!self.diskFreeBytes) {
-                return unknown(QStringLiteral("%1 does not say how much space is free")
+                return unknown(Text::tr("%1 does not say how much space is free")
                                    .arg(in.nameOf(node.id)));
             }
             // Free space already reflects a staged package; others still need room.
             const bool isStaged = in.context.package && stagedOf(self, in.context) != nullptr;
             const qint64 needed = base + (isStaged ? 0 : in.context.packageBytes);
             if (*self.diskFreeBytes < needed) {
-                return failed(QStringLiteral("%1 has %2 free, %3 needed")
+                return failed(Text::tr("%1 has %2 free, %3 needed")
                                   .arg(in.nameOf(node.id), toBytesText(*self.diskFreeBytes),
                                        toBytesText(needed)));
             }

@@ -33,12 +33,12 @@ std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
         if (path.has(word("via"))) {
             out.back().via = path.version(word("via"));
             if (!out.back().to.contains(out.back().via)) {
-                path.reject(word("via"), QStringLiteral("must be within the range of to"));
+                path.reject(word("via"), Text::tr("must be within the range of to"));
             }
         }
     }
     if (out.empty() || out.size() > kListMax) {
-        in.reject(word("versions"), QStringLiteral("must have 1 to %1 entries").arg(kListMax));
+        in.reject(word("versions"), Text::tr("must have 1 to %1 entries").arg(kListMax));
     }
     return out;
 }
@@ -53,11 +53,11 @@ std::vector<ObligationSpec> readObligations(yaml::Report& report, yaml::MapReade
         out.push_back(ObligationSpec{one.idText(word("id")), one.text(word("title")),
                                      detail::optionalText(one, "if-connection-lost")});
         if (!seen.insert(out.back().id).second) {
-            one.reject(word("id"), QStringLiteral("\"%1\" is given twice").arg(out.back().id));
+            one.reject(word("id"), Text::tr("\"%1\" is given twice").arg(out.back().id));
         }
     }
     if (out.size() > kListMax) {
-        in.reject(word("obligations"), QStringLiteral("more than %1 entries").arg(kListMax));
+        in.reject(word("obligations"), Text::tr("more than %1 entries").arg(kListMax));
     }
     return out;
 }
@@ -89,12 +89,12 @@ std::vector<ParameterSpec> readParameters(yaml::Report& report, yaml::MapReader&
         spec.title = one.text(word("title"));
         spec.defaultValue = readDefault(one, spec.type);
         if (!seen.insert(spec.id).second) {
-            one.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(spec.id));
+            one.reject(word("id"), Text::tr("\"%1\" is taken").arg(spec.id));
         }
         out.push_back(std::move(spec));
     }
     if (out.size() > kListMax) {
-        in.reject(word("parameters"), QStringLiteral("more than %1 entries").arg(kListMax));
+        in.reject(word("parameters"), Text::tr("more than %1 entries").arg(kListMax));
     }
     return out;
 }
@@ -109,7 +109,7 @@ std::map<QString, QString> readNumbers(yaml::Report& report, yaml::MapReader& ch
         return out;
     }
     if (known.isEmpty()) {
-        check.reject(word("parameters"), QStringLiteral("the check \"%1\" has none").arg(id));
+        check.reject(word("parameters"), Text::tr("the check \"%1\" has none").arg(id));
         return out;
     }
     yaml::MapReader in(report, node, check.path(word("parameters")), known);
@@ -138,7 +138,7 @@ std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in)
         spec.beforeEachNode = one.flagOr(word("before-each-node"), true);
         spec.parameters = readNumbers(report, one, spec.id);
         if (!seen.insert(spec.id).second) {
-            one.reject(word("id"), QStringLiteral("\"%1\" is given twice").arg(spec.id));
+            one.reject(word("id"), Text::tr("\"%1\" is given twice").arg(spec.id));
         }
         out.push_back(std::move(spec));
     }
@@ -163,7 +163,7 @@ QStringList readCapabilities(yaml::MapReader& in)
     const QStringList names = in.texts(word("capabilities"));
     for (const QString& name : names) {
         if (!actWords().contains(name)) {
-            in.reject(word("capabilities"), QStringLiteral("\"%1\" is not known; it may be %2")
+            in.reject(word("capabilities"), Text::tr("\"%1\" is not known; it may be %2")
                                                 .arg(name.left(60), yaml::oneOf(actWords())));
         }
     }
@@ -174,7 +174,7 @@ void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
 {
     yaml::MapReader users(report, in.map(word("users")), word("users"), field::users());
     if (!users.has(word("cut-off"))) {
-        users.reject(word("cut-off"), QStringLiteral("missing; it must be true or false"));
+        users.reject(word("cut-off"), Text::tr("missing; it must be true or false"));
     }
     procedure.cutsUsersOff = users.flagOr(word("cut-off"), false);
     procedure.userImpact = users.text(word("impact"));
@@ -191,7 +191,7 @@ QString readReference(yaml::MapReader& in, const QString& key, ParameterType typ
     const QString id = value->text.mid(1);
     const auto found = std::ranges::find(head.parameters, id, &ParameterSpec::id);
     if (found == head.parameters.end() || found->type != type) {
-        in.reject(key, QStringLiteral("\"%1\" must be a parameter of the type %2")
+        in.reject(key, Text::tr("\"%1\" must be a parameter of the type %2")
                            .arg(id.left(60), parameterTypeWords().at(int(type))));
     }
     return id;
@@ -245,7 +245,7 @@ void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
         == word("warn");
     out.sourceFrom = readReference(in, word("from"), ParameterType::Text, out);
     if (in.has(word("from")) && out.sourceFrom.isEmpty()) {
-        in.reject(word("from"), QStringLiteral("must name a parameter, such as $running-version"));
+        in.reject(word("from"), Text::tr("must name a parameter, such as $running-version"));
     }
     if (in.has(word("former-sha256"))) {
         constexpr int kDigestBytes = 32;
@@ -279,12 +279,12 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
         out.stabilisation = in.durationOr(word("stabilisation"), out.stabilisation);
     }
     if (out.stabilisation < kStabilisationMin || out.stabilisation > kStabilisationMax) {
-        in.reject(word("stabilisation"), QStringLiteral("must be 10 s to 60 min"));
+        in.reject(word("stabilisation"), Text::tr("must be 10 s to 60 min"));
     }
     out.targetFrom = readReference(in, word("target"), ParameterType::Text, out);
     if (in.has(word("target")) && (out.targetFrom.isEmpty() || out.needsPackage)) {
         in.reject(word("target"),
-                  QStringLiteral(
+                  Text::tr(
                       "must name a parameter, such as $version, and needs-package must be false"));
     }
     readMethod(report, in, out);
@@ -313,8 +313,8 @@ Result<std::vector<Procedure>> loadFolder(const QString& folder, const QString& 
     if (names.size() > kFilesMax) {
         return fail(
             ErrorKind::Validation, word("too-many-procedures"),
-            QStringLiteral("%1 has more than %2 procedures").arg(shownFolder).arg(kFilesMax),
-            QStringLiteral("Keep only those in use in this folder"));
+            Text::tr("%1 has more than %2 procedures").arg(shownFolder).arg(kFilesMax),
+            Text::tr("Keep only those in use in this folder"));
     }
     for (const QString& name : names) {
         auto read = readFile(QDir(folder).filePath(name),
@@ -337,7 +337,7 @@ Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& file
     if (!root) {
         return fail(root.error());
     }
-    yaml::Report report{fileName, code, QStringLiteral("Correct the file at this place"),
+    yaml::Report report{fileName, code, Text::tr("Correct the file at this place"),
                         std::nullopt};
     Procedure procedure = readProcedure(report, *root, systems);
     if (report.error) {
@@ -363,8 +363,8 @@ Result<std::vector<Procedure>> loadProcedures(const QString& folder)
         });
         if (isTaken) {
             return fail(ErrorKind::Validation, word("procedure-id-taken"),
-                        QStringLiteral("Two procedures have the id \"%1\"").arg(procedure.id.value),
-                        QStringLiteral("Give the copy in %1 an id of its own").arg(folder));
+                        Text::tr("Two procedures have the id \"%1\"").arg(procedure.id.value),
+                        Text::tr("Give the copy in %1 an id of its own").arg(folder));
         }
         all->push_back(std::move(procedure));
     }

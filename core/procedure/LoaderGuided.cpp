@@ -28,7 +28,7 @@ QString readExpression(yaml::MapReader& in, const char* key)
     QString text = optionalText(in, key);
     if (const QRegularExpression expression(text); !expression.isValid()) {
         in.reject(word(key),
-                  QStringLiteral("is not a regular expression: %1").arg(expression.errorString()));
+                  Text::tr("is not a regular expression: %1").arg(expression.errorString()));
     }
     return text;
 }
@@ -56,11 +56,11 @@ std::vector<ValueSpec> readValues(yaml::Report& report, yaml::MapReader& in, con
         out.push_back(
             {one.idText(word("id")), one.text(word("title")), readExpression(one, "format")});
         if (!taken.insert(out.back().id).second || isKnownAtPlanning(out.back().id, head, system)) {
-            one.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(out.back().id));
+            one.reject(word("id"), Text::tr("\"%1\" is taken").arg(out.back().id));
         }
     }
     if (out.size() > kValuesMax) {
-        in.reject(word("values"), QStringLiteral("more than %1 entries").arg(kValuesMax));
+        in.reject(word("values"), Text::tr("more than %1 entries").arg(kValuesMax));
     }
     return out;
 }
@@ -68,9 +68,9 @@ std::vector<ValueSpec> readValues(yaml::Report& report, yaml::MapReader& in, con
 void GuidedReader::checkUse(yaml::MapReader& in, const char* key, const QString& id) const
 {
     if (std::ranges::count(m_head.values, id, &ValueSpec::id) == 0) {
-        in.reject(word(key), QStringLiteral("\"%1\" is not in values").arg(id.left(60)));
+        in.reject(word(key), Text::tr("\"%1\" is not in values").arg(id.left(60)));
     } else if (!m_captured.contains(id)) {
-        in.reject(word(key), QStringLiteral("uses \"%1\" before a step has captured it").arg(id));
+        in.reject(word(key), Text::tr("uses \"%1\" before a step has captured it").arg(id));
     }
 }
 
@@ -83,9 +83,9 @@ void GuidedReader::checkTexts(yaml::MapReader& in) const
                 continue;
             }
             if (std::ranges::count(m_head.values, name, &ValueSpec::id) == 0) {
-                in.reject(word(key), QStringLiteral("\"{%1}\" is not in parameters").arg(name));
+                in.reject(word(key), Text::tr("\"{%1}\" is not in parameters").arg(name));
             } else if (word(key) == word("title") || word(key) == word("link")) {
-                in.reject(word(key), QStringLiteral("must not contain a captured value"));
+                in.reject(word(key), Text::tr("must not contain a captured value"));
             }
             checkUse(in, key, name);
         }
@@ -100,7 +100,7 @@ void GuidedReader::readProof(yaml::MapReader& in, StepTemplate& step) const
         step.proof = m_system->actions.at(name);
     } else if (!name.isEmpty()) {
         in.reject(word("proof"),
-                  QStringLiteral("must name an action of this system that has only a check"));
+                  Text::tr("must name an action of this system that has only a check"));
     }
 }
 
@@ -111,15 +111,15 @@ void GuidedReader::readGuide(yaml::MapReader& in, StepTemplate& step) const
              in.flagOr(word("restarts"), false)};
     if (!guide.link.isEmpty() && !guide.link.startsWith(word("https://"))
         && !guide.link.startsWith(word("http://"))) {
-        in.reject(word("link"), QStringLiteral("must start with https:// or http://"));
+        in.reject(word("link"), Text::tr("must start with https:// or http://"));
     }
     if (guide.installs.value_or(false) && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {
         in.reject(
             word("installs"),
-            QStringLiteral("installs a version, so the procedure needs a package or a target"));
+            Text::tr("installs a version, so the procedure needs a package or a target"));
     }
     if (guide.restarts && !step.takesNodeAway) {
-        in.reject(word("restarts"), QStringLiteral("needs takes-node-away: true"));
+        in.reject(word("restarts"), Text::tr("needs takes-node-away: true"));
     }
     if (m_system != nullptr && !guide.installs && step.when == When::NotOnTarget) {
         guide.installs = step.takesNodeAway && !guide.restarts;
@@ -135,13 +135,13 @@ void GuidedReader::readCapture(yaml::MapReader& in, StepTemplate& step)
     if (!step.data.pattern.isEmpty()
         && (command == nullptr || step.data.capture.isEmpty()
             || QRegularExpression(step.data.pattern).captureCount() < 1)) {
-        in.reject(word("pattern"), QStringLiteral("needs a group, and a run step with capture"));
+        in.reject(word("pattern"), Text::tr("needs a group, and a run step with capture"));
     }
     if (step.data.capture.isEmpty()) {
         return;
     }
     if (command == nullptr && step.kind != StepKind::Manual) {
-        in.reject(word("capture"), QStringLiteral("only for run and manual"));
+        in.reject(word("capture"), Text::tr("only for run and manual"));
     }
     m_captured.insert(step.data.capture);
     checkUse(in, "capture", step.data.capture);

@@ -74,7 +74,7 @@ void LoaderRules::leave(BlockKind kind, yaml::Report& report, const yaml::Node& 
     } else if (kind == m_span) {
         if (!m_spanEnded) {
             report.reject(at.line, at.column, path,
-                          QStringLiteral("must end with a wait-all-ready that is always done"));
+                          Text::tr("must end with a wait-all-ready that is always done"));
         }
         m_span.reset();
     }
@@ -90,17 +90,17 @@ void LoaderRules::followOutage(yaml::MapReader& in, const StepTemplate& step)
         m_stops.insert(*step.opensObligation);
     } else if (takesNodeAway(step) && !step.closesObligation && !installsVersion(step)
                && !restartsNode(step)) {
-        refuse(QStringLiteral("stops something during an outage, so it must open an obligation"));
+        refuse(Text::tr("stops something during an outage, so it must open an obligation"));
     }
     if (step.kind == StepKind::Gate || step.kind == StepKind::Checks) {
-        refuse(QStringLiteral("cannot pass during an outage; put it before the block"));
+        refuse(Text::tr("cannot pass during an outage; put it before the block"));
     } else if (step.kind == StepKind::WaitBack && m_starts) {
-        refuse(QStringLiteral(
+        refuse(Text::tr(
             "waits for one node before the others are started; put it in a later block"));
     } else if (step.kind == StepKind::WaitAllReady && m_each != 0) {
-        refuse(QStringLiteral("must be the last step of the outage, outside of on-nodes"));
+        refuse(Text::tr("must be the last step of the outage, outside of on-nodes"));
     } else if (step.kind == StepKind::WaitAllReady && !m_stops.empty()) {
-        refuse(QStringLiteral("waits while the obligation \"%1\" is still open")
+        refuse(Text::tr("waits while the obligation \"%1\" is still open")
                    .arg(*m_stops.begin()));
     }
 }
@@ -111,13 +111,13 @@ void LoaderRules::followSpread(yaml::MapReader& in, const StepTemplate& step)
         && (step.kind == StepKind::Gate || step.kind == StepKind::Checks
             || step.kind == StepKind::WaitBack || takesNodeAway(step))) {
         in.reject(word("do"),
-                  QStringLiteral("cannot be done while the product upgrades the other nodes"));
+                  Text::tr("cannot be done while the product upgrades the other nodes"));
     } else if (takesNodeAway(step) && !installsVersion(step)) {
         in.reject(word("do"),
-                  QStringLiteral("must install, because it takes the node away in a spread"));
+                  Text::tr("must install, because it takes the node away in a spread"));
     } else if (step.kind == StepKind::WaitAllReady && !m_out) {
         in.reject(word("do"),
-                  QStringLiteral("must follow a step that installs and takes the node away"));
+                  Text::tr("must follow a step that installs and takes the node away"));
     }
     followNode(in, step);
 }
@@ -127,14 +127,14 @@ void LoaderRules::leaveEach(yaml::Report& report, const yaml::Node& at, const QS
     if (m_out) {
         report.reject(
             at.line, at.column, path,
-            QStringLiteral("takes a node away and does not wait for it: the last such step "
+            Text::tr("takes a node away and does not wait for it: the last such step "
                            "needs a wait-back after it that is always done"));
     }
     for (const auto& [id, opener] : m_opened) {
         if (opener == m_each && m_closed.count(id) == 0) {
             report.reject(
                 at.line, at.column, path,
-                QStringLiteral(
+                Text::tr(
                     "opens the obligation \"%1\" for each node, so it has to close it too")
                     .arg(id));
         }
@@ -142,7 +142,7 @@ void LoaderRules::leaveEach(yaml::Report& report, const yaml::Node& at, const QS
     if (!m_owed.isEmpty()) {
         report.reject(
             at.line, at.column, path,
-            QStringLiteral("switches something off on each node: \"%1\" has to follow it, "
+            Text::tr("switches something off on each node: \"%1\" has to follow it, "
                            "and always be done")
                 .arg(m_owed.first()));
     }
@@ -158,19 +158,19 @@ void LoaderRules::readObligation(yaml::MapReader& in, const QString& key, StepTe
     const QString id = in.idText(key);
     const auto opened = m_opened.find(id);
     if (!knowsObligation(id)) {
-        in.reject(key, QStringLiteral("\"%1\" is not in obligations").arg(id.left(60)));
+        in.reject(key, Text::tr("\"%1\" is not in obligations").arg(id.left(60)));
     } else if (!opens && opened == m_opened.end()) {
-        in.reject(key, QStringLiteral("\"%1\" is closed before it is opened").arg(id));
+        in.reject(key, Text::tr("\"%1\" is closed before it is opened").arg(id));
     } else if (opened != m_opened.end() && (opened->second == kOnNodes) != (m_each == kOnNodes)) {
         in.reject(
             key,
-            QStringLiteral("\"%1\" must be both opened and closed in on-nodes blocks").arg(id));
+            Text::tr("\"%1\" must be both opened and closed in on-nodes blocks").arg(id));
     } else if (!opens && !step.data.onlyIf.isEmpty()) {
-        in.reject(key, QStringLiteral("must not depend on a captured value"));
+        in.reject(key, Text::tr("must not depend on a captured value"));
     } else if (opened != m_opened.end() && opened->second != m_each
                && (opened->second != 0 || m_each != 0)) {
         in.reject(key,
-                  QStringLiteral("\"%1\" has to be opened and closed in the same each, or both "
+                  Text::tr("\"%1\" has to be opened and closed in the same each, or both "
                                  "outside of any")
                       .arg(id));
     }
@@ -192,7 +192,7 @@ void LoaderRules::followNode(yaml::MapReader& in, const StepTemplate& step)
     } else if (takesNodeAway(step)) {
         if (!m_asked) {
             in.reject(word("do"),
-                      QStringLiteral("takes the node away, and no gate stands before it"));
+                      Text::tr("takes the node away, and no gate stands before it"));
         }
         m_out = true;
     }
@@ -206,7 +206,7 @@ void LoaderRules::followSwitches(yaml::MapReader& in, const StepTemplate& step)
     if (stop != nullptr && servesUsers(stop->service)) {
         if (!m_head.cutsUsersOff) {
             in.reject(word("do"),
-                      QStringLiteral("cuts the users of %1 off, and users: cut-off is not true")
+                      Text::tr("cuts the users of %1 off, and users: cut-off is not true")
                           .arg(stop->service));
         }
         m_owed.append(word("start-service ") + stop->service);
@@ -224,7 +224,7 @@ void LoaderRules::add(yaml::MapReader& in, StepTemplate& step)
     readObligation(in, word("closes"), step);
     if (m_span && m_spanEnded) {
         in.reject(word("do"),
-                  QStringLiteral("follows the wait-all-ready that must end this block"));
+                  Text::tr("follows the wait-all-ready that must end this block"));
     }
     if (m_span == BlockKind::Outage) {
         followOutage(in, step);
@@ -236,12 +236,12 @@ void LoaderRules::add(yaml::MapReader& in, StepTemplate& step)
     } else if (m_each == 0 && step.guide.installs.value_or(false)
                && step.when != When::NotOnTarget) {
         in.reject(word("installs"),
-                  QStringLiteral("needs an each, on-nodes, outage or spread block"));
+                  Text::tr("needs an each, on-nodes, outage or spread block"));
     }
     if (m_span && step.kind == StepKind::WaitAllReady) {
         m_spanEnded = true;
         if (!isAlwaysDone(step)) {
-            in.reject(word("do"), QStringLiteral("ends this block, so it must always be done"));
+            in.reject(word("do"), Text::tr("ends this block, so it must always be done"));
         }
     }
 }
@@ -251,10 +251,10 @@ void LoaderRules::finish(yaml::Report& report, const yaml::Node& list) const
     for (const ObligationSpec& known : m_head.obligations) {
         if (m_opened.count(known.id) == 0) {
             report.reject(list.line, list.column, word("steps"),
-                          QStringLiteral("no step opens the obligation \"%1\"").arg(known.id));
+                          Text::tr("no step opens the obligation \"%1\"").arg(known.id));
         } else if (m_closed.count(known.id) == 0) {
             report.reject(list.line, list.column, word("steps"),
-                          QStringLiteral("no step closes the obligation \"%1\"").arg(known.id));
+                          Text::tr("no step closes the obligation \"%1\"").arg(known.id));
         }
     }
 }

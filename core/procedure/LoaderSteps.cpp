@@ -97,9 +97,9 @@ bool StepReader::isParameter(yaml::MapReader& in, const QString& key, ParameterT
     const QString id = value->text.mid(1);
     const ParameterSpec* known = parameter(id);
     if (known == nullptr) {
-        in.reject(key, QStringLiteral("\"%1\" is not in parameters").arg(id.left(60)));
+        in.reject(key, Text::tr("\"%1\" is not in parameters").arg(id.left(60)));
     } else if (known->type != type) {
-        in.reject(key, QStringLiteral("the parameter \"%1\" is of another type").arg(id));
+        in.reject(key, Text::tr("the parameter \"%1\" is of another type").arg(id));
     }
     step.fromParameters[key] = id;
     return true;
@@ -112,7 +112,7 @@ QString StepReader::parameterNamed(yaml::MapReader& in, const QString& key)
     }
     const QString id = in.idText(key);
     if (parameter(id) == nullptr) {
-        in.reject(key, QStringLiteral("\"%1\" is not in parameters").arg(id.left(60)));
+        in.reject(key, Text::tr("\"%1\" is not in parameters").arg(id.left(60)));
     }
     return id;
 }
@@ -147,7 +147,7 @@ std::optional<Act> StepReader::drain(yaml::MapReader& in, StepTemplate& step)
 std::optional<Act> StepReader::command(yaml::MapReader& in)
 {
     if (m_system == nullptr) {
-        in.reject(word("do"), QStringLiteral("needs a system that has a definition"));
+        in.reject(word("do"), Text::tr("needs a system that has a definition"));
         return std::nullopt;
     }
     QStringList names;
@@ -162,13 +162,13 @@ std::optional<Act> StepReader::command(yaml::MapReader& in)
     const bool usesFile = mentionsVariable(action.run.text, word("package"))
                           || mentionsVariable(action.run.text, word("package_dir"));
     if (usesFile && !m_head.needsPackage) {
-        in.reject(word("action"), QStringLiteral("needs a package, but needs-package is false"));
+        in.reject(word("action"), Text::tr("needs a package, but needs-package is false"));
     } else if (action.installs && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {
         in.reject(
             word("action"),
-            QStringLiteral("installs a version, so the procedure needs a package or a target"));
+            Text::tr("installs a version, so the procedure needs a package or a target"));
     } else if (!action.backup.isEmpty() && !m_head.wantsBackup) {
-        in.reject(word("action"), QStringLiteral("takes a backup, so wants-backup must be true"));
+        in.reject(word("action"), Text::tr("takes a backup, so wants-backup must be true"));
     }
     return action;
 }
@@ -192,7 +192,7 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     const bool wantsService = name == word("start-service") || name == word("stop-service");
     const auto only = [&in](const QString& key, bool isAllowed, const char* where) {
         if (in.has(key) && !isAllowed) {
-            in.reject(key, QStringLiteral("only for ") + word(where));
+            in.reject(key, Text::tr("only for ") + word(where));
         }
     };
     only(word("service"), wantsService, "start-service and stop-service");
@@ -209,7 +209,7 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     }
     if (kind == StepKind::Act && m_system != nullptr) {
         in.reject(word("do"),
-                  QStringLiteral("must be run, with the name of an action of this system"));
+                  Text::tr("must be run, with the name of an action of this system"));
     }
     if (name == word("drain")) {
         return drain(in, step);
@@ -226,7 +226,7 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     } else if (name == word("install-package") || name == word("stage-package")) {
         object[word("package")] = QString(); // the planner fills it in
         if (!m_head.needsPackage) {
-            in.reject(word("do"), QStringLiteral("needs a package, but needs-package is false"));
+            in.reject(word("do"), Text::tr("needs a package, but needs-package is false"));
         }
     }
     auto read = actFromJson(object);
@@ -237,24 +237,24 @@ void StepReader::refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, 
 {
     if (!place.hasNode && isAboutNode(step)) {
         in.reject(word("do"),
-                  QStringLiteral("is about one node: it may only stand in each or on-one"));
+                  Text::tr("is about one node: it may only stand in each or on-one"));
     }
     if (!place.hasNode && step.when != When::Always) {
-        in.reject(word("when"), QStringLiteral("is judged on a node: only in each or on-one"));
+        in.reject(word("when"), Text::tr("is judged on a node: only in each or on-one"));
     }
     if (!place.hasNode && !(step.data.ifFact + step.data.unlessFact).isEmpty()) {
         in.reject(word("do"),
-                  QStringLiteral("depends on a fact of a node, so it needs a block with nodes"));
+                  Text::tr("depends on a fact of a node, so it needs a block with nodes"));
     }
     if ((step.takesNodeAway || (step.act && takesVoterAway(*step.act))) && !place.inEach
         && !place.inOutage && !place.inSpread) {
-        in.reject(word("do"), QStringLiteral("takes a voter away: it may only stand in each"));
+        in.reject(word("do"), Text::tr("takes a voter away: it may only stand in each"));
     }
     if (step.warnAfter >= step.limit && step.warnAfter.count() > 0) {
-        in.reject(word("warn-after"), QStringLiteral("must be shorter than limit"));
+        in.reject(word("warn-after"), Text::tr("must be shorter than limit"));
     }
     if (step.limit.count() == 0) {
-        in.reject(word("limit"), QStringLiteral("must be longer than 0 s"));
+        in.reject(word("limit"), Text::tr("must be longer than 0 s"));
     }
 }
 
@@ -281,7 +281,7 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     m_rules.add(in, step);
     if (++m_count > kStepsMax) {
         in.reject(word("do"),
-                  QStringLiteral("the procedure has more than %1 steps").arg(kStepsMax));
+                  Text::tr("the procedure has more than %1 steps").arg(kStepsMax));
     }
     return step;
 }
@@ -292,7 +292,7 @@ void StepReader::fill(Block& block, const yaml::Node& list, const Place& place)
 {
     if (list.items.empty()) {
         m_report.reject(list.line, list.column, place.path,
-                        QStringLiteral("must have at least one step"));
+                        Text::tr("must have at least one step"));
     }
     for (std::size_t at = 0; at < list.items.size() && !m_report.error; ++at) {
         const yaml::Node& item = list.items[at];
@@ -317,7 +317,7 @@ QString StepReader::nodeParameter(yaml::MapReader& in, const QString& key)
     const QString text = in.textOr(key, {});
     const ParameterSpec* known = text.startsWith(u'$') ? parameter(text.mid(1)) : nullptr;
     if (!text.isEmpty() && (known == nullptr || known->type != ParameterType::Text)) {
-        in.reject(key, QStringLiteral("must name a text parameter, such as $primary"));
+        in.reject(key, Text::tr("must name a text parameter, such as $primary"));
     }
     return text.mid(1);
 }
@@ -347,16 +347,16 @@ void StepReader::refuseNesting(const yaml::Entry& entry, BlockKind kind, const P
     };
     if (place.inOutage) {
         if (kind != BlockKind::OnNodes || place.hasNode) {
-            refuse(QStringLiteral("an outage may contain only steps and on-nodes blocks"));
+            refuse(Text::tr("an outage may contain only steps and on-nodes blocks"));
         }
     } else if (place.depth > kBlockDepthMax) {
-        refuse(QStringLiteral("a repeat may not stand inside another"));
+        refuse(Text::tr("a repeat may not stand inside another"));
     } else if (place.depth > 0 && kind != BlockKind::Repeat) {
-        refuse(QStringLiteral("inside a block only repeat may stand"));
+        refuse(Text::tr("inside a block only repeat may stand"));
     } else if (kind == BlockKind::Repeat && !place.inEach) {
-        refuse(QStringLiteral("repeat may only stand in each"));
+        refuse(Text::tr("repeat may only stand in each"));
     } else if (kind == BlockKind::Outage && (!m_head.cutsUsersOff || m_system == nullptr)) {
-        refuse(QStringLiteral("needs users: cut-off: true, and a system that has a definition"));
+        refuse(Text::tr("needs users: cut-off: true, and a system that has a definition"));
     }
 }
 
@@ -372,7 +372,7 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
         const yaml::Entry& second = item.entries[1];
         m_report.reject(
             second.line, second.column, in.path(second.key),
-            QStringLiteral(
+            Text::tr(
                 "a block has one of once, each, on-one or repeat, and nothing beside it"));
     }
     refuseNesting(entry, out.kind, place, inner.path);
@@ -409,14 +409,14 @@ std::vector<Block> StepReader::topBlocks(const yaml::Node& list)
         const Place place{QStringLiteral("steps[%1]").arg(at)};
         if (!isBlock(item)) {
             m_report.reject(item.line, item.column, place.path,
-                            QStringLiteral("must be a block: ") + yaml::oneOf(field::block()));
+                            Text::tr("must be a block: ") + yaml::oneOf(field::block()));
             break;
         }
         out.push_back(block(item, place));
     }
     if (list.items.empty()) {
         m_report.reject(list.line, list.column, word("steps"),
-                        QStringLiteral("must have at least one block"));
+                        Text::tr("must have at least one block"));
     }
     m_rules.finish(m_report, list);
     return out;

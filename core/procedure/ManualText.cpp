@@ -16,7 +16,7 @@ act::Manual manualFor(const Act& act, const QString& where, SystemKind system)
     const ActInfo& info = infoOf(act);
     const bool byScript =
         system == SystemKind::Cm && std::holds_alternative<act::InstallPackage>(act);
-    const QString at = where.isEmpty() ? QStringLiteral("one ready node") : where;
+    const QString at = where.isEmpty() ? Text::tr("one ready node") : where;
     return {actText(byScript ? kUpgradeScript : info.instructions, act, at),
             actText(info.question, act, at)};
 }

@@ -14,8 +14,8 @@ Result<bool> factOf(const NodeRecord& node, const QString& name)
 {
     if (!node.last || !node.last->self.facts.contains(name)) {
         return refuse("nodes-unknown",
-                      QStringLiteral("%1 does not report the fact \"%2\"").arg(node.id.value, name),
-                      QStringLiteral("Make sure that the node can be polled, then plan again"));
+                      Text::tr("%1 does not report the fact \"%2\"").arg(node.id.value, name),
+                      Text::tr("Make sure that the node can be polled, then plan again"));
     }
     return isAffirmative(node.last->self.facts.at(name));
 }
@@ -28,9 +28,9 @@ Result<bool> hasRole(const NodeRecord& node, const QString& role)
     if (!has && (!node.isReachable() || node.last->self.state != NodeState::Ready)) {
         return refuse(
             "nodes-unknown",
-            QStringLiteral("%1 is not ready, so it is not known whether it has the role \"%2\"")
+            Text::tr("%1 is not ready, so it is not known whether it has the role \"%2\"")
                 .arg(node.id.value, role),
-            QStringLiteral("Bring the node back, then plan again"));
+            Text::tr("Bring the node back, then plan again"));
     }
     return has;
 }
@@ -56,8 +56,8 @@ Result<NodeId> nodeNamedBy(const QString& parameter, const ParameterValues& valu
     }
     return fail(
         ErrorKind::Validation, QStringLiteral("bad-parameter"),
-        QStringLiteral("The parameter \"%1\" must name a node of this cluster").arg(parameter),
-        QStringLiteral("Choose one of %1").arg(known.join(QStringLiteral(", "))));
+        Text::tr("The parameter \"%1\" must name a node of this cluster").arg(parameter),
+        Text::tr("Choose one of %1").arg(known.join(QStringLiteral(", "))));
 }
 
 Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan,
@@ -82,9 +82,9 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
     if (nodes.empty() && !choice.isOptional) {
         return refuse(
             "wrong-cluster",
-            QStringLiteral("%1 needs a node that reports \"%2\", and there is none")
+            Text::tr("%1 needs a node that reports \"%2\", and there is none")
                 .arg(plan.procedureTitle, choice.role.isEmpty() ? choice.fact : choice.role),
-            QStringLiteral("Connect every node of the cluster, or choose another procedure"));
+            Text::tr("Connect every node of the cluster, or choose another procedure"));
     }
     return nodes;
 }
@@ -94,12 +94,12 @@ Result<QString> unmetRequirement(const Requirements& needs, const ClusterSnapsho
 {
     const auto count = std::ssize(snapshot.nodes);
     if (count > 0 && count < needs.nodesMin) {
-        return QStringLiteral("it needs at least %1 nodes, and the cluster has %2")
+        return Text::tr("it needs at least %1 nodes, and the cluster has %2")
             .arg(needs.nodesMin)
             .arg(count);
     }
     if (needs.nodesMax && count > *needs.nodesMax) {
-        return QStringLiteral("the cluster has %1 nodes, and the maximum is %2")
+        return Text::tr("the cluster has %1 nodes, and the maximum is %2")
             .arg(count)
             .arg(*needs.nodesMax);
     }
@@ -107,7 +107,7 @@ Result<QString> unmetRequirement(const Requirements& needs, const ClusterSnapsho
         return hasRole(node, needs.role).value_or(false);
     };
     if (!needs.role.isEmpty() && std::ranges::none_of(snapshot.nodes, reportsRole)) {
-        return QStringLiteral("no node reports the role \"%1\"").arg(needs.role);
+        return Text::tr("no node reports the role \"%1\"").arg(needs.role);
     }
     for (const NodeRecord& node : snapshot.nodes) {
         for (const auto& [name, wanted] :
@@ -117,7 +117,7 @@ Result<QString> unmetRequirement(const Requirements& needs, const ClusterSnapsho
                 return fail(fact.error());
             }
             if (*fact != wanted) {
-                return QStringLiteral("%1 reports \"%2\" as %3")
+                return Text::tr("%1 reports \"%2\" as %3")
                     .arg(node.id.value, name, node.last->self.facts.at(name));
             }
         }
@@ -152,9 +152,9 @@ Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& pl
         if (std::ranges::count_if(snapshot.nodes, leads) != 1 && !choice.isOptional) {
             return refuse(
                 "wrong-cluster",
-                QStringLiteral("%1 needs exactly one node that reports itself as the leader")
+                Text::tr("%1 needs exactly one node that reports itself as the leader")
                     .arg(plan.procedureTitle),
-                QStringLiteral("Check the state of the cluster, or choose another procedure"));
+                Text::tr("Check the state of the cluster, or choose another procedure"));
         }
         std::erase_if(*nodes, [&](const NodeId& node) {
             return leads(*snapshot.node(node)) != (choice.which == Which::Leader);
@@ -176,8 +176,8 @@ Result<void> judgeRequirements(const Procedure& procedure, const ClusterSnapshot
         }
         return refuse(
             "wrong-cluster",
-            QStringLiteral("%1 does not fit this cluster: %2").arg(procedure.title, unmet),
-            needs.reason.isEmpty() ? QStringLiteral("Choose another procedure") : needs.reason);
+            Text::tr("%1 does not fit this cluster: %2").arg(procedure.title, unmet),
+            needs.reason.isEmpty() ? Text::tr("Choose another procedure") : needs.reason);
     });
 }
 

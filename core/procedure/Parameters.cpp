@@ -40,17 +40,17 @@ QString parameterProblem(ParameterType type, const QString& value)
             return c.category() == QChar::Other_Control && c != QLatin1Char('\n');
         });
         return value.size() > kValueMax || hasControl
-                   ? QStringLiteral("must be a text of at most %1 characters").arg(kValueMax)
+                   ? Text::tr("must be a text of at most %1 characters").arg(kValueMax)
                    : QString();
     }
     case ParameterType::Flag:
         return isTrue(value) || value == QLatin1String("false")
                    ? QString()
-                   : QStringLiteral("must be true or false");
+                   : Text::tr("must be true or false");
     case ParameterType::Duration:
         return value.isEmpty() || secondsIn(value)
                    ? QString()
-                   : QStringLiteral(
+                   : Text::tr(
                        "must be a time of whole seconds such as \"5 min\", at most 24 h");
     }
     return {};
@@ -70,14 +70,14 @@ Result<ParameterValues> parameterValues(const Procedure& procedure, const Parame
         if (spec == procedure.parameters.end()) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("parameter-unknown"),
-                QStringLiteral("%1 has no parameter \"%2\"").arg(procedure.title, id.left(60)),
-                known.isEmpty() ? QStringLiteral("Leave it out: there are none")
-                                : QStringLiteral("It has ") + known.join(QStringLiteral(", ")));
+                Text::tr("%1 has no parameter \"%2\"").arg(procedure.title, id.left(60)),
+                known.isEmpty() ? Text::tr("Leave it out: there are none")
+                                : Text::tr("It has ") + known.join(QStringLiteral(", ")));
         }
         if (const QString problem = parameterProblem(spec->type, value); !problem.isEmpty()) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("bad-parameter"),
-                QStringLiteral("The parameter \"%1\" (%2) %3").arg(id, spec->title, problem));
+                Text::tr("The parameter \"%1\" (%2) %3").arg(id, spec->title, problem));
         }
         values[id] = value;
     }

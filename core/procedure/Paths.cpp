@@ -10,7 +10,7 @@
 namespace quorate::procedure {
 namespace {
 
-const QString kOneMinor = QStringLiteral(", one minor at a time");
+const QString kOneMinor = Text::tr(", one minor at a time");
 const QString kTo = QStringLiteral(" to ");
 const QString kBetween = QStringLiteral("; ");
 

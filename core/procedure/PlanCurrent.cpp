@@ -16,7 +16,7 @@ QStringList linesOf(const Plan& plan, const QString& hash)
 
 QString cureFor(const Plan& plan)
 {
-    return QStringLiteral("Make a new plan with the procedure \"%1\", and review it")
+    return Text::tr("Make a new plan with the procedure \"%1\", and review it")
         .arg(plan.procedure.value);
 }
 
@@ -34,7 +34,7 @@ Result<void> judgeText(const Plan& plan, const Plan& now)
                            : QStringLiteral("\"%1\"").arg(line->trimmed());
     };
     return detail::refuse("plan-outdated",
-                          QStringLiteral("Line %1 of the plan is %2; in a plan made now it is %3")
+                          Text::tr("Line %1 of the plan is %2; in a plan made now it is %3")
                               .arg(here - said.begin() + 1)
                               .arg(quoted(here, said.end()), quoted(there, wanted.end())),
                           cureFor(plan));
@@ -49,15 +49,15 @@ Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
     if (procedure == nullptr) {
         return detail::refuse(
             "procedure-gone",
-            QStringLiteral("The procedure \"%1\" of this plan is not here, or cannot be read")
+            Text::tr("The procedure \"%1\" of this plan is not here, or cannot be read")
                 .arg(plan.procedure.value),
-            QStringLiteral("Put its file back, or make a new plan with another procedure"));
+            Text::tr("Put its file back, or make a new plan with another procedure"));
     }
     const bool isFormer =
         !procedure->formerSha256.isEmpty() && procedure->formerSha256 == plan.procedureSha256;
     if (procedure->sha256 != plan.procedureSha256 && !isFormer) {
         return detail::refuse("procedure-changed",
-                              QStringLiteral("The procedure \"%1\" is not the one that this plan "
+                              Text::tr("The procedure \"%1\" is not the one that this plan "
                                              "was made with: it was changed")
                                   .arg(plan.procedure.value),
                               cureFor(plan));

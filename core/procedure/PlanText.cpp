@@ -391,7 +391,7 @@ void writeSteps(Writer& out, const Plan& plan)
         if (step.node != about) {
             about = step.node;
             out.gap();
-            out.comment(about ? about->value : QStringLiteral("the cluster"));
+            out.comment(about ? about->value : Text::tr("the cluster"));
         }
         writeStep(out, step);
     }
@@ -405,9 +405,9 @@ namespace detail {
 QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
 {
     Writer out;
-    const QString title = QStringLiteral("Quorate plan: ") + plan.procedureTitle;
+    const QString title = Text::tr("Quorate plan: ") + plan.procedureTitle;
     out.comment(plan.installs()
-                    ? QStringLiteral("%1, to %2").arg(title, plan.targetVersion.toString())
+                    ? Text::tr("%1, to %2").arg(title, plan.targetVersion.toString())
                     : title);
     out.number("format", Plan::kFormat);
     if (!hash.isEmpty()) {

@@ -39,10 +39,10 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
     if (!silent.isEmpty() || versions.empty()) {
         return refuse(
             "nodes-unknown",
-            silent.isEmpty() ? QStringLiteral("The cluster has no node that is known")
-                             : QStringLiteral("The version is not known of: %1")
+            silent.isEmpty() ? Text::tr("The cluster has no node that is known")
+                             : Text::tr("The version is not known of: %1")
                                    .arg(silent.join(QStringLiteral(", "))),
-            QStringLiteral(
+            Text::tr(
                 "Bring these nodes back, or remove obsolete members first; then plan again"));
     }
     return versions;
@@ -60,12 +60,12 @@ Result<std::vector<NodeId>> chosenOf(const Procedure& procedure, const ClusterSn
         }
         return snapshot.node(node) == nullptr
                    ? refuse("node-unknown",
-                            QStringLiteral("The cluster has no node \"%1\"").arg(node.value),
-                            QStringLiteral("Check the name"))
+                            Text::tr("The cluster has no node \"%1\"").arg(node.value),
+                            Text::tr("Check the name"))
                    : refuse("node-not-voter",
-                            QStringLiteral("%1 does not vote, and %2 takes voters only")
+                            Text::tr("%1 does not vote, and %2 takes voters only")
                                 .arg(node.value, procedure.title),
-                            QStringLiteral("Drain and resume such a node by itself"));
+                            Text::tr("Drain and resume such a node by itself"));
     }
     std::vector<NodeId> order = quorum::leaveOrder(snapshot, assessment);
     std::erase_if(order, [&](const NodeId& node) {
@@ -157,10 +157,10 @@ Result<std::optional<Version>> assumedVersion(const Procedure& procedure,
     if (!version) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-parameter"),
-            QStringLiteral(
+            Text::tr(
                 "The nodes do not report their version, so the parameter \"%1\" must give it")
                 .arg(procedure.sourceFrom),
-            QStringLiteral("Copy it from the product's console"));
+            Text::tr("Copy it from the product's console"));
     }
     return std::optional(*version);
 }
@@ -185,12 +185,12 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
         }
         plan.warnings.push_back(
             {judged.error().code, Severity::Warning,
-             QStringLiteral("The path to %1 is not a listed one. Check the release notes. %2.")
+             Text::tr("The path to %1 is not a listed one. Check the release notes. %2.")
                  .arg(package.manifest.version.toString(), judged.error().cure)});
     }
     if (*assumed) {
         plan.warnings.push_back({word("version-unverified"), Severity::Warning,
-                                 QStringLiteral("The nodes do not report their version. Only you "
+                                 Text::tr("The nodes do not report their version. Only you "
                                                 "can verify that the upgrade has taken effect.")});
     }
     if (procedure.needsPackage) {
@@ -231,9 +231,9 @@ Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& 
         [&](const Version&) { return runningVersionOf(text, procedure.runningVersion); });
     if (!version) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
-                    QStringLiteral("The parameter \"%1\" must be the exact version to install")
+                    Text::tr("The parameter \"%1\" must be the exact version to install")
                         .arg(procedure.targetFrom),
-                    QStringLiteral("Write it as the vendor or the package manager does, for "
+                    Text::tr("Write it as the vendor or the package manager does, for "
                                    "example 22.7R2.3 or 3.5.16-4"));
     }
     return Package{.manifest = {.version = *version}};
@@ -247,7 +247,7 @@ Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const Para
     const auto time = durationFrom(values.at(procedure.stabilisationFrom));
     if (!time || *time < kStabilisationMin || *time > kStabilisationMax) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
-                    QStringLiteral("The parameter \"%1\" must be 10 s to 60 min")
+                    Text::tr("The parameter \"%1\" must be 10 s to 60 min")
                         .arg(procedure.stabilisationFrom));
     }
     plan.stabilisation = detail::Scale(plan.speed).stabilisation(*time);
@@ -321,8 +321,8 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (plan.steps.size() > detail::kPlanStepsMax) {
         return fail(
             ErrorKind::Validation, QStringLiteral("plan-too-long"),
-            QStringLiteral("The plan would have more than %1 steps").arg(detail::kPlanStepsMax),
-            QStringLiteral("Repeat less often, or plan a part of the cluster"));
+            Text::tr("The plan would have more than %1 steps").arg(detail::kPlanStepsMax),
+            Text::tr("Repeat less often, or plan a part of the cluster"));
     }
     if (const auto judged = detail::judgeTexts(plan); !judged) {
         return fail(judged.error());
@@ -333,7 +333,7 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
         plan.warnings.push_back(
             {QStringLiteral("voters-not-proved"), Severity::Info,
-             QStringLiteral(
+             Text::tr(
                  "Nothing proves who votes: the run drains a node, and stops before it is "
                  "taken out. Connect with %1 first.")
                  .arg(assessment.proofMissing)});

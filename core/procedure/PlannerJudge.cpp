@@ -21,40 +21,40 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
 {
     if (!std::isfinite(options.speed) || options.speed < 1 || options.speed > Scale::kSpeedMax) {
         return fail(ErrorKind::Validation, word("bad-speed"),
-                    QStringLiteral("The speed %1 is not between 1 and %2")
+                    Text::tr("The speed %1 is not between 1 and %2")
                         .arg(options.speed)
                         .arg(Scale::kSpeedMax),
-                    QStringLiteral("Use the speed of the practice cluster, or 1"));
+                    Text::tr("Use the speed of the practice cluster, or 1"));
     }
     if (options.speed > 1 && !snapshot.newestAnswer()) {
         return fail(ErrorKind::Timeout, word("no-answer"),
-                    QStringLiteral("No node answers, so nothing can be planned"),
-                    QStringLiteral("Check that the nodes are up, then try again"));
+                    Text::tr("No node answers, so nothing can be planned"),
+                    Text::tr("Check that the nodes are up, then try again"));
     }
     if (options.speed > 1 && !snapshot.isSandbox()) {
         return refuse(
             "speed-not-practice",
-            QStringLiteral("Only a practice cluster may run faster than time, and these "
+            Text::tr("Only a practice cluster may run faster than time, and these "
                            "nodes do not call themselves one"),
-            QStringLiteral("Take \"practice\" out of the cluster file and connect again"));
+            Text::tr("Take \"practice\" out of the cluster file and connect again"));
     }
     if (options.policy.reserve < 0 || options.policy.freshnessMax <= Millis(0)) {
         return fail(
             ErrorKind::Validation, word("bad-policy"),
-            QStringLiteral("The reserve must not be negative and the age limit of answers not 0"));
+            Text::tr("The reserve must not be negative and the age limit of answers not 0"));
     }
     if (procedure.wantsBackup && options.backupFolder.isEmpty()) {
         return refuse(
             "no-backup-folder",
-            QStringLiteral("%1 takes a backup first, and no folder is named for it")
+            Text::tr("%1 takes a backup first, and no folder is named for it")
                 .arg(procedure.title),
-            QStringLiteral("Name a folder of this workstation for the backup and its key"));
+            Text::tr("Name a folder of this workstation for the backup and its key"));
     }
     if ((procedure.needsPackage || !procedure.targetFrom.isEmpty()) && !options.nodes.empty()) {
         return refuse("nodes-not-choosable",
-                      QStringLiteral("%1 is for all nodes: leaving some out would mix versions")
+                      Text::tr("%1 is for all nodes: leaving some out would mix versions")
                           .arg(procedure.title),
-                      QStringLiteral("Plan without choosing nodes"));
+                      Text::tr("Plan without choosing nodes"));
     }
     if (const auto& end = options.window.latestEnd;
         end
@@ -62,18 +62,18 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
                             options.window.earliestStart.value_or(snapshot.takenAt))) {
         return fail(
             ErrorKind::Validation, word("bad-window"),
-            QStringLiteral(
+            Text::tr(
                 "The maintenance window ends at %1, which is in the past or not after its start")
                 .arg(toIso(*end)),
-            QStringLiteral("Plan again with a later end"));
+            Text::tr("Plan again with a later end"));
     }
     for (const QString& need : procedure.capabilities) {
         if (!options.capabilities.contains(need)) {
             return refuse(
                 "capability-missing",
-                QStringLiteral("%1 needs \"%2\", which this platform cannot do by machine")
+                Text::tr("%1 needs \"%2\", which this platform cannot do by machine")
                     .arg(procedure.title, need),
-                QStringLiteral("Choose another procedure, or adapt a copy of this one"));
+                Text::tr("Choose another procedure, or adapt a copy of this one"));
         }
     }
     return {};
@@ -86,9 +86,9 @@ Result<void> judgePackageSystem(const Package& package, const SystemKind& system
     }
     return refuse(
         "wrong-system",
-        QStringLiteral("The package %1 is for %2; this cluster is %3")
+        Text::tr("The package %1 is for %2; this cluster is %3")
             .arg(package.id().value, displayName(package.manifest.system), displayName(system)),
-        QStringLiteral("Choose a package for %1").arg(displayName(system)));
+        Text::tr("Choose a package for %1").arg(displayName(system)));
 }
 
 Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snapshot,
@@ -97,29 +97,29 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
     const SystemKind system = snapshot.identity.system;
     if (procedure.system != system) {
         return refuse("wrong-system",
-                      QStringLiteral("%1 is for %2; this cluster is %3")
+                      Text::tr("%1 is for %2; this cluster is %3")
                           .arg(procedure.title, displayName(procedure.system), displayName(system)),
-                      QStringLiteral("Choose a procedure for %1").arg(displayName(system)));
+                      Text::tr("Choose a procedure for %1").arg(displayName(system)));
     }
     const QString& platform = snapshot.identity.platform;
     if (!procedure.platform.isEmpty() && procedure.platform != platform) {
         return refuse("wrong-platform",
-                      QStringLiteral("%1 is for clusters reached by %2; this one is reached by %3")
+                      Text::tr("%1 is for clusters reached by %2; this one is reached by %3")
                           .arg(procedure.title, procedure.platform,
-                               platform.isEmpty() ? QStringLiteral("nothing known") : platform),
-                      QStringLiteral("Choose another procedure"));
+                               platform.isEmpty() ? Text::tr("nothing known") : platform),
+                      Text::tr("Choose another procedure"));
     }
     if (procedure.definitionSha256 != snapshot.identity.definitionSha256) {
         return refuse(
             "system-changed",
-            QStringLiteral("The definition of %1 has changed since this cluster was opened")
+            Text::tr("The definition of %1 has changed since this cluster was opened")
                 .arg(displayName(system)),
-            QStringLiteral("Connect the cluster again, and accept the new definition"));
+            Text::tr("Connect the cluster again, and accept the new definition"));
     }
     if (anyNodeReports(snapshot, kManagedControlPlane)) {
         return refuse("control-plane-managed",
-                      QStringLiteral("The cluster's provider runs the control plane"),
-                      QStringLiteral("Use the provider's tools to maintain it"));
+                      Text::tr("The cluster's provider runs the control plane"),
+                      Text::tr("Use the provider's tools to maintain it"));
     }
     if (auto fits = judgeRequirements(procedure, snapshot); !fits) {
         return fits;
@@ -127,8 +127,8 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
     if (procedure.needsPackage && !package) {
         return refuse(
             "no-package",
-            QStringLiteral("%1 installs a package, and none is chosen").arg(procedure.title),
-            QStringLiteral("Choose the package file"));
+            Text::tr("%1 installs a package, and none is chosen").arg(procedure.title),
+            Text::tr("Choose the package file"));
     }
     return procedure.needsPackage ? judgePackageSystem(*package, system) : Result<void>();
 }
@@ -138,12 +138,12 @@ QString routeAdvice(const Procedure& procedure, const Version& from, const Versi
 {
     const std::vector<Version> route = routeBetween(procedure.paths, from, to);
     if (route.size() < 2) {
-        return procedure.isDowngrade ? QStringLiteral("Choose a version that these paths lead to")
-                                     : QStringLiteral("Upgrade to a version in between first");
+        return procedure.isDowngrade ? Text::tr("Choose a version that these paths lead to")
+                                     : Text::tr("Upgrade to a version in between first");
     }
     QStringList names{from.toString()};
     std::ranges::transform(route, std::back_inserter(names), &Version::toString);
-    return QStringLiteral("Upgrade in %1 steps: %2")
+    return Text::tr("Upgrade in %1 steps: %2")
         .arg(route.size())
         .arg(names.join(QStringLiteral(" → ")));
 }
@@ -164,15 +164,15 @@ Result<void> judgeDirection(const Procedure& procedure, const Version& target,
     }
     const QString message =
         beyond.isEmpty()
-            ? QStringLiteral("Every node runs %1 already").arg(target.toString())
-            : (procedure.isDowngrade ? QStringLiteral("%1 is newer than what runs on %2")
-                                     : QStringLiteral("%1 is older than what runs on %2"))
+            ? Text::tr("Every node runs %1 already").arg(target.toString())
+            : (procedure.isDowngrade ? Text::tr("%1 is newer than what runs on %2")
+                                     : Text::tr("%1 is older than what runs on %2"))
                   .arg(target.toString(), beyond.join(QStringLiteral(", ")));
     return procedure.isDowngrade
                ? refuse("package-not-older", message,
-                        QStringLiteral("Choose an older package, or a procedure that upgrades"))
+                        Text::tr("Choose an older package, or a procedure that upgrades"))
                : refuse("package-not-newer", message,
-                        QStringLiteral(
+                        Text::tr(
                             "Choose a newer package; going back is never done by an upgrade"));
 }
 
@@ -213,7 +213,7 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
     }
     if (!unsupported.isEmpty() && !procedure.definitionSha256.isEmpty()) {
         return refuse("unsupported-path",
-                      QStringLiteral("%1 cannot be reached from %2. Supported paths: %3")
+                      Text::tr("%1 cannot be reached from %2. Supported paths: %3")
                           .arg(target.toString(), unsupported.join(QStringLiteral(", ")),
                                pathsText(procedure.paths)),
                       routeAdvice(procedure, oldest, target));
@@ -224,7 +224,7 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
             accepted.append(range.toString());
         }
         return refuse("unsupported-path",
-                      QStringLiteral(
+                      Text::tr(
                           "%1 cannot be reached from %2. Tested paths: %3. The package accepts: %4")
                           .arg(target.toString(), unsupported.join(QStringLiteral(", ")),
                                pathsText(procedure.paths),
@@ -257,10 +257,10 @@ Result<void> judgeTested(const Procedure& procedure, const Plan& plan)
         ranges.append(path.from.toString());
     }
     return refuse("unsupported-path",
-                  QStringLiteral("%1 was tested with %2, which leaves out %3")
+                  Text::tr("%1 was tested with %2, which leaves out %3")
                       .arg(procedure.title, ranges.join(QStringLiteral(", ")),
                            untested.join(QStringLiteral(", "))),
-                  QStringLiteral("Adapt a copy of the procedure once you have tried it there"));
+                  Text::tr("Adapt a copy of the procedure once you have tried it there"));
 }
 
 bool isWebLink(const QString& text)
@@ -281,17 +281,17 @@ Result<void> judgeTexts(const Plan& plan)
         const bool isEmpty = manual && manual->instructions.trimmed().isEmpty();
         if (longest > yaml::MapReader::kTextMax || isEmpty) {
             return fail(ErrorKind::Validation, word("bad-parameter"),
-                        QStringLiteral("The text of \"%1\" would be %2")
+                        Text::tr("The text of \"%1\" would be %2")
                             .arg(step.title.left(60),
-                                 isEmpty ? QStringLiteral("empty") : QStringLiteral("too long")),
-                        QStringLiteral("Say in a sentence or two what is to be done"));
+                                 isEmpty ? QStringLiteral("empty") : Text::tr("too long")),
+                        Text::tr("Say in a sentence or two what is to be done"));
         }
         if (!step.guide.link.isEmpty() && !isWebLink(step.guide.link)) {
             return fail(
                 ErrorKind::Validation, word("bad-parameter"),
-                QStringLiteral("The link of \"%1\" would be %2, which is not a valid web address")
+                Text::tr("The link of \"%1\" would be %2, which is not a valid web address")
                     .arg(step.title.left(60), step.guide.link.left(200)),
-                QStringLiteral("Check the parameters and the cluster's settings"));
+                Text::tr("Check the parameters and the cluster's settings"));
         }
     }
     return {};

@@ -108,7 +108,7 @@ private:
         m_plan.steps.push_back(planned(from, node, round));
         if (from.proof) {
             StepTemplate proof;
-            proof.title = QStringLiteral("Verify: %1").arg(from.title);
+            proof.title = Text::tr("Verify: %1").arg(from.title);
             proof.act = *from.proof;
             proof.limit = from.limit;
             proof.retry = from.retry;
@@ -338,8 +338,8 @@ private:
     [[nodiscard]] QString stableText() const
     {
         return m_plan.stabilisation < Seconds(1)
-                   ? QStringLiteral("stable for %1 ms").arg(m_plan.stabilisation.count())
-                   : QStringLiteral("stable for %1").arg(toDurationText(m_plan.stabilisation));
+                   ? Text::tr("stable for %1 ms").arg(m_plan.stabilisation.count())
+                   : Text::tr("stable for %1").arg(toDurationText(m_plan.stabilisation));
     }
 
     [[nodiscard]] QString waitsFor(const StepTemplate& step,
@@ -357,12 +357,12 @@ private:
             return (parts << stableText()).join(QStringLiteral(", "));
         }
         case StepKind::WaitAllReady:
-            return QStringLiteral("every node ready, %1").arg(stableText());
+            return Text::tr("every node ready, %1").arg(stableText());
         case StepKind::Gate:
-            return QStringLiteral("a fresh yes of the gate for %1")
+            return Text::tr("a fresh yes of the gate for %1")
                 .arg(node ? nameOf(*node) : QString());
-        case StepKind::Checks: return QStringLiteral("every check without an error");
-        case StepKind::Manual: return QStringLiteral("a person's answer");
+        case StepKind::Checks: return Text::tr("every check without an error");
+        case StepKind::Manual: return Text::tr("a person's answer");
         case StepKind::Act: return {};
         }
         return {};
@@ -391,9 +391,9 @@ Result<void> judgeObligations(const Plan& plan)
         return {};
     }
     return refuse("obligation-unclosed",
-                  QStringLiteral("\"%1\" opens the obligation \"%2\", and no later step closes it")
+                  Text::tr("\"%1\" opens the obligation \"%2\", and no later step closes it")
                       .arg(open.begin()->second, open.begin()->first),
-                  QStringLiteral("Correct the procedure so that both steps run on the same nodes"));
+                  Text::tr("Correct the procedure so that both steps run on the same nodes"));
 }
 
 } // namespace

@@ -10,21 +10,21 @@ namespace quorate::procedure {
 QString valueProblem(const ValueSpec& spec, const QString& text)
 {
     if (text.size() > kCapturedMax) {
-        return QStringLiteral("\"%1\" must have at most %2 characters")
+        return Text::tr("\"%1\" must have at most %2 characters")
             .arg(spec.title, QString::number(kCapturedMax));
     }
     if (visibleLines(text) != text) {
-        return QStringLiteral("\"%1\" must not contain control characters").arg(spec.title);
+        return Text::tr("\"%1\" must not contain control characters").arg(spec.title);
     }
     if (spec.format.isEmpty()) {
-        return text.isEmpty() ? QStringLiteral("\"%1\" must not be empty").arg(spec.title)
+        return text.isEmpty() ? Text::tr("\"%1\" must not be empty").arg(spec.title)
                               : QString();
     }
     const QRegularExpression format(QRegularExpression::anchoredPattern(spec.format),
                                     QRegularExpression::DotMatchesEverythingOption);
     return format.match(text).hasMatch()
                ? QString()
-               : QStringLiteral("\"%1\" must match the pattern %2").arg(spec.title, spec.format);
+               : Text::tr("\"%1\" must match the pattern %2").arg(spec.title, spec.format);
 }
 
 bool isAffirmative(const QString& text)

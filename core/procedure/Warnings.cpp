@@ -26,14 +26,14 @@ std::optional<PlanWarning> aboutRules(const Plan& plan)
     }
     if (margin < plan.policy.reserve) {
         return PlanWarning{word("gate-will-refuse"), Severity::Warning,
-                           QStringLiteral("An availability rule has no node to spare, so the run "
+                           Text::tr("An availability rule has no node to spare, so the run "
                                           "will stop before it takes such a node out.")};
     }
     return margin > 0
                ? std::nullopt
                : std::optional(PlanWarning{
                    word("no-spare-node"), Severity::Info,
-                   QStringLiteral(
+                   Text::tr(
                        "While a node is out, one more failure breaks an availability rule.")});
 }
 
@@ -46,13 +46,13 @@ std::optional<PlanWarning> aboutMargin(const Plan& plan)
     if (plan.voters == 1) {
         return PlanWarning{
             word("single-node"), Severity::Warning,
-            QStringLiteral("The cluster has one node: nothing works while it is out.")};
+            Text::tr("The cluster has one node: nothing works while it is out.")};
     }
     const int left = plan.voters - 1;
     if (left < majority + plan.policy.reserve) {
         return PlanWarning{
             word("gate-will-refuse"), Severity::Warning,
-            QStringLiteral(
+            Text::tr(
                 "%1 voters need %2 ready and a reserve of %3: the gate will let no node leave.")
                 .arg(plan.voters)
                 .arg(majority)
@@ -61,7 +61,7 @@ std::optional<PlanWarning> aboutMargin(const Plan& plan)
     if (left == majority) {
         return PlanWarning{
             word("no-spare-voter"), Severity::Info,
-            QStringLiteral(
+            Text::tr(
                 "While a node is out, one more failure stops the cluster (%1 voters, %2 needed).")
                 .arg(plan.voters)
                 .arg(majority)};
@@ -79,7 +79,7 @@ std::optional<PlanWarning> aboutManual(const Plan& plan)
     }
     return PlanWarning{
         word("manual-steps"), Severity::Warning,
-        QStringLiteral(
+        Text::tr(
             "%1 of %2 steps are done by hand: someone has to be there for the whole run.")
             .arg(count)
             .arg(plan.steps.size())};
@@ -96,11 +96,11 @@ void addConsents(const Plan& plan, std::vector<PlanWarning>& out)
     };
     if (any(&act::Drain::unmanagedToo)) {
         out.push_back({word("unmanaged-pods-lost"), Severity::Warning,
-                       QStringLiteral("Pods that nothing starts again elsewhere are deleted.")});
+                       Text::tr("Pods that nothing starts again elsewhere are deleted.")});
     }
     if (any(&act::Drain::localDataToo)) {
         out.push_back({word("local-data-lost"), Severity::Warning,
-                       QStringLiteral("Data that pods keep on their node (emptyDir) is lost.")});
+                       Text::tr("Data that pods keep on their node (emptyDir) is lost.")});
     }
 }
 
@@ -108,12 +108,12 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
 {
     if (plan.hasOutage()) {
         out.push_back({word("outage"), Severity::Warning,
-                       QStringLiteral("This plan has an outage: nodes are stopped without a quorum "
+                       Text::tr("This plan has an outage: nodes are stopped without a quorum "
                                       "check, and all of them may be down at once.")});
     }
     if (plan.isDowngrade()) {
         out.push_back({word("downgrade"), Severity::Warning,
-                       QStringLiteral("This plan installs an older version, %1.")
+                       Text::tr("This plan installs an older version, %1.")
                            .arg(plan.targetVersion.toString())});
     }
     const auto held = std::ranges::find_if(plan.obligations, [](const ObligationSpec& obligation) {
@@ -122,7 +122,7 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
     if (held != plan.obligations.end()) {
         out.push_back(
             {word("held-connection"), Severity::Warning,
-             QStringLiteral("For a part of the run, a lost connection cannot be reopened. Make "
+             Text::tr("For a part of the run, a lost connection cannot be reopened. Make "
                             "sure that you have a second way into each node, and do not close "
                             "Quorate or let this computer sleep.")});
     }
@@ -131,7 +131,7 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
     if (window.latestEnd && start + plan.expectedDuration() > *window.latestEnd) {
         out.push_back(
             {word("window-too-short"), Severity::Warning,
-             QStringLiteral("The run is expected to take %1, but the maintenance window lasts %2. "
+             Text::tr("The run is expected to take %1, but the maintenance window lasts %2. "
                             "It will pause before work that would not finish in time.")
                  .arg(toDurationText(plan.expectedDuration()),
                       toDurationText(std::max(*window.latestEnd - start, Millis(0))))});
@@ -161,25 +161,25 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
     }
     if (!hasLease) {
         out.push_back({word("no-lease"), Severity::Warning,
-                       QStringLiteral("This system cannot hold a maintenance lease. Make sure that "
+                       Text::tr("This system cannot hold a maintenance lease. Make sure that "
                                       "nobody else changes the cluster.")});
     }
     if (plan.voters % 2 == 0 && countsVoters(plan.cluster.rules)) {
         out.push_back(
             {word("even-voters"), Severity::Warning,
-             QStringLiteral("%1 voters survive no more failures than %2: plan an odd number.")
+             Text::tr("%1 voters survive no more failures than %2: plan an odd number.")
                  .arg(plan.voters)
                  .arg(plan.voters - 1)});
     }
     if (!isLeaderKnown && plan.voters > 1) {
         out.push_back(
             {word("leader-unknown"), Severity::Warning,
-             QStringLiteral("No leader is known: it may be taken out before the others.")});
+             Text::tr("No leader is known: it may be taken out before the others.")});
     }
     if (hasMixedVersions(plan)) {
         out.push_back(
             {word("mixed-versions"), Severity::Warning,
-             QStringLiteral(
+             Text::tr(
                  "The nodes run different versions now; bring them to one as soon as possible.")});
     }
     addConsents(plan, out);
@@ -188,7 +188,7 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
     }
     if (!left.empty()) {
         out.push_back({word("on-target-already"), Severity::Info,
-                       QStringLiteral("Left alone, since they run %1 already: %2.")
+                       Text::tr("Left alone, since they run %1 already: %2.")
                            .arg(plan.targetVersion.toString(), nameList(left))});
     }
     return out;

@@ -77,7 +77,7 @@ QByteArray decodedBinary(const Node& node)
         QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
     if (!out) {
         throw Refusal{node.line, node.column,
-                      QStringLiteral("what !!binary stands for is not base64")};
+                      Text::tr("what !!binary stands for is not base64")};
     }
     return out.decoded;
 }
@@ -102,13 +102,13 @@ public:
     {
         const auto found = m_anchors.find(anchor);
         if (!m_limits.aliases) {
-            refuse(mark, QStringLiteral("an alias (*name) is not allowed; write the value out"));
+            refuse(mark, Text::tr("an alias (*name) is not allowed; write the value out"));
         }
         if (found == m_anchors.end()) {
-            refuse(mark, QStringLiteral("an alias (*name) must not stand inside its own anchor"));
+            refuse(mark, Text::tr("an alias (*name) must not stand inside its own anchor"));
         }
         if (int(m_levels.size()) + found->second.depth > m_limits.depthMax) {
-            refuse(mark, QStringLiteral("nested deeper than %1 levels").arg(m_limits.depthMax));
+            refuse(mark, Text::tr("nested deeper than %1 levels").arg(m_limits.depthMax));
         }
         count(found->second.nodes, mark);
         refuseKeyKind(found->second.node);
@@ -168,7 +168,7 @@ private:
         QStringDecoder decode(QStringDecoder::Utf8);
         const QString text = decode(utf8);
         if (decode.hasError()) {
-            refuse(mark, QStringLiteral("the text is not valid UTF-8"));
+            refuse(mark, Text::tr("the text is not valid UTF-8"));
         }
         return text;
     }
@@ -179,7 +179,7 @@ private:
             return;
         }
         if (!m_limits.tags) {
-            refuse(mark, QStringLiteral("a tag (!name) is not allowed"));
+            refuse(mark, Text::tr("a tag (!name) is not allowed"));
         }
         const QString own = ownTag(tag);
         const bool fits = kind == Kind::Map ? own == QLatin1String("map")
@@ -189,14 +189,14 @@ private:
         if (!fits) {
             refuse(
                 mark,
-                QStringLiteral("the tag \"%1\" is not allowed here; remove it").arg(own.left(60)));
+                Text::tr("the tag \"%1\" is not allowed here; remove it").arg(own.left(60)));
         }
     }
 
     Node makeNode(Kind kind, const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor)
     {
         if (anchor != YAML::NullAnchor && !m_limits.aliases) {
-            refuse(mark, QStringLiteral("an anchor (&name) is not allowed"));
+            refuse(mark, Text::tr("an anchor (&name) is not allowed"));
         }
         checkTag(kind, mark, tag);
         count(1, mark);
@@ -211,7 +211,7 @@ private:
     {
         m_count += nodes; // each at most nodesMax, so it cannot overflow
         if (m_count > m_limits.nodesMax) {
-            refuse(mark, QStringLiteral("the file has more than %1 values").arg(m_limits.nodesMax));
+            refuse(mark, Text::tr("the file has more than %1 values").arg(m_limits.nodesMax));
         }
     }
 
@@ -227,7 +227,7 @@ private:
     void open(Node node, const YAML::Mark& mark, YAML::anchor_t anchor)
     {
         if (int(m_levels.size()) >= m_limits.depthMax) {
-            refuse(mark, QStringLiteral("nested deeper than %1 levels").arg(m_limits.depthMax));
+            refuse(mark, Text::tr("nested deeper than %1 levels").arg(m_limits.depthMax));
         }
         refuseKeyKind(node);
         m_levels.push_back(Level{std::move(node), false, {}, {}, anchor});
@@ -266,14 +266,14 @@ private:
         if (glued.match(node.text).hasMatch()
             || (expectsKey() && indented.match(node.text).hasMatch())) {
             throw Refusal{node.line, node.column,
-                          QStringLiteral("only ordinary spaces are allowed here")};
+                          Text::tr("only ordinary spaces are allowed here")};
         }
     }
 
     void refuseKeyKind(const Node& node) const
     {
         if (expectsKey() && node.kind != Kind::Scalar) {
-            throw Refusal{node.line, node.column, QStringLiteral("a field's name must be a text")};
+            throw Refusal{node.line, node.column, Text::tr("a field's name must be a text")};
         }
     }
 
@@ -293,7 +293,7 @@ private:
             refuseKeyKind(node);
             if (!level.keys.insert(node.text).second) {
                 throw Refusal{node.line, node.column,
-                              QStringLiteral("\"%1\" is given twice").arg(node.text.left(60))};
+                              Text::tr("\"%1\" is given twice").arg(node.text.left(60))};
             }
             if (m_limits.aliases && !node.quoted && node.text == QLatin1String("<<")) {
                 level.mergeAt = level.node.entries.size();
@@ -335,16 +335,16 @@ Node build(const QByteArray& text, const Limits& limits)
     YAML::Parser parser(stream);
     Builder builder(limits);
     if (!parser.HandleNextDocument(builder)) {
-        throw Refusal{1, 1, QStringLiteral("the file is empty")};
+        throw Refusal{1, 1, Text::tr("the file is empty")};
     }
     Node root = builder.take();
     if (root.kind != Kind::Map) {
         throw Refusal{root.line, root.column,
-                      QStringLiteral("the file must be a list of fields (name: value)")};
+                      Text::tr("the file must be a list of fields (name: value)")};
     }
     Silent rest;
     if (!limits.moreDocuments && parser.HandleNextDocument(rest)) {
-        throw Refusal{1, 1, QStringLiteral("the file has more than one document")};
+        throw Refusal{1, 1, Text::tr("the file has more than one document")};
     }
     return root;
 }
@@ -357,16 +357,16 @@ Refusal explained(Refusal refusal, const QByteArray& text, int reach)
         QStringLiteral("^([\\t\\p{Z}\\p{Cf}-]*)([\\w-]+:[\\p{Z}\\p{Cf}]?)?"));
     const QList<QByteArray> lines = text.split('\n');
     if (lines.value(refusal.line - 1).startsWith("```")) {
-        return {refusal.line, 1, QStringLiteral("a Markdown code fence is not part of the file")};
+        return {refusal.line, 1, Text::tr("a Markdown code fence is not part of the file")};
     }
     for (const int line : {refusal.line, refusal.line - reach, refusal.line + reach}) {
         const QString head = structure.match(QString::fromUtf8(lines.value(line - 1))).captured();
         for (int at = 0; at < head.size(); ++at) {
             const QString name =
-                head[at] == u'\t' ? QStringLiteral("a tab") : oddSpaceName(head[at]);
+                head[at] == u'\t' ? Text::tr("a tab") : oddSpaceName(head[at]);
             if (!name.isEmpty()) {
                 return {line, at + 1,
-                        QStringLiteral("%1 is not allowed here; use ordinary spaces").arg(name)};
+                        Text::tr("%1 is not allowed here; use ordinary spaces").arg(name)};
             }
         }
     }
@@ -391,11 +391,11 @@ Result<Node> parse(const QByteArray& text, const QString& fileName, const QStrin
     const auto refused = [&](int line, int column, const QString& why) {
         return fail(ErrorKind::Validation, code,
                     QStringLiteral("%1:%2:%3: %4").arg(fileName).arg(line).arg(column).arg(why),
-                    QStringLiteral("Correct the file at this place"));
+                    Text::tr("Correct the file at this place"));
     };
     if (text.size() > limits.bytesMax) {
         return refused(1, 1,
-                       QStringLiteral("the file is larger than %1 bytes").arg(limits.bytesMax));
+                       Text::tr("the file is larger than %1 bytes").arg(limits.bytesMax));
     }
     const QByteArray plain = asPlainUtf8(text);
     const auto refusedFor = [&](const Refusal& cause, int reach) {
@@ -410,11 +410,11 @@ Result<Node> parse(const QByteArray& text, const QString& fileName, const QStrin
         const Place place = placeOf(error.mark);
         return refusedFor(
             {place.line, place.column,
-             QStringLiteral("not valid YAML: %1").arg(QString::fromStdString(error.msg))},
+             Text::tr("not valid YAML: %1").arg(QString::fromStdString(error.msg))},
             1);
     } catch (const std::exception& error) {
         return refused(1, 1,
-                       QStringLiteral("not readable: %1").arg(QString::fromUtf8(error.what())));
+                       Text::tr("not readable: %1").arg(QString::fromUtf8(error.what())));
     }
 }
 

@@ -26,7 +26,7 @@ QString mergeMaps(Node& node, std::size_t at)
             if (isNew) {
                 node.entries.push_back(std::move(entry));
             } else if (own->second < at) { // YAML says this field wins, but kubectl disagrees
-                return QStringLiteral("\"%1\" stands before << and comes with it too; put << first")
+                return Text::tr("\"%1\" stands before << and comes with it too; put << first")
                     .arg(entry.key.left(60));
             }
         }

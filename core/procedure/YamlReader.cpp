@@ -46,13 +46,13 @@ MapReader::MapReader(Report& report, const Node& node, QString path, const QStri
 {
     if (node.kind != Kind::Map) {
         m_report.reject(node.line, node.column, m_path,
-                        QStringLiteral("must be a map (name: value)"));
+                        Text::tr("must be a map (name: value)"));
         return;
     }
     for (const Entry& entry : node.entries) {
         if (!fields.contains(entry.key)) {
             m_report.reject(entry.line, entry.column, this->path(entry.key.left(60)),
-                            QStringLiteral("unknown field; it may be ") + oneOf(fields));
+                            Text::tr("unknown field; it may be ") + oneOf(fields));
         }
     }
 }
@@ -74,16 +74,16 @@ const Node* MapReader::scalar(const QString& key, bool isRequired, const QString
     const Node* value = m_node.find(key);
     if (value == nullptr) {
         if (isRequired) {
-            reject(key, QStringLiteral("missing; it must be ") + expected);
+            reject(key, Text::tr("missing; it must be ") + expected);
         }
         return nullptr;
     }
     if (value->kind != Kind::Scalar) {
-        reject(key, QStringLiteral("must be ") + expected);
+        reject(key, Text::tr("must be ") + expected);
         return nullptr;
     }
     if (value->text.size() > kTextMax) {
-        reject(key, QStringLiteral("longer than %1 characters").arg(kTextMax));
+        reject(key, Text::tr("longer than %1 characters").arg(kTextMax));
         return nullptr;
     }
     return value;
@@ -91,19 +91,19 @@ const Node* MapReader::scalar(const QString& key, bool isRequired, const QString
 
 QString MapReader::text(const QString& key)
 {
-    const Node* value = scalar(key, true, QStringLiteral("a text"));
+    const Node* value = scalar(key, true, Text::tr("a text"));
     if (value == nullptr) {
         return {};
     }
     if (value->text.trimmed().isEmpty()) {
-        reject(key, QStringLiteral("must not be empty"));
+        reject(key, Text::tr("must not be empty"));
     }
     return value->text;
 }
 
 QString MapReader::textOr(const QString& key, const QString& fallback)
 {
-    const Node* value = scalar(key, false, QStringLiteral("a text"));
+    const Node* value = scalar(key, false, Text::tr("a text"));
     return value != nullptr ? value->text : fallback;
 }
 
@@ -112,27 +112,27 @@ QString MapReader::idText(const QString& key)
     static const QRegularExpression form(
         QRegularExpression::anchoredPattern(QStringLiteral("[a-z][a-z0-9-]{0,63}")));
     const QString expected =
-        QStringLiteral("small letters, digits and dashes, starting with a letter");
+        Text::tr("small letters, digits and dashes, starting with a letter");
     const Node* value = scalar(key, true, expected);
     if (value == nullptr) {
         return {};
     }
     if (!form.match(value->text.trimmed()).hasMatch()) {
-        reject(key, QStringLiteral("%1 must be %2 (at most 64)").arg(shown(value->text), expected));
+        reject(key, Text::tr("%1 must be %2 (at most 64)").arg(shown(value->text), expected));
     }
     return value->text.trimmed();
 }
 
 bool MapReader::flagOr(const QString& key, bool fallback)
 {
-    const Node* value = scalar(key, false, QStringLiteral("true or false"));
+    const Node* value = scalar(key, false, Text::tr("true or false"));
     if (value == nullptr) {
         return fallback;
     }
     const QString word = value->text.toLower();
     const bool isTrue = word == QLatin1String("true");
     if (value->quoted || (!isTrue && word != QLatin1String("false"))) {
-        reject(key, QStringLiteral("%1 must be true or false").arg(shown(value->text)));
+        reject(key, Text::tr("%1 must be true or false").arg(shown(value->text)));
     }
     return isTrue;
 }
@@ -142,7 +142,7 @@ qint64 MapReader::integer(const QString& key, qint64 min, qint64 max)
     if (!has(key)) {
         reject(
             key,
-            QStringLiteral("missing; it must be a whole number from %1 to %2").arg(min).arg(max));
+            Text::tr("missing; it must be a whole number from %1 to %2").arg(min).arg(max));
         return min;
     }
     return integerOr(key, min, min, max);
@@ -152,14 +152,14 @@ qint64 MapReader::integerOr(const QString& key, qint64 fallback, qint64 min, qin
 {
     static const QRegularExpression form(
         QRegularExpression::anchoredPattern(QStringLiteral("-?(0|[1-9][0-9]{0,17})")));
-    const QString expected = QStringLiteral("a whole number from %1 to %2").arg(min).arg(max);
+    const QString expected = Text::tr("a whole number from %1 to %2").arg(min).arg(max);
     const Node* value = scalar(key, false, expected);
     if (value == nullptr) {
         return fallback;
     }
     const qint64 read = value->text.toLongLong();
     if (value->quoted || !form.match(value->text).hasMatch() || read < min || read > max) {
-        reject(key, QStringLiteral("%1 must be %2").arg(shown(value->text), expected));
+        reject(key, Text::tr("%1 must be %2").arg(shown(value->text), expected));
         return fallback;
     }
     return read;
@@ -167,7 +167,7 @@ qint64 MapReader::integerOr(const QString& key, qint64 fallback, qint64 min, qin
 
 double MapReader::number(const QString& key, double min, double max)
 {
-    const QString expected = QStringLiteral("a number from %1 to %2").arg(min).arg(max);
+    const QString expected = Text::tr("a number from %1 to %2").arg(min).arg(max);
     const Node* value = scalar(key, true, expected);
     if (value == nullptr) {
         return min;
@@ -175,7 +175,7 @@ double MapReader::number(const QString& key, double min, double max)
     bool isNumber = false;
     const double read = value->text.toDouble(&isNumber);
     if (!isNumber || !std::isfinite(read) || read < min || read > max) {
-        reject(key, QStringLiteral("%1 must be %2").arg(shown(value->text), expected));
+        reject(key, Text::tr("%1 must be %2").arg(shown(value->text), expected));
         return min;
     }
     return read;
@@ -184,7 +184,7 @@ double MapReader::number(const QString& key, double min, double max)
 Millis MapReader::duration(const QString& key)
 {
     if (!has(key)) {
-        reject(key, QStringLiteral("missing; it must be a time such as \"15 min\""));
+        reject(key, Text::tr("missing; it must be a time such as \"15 min\""));
         return Millis(0);
     }
     return durationOr(key, Millis(0));
@@ -192,7 +192,7 @@ Millis MapReader::duration(const QString& key)
 
 Millis MapReader::durationOr(const QString& key, Millis fallback)
 {
-    const QString expected = QStringLiteral(
+    const QString expected = Text::tr(
         "a time: a whole number and h, min, s or ms, such as \"15 min\", at most 168 h");
     const Node* value = scalar(key, false, expected);
     if (value == nullptr) {
@@ -200,7 +200,7 @@ Millis MapReader::durationOr(const QString& key, Millis fallback)
     }
     const auto read = durationFrom(value->text.simplified());
     if (!read) {
-        reject(key, QStringLiteral("%1 must be %2").arg(shown(value->text), expected));
+        reject(key, Text::tr("%1 must be %2").arg(shown(value->text), expected));
     }
     return read.value_or(fallback);
 }
@@ -208,7 +208,7 @@ Millis MapReader::durationOr(const QString& key, Millis fallback)
 QString MapReader::choice(const QString& key, const QStringList& allowed)
 {
     if (!has(key)) {
-        reject(key, QStringLiteral("missing; it may be ") + oneOf(allowed));
+        reject(key, Text::tr("missing; it may be ") + oneOf(allowed));
         return allowed.value(0);
     }
     return choiceOr(key, allowed, allowed.value(0));
@@ -226,7 +226,7 @@ QString MapReader::choiceOr(const QString& key, const QStringList& allowed, cons
         }
     }
     reject(key,
-           QStringLiteral("%1 is not known; it may be %2").arg(shown(value->text), oneOf(allowed)));
+           Text::tr("%1 is not known; it may be %2").arg(shown(value->text), oneOf(allowed)));
     return fallback;
 }
 
@@ -235,7 +235,7 @@ Version MapReader::version(const QString& key)
     const QString written = text(key).simplified();
     const auto read = Version::parseVendor(written);
     if (!read) {
-        reject(key, QStringLiteral("%1 must be a version such as 14.2.0").arg(shown(written)));
+        reject(key, Text::tr("%1 must be a version such as 14.2.0").arg(shown(written)));
     }
     return read.value_or(Version{});
 }
@@ -245,7 +245,7 @@ VersionRange MapReader::range(const QString& key)
     const QString written = text(key).simplified();
     const auto read = VersionRange::parse(written);
     if (!read || !(read->from < read->below)) {
-        reject(key, QStringLiteral("%1 must be a range of versions such as \">=14.0.0 <14.2.0\"")
+        reject(key, Text::tr("%1 must be a range of versions such as \">=14.0.0 <14.2.0\"")
                         .arg(shown(written)));
         return {};
     }
@@ -257,7 +257,7 @@ TimePoint MapReader::time(const QString& key)
     const QString written = text(key).simplified();
     const auto read = fromIso(written);
     if (!read || !fromIso(toIso(*read))) { // the UTC offset may push the date out of range
-        reject(key, QStringLiteral("%1 must be a time such as 2026-11-21T10:04:05.123Z")
+        reject(key, Text::tr("%1 must be a time such as 2026-11-21T10:04:05.123Z")
                         .arg(shown(written)));
     }
     return read.value_or(TimePoint{});
@@ -269,7 +269,7 @@ QByteArray MapReader::hex(const QString& key, int bytes)
     static const QRegularExpression digits(
         QRegularExpression::anchoredPattern(QStringLiteral("[0-9a-f]*")));
     if (written.size() != bytes * 2 || !digits.match(written).hasMatch()) {
-        reject(key, QStringLiteral("must be %1 hexadecimal digits").arg(bytes * 2));
+        reject(key, Text::tr("must be %1 hexadecimal digits").arg(bytes * 2));
         return {};
     }
     return QByteArray::fromHex(written.toLatin1());
@@ -282,7 +282,7 @@ QStringList MapReader::texts(const QString& key)
         if (item.kind != Kind::Scalar || item.text.isEmpty() || item.text.size() > kTextMax) {
             m_report.reject(item.line, item.column,
                             QStringLiteral("%1[%2]").arg(path(key)).arg(out.size()),
-                            QStringLiteral("must be a text"));
+                            Text::tr("must be a text"));
         }
         out.append(item.text);
     }
@@ -295,12 +295,12 @@ const Node& MapReader::child(const QString& key, Kind kind, bool isRequired,
     const Node* value = m_node.find(key);
     if (value == nullptr) {
         if (isRequired) {
-            reject(key, QStringLiteral("missing; it must be ") + expected);
+            reject(key, Text::tr("missing; it must be ") + expected);
         }
         return emptyNode();
     }
     if (value->kind != kind) {
-        reject(key, QStringLiteral("must be ") + expected);
+        reject(key, Text::tr("must be ") + expected);
         return emptyNode();
     }
     return *value;
@@ -308,19 +308,19 @@ const Node& MapReader::child(const QString& key, Kind kind, bool isRequired,
 
 const Node& MapReader::map(const QString& key)
 {
-    return child(key, Kind::Map, true, QStringLiteral("a map (name: value)"));
+    return child(key, Kind::Map, true, Text::tr("a map (name: value)"));
 }
 const Node& MapReader::sequence(const QString& key)
 {
-    return child(key, Kind::Sequence, true, QStringLiteral("a list (- …)"));
+    return child(key, Kind::Sequence, true, Text::tr("a list (- …)"));
 }
 const Node& MapReader::mapOrEmpty(const QString& key)
 {
-    return child(key, Kind::Map, false, QStringLiteral("a map (name: value)"));
+    return child(key, Kind::Map, false, Text::tr("a map (name: value)"));
 }
 const Node& MapReader::sequenceOrEmpty(const QString& key)
 {
-    return child(key, Kind::Sequence, false, QStringLiteral("a list (- …)"));
+    return child(key, Kind::Sequence, false, Text::tr("a list (- …)"));
 }
 
 } // namespace quorate::procedure::yaml

@@ -37,8 +37,8 @@ QString titleOf(const QString& product)
 tl::unexpected<Error> damaged(const QString& name, const QString& why)
 {
     return fail(ErrorKind::Validation, QStringLiteral("activation-damaged"),
-                QStringLiteral("%1 is damaged: %2").arg(name, why),
-                QStringLiteral("Download it once more"));
+                Text::tr("%1 is damaged: %2").arg(name, why),
+                Text::tr("Download it once more"));
 }
 
 /// Product, version, and the kind where the product is known by name.
@@ -50,10 +50,10 @@ Result<Activation> fromName(const QString& name)
     const auto version = Version::parse(match.captured(2));
     if (!match.hasMatch() || !version) {
         return fail(ErrorKind::Validation, QStringLiteral("activation-name"),
-                    QStringLiteral("%1 is not named like an activation file "
+                    Text::tr("%1 is not named like an activation file "
                                    "(activation.PRODUCT-VERSION.jaw)")
                         .arg(name),
-                    QStringLiteral("Give it back the name that it was downloaded with"));
+                    Text::tr("Give it back the name that it was downloaded with"));
     }
     Activation out;
     out.file = name;
@@ -77,7 +77,7 @@ Result<ActivationFile> readContent(const Activation& named, const QByteArray& co
     const QByteArray sum =
         "sha256:" + QCryptographicHash::hash(line, QCryptographicHash::Sha256).toHex();
     if (end < 0 || content.mid(end + 1).trimmed() != sum) {
-        return damaged(named.file, QStringLiteral("its checksum is missing or wrong"));
+        return damaged(named.file, Text::tr("its checksum is missing or wrong"));
     }
     const auto object = parseJsonObject(line);
     if (!object) {
@@ -100,7 +100,7 @@ Result<ActivationFile> readContent(const Activation& named, const QByteArray& co
         file.system = SystemKind::Generic;
     }
     if (product != named.product || !version || *version != named.version) {
-        return damaged(named.file, QStringLiteral("it holds %1 %2")
+        return damaged(named.file, Text::tr("it holds %1 %2")
                                        .arg(product, version ? version->toString() : QString()));
     }
     return file;
@@ -132,12 +132,12 @@ Result<ActivationFile> readActivation(const QString& name, const QByteArray& con
         return fail(named.error());
     }
     if (content.isEmpty()) {
-        return damaged(name, QStringLiteral("it is empty"));
+        return damaged(name, Text::tr("it is empty"));
     }
     if (content.size() > kActivationBytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("activation-too-large"),
-                    QStringLiteral("%1 is larger than any activation file").arg(name),
-                    QStringLiteral("Choose the .jaw file, not the product's package"));
+                    Text::tr("%1 is larger than any activation file").arg(name),
+                    Text::tr("Choose the .jaw file, not the product's package"));
     }
     if (content.startsWith('{')) {
         return readContent(*named, content);

@@ -16,13 +16,13 @@ BackupState judgeBackups(const std::vector<Backup>& backups, TimePoint now)
     }
     if (newest == nullptr) {
         return {Severity::Error,
-                backups.empty() ? QStringLiteral("No node lists a backup")
-                                : QStringLiteral("There is no complete backup on this computer; if "
+                backups.empty() ? Text::tr("No node lists a backup")
+                                : Text::tr("There is no complete backup on this computer; if "
                                                  "the nodes are lost, so are theirs")};
     }
     const Millis age = now - newest->createdAt;
     return {age > kBackupOldAfter ? Severity::Warning : Severity::Info,
-            QStringLiteral("The newest complete backup here is from %1, %2 old")
+            Text::tr("The newest complete backup here is from %1, %2 old")
                 .arg(newest->nodeName, toDurationText(age))};
 }
 

@@ -27,18 +27,18 @@ public:
         if (out.file->system && *out.file->system != m_system) {
             return refuse(
                 std::move(out),
-                QStringLiteral("It is for a system other than %1").arg(displayName(m_system)));
+                Text::tr("It is for a system other than %1").arg(displayName(m_system)));
         }
         if (what.validUntil && *what.validUntil <= m_now) {
             return refuse(std::move(out),
-                          QStringLiteral("It expired on %1").arg(toIso(*what.validUntil).left(10)));
+                          Text::tr("It expired on %1").arg(toIso(*what.validUntil).left(10)));
         }
         const bool twice = std::ranges::any_of(before, [&](const JudgedActivation& other) {
             return other.file && other.file->what.product == what.product
                    && other.file->what.version == what.version;
         });
         if (twice) {
-            return refuse(std::move(out), QStringLiteral("It is chosen twice"));
+            return refuse(std::move(out), Text::tr("It is chosen twice"));
         }
         return compare(std::move(out));
     }
@@ -63,7 +63,7 @@ private:
             }
             if (newest != nullptr && what.version < newest->version) {
                 return refuse(std::move(out),
-                              QStringLiteral("It is older than %1, which %2 has: beside a newer "
+                              Text::tr("It is older than %1, which %2 has: beside a newer "
                                              "one it could cut users off")
                                   .arg(newest->version.toString(), node.name));
             }
@@ -73,16 +73,16 @@ private:
             }
         }
         if (out.goesTo.empty()) {
-            return refuse(std::move(out), QStringLiteral("Every node has it already"));
+            return refuse(std::move(out), Text::tr("Every node has it already"));
         }
-        out.text = replaced ? QStringLiteral("Newer than %1; remove that one afterwards, left in "
+        out.text = replaced ? Text::tr("Newer than %1; remove that one afterwards, left in "
                                              "place it can cut users off")
                                   .arg(replaced->toString())
                             : QStringLiteral("New");
         if (out.file->opaque) {
             out.severity = Severity::Warning;
             out.text +=
-                QStringLiteral("; only its name can be read here, so its expiry date is unknown");
+                Text::tr("; only its name can be read here, so its expiry date is unknown");
         }
         return out;
     }
@@ -108,7 +108,7 @@ QString missingBase(const std::vector<JudgedActivation>& files,
                                  return comesHere(each) && mayBeBase(each.file->what);
                              });
         if (anything && !base) {
-            return QStringLiteral("%1 has no base product, and these are add-ons: choose the "
+            return Text::tr("%1 has no base product, and these are add-ons: choose the "
                                   "activation file of a base product too")
                 .arg(node.name);
         }
@@ -130,13 +130,13 @@ ActivationChoice judgeActivations(const std::vector<ChosenFile>& chosen,
     const auto silent = std::ranges::find_if(
         nodes, [](const NodeProducts& node) { return node.error.has_value(); });
     if (silent != nodes.end()) {
-        choice.refusal = QStringLiteral("What %1 has is not known (%2). All nodes need the same "
+        choice.refusal = Text::tr("What %1 has is not known (%2). All nodes need the same "
                                         "products, so wait until it answers")
                              .arg(silent->name, silent->error->message);
     } else if (std::ranges::all_of(choice.files, [](const JudgedActivation& each) {
                    return each.goesTo.empty();
                })) {
-        choice.refusal = QStringLiteral("None of these files is to be sent");
+        choice.refusal = Text::tr("None of these files is to be sent");
     } else {
         choice.refusal = missingBase(choice.files, nodes);
     }

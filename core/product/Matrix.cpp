@@ -80,22 +80,22 @@ Cell activationCell(const NodeProducts& node, const QString& product, TimePoint 
         return {.text = kNotKnown, .note = node.error->message};
     }
     if (newest == nullptr) {
-        return {.text = kNone, .note = QStringLiteral("%1 does not have it").arg(node.name)};
+        return {.text = kNone, .note = Text::tr("%1 does not have it").arg(node.name)};
     }
     Cell cell{.text = newest->version.toString()};
     if (!newest->answers) {
-        cell.note = QStringLiteral("It is starting and will answer in a few minutes");
+        cell.note = Text::tr("It is starting and will answer in a few minutes");
     }
     if (newest->validUntil && *newest->validUntil <= now) {
         cell.warns = true;
-        cell.note = QStringLiteral("It expired on %1").arg(toIso(*newest->validUntil).left(10));
+        cell.note = Text::tr("It expired on %1").arg(toIso(*newest->validUntil).left(10));
     }
     for (const Activation& other : node.activations) {
         if (other.product == product && isObsolete(other, node)) {
             cell.warns = true;
             cell.text += QStringLiteral(" + ") + other.version.toString();
             cell.note =
-                QStringLiteral("The activation file of %1 is obsolete; left in place it can "
+                Text::tr("The activation file of %1 is obsolete; left in place it can "
                                "cut users off")
                     .arg(other.version.toString());
         }
@@ -138,7 +138,7 @@ void addTrusted(Matrix& matrix, const std::vector<NodeProducts>& products)
             MatrixRow& row = rows[each.name + QLatin1Char('\n') + each.sha256];
             row.id = QStringLiteral("certificate ") + each.sha256;
             row.title = each.name;
-            row.kind = QStringLiteral("trusted certificate");
+            row.kind = Text::tr("trusted certificate");
         }
     }
     for (auto& [key, row] : rows) {
@@ -161,7 +161,7 @@ void addPackages(Matrix& matrix, const ClusterSnapshot& snapshot)
         for (const StagedPackage& staged :
              node.last ? node.last->self.stagedPackages : std::vector<StagedPackage>()) {
             packages[staged.id.value][node.id] =
-                staged.verified ? QStringLiteral("staged") : QStringLiteral("not verified");
+                staged.verified ? QStringLiteral("staged") : Text::tr("not verified");
         }
     }
     for (const auto& [id, where] : packages) {

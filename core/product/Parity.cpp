@@ -60,7 +60,7 @@ void addCopies(Parity& parity, const NodeProducts& target,
             }
             return false;
         });
-        mend.text = QStringLiteral("Copy %1 from %2 to %3")
+        mend.text = Text::tr("Copy %1 from %2 to %3")
                         .arg(mend.files.join(QStringLiteral(", ")), best->name, target.name);
         parity.mends.push_back(std::move(mend));
     }
@@ -82,8 +82,8 @@ void compareProducts(Parity& parity, const std::vector<NodeProducts>& products)
                 missing.push_back(wanted);
                 const Activation* own = node.newest(product);
                 parity.differences.append(
-                    own == nullptr ? QStringLiteral("%1 has no %2").arg(node.name, wanted.title)
-                                   : QStringLiteral("%1 has %2 %3, and not %4")
+                    own == nullptr ? Text::tr("%1 has no %2").arg(node.name, wanted.title)
+                                   : Text::tr("%1 has %2 %3, and not %4")
                                          .arg(node.name, wanted.title, own->version.toString(),
                                               wanted.version.toString()));
             }
@@ -95,13 +95,13 @@ void compareProducts(Parity& parity, const std::vector<NodeProducts>& products)
         }
         addCopies(parity, node, products, std::move(missing));
         if (!obsolete.isEmpty()) {
-            parity.differences.append(QStringLiteral("%1 still has %2, which is obsolete")
+            parity.differences.append(Text::tr("%1 still has %2, which is obsolete")
                                           .arg(node.name, obsolete.join(QStringLiteral(", "))));
             removals.push_back({.kind = Mend::Kind::Remove,
                                 .node = node.node,
                                 .nodeName = node.name,
                                 .files = obsolete,
-                                .text = QStringLiteral("Remove %1 from %2")
+                                .text = Text::tr("Remove %1 from %2")
                                             .arg(obsolete.join(QStringLiteral(", ")), node.name)});
         }
     }
@@ -136,13 +136,13 @@ void compareTrust(Parity& parity, const std::vector<NodeProducts>& products, Tim
             if (node.trusted && !node.trusts(sha256)) {
                 mend.certificates.push_back(certificate);
                 names.append(QStringLiteral("%1 (SHA-256 %2)").arg(certificate.name, sha256));
-                parity.differences.append(QStringLiteral("%1 does not trust %2, and others do")
+                parity.differences.append(Text::tr("%1 does not trust %2, and others do")
                                               .arg(node.name, certificate.name));
             }
         }
         if (!names.isEmpty()) {
             mend.text =
-                QStringLiteral("Let %1 trust %2").arg(node.name, names.join(QStringLiteral(", ")));
+                Text::tr("Let %1 trust %2").arg(node.name, names.join(QStringLiteral(", ")));
             parity.mends.push_back(std::move(mend));
         }
     }
@@ -161,18 +161,18 @@ void compareRest(Parity& parity, const ClusterSnapshot& snapshot)
             const bool isVersion = row.id == QLatin1String("version");
             const QString& found = row.cells[at].text;
             parity.differences.append(
-                isVersion ? QStringLiteral("%1 runs %2, most others do not").arg(name, found)
+                isVersion ? Text::tr("%1 runs %2, most others do not").arg(name, found)
                 : found == QStringLiteral("—")
-                    ? QStringLiteral("%1 lacks the package %2").arg(name, row.title)
-                    : QStringLiteral("%1 has the package %2, most others do not")
+                    ? Text::tr("%1 lacks the package %2").arg(name, row.title)
+                    : Text::tr("%1 has the package %2, most others do not")
                           .arg(name, row.title));
             parity.mends.push_back(
                 {.kind = Mend::Kind::ByHand,
                  .node = matrix.nodes[at],
                  .nodeName = name,
-                 .text = isVersion ? QStringLiteral("Make a plan that brings all nodes to one "
+                 .text = isVersion ? Text::tr("Make a plan that brings all nodes to one "
                                                     "version (on the Upgrade tab)")
-                                   : QStringLiteral("Stage %1 on every node").arg(row.title)});
+                                   : Text::tr("Stage %1 on every node").arg(row.title)});
         }
     }
     // Merge identical manual instructions for several nodes.

@@ -54,15 +54,15 @@ QString problemOf(const Property& property, const QString& value)
         value.toUInt(&isNumber);
         return isNumber
                    ? QString()
-                   : QStringLiteral("%1 needs a whole number, not \"%2\"").arg(property.key, value);
+                   : Text::tr("%1 needs a whole number, not \"%2\"").arg(property.key, value);
     case PropertyType::Boolean:
         return value == QLatin1String("true") || value == QLatin1String("false")
                    ? QString()
-                   : QStringLiteral("%1 needs true or false, not \"%2\"").arg(property.key, value);
+                   : Text::tr("%1 needs true or false, not \"%2\"").arg(property.key, value);
     case PropertyType::Url:
         return value.isEmpty() || isWebAddress(value)
                    ? QString()
-                   : QStringLiteral("%1 needs an address such as https://host.example.com, not "
+                   : Text::tr("%1 needs an address such as https://host.example.com, not "
                                     "\"%2\"")
                          .arg(property.key, value);
     }
@@ -140,7 +140,7 @@ QString diffText(const std::vector<PropertyChange>& changes)
         const auto line = [&change](const char* sign, const QString& value) {
             return QStringLiteral("%1 %2 = %3")
                 .arg(QLatin1String(sign), change.key,
-                     isSecret(change.key, value) ? QStringLiteral("(not shown)") : value);
+                     isSecret(change.key, value) ? Text::tr("(not shown)") : value);
         };
         if (change.before) {
             lines.append(line("-", *change.before));

@@ -29,14 +29,14 @@ void judgeTest(std::vector<ReplicationFinding>& out, const ReplicationState& fro
     const ReplicationPeer* peer = peerOf(from, to.node);
     if (peer == nullptr) {
         out.push_back(
-            {Severity::Error, QStringLiteral("%1 does not know %2 yet").arg(from.name, to.name)});
+            {Severity::Error, Text::tr("%1 does not know %2 yet").arg(from.name, to.name)});
     } else if (peer->outcome.isEmpty()) {
         out.push_back(
             {Severity::Warning,
-             QStringLiteral("The link from %1 to %2 was never tested").arg(from.name, to.name)});
+             Text::tr("The link from %1 to %2 was never tested").arg(from.name, to.name)});
     } else if (peer->outcome != QLatin1String("passed")) {
         out.push_back({Severity::Error,
-                       QStringLiteral("From %1 to %2: %3").arg(from.name, to.name, peer->text)});
+                       Text::tr("From %1 to %2: %3").arg(from.name, to.name, peer->text)});
     }
 }
 
@@ -53,13 +53,13 @@ ReplicationStep stepOf(ReplicationStep::Kind kind, const ReplicationState& on,
     switch (kind) {
     case ReplicationStep::Kind::SetRole: break;
     case ReplicationStep::Kind::AddPeer:
-        step.text = QStringLiteral("Add %1 on %2").arg(other.name, on.name);
+        step.text = Text::tr("Add %1 on %2").arg(other.name, on.name);
         break;
     case ReplicationStep::Kind::TestPeer:
-        step.text = QStringLiteral("Test the link from %1 to %2").arg(on.name, other.name);
+        step.text = Text::tr("Test the link from %1 to %2").arg(on.name, other.name);
         break;
     case ReplicationStep::Kind::CopyData:
-        step.text = QStringLiteral("Copy the package data of %1 to %2").arg(other.name, on.name);
+        step.text = Text::tr("Copy the package data of %1 to %2").arg(other.name, on.name);
         break;
     }
     return step;
@@ -71,7 +71,7 @@ ReplicationStep roleStep(const ReplicationState& on, ReplicationRole role)
             .node = on.node,
             .role = role,
             .text =
-                QStringLiteral("Make %1 %2 (%3)").arg(on.name, toString(role), vendorWord(role))};
+                Text::tr("Make %1 %2 (%3)").arg(on.name, toString(role), vendorWord(role))};
 }
 
 } // namespace
@@ -113,7 +113,7 @@ std::vector<ReplicationFinding> judgeReplication(const Servers& servers)
     Servers tied;
     for (const ReplicationState& server : servers) {
         if (server.error) {
-            out.push_back({Severity::Warning, QStringLiteral("How %1 replicates is not known: %2")
+            out.push_back({Severity::Warning, Text::tr("How %1 replicates is not known: %2")
                                                   .arg(server.name, server.error->message)});
         } else if (server.role != ReplicationRole::Standalone) {
             tied.push_back(server);
@@ -125,19 +125,19 @@ std::vector<ReplicationFinding> judgeReplication(const Servers& servers)
         out.push_back(
             {Severity::Error,
              primaries == 0
-                 ? QStringLiteral("No server is the primary: the replicas get no settings")
-                 : QStringLiteral("%1 servers are primaries: each overwrites the settings "
+                 ? Text::tr("No server is the primary: the replicas get no settings")
+                 : Text::tr("%1 servers are primaries: each overwrites the settings "
                                   "of its replicas")
                        .arg(primaries)});
         return out;
     }
     if (!isSame(tied, &ReplicationState::transport)) {
         out.push_back(
-            {Severity::Error, QStringLiteral("Some replicate by HTTP and some by HTTPS")});
+            {Severity::Error, Text::tr("Some replicate by HTTP and some by HTTPS")});
     }
     if (!isSame(tied, &ReplicationState::lockSeconds)) {
         out.push_back(
-            {Severity::Warning, QStringLiteral("The lock time-out is not the same on all")});
+            {Severity::Warning, Text::tr("The lock time-out is not the same on all")});
     }
     const ReplicationState* primary = primaryOf(tied);
     for (const ReplicationState& server : tied) {
@@ -146,7 +146,7 @@ std::vector<ReplicationFinding> judgeReplication(const Servers& servers)
             judgeTest(out, *primary, server);
             if (server.packageData != primary->packageData) {
                 out.push_back({Severity::Warning,
-                               QStringLiteral("The package data of %1 is not that of %2; it is not "
+                               Text::tr("The package data of %1 is not that of %2; it is not "
                                               "replicated and must be copied")
                                    .arg(server.name, primary->name)});
             }

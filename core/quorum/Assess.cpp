@@ -64,84 +64,84 @@ Said tellOwnWord(const Evidence& evidence, const Observation& answer, VoterReaso
 {
     const NodeSelf& self = answer.self;
     if (reason == VoterReason::CannotReach) {
-        return {{QStringLiteral("cannot be asked itself, only its cluster"),
-                 QStringLiteral("cannot be asked themselves, only their cluster")}};
+        return {{Text::tr("cannot be asked itself, only its cluster"),
+                 Text::tr("cannot be asked themselves, only their cluster")}};
     }
     if (reason == VoterReason::NoMajority) {
-        return {{QStringLiteral("answers, but has no contact with a majority"),
-                 QStringLiteral("answer, but have no contact with a majority")}};
+        return {{Text::tr("answers, but has no contact with a majority"),
+                 Text::tr("answer, but have no contact with a majority")}};
     }
     if (reason != VoterReason::IsolatedFromPeers) {
         return {predicateOf(self.state, self.stateText),
                 self.state == NodeState::NotReady ? troubleOf(self) : QString()};
     }
     if (wordsAbout(evidence, answer.node).mostSayDown()) {
-        return {{QStringLiteral("calls itself ready, but its peers report it as down"),
-                 QStringLiteral("call themselves ready, but their peers report them as down")}};
+        return {{Text::tr("calls itself ready, but its peers report it as down"),
+                 Text::tr("call themselves ready, but their peers report them as down")}};
     }
-    return {{QStringLiteral("calls itself ready, but has no contact with a majority"),
-             QStringLiteral("call themselves ready, but have no contact with a majority")}};
+    return {{Text::tr("calls itself ready, but has no contact with a majority"),
+             Text::tr("call themselves ready, but have no contact with a majority")}};
 }
 
 Said tellPeersWord(const Evidence& evidence, const PeerWords& words, VoterReason reason)
 {
     if (reason == VoterReason::PeersSayBusy) {
         return {words.work == NodeState::Unrecognised
-                    ? Predicate{QStringLiteral("is at work"), QStringLiteral("are at work")}
+                    ? Predicate{Text::tr("is at work"), Text::tr("are at work")}
                     : predicateOf(words.work, {}),
-                QStringLiteral(", as its peers report")};
+                Text::tr(", as its peers report")};
     }
-    const Predicate down{QStringLiteral("is down"), QStringLiteral("are down")};
+    const Predicate down{Text::tr("is down"), Text::tr("are down")};
     if (words.peers == 1) {
-        return {down, QStringLiteral(", by the word of %1 alone")
+        return {down, Text::tr(", by the word of %1 alone")
                           .arg(evidence.nameOf(words.sayDown.front()))};
     }
-    return {down, QStringLiteral(", as %1 report").arg(joined(evidence.namesOf(words.sayDown)))};
+    return {down, Text::tr(", as %1 report").arg(joined(evidence.namesOf(words.sayDown)))};
 }
 
 Said tellGrace(const PeerWords& words)
 {
     const QString limit = words.graceEndsAt
                               ? QStringLiteral("until ") + clockText(*words.graceEndsAt)
-                              : QStringLiteral("before they give it up");
-    return {same(QStringLiteral("cannot be reached")),
-            QStringLiteral("; its peers wait ") + limit,
-            {QStringLiteral(" (its peers wait %1)").arg(limit),
-             QStringLiteral(" (their peers wait %1)").arg(limit)}};
+                              : Text::tr("before they give it up");
+    return {same(Text::tr("cannot be reached")),
+            Text::tr("; its peers wait ") + limit,
+            {Text::tr(" (its peers wait %1)").arg(limit),
+             Text::tr(" (their peers wait %1)").arg(limit)}};
 }
 
 Said tellSilence(const NodeRecord* record, const PeerWords& words)
 {
     QString peersWait; // if peers still see the node: when their grace time ends
     if (words.ready > 0 && words.graceEndsAt) {
-        peersWait = QStringLiteral("; its peers wait until ") + clockText(*words.graceEndsAt);
+        peersWait = Text::tr("; its peers wait until ") + clockText(*words.graceEndsAt);
     }
     if (!record || (record->address.isEmpty() && !record->last && !record->attemptedAt)) {
-        return {{QStringLiteral("is not in the cluster file"),
-                 QStringLiteral("are not in the cluster file")},
-                QStringLiteral(", so Quorate cannot ask it")};
+        return {{Text::tr("is not in the cluster file"),
+                 Text::tr("are not in the cluster file")},
+                Text::tr(", so Quorate cannot ask it")};
     }
     if (!record->last) {
         return record->error ? Said{silenceOf(record->error).predicate,
-                                    QStringLiteral(" and has not answered yet") + peersWait}
-                             : Said{{QStringLiteral("has not answered yet"),
-                                     QStringLiteral("have not answered yet")}};
+                                    Text::tr(" and has not answered yet") + peersWait}
+                             : Said{{Text::tr("has not answered yet"),
+                                     Text::tr("have not answered yet")}};
     }
     if (!record->error) {
         const QString since = clockText(record->last->observedAt);
-        return {{QStringLiteral("has not answered since ") + since,
-                 QStringLiteral("have not answered since ") + since}};
+        return {{Text::tr("has not answered since ") + since,
+                 Text::tr("have not answered since ") + since}};
     }
     QString addition;
     if (record->failingSince) {
         addition = QStringLiteral(" since ") + clockText(*record->failingSince);
     }
     if (words.ready > 0 && words.down > 0) {
-        addition += QStringLiteral("; its peers do not agree about it");
+        addition += Text::tr("; its peers do not agree about it");
     } else if (words.down > 0) {
-        addition += QStringLiteral("; its peers do not hear it either");
+        addition += Text::tr("; its peers do not hear it either");
     } else if (words.ready > 0) {
-        addition += peersWait.isEmpty() ? QStringLiteral("; its peers still see it") : peersWait;
+        addition += peersWait.isEmpty() ? Text::tr("; its peers still see it") : peersWait;
     }
     return {silenceOf(record->error).predicate, addition};
 }
@@ -187,8 +187,8 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
         }
     }
     if (judgement.mayServeElsewhere) {
-        said.aside = {QStringLiteral(" (it may serve elsewhere)"),
-                      QStringLiteral(" (they may serve elsewhere)")};
+        said.aside = {Text::tr(" (it may serve elsewhere)"),
+                      Text::tr(" (they may serve elsewhere)")};
     }
     verdict.text = QStringLiteral("%1 %2%3").arg(verdict.name, said.predicate.one, said.addition);
     out.predicate = {said.predicate.one + said.aside.one, said.predicate.many + said.aside.many};
@@ -218,7 +218,7 @@ ClusterState stateOf(const detail::Evidence& evidence, const Assessment& a)
 void addReasons(const detail::Evidence& evidence, Assessment& a)
 {
     if (a.voters == 0) {
-        a.reasons.append(QStringLiteral("No node is known"));
+        a.reasons.append(Text::tr("No node is known"));
     }
     for (const VoterVerdict& verdict : a.verdicts) {
         if (verdict.state != VoterState::Ready) {
@@ -232,13 +232,13 @@ void addReasons(const detail::Evidence& evidence, Assessment& a)
             }
         }
     } else if (a.voters > 1 && !a.proofMissing.isEmpty()) {
-        a.reasons.append(QStringLiteral("Nothing proves who votes"));
+        a.reasons.append(Text::tr("Nothing proves who votes"));
     } else if (a.state == ClusterState::AtRisk && a.ready == a.voters) {
         a.reasons.append(
-            QStringLiteral("%1 voters need %2 ready: none may fail").arg(a.voters).arg(a.majority));
+            Text::tr("%1 voters need %2 ready: none may fail").arg(a.voters).arg(a.majority));
     }
     if (evidence.leaderExpected && !a.leader && a.voters > 1) {
-        a.reasons.append(QStringLiteral("No node names a leader at the moment"));
+        a.reasons.append(Text::tr("No node names a leader at the moment"));
     }
     for (const Disagreement& disagreement : a.disagreements) {
         if (disagreement.severity == Severity::Error) {

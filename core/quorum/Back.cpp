@@ -30,15 +30,15 @@ void readVersion(const Observation& answer, const BackCriteria& criteria, const 
     if (!restarted) {
         reading.missing.append(answer.self.bootId.isEmpty()
                                    ? name
-                                         + QStringLiteral(" does not say which start of it this is")
-                                   : name + QStringLiteral(" has not restarted yet"));
+                                         + Text::tr(" does not say which start of it this is")
+                                   : name + Text::tr(" has not restarted yet"));
     }
     // A service that is down has no running version.
     const bool isDown = answer.self.version.isNull() && answer.self.state == NodeState::NotReady;
     if (!criteria.version || answer.self.version == *criteria.version || isDown) {
         return;
     }
-    reading.missing.append(QStringLiteral("version is %1, expected %2")
+    reading.missing.append(Text::tr("version is %1, expected %2")
                                .arg(answer.self.version.toString(), criteria.version->toString()));
     const bool settled =
         answer.self.state == NodeState::Ready || answer.self.state == NodeState::Drained;
@@ -49,15 +49,15 @@ void readTroubles(const Observation& answer, const QString& name, BackReading& r
 {
     if (answer.self.verification == QLatin1String("failed")) {
         reading.failed = true;
-        reading.missing.append(QStringLiteral("the verification on %1 failed").arg(name));
+        reading.missing.append(Text::tr("the verification on %1 failed").arg(name));
     } else if (answer.self.verification == QLatin1String("running")) {
-        reading.missing.append(QStringLiteral("the verification on %1 is still running").arg(name));
+        reading.missing.append(Text::tr("the verification on %1 is still running").arg(name));
     }
     for (const Condition& condition : answer.self.conditions) {
         if (condition.severity == Severity::Error) {
             // While the node starts or updates, an error may still clear by itself.
             reading.failed = reading.failed || !isInTransition(answer.self.state);
-            reading.missing.append(QStringLiteral("%1 reports: %2").arg(name, condition.text));
+            reading.missing.append(Text::tr("%1 reports: %2").arg(name, condition.text));
         }
     }
 }
@@ -66,7 +66,7 @@ void readServices(const Evidence& evidence, const detail::Known& node, const QSt
                   BackReading& reading)
 {
     for (const QString& service : detail::missingServices(evidence, node)) {
-        reading.missing.append(QStringLiteral("%1 does not run on %2").arg(service, name));
+        reading.missing.append(Text::tr("%1 does not run on %2").arg(service, name));
     }
 }
 
@@ -75,17 +75,17 @@ void readPeers(const Evidence& evidence, const Observation& answer, const QStrin
 {
     if (!evidence.isVoter(answer.node) || answer.self.learner || !answer.self.voter) {
         reading.missing.append(answer.self.learner
-                                   ? name + QStringLiteral(" is still a learner, not a voter yet")
-                                   : name + QStringLiteral(" is not a voter yet"));
+                                   ? name + Text::tr(" is still a learner, not a voter yet")
+                                   : name + Text::tr(" is not a voter yet"));
     }
     if (evidence.members.size() < 2 || detail::hasDefinition(evidence)) {
         return;
     }
     const detail::PeerWords words = detail::wordsAbout(evidence, answer.node);
     if (words.peers == 0) {
-        reading.missing.append(QStringLiteral("no peer of %1 answers").arg(name));
+        reading.missing.append(Text::tr("no peer of %1 answers").arg(name));
     } else if (2 * words.ready <= words.peers || words.down > 0) {
-        reading.missing.append(QStringLiteral("its peers do not see it as ready yet (%1 of %2)")
+        reading.missing.append(Text::tr("its peers do not see it as ready yet (%1 of %2)")
                                    .arg(words.ready)
                                    .arg(words.peers));
     }
@@ -109,16 +109,16 @@ void readLag(const Evidence& evidence, const Observation& answer, const BackCrit
         return; // no other node reports a log position
     }
     if (!answer.self.appliedIndex) {
-        reading.missing.append(name + QStringLiteral(" does not say how far it has caught up"));
+        reading.missing.append(name + Text::tr(" does not say how far it has caught up"));
         return;
     }
     const qint64 behind = *reference - *answer.self.appliedIndex;
     if (behind > criteria.appliedLagMax) {
         reading.missing.append(
-            QStringLiteral("%1 is %2 entries behind %3")
+            Text::tr("%1 is %2 entries behind %3")
                 .arg(name)
                 .arg(behind)
-                .arg(isLeaders ? QStringLiteral("the leader") : QStringLiteral("the others")));
+                .arg(isLeaders ? Text::tr("the leader") : Text::tr("the others")));
     }
 }
 
@@ -132,7 +132,7 @@ BackReading readBack(const Reading& look, const BackCriteria& criteria)
     const Observation* answer = known.answer;
     BackReading reading;
     if (!answer && !known.record && !evidence.members.contains(criteria.node)) {
-        reading.missing.append(name + QStringLiteral(" is not a node of this cluster"));
+        reading.missing.append(name + Text::tr(" is not a node of this cluster"));
         return reading;
     }
     const detail::Judgement judgement = detail::judge(evidence, known);

@@ -13,7 +13,7 @@ using List = std::vector<Disagreement>;
 void unlisted(const Evidence& evidence, const NodeId& member, List& list)
 {
     list.push_back({DisagreementKind::Membership, Severity::Warning,
-                    QStringLiteral("%1 is a member of the cluster, but is not in the cluster file")
+                    Text::tr("%1 is a member of the cluster, but is not in the cluster file")
                         .arg(evidence.nameOf(member))});
 }
 
@@ -22,12 +22,12 @@ void membership(const Evidence& evidence, List& list)
     for (const Observation* answer : evidence.odd) {
         if (evidence.members.contains(answer->node)) {
             list.push_back({DisagreementKind::Membership, Severity::Warning,
-                            QStringLiteral("%1 names other voters or learners than most nodes do")
+                            Text::tr("%1 names other voters or learners than most nodes do")
                                 .arg(evidence.nameOf(answer->node))});
         } else if (answer->viewOf(answer->node)) {
             list.push_back(
                 {DisagreementKind::StaleMember, Severity::Warning,
-                 QStringLiteral("%1 counts itself as a member, but the other nodes do not")
+                 Text::tr("%1 counts itself as a member, but the other nodes do not")
                      .arg(evidence.nameOf(answer->node))});
         }
     }
@@ -45,7 +45,7 @@ void membership(const Evidence& evidence, List& list)
             if (inFile && (!answer || !answer->viewOf(record.id))) {
                 list.push_back(
                     {DisagreementKind::Membership, Severity::Info,
-                     QStringLiteral("%1 is in the cluster file, but is not a member of the cluster")
+                     Text::tr("%1 is in the cluster file, but is not a member of the cluster")
                          .arg(evidence.nameOf(record.id))});
             }
         } else if (!inFile) {
@@ -53,7 +53,7 @@ void membership(const Evidence& evidence, List& list)
         } else if (answer && answer->self.learner && evidence.isVoter(record.id)) {
             list.push_back(
                 {DisagreementKind::Membership, Severity::Warning,
-                 QStringLiteral("%1 calls itself a learner, but the nodes count it as a voter")
+                 Text::tr("%1 calls itself a learner, but the nodes count it as a voter")
                      .arg(evidence.nameOf(record.id))});
         }
     }
@@ -84,20 +84,20 @@ void leaders(const Evidence& evidence, List& list)
         if (!named) {
             if (answer->self.state == NodeState::Ready) {
                 list.push_back({DisagreementKind::Leader, Severity::Warning,
-                                QStringLiteral("%1 names no leader, others name %2")
+                                Text::tr("%1 names no leader, others name %2")
                                     .arg(name(answer->node), name(*evidence.leader))});
             }
         } else if (answer->cluster.term < term) {
             list.push_back(
                 {DisagreementKind::Leader, Severity::Warning,
-                 QStringLiteral("%1 names %2 as leader of term %3; %4 leads since term %5")
+                 Text::tr("%1 names %2 as leader of term %3; %4 leads since term %5")
                      .arg(name(answer->node), name(*named))
                      .arg(answer->cluster.term)
                      .arg(name(*evidence.leader))
                      .arg(term)});
         } else {
             list.push_back({DisagreementKind::Leader, Severity::Error,
-                            QStringLiteral("Two leaders in term %1: %2 names %3, others name %4")
+                            Text::tr("Two leaders in term %1: %2 names %3, others name %4")
                                 .arg(term)
                                 .arg(name(answer->node), name(*named), name(*evidence.leader))});
         }
@@ -132,7 +132,7 @@ void reachability(const Evidence& evidence, List& list)
         if (isReady && !answer->cluster.majority && lacksMajority(evidence, *answer)) {
             list.push_back(
                 {DisagreementKind::Reachability, Severity::Error,
-                 QStringLiteral(
+                 Text::tr(
                      "%1 calls itself ready, but has no contact with a majority, while "
                      "others that it does not see are ready: the cluster may be partitioned")
                      .arg(evidence.nameOf(voter.id))});
@@ -145,7 +145,7 @@ void learners(const Evidence& evidence, List& list)
     for (const auto& [id, role] : evidence.members.butWorkers()) {
         if (role == Role::Learner) {
             list.push_back({DisagreementKind::Learner, Severity::Info,
-                            QStringLiteral("%1 is a learner: it follows, but does not vote yet")
+                            Text::tr("%1 is a learner: it follows, but does not vote yet")
                                 .arg(evidence.nameOf(id))});
         }
     }
@@ -164,7 +164,7 @@ void inventory(const Evidence& evidence, List& list)
     }
     if (leading.size() > 1) {
         list.push_back({DisagreementKind::Leader, Severity::Error,
-                        QStringLiteral("%1 claim the leading role at the same time")
+                        Text::tr("%1 claim the leading role at the same time")
                             .arg(joined(evidence.namesOf(leading)))});
     }
 }
@@ -195,10 +195,10 @@ void versions(const Evidence& evidence, bool planned, List& list)
     QStringList parts;
     for (const auto& [version, nodes] : groups) {
         parts.append(
-            QStringLiteral("%1 on %2").arg(version.toString(), joined(evidence.namesOf(nodes))));
+            Text::tr("%1 on %2").arg(version.toString(), joined(evidence.namesOf(nodes))));
     }
     list.push_back({DisagreementKind::MixedVersions, planned ? Severity::Info : Severity::Warning,
-                    QStringLiteral("Mixed versions: ") + parts.join(QStringLiteral("; "))});
+                    Text::tr("Mixed versions: ") + parts.join(QStringLiteral("; "))});
 }
 
 void evenVoters(const Evidence& evidence, List& list)
@@ -209,7 +209,7 @@ void evenVoters(const Evidence& evidence, List& list)
         return;
     }
     list.push_back({DisagreementKind::EvenVoters, Severity::Warning,
-                    QStringLiteral("%1 voters survive no more failures than %2 would")
+                    Text::tr("%1 voters survive no more failures than %2 would")
                         .arg(count)
                         .arg(count - 1)});
 }

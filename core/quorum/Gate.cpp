@@ -110,12 +110,12 @@ GateReason freshness(const Case& c)
     const auto missing = [&](const NodeId& node) {
         const NodeRecord* record = c.evidence.snapshot->node(node);
         const QString last = record && record->last
-                                 ? QStringLiteral("its last answer is of ")
+                                 ? Text::tr("its last answer is of ")
                                        + detail::clockText(record->last->observedAt)
-                                 : QStringLiteral("it has not answered yet");
+                                 : Text::tr("it has not answered yet");
         finding.add(
             Verdict::Unknown,
-            QStringLiteral("%1 gives no fresh answer (%2)").arg(c.evidence.nameOf(node), last));
+            Text::tr("%1 gives no fresh answer (%2)").arg(c.evidence.nameOf(node), last));
     };
     // The target node must have answered directly. For the others, peer reports are enough.
     if (!c.evidence.freshOf(c.request.leaving) && !isSeenWorker(c.evidence, c.request.leaving)) {
@@ -126,7 +126,7 @@ GateReason freshness(const Case& c)
             missing(voter.id);
         }
     });
-    return finding.finish(QStringLiteral("all answers are at most %1 old")
+    return finding.finish(Text::tr("all answers are at most %1 old")
                               .arg(toDurationText(c.evidence.policy.freshnessMax)));
 }
 
@@ -135,18 +135,18 @@ GateReason nodeKnown(const Case& c)
     Finding finding(GateRule::NodeKnown);
     if (c.evidence.membersKnown ? !c.evidence.members.contains(c.request.leaving)
                                 : !c.evidence.snapshot->node(c.request.leaving)) {
-        finding.add(Verdict::No, c.name + QStringLiteral(" is not a member of this cluster"));
+        finding.add(Verdict::No, c.name + Text::tr(" is not a member of this cluster"));
     } else if (!c.evidence.membersKnown) {
         finding.add(Verdict::Unknown, c.evidence.fresh.empty()
-                                          ? QStringLiteral("no node gives a fresh answer")
-                                          : QStringLiteral("no node says who the members are"));
+                                          ? Text::tr("no node gives a fresh answer")
+                                          : Text::tr("no node says who the members are"));
     }
     if (!c.assessment.rules.empty()) {
-        return finding.finish(QStringLiteral("%1 is a node of this cluster").arg(c.name));
+        return finding.finish(Text::tr("%1 is a node of this cluster").arg(c.name));
     }
     return finding.finish(c.name
-                          + (c.leaving ? QStringLiteral(" is a voter")
-                                       : QStringLiteral(" is a member that does not vote")));
+                          + (c.leaving ? Text::tr(" is a voter")
+                                       : Text::tr(" is a member that does not vote")));
 }
 
 /// True if the node or its peers report it as busy. Learners and workers count too.
@@ -174,21 +174,21 @@ GateReason nobodyElse(const Case& c)
             return;
         }
         if (isCordoned(voter)) {
-            finding.add(Verdict::No, c.evidence.nameOf(voter.id) + QStringLiteral(" is cordoned"));
+            finding.add(Verdict::No, c.evidence.nameOf(voter.id) + Text::tr(" is cordoned"));
         }
         for (const QString& service : detail::missingServices(c.evidence, voter)) {
             finding.add(
                 Verdict::No,
-                QStringLiteral("%1 does not run on %2").arg(service, c.evidence.nameOf(voter.id)));
+                Text::tr("%1 does not run on %2").arg(service, c.evidence.nameOf(voter.id)));
         }
     });
     for (const auto& [node, role] : c.evidence.members.butWorkers()) {
         if (role != detail::Role::Voter && node != c.request.leaving
             && isOtherMemberOut(c.evidence, node)) {
-            finding.add(Verdict::No, c.evidence.nameOf(node) + QStringLiteral(" is out"));
+            finding.add(Verdict::No, c.evidence.nameOf(node) + Text::tr(" is out"));
         }
     }
-    return finding.finish(QStringLiteral("nobody else is out"));
+    return finding.finish(Text::tr("nobody else is out"));
 }
 
 GateReason keepsMajority(const Case& c)
@@ -198,39 +198,39 @@ GateReason keepsMajority(const Case& c)
     const int needed = c.needed();
     if (c.cost == 0) {
         return finding.finish((c.leaving
-                                   ? QStringLiteral("%1 isn't a ready voter now, so none is lost")
-                                   : QStringLiteral("%1 doesn't vote, so no voter is lost"))
+                                   ? Text::tr("%1 isn't a ready voter now, so none is lost")
+                                   : Text::tr("%1 doesn't vote, so no voter is lost"))
                                   .arg(c.name));
     }
     if (c.isOnlyNode() && c.request.outageAccepted) {
         return finding.finish(
-            QStringLiteral("%1 is the only node; that the service stops was accepted").arg(c.name));
+            Text::tr("%1 is the only node; that the service stops was accepted").arg(c.name));
     }
     const int after = a.ready - c.cost;
     const auto right = [&] {
         const int reserve = needed - a.majority;
-        return (needed == 1 ? QStringLiteral("%1 is needed") : QStringLiteral("%1 are needed"))
+        return (needed == 1 ? Text::tr("%1 is needed") : Text::tr("%1 are needed"))
                    .arg(needed)
-               + (reserve > 0 ? QStringLiteral(", %1 of them in reserve").arg(reserve) : QString());
+               + (reserve > 0 ? Text::tr(", %1 of them in reserve").arg(reserve) : QString());
     };
     const auto left = [after] {
-        return after == 0 ? QStringLiteral("no voter would remain")
-                          : (after == 1 ? QStringLiteral("only %1 voter would remain")
-                                        : QStringLiteral("only %1 voters would remain"))
+        return after == 0 ? Text::tr("no voter would remain")
+                          : (after == 1 ? Text::tr("only %1 voter would remain")
+                                        : Text::tr("only %1 voters would remain"))
                                 .arg(after);
     };
     if (after < needed && after + a.unknown >= needed) {
-        finding.add(Verdict::Unknown, QStringLiteral("%1 for certain, %2").arg(left(), right()));
+        finding.add(Verdict::Unknown, Text::tr("%1 for certain, %2").arg(left(), right()));
     } else if (after < needed) {
         finding.add(Verdict::No, QStringLiteral("%1, %2").arg(left(), right()));
     } else if (c.failsWorstCase()) {
         finding.add(Verdict::No,
-                    QStringLiteral("nothing proves that nobody else votes, and then the %1 ready "
+                    Text::tr("nothing proves that nobody else votes, and then the %1 ready "
                                    "voters may be just enough")
                         .arg(a.ready));
     }
-    return finding.finish((after == 1 ? QStringLiteral("%1 voter remains, %2")
-                                      : QStringLiteral("%1 voters remain, %2"))
+    return finding.finish((after == 1 ? Text::tr("%1 voter remains, %2")
+                                      : Text::tr("%1 voters remain, %2"))
                               .arg(after)
                               .arg(right()));
 }
@@ -244,19 +244,19 @@ GateReason leaderLast(const Case& c)
         if (leads) {
             std::vector<NodeId> others;
             std::ranges::copy_if(c.request.stillToLeave, std::back_inserter(others), isOther);
-            finding.add(Verdict::No, QStringLiteral("%1 leads; %2 %3")
+            finding.add(Verdict::No, Text::tr("%1 leads; %2 %3")
                                          .arg(c.name, detail::joined(c.evidence.namesOf(others)),
-                                              others.size() == 1 ? QStringLiteral("goes first")
-                                                                 : QStringLiteral("go first")));
+                                              others.size() == 1 ? Text::tr("goes first")
+                                                                 : Text::tr("go first")));
         } else if (!c.assessment.leader && c.evidence.leaderExpected) {
             finding.add(Verdict::Unknown,
-                        QStringLiteral("no node names the leader, which has to go last"));
+                        Text::tr("no node names the leader, which has to go last"));
         }
     }
-    const QString text = !leads ? QStringLiteral("%1 does not lead")
+    const QString text = !leads ? Text::tr("%1 does not lead")
                          : c.isOnlyNode()
-                             ? QStringLiteral("%1 is the only node")
-                             : QStringLiteral("%1 leads; another node is elected when it leaves");
+                             ? Text::tr("%1 is the only node")
+                             : Text::tr("%1 leads; another node is elected when it leaves");
     return finding.finish(text.arg(c.name));
 }
 
@@ -268,55 +268,55 @@ GateReason noConflict(const Case& c)
             finding.add(Verdict::Unknown, conflict.text);
         }
     }
-    return finding.finish(QStringLiteral("the nodes agree"));
+    return finding.finish(Text::tr("the nodes agree"));
 }
 
 QString gateSentence(const Case& c, Verdict verdict)
 {
     const Assessment& a = c.assessment;
     QString text = a.proofMissing.isEmpty()
-                       ? QStringLiteral("%1 of %2 ready, needs %3. ")
+                       ? Text::tr("%1 of %2 ready, needs %3. ")
                              .arg(a.ready)
                              .arg(a.voters)
                              .arg(a.majority)
-                       : QStringLiteral("%1 of %2 known voters ready. ").arg(a.ready).arg(a.voters);
+                       : Text::tr("%1 of %2 known voters ready. ").arg(a.ready).arg(a.voters);
     if (verdict != Verdict::Yes && (c.cost == 0 || verdict == Verdict::Unknown)) {
         return text.trimmed();
     }
     if (c.cost == 0) {
         return text
-               + QStringLiteral("%1 is not one of the ready voters: the count stays.").arg(c.name);
+               + Text::tr("%1 is not one of the ready voters: the count stays.").arg(c.name);
     }
     QString span;
     if (c.request.permanent) {
-        span = QStringLiteral(" (until somebody starts it again)");
+        span = Text::tr(" (until somebody starts it again)");
     } else if (c.request.expected > Millis(0)) {
-        span = QStringLiteral(" (about %1)").arg(toDurationText(c.request.expected));
+        span = Text::tr(" (about %1)").arg(toDurationText(c.request.expected));
     }
-    const QString verb = c.request.verb.isEmpty() ? QStringLiteral("is out") : c.request.verb;
+    const QString verb = c.request.verb.isEmpty() ? Text::tr("is out") : c.request.verb;
     const int margin = a.ready - c.cost - a.majority;
     if (!a.proofMissing.isEmpty() && c.request.drainOnly && a.voters > 1) {
-        return text + QStringLiteral("While %1 %2%3 it goes on voting.").arg(c.name, verb, span);
+        return text + Text::tr("While %1 %2%3 it goes on voting.").arg(c.name, verb, span);
     }
     if ((margin < 0 || c.failsWorstCase()) && a.voters > 1) {
         // Voters that we cannot judge may be ready after all.
         return text
-               + QStringLiteral("If %1 %2 now%3, the cluster %4 its majority and %5.")
+               + Text::tr("If %1 %2 now%3, the cluster %4 its majority and %5.")
                      .arg(c.name, verb, span,
                           margin + a.unknown < 0 ? QStringLiteral("loses")
-                                                 : QStringLiteral("may lose"),
+                                                 : Text::tr("may lose"),
                           margin + a.unknown < 0 ? QStringLiteral("stops")
                                                  : QStringLiteral("stop"));
     }
-    text += QStringLiteral("While %1 %2%3 ").arg(c.name, verb, span);
+    text += Text::tr("While %1 %2%3 ").arg(c.name, verb, span);
     if (a.voters == 1) {
-        return text + QStringLiteral("there is no service.");
+        return text + Text::tr("there is no service.");
     }
     if (margin == 0) {
-        return text + QStringLiteral("one more failure stops the cluster.");
+        return text + Text::tr("one more failure stops the cluster.");
     }
     return text
-           + QStringLiteral("%1 more %2 may fail without stopping the cluster.")
+           + Text::tr("%1 more %2 may fail without stopping the cluster.")
                  .arg(detail::countWord(margin),
                       margin == 1 ? QStringLiteral("node") : QStringLiteral("nodes"));
 }
@@ -324,32 +324,32 @@ QString gateSentence(const Case& c, Verdict verdict)
 QString cureFor(GateRule rule, const Case& c)
 {
     switch (rule) {
-    case GateRule::Freshness: return QStringLiteral("Wait until every node answers again.");
+    case GateRule::Freshness: return Text::tr("Wait until every node answers again.");
     case GateRule::NodeKnown:
         return c.evidence.fresh.empty()
-                   ? QStringLiteral("Wait until the nodes answer again.")
-                   : QStringLiteral("Check the node's name and the members of the cluster.");
+                   ? Text::tr("Wait until the nodes answer again.")
+                   : Text::tr("Check the node's name and the members of the cluster.");
     case GateRule::NobodyElseLeaving:
-        return QStringLiteral("Wait until every other node is ready, or bring it back first.");
+        return Text::tr("Wait until every other node is ready, or bring it back first.");
     case GateRule::KeepsMajority:
         if (c.isOnlyNode()) {
-            return QStringLiteral("It is the only node: the service would stop. Use a plan, or do "
+            return Text::tr("It is the only node: the service would stop. Use a plan, or do "
                                   "it on the node itself.");
         }
         if (c.failsWorstCase()) {
-            return QStringLiteral("Connect with %1 to prove who votes.")
+            return Text::tr("Connect with %1 to prove who votes.")
                 .arg(c.assessment.proofMissing);
         }
         return c.assessment.rules.empty()
-                   ? QStringLiteral("Bring another voter back first.")
-                   : QStringLiteral("Restore that role on another node first.");
+                   ? Text::tr("Bring another voter back first.")
+                   : Text::tr("Restore that role on another node first.");
     case GateRule::LeaderLast:
         if (!c.assessment.leader) {
-            return QStringLiteral("Wait until the nodes have elected a leader.");
+            return Text::tr("Wait until the nodes have elected a leader.");
         }
-        return QStringLiteral("Do the other nodes of the plan first.");
+        return Text::tr("Do the other nodes of the plan first.");
     case GateRule::NoConflict:
-        return QStringLiteral("Wait until the nodes agree, or settle it on the nodes.");
+        return Text::tr("Wait until the nodes agree, or settle it on the nodes.");
     }
     return {};
 }
@@ -364,16 +364,16 @@ const GateReason* reasonOf(const GateVerdict& gate, GateRule rule, Verdict verdi
 QString wantedText(const Case& c)
 {
     static const std::pair<QString, QString> verbs[] = {
-        {QStringLiteral("restarts"), QStringLiteral("restart %1")},
-        {QStringLiteral("is drained"), QStringLiteral("drain %1")},
-        {QStringLiteral("is shut down"), QStringLiteral("shut %1 down")},
-        {QStringLiteral("is updated"), QStringLiteral("update %1")}};
+        {QStringLiteral("restarts"), Text::tr("restart %1")},
+        {Text::tr("is drained"), Text::tr("drain %1")},
+        {Text::tr("is shut down"), Text::tr("shut %1 down")},
+        {Text::tr("is updated"), Text::tr("update %1")}};
     for (const auto& [verb, wanted] : verbs) {
         if (c.request.verb == verb) {
             return wanted.arg(c.name);
         }
     }
-    return QStringLiteral("take %1 out").arg(c.name);
+    return Text::tr("take %1 out").arg(c.name);
 }
 
 QString refuse(const Case& c, const GateVerdict& gate)
@@ -386,7 +386,7 @@ QString refuse(const Case& c, const GateVerdict& gate)
             texts.append(reason.text);
         }
     }
-    return QStringLiteral("Can't %1: %2. %3")
+    return Text::tr("Can't %1: %2. %3")
         .arg(wantedText(c), texts.join(QStringLiteral("; ")), cureFor(first->rule, c));
 }
 
@@ -397,7 +397,7 @@ QString couldNotTell(const Case& c, const GateVerdict& gate)
          {GateRule::NodeKnown, GateRule::NobodyElseLeaving, GateRule::Freshness,
           GateRule::LeaderLast, GateRule::NoConflict, GateRule::KeepsMajority}) {
         if (const GateReason* reason = reasonOf(gate, rule, Verdict::Unknown)) {
-            return QStringLiteral("Can't tell whether it is safe to %1: %2. %3")
+            return Text::tr("Can't tell whether it is safe to %1: %2. %3")
                 .arg(wantedText(c), reason->text, cureFor(rule, c));
         }
     }

@@ -12,13 +12,13 @@ MemberMoment momentOf(const QString& when, int voters, int ready)
 {
     MemberMoment moment{.when = when, .voters = voters, .ready = ready};
     moment.majority = majorityOf(voters);
-    const QString rest = moment.margin() < 0    ? QStringLiteral("The cluster has stopped.")
-                         : moment.margin() == 0 ? QStringLiteral("One failure stops the cluster.")
+    const QString rest = moment.margin() < 0    ? Text::tr("The cluster has stopped.")
+                         : moment.margin() == 0 ? Text::tr("One failure stops the cluster.")
                          : moment.margin() == 1
-                             ? QStringLiteral("One node may fail without stopping the cluster.")
-                             : QStringLiteral("%1 nodes may fail without stopping the cluster.")
+                             ? Text::tr("One node may fail without stopping the cluster.")
+                             : Text::tr("%1 nodes may fail without stopping the cluster.")
                                    .arg(moment.margin());
-    moment.sentence = QStringLiteral("%1 of %2 voters ready, %3 needed. %4")
+    moment.sentence = Text::tr("%1 of %2 voters ready, %3 needed. %4")
                           .arg(ready)
                           .arg(voters)
                           .arg(moment.majority)
@@ -60,26 +60,26 @@ QString notReadyNames(const Assessment& assessment, const std::optional<NodeId>&
 void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& name, bool isKnown,
                   bool isReady)
 {
-    cautions.decide(QStringLiteral("It is a member"), isKnown,
-                    QStringLiteral("%1 is a voter").arg(name),
-                    QStringLiteral("%1 is not a voter of this cluster").arg(name));
+    cautions.decide(Text::tr("It is a member"), isKnown,
+                    Text::tr("%1 is a voter").arg(name),
+                    Text::tr("%1 is not a voter of this cluster").arg(name));
     cautions.decide(
-        QStringLiteral("The majority stays"), after.voters > 0 && after.margin() >= 0,
-        QStringLiteral("%1 of %2 would be ready, %3 needed")
+        Text::tr("The majority stays"), after.voters > 0 && after.margin() >= 0,
+        Text::tr("%1 of %2 would be ready, %3 needed")
             .arg(after.ready)
             .arg(after.voters)
             .arg(after.majority),
-        QStringLiteral("Without %1 only %2 of %3 voters would be ready, and %4 are needed")
+        Text::tr("Without %1 only %2 of %3 voters would be ready, and %4 are needed")
             .arg(name)
             .arg(after.ready)
             .arg(after.voters)
             .arg(after.majority));
     cautions.add(QStringLiteral("Data"), Verdict::Unknown,
                  isReady
-                     ? QStringLiteral("What only %1 holds is lost, and it must be reset before it "
+                     ? Text::tr("What only %1 holds is lost, and it must be reset before it "
                                       "can be used again")
                            .arg(name)
-                     : QStringLiteral("%1 must not come back as it is: reset it before it is "
+                     : Text::tr("%1 must not come back as it is: reset it before it is "
                                       "switched on again")
                            .arg(name));
 }
@@ -87,35 +87,35 @@ void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& n
 void checkNewcomer(Cautions cautions, const Candidate& newcomer, const QString& notReady)
 {
     const QString name = newcomer.name.isEmpty() ? newcomer.id.value : newcomer.name;
-    cautions.decide(QStringLiteral("All members are healthy"), notReady.isEmpty(),
-                    QStringLiteral("Every member that stays is ready"),
-                    QStringLiteral("Not ready: %1").arg(notReady));
-    cautions.decide(QStringLiteral("The newcomer answers"), newcomer.ready,
-                    QStringLiteral("%1 is ready").arg(name),
-                    QStringLiteral("%1 is not ready").arg(name));
+    cautions.decide(Text::tr("All members are healthy"), notReady.isEmpty(),
+                    Text::tr("Every member that stays is ready"),
+                    Text::tr("Not ready: %1").arg(notReady));
+    cautions.decide(Text::tr("The newcomer answers"), newcomer.ready,
+                    Text::tr("%1 is ready").arg(name),
+                    Text::tr("%1 is not ready").arg(name));
     if (newcomer.learns) {
         cautions.add(QStringLiteral("Data"), Verdict::Yes,
-                     QStringLiteral("%1 is a learner: it gets the cluster's data, and votes once "
+                     Text::tr("%1 is a learner: it gets the cluster's data, and votes once "
                                     "it has all of it")
                          .arg(name));
         return;
     }
     if (newcomer.sameProducts) {
-        cautions.decide(QStringLiteral("Same products"), *newcomer.sameProducts,
-                        QStringLiteral("%1 has the same products and version").arg(name),
-                        QStringLiteral("%1 has other products or another version; install the same "
+        cautions.decide(Text::tr("Same products"), *newcomer.sameProducts,
+                        Text::tr("%1 has the same products and version").arg(name),
+                        Text::tr("%1 has other products or another version; install the same "
                                        "ones there first")
                             .arg(name));
     } else {
         cautions.add(
-            QStringLiteral("Same products"), Verdict::Unknown,
-            QStringLiteral("Nobody here can tell what %1 has; it must be the same").arg(name));
+            Text::tr("Same products"), Verdict::Unknown,
+            Text::tr("Nobody here can tell what %1 has; it must be the same").arg(name));
     }
     cautions.add(QStringLiteral("Data"), Verdict::Unknown,
-                 QStringLiteral("%1 loses its own data and gets the cluster's").arg(name));
+                 Text::tr("%1 loses its own data and gets the cluster's").arg(name));
     cautions.add(
         QStringLiteral("Time"), Verdict::Yes,
-        QStringLiteral("It votes after 5 to 15 minutes; until then it counts for nothing"));
+        Text::tr("It votes after 5 to 15 minutes; until then it counts for nothing"));
 }
 
 } // namespace
@@ -143,8 +143,8 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
     forecast.moments.push_back(momentOf(QStringLiteral("now"), voters, ready));
     if (!assessment.proofMissing.isEmpty()) {
         cautions.add(
-            QStringLiteral("Who votes"), Verdict::No,
-            QStringLiteral("Nothing proves who votes: %1 is needed").arg(assessment.proofMissing));
+            Text::tr("Who votes"), Verdict::No,
+            Text::tr("Nothing proves who votes: %1 is needed").arg(assessment.proofMissing));
     }
     if (leaving) {
         const VoterVerdict* verdict = assessment.verdictOf(*leaving);
@@ -154,28 +154,28 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
         voters -= verdict == nullptr ? 0 : 1;
         ready -= isReady ? 1 : 0;
         forecast.moments.push_back(
-            momentOf(QStringLiteral("after %1 was removed").arg(name), voters, ready));
+            momentOf(Text::tr("after %1 was removed").arg(name), voters, ready));
         checkLeaving(cautions, forecast.moments.back(), name, verdict != nullptr, isReady);
     }
     if (newcomer) {
         checkNewcomer(cautions, *newcomer, notReadyNames(assessment, leaving));
         forecast.moments.push_back(
-            momentOf(QStringLiteral("after %1 has joined")
+            momentOf(Text::tr("after %1 has joined")
                          .arg(newcomer->name.isEmpty() ? newcomer->id.value : newcomer->name),
                      ++voters, ++ready));
     }
     const bool isOdd = voters % 2 == 1;
     cautions.add(
-        QStringLiteral("Odd number"), isOdd ? Verdict::Yes : Verdict::Unknown,
+        Text::tr("Odd number"), isOdd ? Verdict::Yes : Verdict::Unknown,
         isOdd
-            ? QStringLiteral("%1 voters at the end").arg(voters)
-            : QStringLiteral(
+            ? Text::tr("%1 voters at the end").arg(voters)
+            : Text::tr(
                   "%1 voters at the end are no safer than %2: add or remove another one afterwards")
                   .arg(voters)
                   .arg(voters - 1));
     if (voters > kVotersMax) {
         cautions.add(QStringLiteral("Size"), Verdict::No,
-                     QStringLiteral("More than %1 voters only cost time").arg(kVotersMax));
+                     Text::tr("More than %1 voters only cost time").arg(kVotersMax));
     }
     return forecast;
 }

@@ -50,14 +50,14 @@ QString roleText(const RuleCount& count)
 
 QString marginText(int margin)
 {
-    return margin == 0   ? QStringLiteral("One more failure breaks an availability rule.")
-           : margin == 1 ? QStringLiteral("One more node may fail.")
-                         : QStringLiteral("Another %1 nodes may fail.").arg(margin);
+    return margin == 0   ? Text::tr("One more failure breaks an availability rule.")
+           : margin == 1 ? Text::tr("One more node may fail.")
+                         : Text::tr("Another %1 nodes may fail.").arg(margin);
 }
 
 QString readyText(const Assessment& a)
 {
-    return QStringLiteral("%1 of %2 nodes ready").arg(a.ready).arg(a.voters);
+    return Text::tr("%1 of %2 nodes ready").arg(a.ready).arg(a.voters);
 }
 
 } // namespace
@@ -100,17 +100,17 @@ QStringList findInventoryConflicts(const Evidence& evidence)
         if (first == nullptr) {
             first = view.clusterKey.isEmpty() ? nullptr : answer;
         } else if (!view.clusterKey.isEmpty() && view.clusterKey != first->cluster.clusterKey) {
-            texts.append(QStringLiteral("%1 and %2 belong to different clusters")
+            texts.append(Text::tr("%1 and %2 belong to different clusters")
                              .arg(evidence.nameOf(first->node), name));
         }
         if (const QString& key = answer->self.memberKey; members.contains(key)) {
-            texts.append(QStringLiteral("%1 and %2 are the same node")
+            texts.append(Text::tr("%1 and %2 are the same node")
                              .arg(evidence.nameOf(members.value(key)), name));
         } else if (!key.isEmpty()) {
             members.insert(key, answer->node);
         }
         if (view.voters && *view.voters < std::ssize(view.members)) {
-            texts.append(QStringLiteral("%1 hosts are connected, but the number of voters is %2")
+            texts.append(Text::tr("%1 hosts are connected, but the number of voters is %2")
                              .arg(view.members.size())
                              .arg(*view.voters));
         }
@@ -122,14 +122,14 @@ QStringList findInventoryConflicts(const Evidence& evidence)
 QString ruleText(const Evidence& evidence, const RuleCount& count)
 {
     if (!isOwnerRule(count)) {
-        return QStringLiteral("%1: %2 ready, %3 needed")
+        return Text::tr("%1: %2 ready, %3 needed")
             .arg(roleText(count), QString::number(holdersOf(count)), QString::number(count.needed));
     }
     const QString owners = joined(evidence.namesOf(count.holders));
     if (holdersOf(count) > 1) {
-        return QStringLiteral("%1: claimed by %2 at the same time").arg(roleText(count), owners);
+        return Text::tr("%1: claimed by %2 at the same time").arg(roleText(count), owners);
     }
-    return owners.isEmpty() ? QStringLiteral("%1: no node reports this role").arg(roleText(count))
+    return owners.isEmpty() ? Text::tr("%1: no node reports this role").arg(roleText(count))
                             : QStringLiteral("%1: %2").arg(roleText(count), owners);
 }
 
@@ -151,8 +151,8 @@ Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const QStr
         counts.append(ruleText(evidence, count));
     }
     const QString verdict =
-        a.state == ClusterState::Lost ? QStringLiteral("An availability rule is broken.")
-        : a.margin < 0 ? QStringLiteral("It is not known whether the availability rules hold.")
+        a.state == ClusterState::Lost ? Text::tr("An availability rule is broken.")
+        : a.margin < 0 ? Text::tr("It is not known whether the availability rules hold.")
                        : marginText(a.margin);
     return {readyText(a), QStringLiteral(" (%1)%2. %3")
                               .arg(counts.join(QStringLiteral("; ")),
@@ -181,21 +181,21 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
         if (isOwnerRule(count) && count.margin < 0) {
             unclear.append(all.last()); // a handover may be under way
         } else if (isOwnerRule(count) && holds && count.margin <= reserve) {
-            refusing.append(QStringLiteral("%1: too few nodes are ready to take over from %2")
+            refusing.append(Text::tr("%1: too few nodes are ready to take over from %2")
                                 .arg(roleText(count), name));
         } else if (isOwnerRule(count) && costs && after < reserve) {
-            refusing.append(QStringLiteral("%1: too few standby nodes would remain for the reserve")
+            refusing.append(Text::tr("%1: too few standby nodes would remain for the reserve")
                                 .arg(roleText(count)));
         } else if (!isOwnerRule(count) && after < reserve && (costs || isReady)) {
             (after + silentNodes(evidence) < reserve ? refusing : unclear)
-                .append(QStringLiteral("%1: %2 would remain, %3 needed")
+                .append(Text::tr("%1: %2 would remain, %3 needed")
                             .arg(roleText(count), QString::number(after + count.needed),
                                  QString::number(count.needed + reserve)));
         }
     }
     const QString head = readyText(a) + QStringLiteral(". ");
     if (a.voters == 1 && request.outageAccepted) {
-        const QString text = QStringLiteral("There is no service while %1 is out.").arg(name);
+        const QString text = Text::tr("There is no service while %1 is out.").arg(name);
         return {Verdict::Yes, text, head + text};
     }
     if (!refusing.isEmpty() || !unclear.isEmpty()) {
@@ -205,8 +205,8 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
     }
     const QString rest =
         margin > 0
-            ? QStringLiteral("While %1 is out, the availability rules tolerate another failure.")
-            : QStringLiteral("While %1 is out, one more failure breaks an availability rule.");
+            ? Text::tr("While %1 is out, the availability rules tolerate another failure.")
+            : Text::tr("While %1 is out, one more failure breaks an availability rule.");
     return {Verdict::Yes, all.join(QStringLiteral("; ")), head + rest.arg(name)};
 }
 

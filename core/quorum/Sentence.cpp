@@ -64,8 +64,8 @@ Sentence cutOff(const Evidence& evidence)
 {
     const auto& nodes = evidence.snapshot->nodes;
     if (nodes.empty()) {
-        return {QStringLiteral("No node is known"),
-                QStringLiteral(", so nothing can be said about the cluster.")};
+        return {Text::tr("No node is known"),
+                Text::tr(", so nothing can be said about the cluster.")};
     }
     const bool allFail = std::ranges::all_of(nodes, [](const NodeRecord& r) {
         return r.error.has_value() || (!r.last && !r.attemptedAt && r.address.isEmpty());
@@ -84,32 +84,32 @@ Sentence cutOff(const Evidence& evidence)
         }
     }
     if (heard) {
-        return {QStringLiteral("The last answers are old"),
-                QStringLiteral(": they are from %1. It is not known how the cluster is now.")
+        return {Text::tr("The last answers are old"),
+                Text::tr(": they are from %1. It is not known how the cluster is now.")
                     .arg(clockText(*heard))};
     }
-    const QString head = allFail ? whyNone(nodes) : QStringLiteral("No node has answered");
+    const QString head = allFail ? whyNone(nodes) : Text::tr("No node has answered");
     if (!since) {
         return {allFail ? head : head + QStringLiteral(" yet"),
-                QStringLiteral(". It is not known how the cluster is.")};
+                Text::tr(". It is not known how the cluster is.")};
     }
-    return {head, QStringLiteral(" since %1. This says nothing about the cluster itself.")
+    return {head, Text::tr(" since %1. This says nothing about the cluster itself.")
                       .arg(clockText(*since))};
 }
 
 Sentence ofOne(const Assessment& a, const QString& out)
 {
-    const QString head = QStringLiteral("%1 of 1 node ready").arg(a.ready);
+    const QString head = Text::tr("%1 of 1 node ready").arg(a.ready);
     if (a.ready == 1) {
         return {head,
-                QStringLiteral(". It is the only node: while it is out there is no service.")};
+                Text::tr(". It is the only node: while it is out there is no service.")};
     }
     const QString consequence =
         a.state == ClusterState::Lost
-            ? QStringLiteral(". It is the only node: there is no service.")
+            ? Text::tr(". It is the only node: there is no service.")
         : a.state == ClusterState::AtRisk // it just proved a majority of one
-            ? QStringLiteral(". It is the only node: it serves for now, but is not ready.")
-            : QStringLiteral(". It is the only node: it is not known whether there is service.");
+            ? Text::tr(". It is the only node: it serves for now, but is not ready.")
+            : Text::tr(". It is the only node: it is not known whether there is service.");
     return {head, QStringLiteral(": ") + out + consequence};
 }
 
@@ -119,10 +119,10 @@ QString howManyMayFail(const Assessment& a)
     const QString more = somebodyOut ? QStringLiteral(" more") : QString();
     if (a.margin == 0) {
         // A voter that we cannot judge may be ready after all.
-        return QStringLiteral("One%1 failure %2 the cluster.")
-            .arg(more, a.unknown > 0 ? QStringLiteral("may stop") : QStringLiteral("stops"));
+        return Text::tr("One%1 failure %2 the cluster.")
+            .arg(more, a.unknown > 0 ? Text::tr("may stop") : QStringLiteral("stops"));
     }
-    return QStringLiteral("%1%2 %3 may fail without stopping the cluster.")
+    return Text::tr("%1%2 %3 may fail without stopping the cluster.")
         .arg(capital(countWord(a.margin)), more,
              a.margin == 1 ? QStringLiteral("node") : QStringLiteral("nodes"));
 }
@@ -131,7 +131,7 @@ QString howManyMayFail(const Assessment& a)
 QString provedElsewhere(const Evidence& evidence, const QString& out)
 {
     const QString name = evidence.nameOf(evidence.haveMajority.front());
-    return QStringLiteral("; %1. The cluster serves, for %2 has contact with a majority; how many "
+    return Text::tr("; %1. The cluster serves, for %2 has contact with a majority; how many "
                           "may fail is not known.")
         .arg(out, name);
 }
@@ -146,26 +146,26 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     }
     const QString out = whoIsOut(judged, planned);
     if (const QStringList& conflicts = evidence.inventoryConflicts; !conflicts.isEmpty()) {
-        return {QStringLiteral("These hosts do not match one cluster"),
-                QStringLiteral(": %1. Connect again with each member listed once.")
+        return {Text::tr("These hosts do not match one cluster"),
+                Text::tr(": %1. Connect again with each member listed once.")
                     .arg(conflicts.first())};
     }
     if (!a.rules.empty()) {
         return rulesSentence(evidence, a, out);
     }
     if (a.voters == 1 && conditionOf(*evidence.fresh.front(), kManagedControlPlane) != nullptr) {
-        return {a.ready == 1 ? QStringLiteral("The provider's control plane is ready")
-                             : QStringLiteral("The provider's control plane is not ready"),
-                QStringLiteral(". Its voters cannot be seen from here.")};
+        return {a.ready == 1 ? Text::tr("The provider's control plane is ready")
+                             : Text::tr("The provider's control plane is not ready"),
+                Text::tr(". Its voters cannot be seen from here.")};
     }
     if (a.voters == 1) {
         return ofOne(a, out);
     }
-    const QString head = (a.proofMissing.isEmpty() ? QStringLiteral("%1 of %2 voters ready")
-                                                   : QStringLiteral("%1 of %2 known voters ready"))
+    const QString head = (a.proofMissing.isEmpty() ? Text::tr("%1 of %2 voters ready")
+                                                   : Text::tr("%1 of %2 known voters ready"))
                              .arg(a.ready)
                              .arg(a.voters);
-    const QString needed = QStringLiteral(", %1 needed").arg(a.majority);
+    const QString needed = Text::tr(", %1 needed").arg(a.majority);
     const int lacking = a.majority - a.ready;
     switch (a.state) {
     case ClusterState::Quorate:
@@ -175,7 +175,7 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
         }
         if (!a.proofMissing.isEmpty()) {
             return {head, (out.isEmpty() ? out : QStringLiteral(", ") + out)
-                              + QStringLiteral(". Nothing proves that nobody else votes, so none "
+                              + Text::tr(". Nothing proves that nobody else votes, so none "
                                                "may fail. Connect with %1 to prove it.")
                                     .arg(a.proofMissing)};
         }
@@ -185,13 +185,13 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     case ClusterState::Lost:
         return {
             head,
-            QStringLiteral(
+            Text::tr(
                 "%1: the cluster has lost its majority. %2. It serves again when %3 more %4 ready.")
                 .arg(needed, out, countWord(lacking),
-                     lacking == 1 ? QStringLiteral("voter is") : QStringLiteral("voters are"))};
+                     lacking == 1 ? Text::tr("voter is") : Text::tr("voters are"))};
     case ClusterState::Unknown: break;
     }
-    return {head, QStringLiteral("%1: it is not known whether the cluster has its majority. %2.")
+    return {head, Text::tr("%1: it is not known whether the cluster has its majority. %2.")
                       .arg(needed, out)};
 }
 

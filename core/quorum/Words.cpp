@@ -13,56 +13,56 @@ Predicate same(const QString& text) { return {text, text}; }
 Predicate predicateOf(NodeState state, const QString& word)
 {
     switch (state) {
-    case NodeState::Ready: return {QStringLiteral("is ready"), QStringLiteral("are ready")};
+    case NodeState::Ready: return {Text::tr("is ready"), Text::tr("are ready")};
     case NodeState::Draining:
-        return {QStringLiteral("is being drained"), QStringLiteral("are being drained")};
-    case NodeState::Drained: return {QStringLiteral("is drained"), QStringLiteral("are drained")};
+        return {Text::tr("is being drained"), Text::tr("are being drained")};
+    case NodeState::Drained: return {Text::tr("is drained"), Text::tr("are drained")};
     case NodeState::Updating:
-        return {QStringLiteral("is updating"), QStringLiteral("are updating")};
+        return {Text::tr("is updating"), Text::tr("are updating")};
     case NodeState::Restarting:
-        return {QStringLiteral("is restarting"), QStringLiteral("are restarting")};
+        return {Text::tr("is restarting"), Text::tr("are restarting")};
     case NodeState::Starting:
-        return {QStringLiteral("is starting"), QStringLiteral("are starting")};
-    case NodeState::Joining: return {QStringLiteral("is joining"), QStringLiteral("are joining")};
+        return {Text::tr("is starting"), Text::tr("are starting")};
+    case NodeState::Joining: return {Text::tr("is joining"), Text::tr("are joining")};
     case NodeState::NotReady:
-        return {QStringLiteral("is not ready"), QStringLiteral("are not ready")};
-    case NodeState::Stopped: return {QStringLiteral("is stopped"), QStringLiteral("are stopped")};
+        return {Text::tr("is not ready"), Text::tr("are not ready")};
+    case NodeState::Stopped: return {Text::tr("is stopped"), Text::tr("are stopped")};
     case NodeState::Unrecognised: break;
     }
     const QString shown = word.left(40); // text from a node may be of any length
-    return {QStringLiteral("reports the unknown state \"%1\"").arg(shown),
-            QStringLiteral("report the unknown state \"%1\"").arg(shown)};
+    return {Text::tr("reports the unknown state \"%1\"").arg(shown),
+            Text::tr("report the unknown state \"%1\"").arg(shown)};
 }
 
 Silence silenceOf(const std::optional<Error>& error)
 {
     if (error && error->code == QLatin1String("prompt-declined")) {
-        return {{QStringLiteral("is not connected because a login prompt was not answered"),
-                 QStringLiteral("are not connected because a login prompt was not answered")},
-                QStringLiteral("No node is connected because a login prompt was not answered")};
+        return {{Text::tr("is not connected because a login prompt was not answered"),
+                 Text::tr("are not connected because a login prompt was not answered")},
+                Text::tr("No node is connected because a login prompt was not answered")};
     }
     if (error && error->kind == ErrorKind::Unauthorized) {
-        return {{QStringLiteral("does not accept our credentials"),
-                 QStringLiteral("do not accept our credentials")},
-                QStringLiteral("No node accepts our credentials")};
+        return {{Text::tr("does not accept our credentials"),
+                 Text::tr("do not accept our credentials")},
+                Text::tr("No node accepts our credentials")};
     }
     if (error && error->code.startsWith(QLatin1String("host-key"))) {
-        return {{QStringLiteral("presents an untrusted host key"),
-                 QStringLiteral("present untrusted host keys")},
-                QStringLiteral("No node presents a trusted host key")};
+        return {{Text::tr("presents an untrusted host key"),
+                 Text::tr("present untrusted host keys")},
+                Text::tr("No node presents a trusted host key")};
     }
     if (error && error->code == QLatin1String("bad-observation")) {
-        return {{QStringLiteral("gives an answer that its system definition cannot read"),
-                 QStringLiteral("give answers that their system definition cannot read")},
-                QStringLiteral("No node gives an answer that the system definition can read")};
+        return {{Text::tr("gives an answer that its system definition cannot read"),
+                 Text::tr("give answers that their system definition cannot read")},
+                Text::tr("No node gives an answer that the system definition can read")};
     }
     if (error && error->kind == ErrorKind::Tls) {
-        return {{QStringLiteral("shows a certificate that is not trusted"),
-                 QStringLiteral("show certificates that are not trusted")},
-                QStringLiteral("No node shows a certificate that is trusted")};
+        return {{Text::tr("shows a certificate that is not trusted"),
+                 Text::tr("show certificates that are not trusted")},
+                Text::tr("No node shows a certificate that is trusted")};
     }
-    return {same(QStringLiteral("cannot be reached")),
-            QStringLiteral("Quorate cannot reach any node")};
+    return {same(Text::tr("cannot be reached")),
+            Text::tr("Quorate cannot reach any node")};
 }
 
 QString clockText(TimePoint time)

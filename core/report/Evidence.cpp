@@ -73,7 +73,7 @@ Result<std::vector<ZipEntry>> seal(Manifest manifest, const EvidenceSigner* sign
     std::vector<ZipEntry> out;
     if (signer == nullptr) {
         if (manifest.unsignedBecause.isEmpty()) {
-            manifest.unsignedBecause = QStringLiteral("no key was given");
+            manifest.unsignedBecause = Text::tr("no key was given");
         }
         out.push_back({QString::fromLatin1(kManifestName), toText(manifest)});
         return out;

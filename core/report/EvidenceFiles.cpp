@@ -8,7 +8,7 @@
 namespace quorate::report::detail {
 namespace {
 
-const QString kUnsigned = QStringLiteral("none, because ");
+const QString kUnsigned = Text::tr("none, because ");
 
 QString hex(const QByteArray& bytes) { return QString::fromLatin1(bytes.toHex()); }
 
@@ -49,7 +49,7 @@ Result<run::JournalRecord> recordFrom(const QByteArray& text)
 Error badLine(qint64 number, const QString& why)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("evidence-journal-unreadable"),
-                     QStringLiteral("Line %1 of the journal cannot be read: ").arg(number) + why);
+                     Text::tr("Line %1 of the journal cannot be read: ").arg(number) + why);
 }
 
 QJsonObject fileJson(const ManifestFile& file)
@@ -74,7 +74,7 @@ void readSignature(const QJsonObject& object, JsonReader& in, Manifest& manifest
     if (signature.isString()) {
         manifest.unsignedBecause = signature.toString();
         if (!manifest.unsignedBecause.startsWith(kUnsigned)) {
-            in.reject("signature", QStringLiteral("an object, or \"none, because …\""));
+            in.reject("signature", Text::tr("an object, or \"none, because …\""));
         }
         manifest.unsignedBecause.remove(0, kUnsigned.size());
         return;
@@ -109,7 +109,7 @@ Result<std::vector<run::JournalRecord>> journalFromLines(const QByteArray& text)
         const qint64 number = std::ssize(out) + 1;
         const qsizetype end = text.indexOf('\n', from);
         if (end < 0) {
-            return fail(badLine(number, QStringLiteral("it is cut off")));
+            return fail(badLine(number, Text::tr("it is cut off")));
         }
         const QByteArray one = text.mid(from, end - from + 1);
         Result<run::JournalRecord> record = recordFrom(one);
@@ -117,7 +117,7 @@ Result<std::vector<run::JournalRecord>> journalFromLines(const QByteArray& text)
             return fail(badLine(number, record.error().message));
         }
         if (journalLine(*record) != one) {
-            return fail(badLine(number, QStringLiteral("it is not written as Quorate writes it")));
+            return fail(badLine(number, Text::tr("it is not written as Quorate writes it")));
         }
         out.push_back(*std::move(record));
         from = end + 1;
@@ -173,7 +173,7 @@ Result<Manifest> manifestFrom(const QByteArray& text)
 {
     const auto wrong = [](const QString& why) {
         return fail(ErrorKind::Validation, QStringLiteral("evidence-manifest"),
-                    QStringLiteral("The manifest cannot be read: ") + why);
+                    Text::tr("The manifest cannot be read: ") + why);
     };
     const Result<QJsonObject> object = parseJsonObject(text);
     if (!object) {

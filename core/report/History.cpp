@@ -16,7 +16,7 @@ public:
                 command->by);
         } else if (const auto* resumed = std::get_if<run::event::Resumed>(&happened.body)) {
             add(happened.at, QStringLiteral("resumed"),
-                QStringLiteral("Gone on with after an interruption"), resumed->by);
+                Text::tr("Gone on with after an interruption"), resumed->by);
         }
         if (state.attention && state.attention != m_attention) {
             add(happened.at, QStringLiteral("attention"), state.attention->title, {});
@@ -38,7 +38,7 @@ private:
 Error notOfThisPlan(qint64 sequence)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("journal-broken"),
-                     QStringLiteral("Record %1 of the journal does not follow from the plan and "
+                     Text::tr("Record %1 of the journal does not follow from the plan and "
                                     "the records before it")
                          .arg(sequence));
 }
@@ -60,7 +60,7 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
         const Result<run::RunEvent> happened = run::eventFromJson(record.payload);
         if (!happened) {
             return fail(happened.error().withContext(
-                QStringLiteral("journal record %1").arg(record.sequence)));
+                Text::tr("journal record %1").arg(record.sequence)));
         }
         run::Transition transition = run::step(plan, std::move(state), *happened);
         state = std::move(transition.state);

@@ -28,13 +28,13 @@ Result<QStringList> whatIfLines(const UsageReport& report, const UsageFacts& fac
         }
         lines.append(
             (facts.verdict.pools.size() > 1 ? use.name + u':' + u' ' : QString())
-            + QStringLiteral("With %1 licences: %2 denials on %3 days")
+            + Text::tr("With %1 licences: %2 denials on %3 days")
                   .arg(licences)
                   .arg(asked->refused)
                   .arg(asked->days)
             + (facts.deleted.until == 0
                    ? QString()
-                   : QStringLiteral(", from %1 on").arg(dayIn(facts.deleted.until, report.zone))));
+                   : Text::tr(", from %1 on").arg(dayIn(facts.deleted.until, report.zone))));
     }
     return lines;
 }
@@ -50,7 +50,7 @@ QStringList filterLines(const UsageReport& report)
             shown.append(field == field::Pool ? names.shownPool(value)
                                               : report.names.shown(field, value));
         }
-        lines.append(QStringLiteral("Filtered by %1: %2")
+        lines.append(Text::tr("Filtered by %1: %2")
                          .arg(names.nameOf(field), shown.join(QStringLiteral(", "))));
     }
     return lines;
@@ -86,7 +86,7 @@ QString deletedText(const Deleted& deleted, const Zone& zone)
 {
     return deleted.until == 0
                ? QString()
-               : QStringLiteral("Before %1 there are only sums for each hour; %2 sessions and %3 "
+               : Text::tr("Before %1 there are only sums for each hour; %2 sessions and %3 "
                                 "denials were deleted")
                      .arg(dayIn(deleted.until, zone))
                      .arg(deleted.sessions)
@@ -149,8 +149,8 @@ Result<WhatIf> whatIf(const UsageReport& report, const Usage& denials, quint32 l
     const auto all = group(report.usage, selection, {field::Pool});
     if (all && all->size() > 2) {
         return fail(ErrorKind::Validation, QStringLiteral("several-pools"),
-                    QStringLiteral("Licences of different pools cannot be added up"),
-                    QStringLiteral("Choose one pool first"));
+                    Text::tr("Licences of different pools cannot be added up"),
+                    Text::tr("Choose one pool first"));
     }
     return all ? Result<WhatIf>(metering::whatIf(report.usage, *all, selection, licences,
                                                  report.zone,
@@ -162,30 +162,30 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
                       quint32 licences)
 {
     const bool isOfSeveral = facts.verdict.pools.size() > 1;
-    Cover cover{.title = QStringLiteral("Use of licences"),
+    Cover cover{.title = Text::tr("Use of licences"),
                 .lines = facts.verdict.findings + filterLines(report),
                 .curve = coverCurve(facts.hourly, report.usage, report.selection.pools()),
                 .limit = double(facts.available),
                 .curveText =
                     isOfSeveral
-                        ? QStringLiteral("Most in use at once in all pools together; each "
+                        ? Text::tr("Most in use at once in all pools together; each "
                                          "pool has its own limit")
-                        : QStringLiteral("Most in use at once, from the first to the last hour"),
+                        : Text::tr("Most in use at once, from the first to the last hour"),
                 .headline = headlineFor(facts.verdict.level)};
     if (facts.sessions == 0 || facts.hourly.periods() == 0) {
-        cover.lines.append(QStringLiteral("No session is known for this selection"));
+        cover.lines.append(Text::tr("No session is known for this selection"));
         return cover;
     }
     cover.curveFrom = dayIn(facts.hourly.bounds.front(), report.zone);
     cover.curveUntil = dayIn(facts.hourly.bounds.back() - 1, report.zone);
-    cover.lines.append(QStringLiteral("%1 to %2, %3; %4 sessions")
+    cover.lines.append(Text::tr("%1 to %2, %3; %4 sessions")
                            .arg(cover.curveFrom, cover.curveUntil, report.zone.name())
                            .arg(facts.sessions));
     if (!isOfSeveral) {
-        cover.lines.append((facts.available > 0 ? QStringLiteral("Peak %1 of %2 licences, on %3")
+        cover.lines.append((facts.available > 0 ? Text::tr("Peak %1 of %2 licences, on %3")
                                                       .arg(facts.peak)
                                                       .arg(facts.available)
-                                                : QStringLiteral("Peak %1, on %2").arg(facts.peak))
+                                                : Text::tr("Peak %1, on %2").arg(facts.peak))
                                .arg(cellText(moment(facts.peakAt), report.zone)));
     }
     if (facts.deleted.until != 0) {
@@ -193,7 +193,7 @@ Result<Cover> summary(const UsageReport& report, const UsageFacts& facts, const 
     }
     if (facts.open > 0) {
         cover.lines.append(
-            QStringLiteral("%1 sessions have no end; they count as in use up to the end of "
+            Text::tr("%1 sessions have no end; they count as in use up to the end of "
                            "the data")
                 .arg(facts.open));
     }

@@ -19,7 +19,7 @@ QString someOf(QStringList names)
     names.removeDuplicates();
     const QString first = names.mid(0, kNamedMax).join(QStringLiteral(", "));
     return names.size() <= kNamedMax ? first
-                                     : QStringLiteral("%1 and %2 more")
+                                     : Text::tr("%1 and %2 more")
                                            .arg(first, QString::number(names.size() - kNamedMax));
 }
 
@@ -105,11 +105,11 @@ QStringList poolsWithTrueDenials(const UsageReport& report, const Usage& denials
 QString findingOf(const PoolUse& use)
 {
     const PoolState state = use.state();
-    return (state == PoolState::Exceeded ? QStringLiteral("%1: peak %2 of %3 licences (exceeded)")
-            : state == PoolState::Full   ? QStringLiteral("%1: peak %2 of %3 licences (full)")
+    return (state == PoolState::Exceeded ? Text::tr("%1: peak %2 of %3 licences (exceeded)")
+            : state == PoolState::Full   ? Text::tr("%1: peak %2 of %3 licences (full)")
             : state == PoolState::NearlyFull
-                ? QStringLiteral("%1: peak %2 of %3 licences (nearly full)")
-                : QStringLiteral("%1: peak %2 of %3 licences"))
+                ? Text::tr("%1: peak %2 of %3 licences (nearly full)")
+                : Text::tr("%1: peak %2 of %3 licences"))
         .arg(use.name, QString::number(use.fullestPeak), QString::number(use.fullestLicences));
 }
 
@@ -129,16 +129,16 @@ void addPoolFindings(UsageVerdict& verdict)
         }
     }
     if (!others.isEmpty()) {
-        verdict.findings.append(QStringLiteral("Also short of licences: %1").arg(someOf(others)));
+        verdict.findings.append(Text::tr("Also short of licences: %1").arg(someOf(others)));
     }
     if (!unknown.isEmpty()) {
         verdict.findings.append(
-            QStringLiteral("The number of licences is unknown for %1").arg(someOf(unknown)));
+            Text::tr("The number of licences is unknown for %1").arg(someOf(unknown)));
     }
     if (verdict.findings.isEmpty() && verdict.pools.size() > 1) {
         if (verdict.pools.front().state() == PoolState::Enough) {
             verdict.findings.append(
-                QStringLiteral("None of the %1 pools was nearly full").arg(verdict.pools.size()));
+                Text::tr("None of the %1 pools was nearly full").arg(verdict.pools.size()));
         }
         verdict.findings.append(findingOf(verdict.pools.front()));
     }
@@ -152,23 +152,23 @@ QString forecastFinding(const PoolUse& use, int licences, const Forecast& foreca
     const QString count = QString::number(licences);
     switch (forecast.kind) {
     case Forecast::Kind::Reached:
-        return QStringLiteral("%1: all %2 licences were in use in the last full week of data")
+        return Text::tr("%1: all %2 licences were in use in the last full week of data")
             .arg(use.name, count);
     case Forecast::Kind::At:
-        return QStringLiteral("%1: at current growth, %2 licences will fall short around %3 "
+        return Text::tr("%1: at current growth, %2 licences will fall short around %3 "
                               "(between %4 and %5)")
             .arg(use.name, count, day(forecast.at), day(forecast.earliest), day(forecast.latest));
     case Forecast::Kind::TooShort:
-        return isWanted ? QStringLiteral("The data covers %1 full weeks; a forecast needs eight")
+        return isWanted ? Text::tr("The data covers %1 full weeks; a forecast needs eight")
                               .arg(forecast.weeks)
                         : QString();
     case Forecast::Kind::Uncertain:
-        return isWanted ? QStringLiteral(
+        return isWanted ? Text::tr(
                    "The weekly peaks show no steady growth to make a forecast from")
                         : QString();
     case Forecast::Kind::Far: break;
     }
-    return isWanted ? QStringLiteral("At current growth, %1 licences will last longer than the "
+    return isWanted ? Text::tr("At current growth, %1 licences will last longer than the "
                                      "period the data covers")
                           .arg(licences)
                     : QString();
@@ -239,13 +239,13 @@ QString toString(UsageVerdict::Level level)
 QString headlineFor(UsageVerdict::Level level)
 {
     switch (level) {
-    case UsageVerdict::Level::Good: return QStringLiteral("There were enough licences");
+    case UsageVerdict::Level::Good: return Text::tr("There were enough licences");
     case UsageVerdict::Level::Unknown:
-        return QStringLiteral("This data cannot show whether there were enough licences");
-    case UsageVerdict::Level::Warning: return QStringLiteral("Warning: licences were scarce");
+        return Text::tr("This data cannot show whether there were enough licences");
+    case UsageVerdict::Level::Warning: return Text::tr("Warning: licences were scarce");
     case UsageVerdict::Level::Critical: break;
     }
-    return QStringLiteral("Critical: licences ran out");
+    return Text::tr("Critical: licences ran out");
 }
 
 Result<std::vector<PoolUse>> poolUses(const UsageReport& report, const Usage& denials)
@@ -325,22 +325,22 @@ Coverage coverageOf(const UsageReport& report)
                                ? usage.isEmpty()
                                : usage.isGap(from, until, report.selection.pools());
     if (hasNoData) {
-        warnings.append(QStringLiteral("There is no usage data for this period"));
+        warnings.append(Text::tr("There is no usage data for this period"));
     }
     if (lines > 0) {
-        warnings.append(QStringLiteral("Usage may be higher than shown. Lines that could not be "
+        warnings.append(Text::tr("Usage may be higher than shown. Lines that could not be "
                                        "imported: %1 (from %2)")
                             .arg(QString::number(lines), someOf(files)));
     }
     if (!report.unreached.isEmpty()) {
         warnings.append(
-            QStringLiteral("Recent usage could not be read from %1").arg(someOf(report.unreached)));
+            Text::tr("Recent usage could not be read from %1").arg(someOf(report.unreached)));
     }
     coverage.isIncomplete = !warnings.isEmpty();
     if (const qint64 days = daysMissing(usage, usage.spans(), report.selection);
         days > 0 && !hasNoData) {
         warnings.append(
-            QStringLiteral("There is no usage data for %1 days of this period").arg(days));
+            Text::tr("There is no usage data for %1 days of this period").arg(days));
     }
     const QStringList partial =
         hasNoData ? QStringList() : poolsWithOwnGaps(usage, report.selection);
@@ -350,15 +350,15 @@ Coverage coverageOf(const UsageReport& report)
             return usage.names().shownPool(pool);
         });
         warnings.append(
-            QStringLiteral("The data on %1 does not cover this whole period").arg(someOf(shown)));
+            Text::tr("The data on %1 does not cover this whole period").arg(someOf(shown)));
     }
     if (!crowded.isEmpty()) {
-        warnings.append(QStringLiteral("Reservations filled the pool or users had to queue for %1")
+        warnings.append(Text::tr("Reservations filled the pool or users had to queue for %1")
                             .arg(someOf(crowded)));
     }
     if (!begunEarlier.isEmpty()) {
         warnings.append(
-            QStringLiteral("Usage of %1 may be higher than shown, because licences were already in "
+            Text::tr("Usage of %1 may be higher than shown, because licences were already in "
                            "use when the log starts. Import the earlier log too")
                 .arg(someOf(begunEarlier)));
     }
@@ -388,7 +388,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
     });
     addPoolFindings(verdict);
     if (verdict.pools.empty() && !verdict.coverage.isIncomplete) {
-        verdict.findings.append(QStringLiteral("No licence was in use in this selection"));
+        verdict.findings.append(Text::tr("No licence was in use in this selection"));
     }
     if (denials.sessions().size() > 0) {
         verdict.trueDenials = std::ranges::count_if(
@@ -398,7 +398,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
             });
     }
     if (verdict.trueDenials > 0) {
-        verdict.findings.append(QStringLiteral("True denials: %1").arg(verdict.trueDenials));
+        verdict.findings.append(Text::tr("True denials: %1").arg(verdict.trueDenials));
     }
     verdict.findings += verdict.coverage.warnings;
     const bool isPart = selection.only.size() > selection.only.count(field::Pool);
@@ -407,7 +407,7 @@ Result<UsageVerdict> verdictOf(const UsageReport& report, const Usage& denials,
                   isPart || !verdict.coverage.warnings.isEmpty() ? Level::Unknown : Level::Good,
                   verdict.trueDenials > 0 ? Level::Warning : Level::Good});
     if (isPart) {
-        verdict.findings.append(QStringLiteral("Only what the filter lets through is counted"));
+        verdict.findings.append(Text::tr("Only what the filter lets through is counted"));
     } else {
         addForecasts(verdict, report, *byPool);
     }

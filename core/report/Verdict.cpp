@@ -51,7 +51,7 @@ QString firstDifference(const QJsonObject& said, const QJsonObject& replayed)
     for (qsizetype at = 0; at < std::max(saidSteps.size(), steps.size()); ++at) {
         for (const QString& field : stepFacts()) {
             if (saidSteps.at(at).toObject().value(field) != steps.at(at).toObject().value(field)) {
-                return QStringLiteral("%1 of step %2").arg(field).arg(at + 1);
+                return Text::tr("%1 of step %2").arg(field).arg(at + 1);
             }
         }
     }
@@ -128,12 +128,12 @@ void Verifier::judgeNames()
     }
     if (!missing.isEmpty()) {
         reject(QStringLiteral("files"),
-               QStringLiteral("Missing: %1").arg(missing.join(QStringLiteral(", "))));
+               Text::tr("Missing: %1").arg(missing.join(QStringLiteral(", "))));
     } else if (!extra.isEmpty()) {
-        reject(QStringLiteral("files"), QStringLiteral("Files not listed in the manifest: %1")
+        reject(QStringLiteral("files"), Text::tr("Files not listed in the manifest: %1")
                                             .arg(extra.join(QStringLiteral(", "))));
     } else {
-        pass(QStringLiteral("files"), QStringLiteral("All files are there, and no other"));
+        pass(QStringLiteral("files"), Text::tr("All files are there, and no other"));
     }
 }
 
@@ -142,7 +142,7 @@ void Verifier::judgeSignature()
     const QString id = QStringLiteral("signature");
     if (!m_verdict.isSigned) {
         add(id, CheckState::NotPossible,
-            QStringLiteral("The archive is not signed, because %1. Anybody could have made it")
+            Text::tr("The archive is not signed, because %1. Anybody could have made it")
                 .arg(m_manifest.unsignedBecause));
         return;
     }
@@ -155,12 +155,12 @@ void Verifier::judgeSignature()
     m_verdict.signer = identity->subject;
     m_verdict.signerSha256 = identity->sha256;
     if (identity->sha256 != m_manifest.signerSha256) {
-        reject(id, QStringLiteral("The certificate is not the one that the manifest names"));
+        reject(id, Text::tr("The certificate is not the one that the manifest names"));
     } else if (!isSignedBy(certificate, contentOr(kManifestName), contentOr(kSignatureName))) {
-        reject(id, QStringLiteral(
+        reject(id, Text::tr(
                        "The signature does not match the manifest: one of them was changed"));
     } else {
-        pass(id, QStringLiteral("The manifest is signed by %1").arg(identity->subject));
+        pass(id, Text::tr("The manifest is signed by %1").arg(identity->subject));
         judgeSigner();
     }
 }
@@ -181,7 +181,7 @@ void Verifier::judgeSigner()
         });
     if (isNameKnown && !isSignerKnown()) {
         add(QStringLiteral("signer"), CheckState::NotPossible,
-            QStringLiteral("The name %1 is known here, but not with this key: a stranger may have "
+            Text::tr("The name %1 is known here, but not with this key: a stranger may have "
                            "taken it. Compare the fingerprint with the signer's")
                 .arg(name));
     }
@@ -197,12 +197,12 @@ void Verifier::judgeFile(const char* name)
         return; // already reported
     }
     if (listed == m_manifest.files.end()) {
-        reject(id, QStringLiteral("The manifest does not list %1").arg(file));
+        reject(id, Text::tr("The manifest does not list %1").arg(file));
     } else if (listed->bytes != bytes->size()
                || listed->sha256 != QCryptographicHash::hash(*bytes, QCryptographicHash::Sha256)) {
-        reject(id, QStringLiteral("%1 is not what the manifest says: it was changed").arg(file));
+        reject(id, Text::tr("%1 is not what the manifest says: it was changed").arg(file));
     } else {
-        pass(id, QStringLiteral("%1 is unchanged").arg(file));
+        pass(id, Text::tr("%1 is unchanged").arg(file));
     }
 }
 
@@ -220,12 +220,12 @@ void Verifier::judgeJournal()
     }
     const QByteArray last = records->empty() ? QByteArray() : records->back().hash;
     if (std::ssize(*records) != m_manifest.records || last != m_manifest.lastHash) {
-        reject(id, QStringLiteral("The journal ends with record %1; the manifest says record %2")
+        reject(id, Text::tr("The journal ends with record %1; the manifest says record %2")
                        .arg(records->size())
                        .arg(m_manifest.records));
         return;
     }
-    pass(id, QStringLiteral("%1 records follow from each other without a gap")
+    pass(id, Text::tr("%1 records follow from each other without a gap")
                  .arg(last.isEmpty() ? 0 : m_manifest.records));
     m_journal = *std::move(records);
 }
@@ -237,9 +237,9 @@ void Verifier::judgePlan()
     if (!plan) {
         reject(id, plan.error().message);
     } else if (procedure::planHash(*plan) != m_manifest.planHash) {
-        reject(id, QStringLiteral("The plan is not the one that the manifest names"));
+        reject(id, Text::tr("The plan is not the one that the manifest names"));
     } else {
-        pass(id, QStringLiteral("The plan has the hash that the manifest names"));
+        pass(id, Text::tr("The plan has the hash that the manifest names"));
         m_plan = *std::move(plan);
     }
 }
@@ -249,7 +249,7 @@ void Verifier::judgeRun()
     const QString id = QStringLiteral("replay");
     if (!m_journal || !m_plan) {
         add(id, CheckState::NotPossible,
-            QStringLiteral("The run cannot be replayed without the plan and journal"));
+            Text::tr("The run cannot be replayed without the plan and journal"));
         return;
     }
     const auto run = replayRun(*m_plan, m_manifest.run, *m_journal, m_manifest.madeAt);
@@ -259,11 +259,11 @@ void Verifier::judgeRun()
     }
     const QString result = run::toString(run->view.phase);
     if (result != m_manifest.result) {
-        reject(id, QStringLiteral("The journal ends with \"%1\"; the manifest says \"%2\"")
+        reject(id, Text::tr("The journal ends with \"%1\"; the manifest says \"%2\"")
                        .arg(result, m_manifest.result));
     } else {
         pass(id,
-             QStringLiteral("Replayed record by record, the plan ends with \"%1\"").arg(result));
+             Text::tr("Replayed record by record, the plan ends with \"%1\"").arg(result));
     }
     // With the output of many actions, a report is larger than other JSON may be.
     const Result<QJsonObject> said =
@@ -272,10 +272,10 @@ void Verifier::judgeRun()
         said ? firstDifference(*said, runJson(run->view, *m_plan, m_manifest.madeAt, run->history))
              : QStringLiteral("text");
     if (wrong.isEmpty()) {
-        pass(QStringLiteral("report"), QStringLiteral("report.json says what the journal says"));
+        pass(QStringLiteral("report"), Text::tr("report.json says what the journal says"));
     } else {
         reject(QStringLiteral("report"),
-               QStringLiteral("report.json differs from the journal in: %1").arg(wrong));
+               Text::tr("report.json differs from the journal in: %1").arg(wrong));
     }
     judgePage(*run);
 }
@@ -285,14 +285,14 @@ void Verifier::judgePage(const Replayed& run)
     const QString id = QStringLiteral("page");
     const QString page = runHtml(run.view, *m_plan, m_manifest.madeAt, run.history);
     if (page.toUtf8() == contentOr(kPageName)) {
-        pass(id, QStringLiteral("report.html matches the journal"));
+        pass(id, Text::tr("report.html matches the journal"));
     } else if (m_manifest.program == m_reader.program) {
-        reject(id, QStringLiteral("report.html does not match the journal: it was changed"));
+        reject(id, Text::tr("report.html does not match the journal: it was changed"));
     } else if (m_verdict.isSigned && isSignerKnown()) {
-        pass(id, QStringLiteral("report.html is unchanged since a known signer signed it"));
+        pass(id, Text::tr("report.html is unchanged since a known signer signed it"));
     } else {
         add(id, CheckState::NotPossible,
-            QStringLiteral("report.html cannot be checked: it is said to be made by another "
+            Text::tr("report.html cannot be checked: it is said to be made by another "
                            "version (%1), which may word it differently. Believe report.json")
                 .arg(m_manifest.program));
     }
@@ -303,7 +303,7 @@ EvidenceVerdict Verifier::judge()
     const QByteArray* text = content(QString::fromLatin1(kManifestName));
     Result<Manifest> manifest = text != nullptr ? manifestFrom(*text) : Result<Manifest>();
     if (text == nullptr || !manifest) {
-        reject(QStringLiteral("files"), text == nullptr ? QStringLiteral("Missing: manifest.json")
+        reject(QStringLiteral("files"), text == nullptr ? Text::tr("Missing: manifest.json")
                                                         : manifest.error().message);
         return std::move(m_verdict);
     }

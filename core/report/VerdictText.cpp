@@ -49,15 +49,15 @@ QString EvidenceVerdict::sentence() const
     };
     switch (standing()) {
     case Standing::Intact:
-        return QStringLiteral(
+        return Text::tr(
                    "Intact since %1 signed it. Compare the fingerprint with the signer's")
             .arg(signer);
     case Standing::Unproven:
-        return QStringLiteral("Not proven: %1").arg(first(CheckState::NotPossible));
+        return Text::tr("Not proven: %1").arg(first(CheckState::NotPossible));
     case Standing::Unsigned:
-        return QStringLiteral("Consistent in itself, but not signed: it proves nothing by itself");
+        return Text::tr("Consistent in itself, but not signed: it proves nothing by itself");
     case Standing::Broken:
-        return QStringLiteral("Not to be relied on: %1").arg(first(CheckState::Failed));
+        return Text::tr("Not to be relied on: %1").arg(first(CheckState::Failed));
     }
     return {};
 }

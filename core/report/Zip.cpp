@@ -27,25 +27,25 @@ la_ssize_t appendTo(archive*, void* out, const void* bytes, size_t size)
 Error unusable(const QString& code, const QString& message)
 {
     return makeError(ErrorKind::Validation, code, message,
-                     QStringLiteral("Ask for the evidence archive again; do not rely on this one"));
+                     Text::tr("Ask for the evidence archive again; do not rely on this one"));
 }
 
 QString words(archive* from)
 {
     const char* text = archive_error_string(from);
-    return text != nullptr ? QString::fromUtf8(text).left(200) : QStringLiteral("no reason given");
+    return text != nullptr ? QString::fromUtf8(text).left(200) : Text::tr("no reason given");
 }
 
 Error tooLarge(const QString& what, qint64 bytesMax)
 {
     return unusable(QStringLiteral("evidence-too-large"),
-                    QStringLiteral("%1 holds more than %2 bytes").arg(what).arg(bytesMax));
+                    Text::tr("%1 holds more than %2 bytes").arg(what).arg(bytesMax));
 }
 
 Error damaged(archive* from)
 {
     return unusable(QStringLiteral("evidence-damaged"),
-                    QStringLiteral("The archive cannot be read: %1").arg(words(from)));
+                    Text::tr("The archive cannot be read: %1").arg(words(from)));
 }
 
 /// Accepts only bare file names like ours. Anything else could escape the folder when unpacked.
@@ -77,7 +77,7 @@ Result<QByteArray> contentOf(archive* from, const QString& name, qint64 bytesLef
             return fail(tooLarge(name, limits.fileBytesMax));
         }
         if (content.size() > bytesLeft) {
-            return fail(tooLarge(QStringLiteral("The archive"), limits.totalBytesMax));
+            return fail(tooLarge(Text::tr("The archive"), limits.totalBytesMax));
         }
     }
 }
@@ -91,13 +91,13 @@ Result<QString> nameOf(archive_entry* entry, const std::vector<ZipEntry>& before
                         && archive_entry_symlink(entry) == nullptr;
     if (!isFile || !isPlainName(name)) {
         return fail(unusable(QStringLiteral("evidence-unsafe-name"),
-                             QStringLiteral("The archive has an unexpected entry \"%1\": evidence "
+                             Text::tr("The archive has an unexpected entry \"%1\": evidence "
                                             "contains only regular files, no folders")
                                  .arg(name.left(80))));
     }
     if (std::ranges::find(before, name, &ZipEntry::name) != before.end()) {
         return fail(unusable(QStringLiteral("evidence-file-twice"),
-                             QStringLiteral("The archive has %1 twice").arg(name)));
+                             Text::tr("The archive has %1 twice").arg(name)));
     }
     return name;
 }
@@ -111,7 +111,7 @@ Result<QByteArray> packZip(const std::vector<ZipEntry>& entries, TimePoint at,
     const WriterPtr writer(archive_write_new());
     const auto failed = [&writer] {
         return fail(ErrorKind::Internal, QStringLiteral("evidence-not-packed"),
-                    QStringLiteral("The archive cannot be made: %1").arg(words(writer.get())));
+                    Text::tr("The archive cannot be made: %1").arg(words(writer.get())));
     };
     archive_write_set_format_zip(writer.get());
     archive_write_zip_set_compression_deflate(writer.get());
@@ -155,7 +155,7 @@ Result<std::vector<ZipEntry>> unpackZip(const QByteArray& bytes, const EvidenceL
     if (archive_read_open_memory(reader.get(), bytes.constData(), std::size_t(bytes.size()))
         != ARCHIVE_OK) {
         return fail(unusable(QStringLiteral("evidence-not-an-archive"),
-                             QStringLiteral("This is not a ZIP archive")));
+                             Text::tr("This is not a ZIP archive")));
     }
     std::vector<ZipEntry> entries;
     qint64 bytesLeft = limits.totalBytesMax;
@@ -168,13 +168,13 @@ Result<std::vector<ZipEntry>> unpackZip(const QByteArray& bytes, const EvidenceL
         if (status != ARCHIVE_OK) {
             return fail(entries.empty() && entry == nullptr
                             ? unusable(QStringLiteral("evidence-not-an-archive"),
-                                       QStringLiteral("This is not a ZIP archive"))
+                                       Text::tr("This is not a ZIP archive"))
                             : damaged(reader.get()));
         }
         if (std::ssize(entries) >= limits.filesMax) {
             return fail(unusable(
                 QStringLiteral("evidence-too-many-files"),
-                QStringLiteral("The archive has more than %1 files").arg(limits.filesMax)));
+                Text::tr("The archive has more than %1 files").arg(limits.filesMax)));
         }
         Result<QString> name = nameOf(entry, entries);
         if (!name) {

@@ -77,18 +77,18 @@ constexpr Wording kWordings[] = {
 QString unharmedOf(const procedure::Plan& plan, const RunState& state)
 {
     if (!state.nodesDown.empty()) {
-        return QStringLiteral("The outage continues until the stopped services are started again");
+        return Text::tr("The outage continues until the stopped services are started again");
     }
     if (state.nodeOut && stepAt(plan, state.current).span == procedure::Span::Spread) {
-        return QStringLiteral("The product upgrades the other nodes by itself");
+        return Text::tr("The product upgrades the other nodes by itself");
     }
     if (state.nodeOut) {
         return plan.voters > 1
-                   ? QStringLiteral("This run is working only on %1").arg(state.nodeOut->value)
-                   : QStringLiteral("Nothing else is sent to it");
+                   ? Text::tr("This run is working only on %1").arg(state.nodeOut->value)
+                   : Text::tr("Nothing else is sent to it");
     }
-    return state.current < 0 ? QStringLiteral("Nothing was sent to any node")
-                             : QStringLiteral("No node is held out by this run");
+    return state.current < 0 ? Text::tr("Nothing was sent to any node")
+                             : Text::tr("No node is held out by this run");
 }
 
 } // namespace
@@ -96,8 +96,8 @@ QString unharmedOf(const procedure::Plan& plan, const RunState& state)
 Attention attentionFor(const procedure::Plan& plan, const RunState& state, const QString& code,
                        const QString& what, std::optional<Error> error)
 {
-    QString node = QStringLiteral("the cluster");
-    QString title = QStringLiteral("the first step");
+    QString node = Text::tr("the cluster");
+    QString title = Text::tr("the first step");
     if (state.current >= 0 && state.current < static_cast<int>(plan.steps.size())) {
         const procedure::PlanStep& step = stepAt(plan, state.current);
         node = step.node ? step.node->value : node;
@@ -107,7 +107,7 @@ Attention attentionFor(const procedure::Plan& plan, const RunState& state, const
     attention.code = code;
     attention.error = std::move(error);
     attention.unharmed = code == QLatin1String("drain-undone")
-                             ? QStringLiteral("Its users were not interrupted")
+                             ? Text::tr("Its users were not interrupted")
                              : unharmedOf(plan, state);
     for (const Wording& wording : kWordings) {
         if (code == QLatin1String(wording.code)) {

@@ -44,7 +44,7 @@ auto valueIn(const Table& table, JsonReader& in, const char* field)
             return key;
         }
     }
-    in.reject(field, QStringLiteral("a known word"));
+    in.reject(field, Text::tr("a known word"));
     return table.front().first;
 }
 
@@ -223,7 +223,7 @@ event::Commanded commandedFrom(JsonReader& in)
         }
     }
     if (!known) {
-        in.reject("command", QStringLiteral("the name of a command"));
+        in.reject("command", Text::tr("the name of a command"));
     }
     commanded.by = in.string("by");
     commanded.value = in.optionalString("value");
@@ -282,7 +282,7 @@ EventBody bodyFrom(const QString& name, JsonReader& in)
         return event::JournalFailed{
             errorFromJson(in.optionalObject("error").value_or(QJsonObject()))};
     }
-    in.reject("event", QStringLiteral("the name of an event"));
+    in.reject("event", Text::tr("the name of an event"));
     return event::Woke{};
 }
 

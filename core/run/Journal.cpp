@@ -17,10 +17,10 @@ constexpr qsizetype kHashShown = 12; ///< hash digits in messages; enough to tel
 Error broken(qint64 sequence, const QString& what)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("journal-broken"),
-                     QStringLiteral("The journal is not as it was written: record %1 %2")
+                     Text::tr("The journal is not as it was written: record %1 %2")
                          .arg(sequence)
                          .arg(what),
-                     QStringLiteral("Do not resume this run; look at the nodes and plan anew"));
+                     Text::tr("Do not resume this run; look at the nodes and plan anew"));
 }
 
 /// Old journals do not name their plan.
@@ -36,9 +36,9 @@ Result<void> checkPlan(const procedure::Plan& plan, const RunEvent& happened)
     }
     return fail(
         ErrorKind::Storage, QStringLiteral("journal-of-another-plan"),
-        QStringLiteral("The run was started with the plan %1, but the plan kept for it is %2")
+        Text::tr("The run was started with the plan %1, but the plan kept for it is %2")
             .arg(started->planHash.left(kHashShown), here.left(kHashShown)),
-        QStringLiteral("Do not resume this run; look at the nodes and plan anew"));
+        Text::tr("Do not resume this run; look at the nodes and plan anew"));
 }
 
 /// The state after applying the recorded events.
@@ -53,7 +53,7 @@ Result<RunState> fold(const procedure::Plan& plan, const RunId& id,
         Result<RunEvent> happened = eventFromJson(record.payload);
         if (!happened) {
             return fail(std::move(happened).error().withContext(
-                QStringLiteral("journal record %1").arg(record.sequence)));
+                Text::tr("journal record %1").arg(record.sequence)));
         }
         if (Result<void> same = checkPlan(plan, *happened); !same) {
             return fail(std::move(same).error());
@@ -61,7 +61,7 @@ Result<RunState> fold(const procedure::Plan& plan, const RunId& id,
         Transition transition = step(plan, std::move(state), *happened);
         state = std::move(transition.state);
         if (!transition.accepted) {
-            return fail(broken(record.sequence, QStringLiteral("does not belong to this plan")));
+            return fail(broken(record.sequence, Text::tr("does not belong to this plan")));
         }
     }
     return state;
@@ -95,13 +95,13 @@ Result<void> verifyChain(const std::vector<JournalRecord>& records)
     qint64 expected = 1;
     for (const JournalRecord& record : records) {
         if (record.sequence != expected) {
-            return fail(broken(expected, QStringLiteral("is missing")));
+            return fail(broken(expected, Text::tr("is missing")));
         }
         if (record.previousHash != previous) {
-            return fail(broken(expected, QStringLiteral("does not follow the one before it")));
+            return fail(broken(expected, Text::tr("does not follow the one before it")));
         }
         if (record.hash != hashOf(record)) {
-            return fail(broken(expected, QStringLiteral("was changed")));
+            return fail(broken(expected, Text::tr("was changed")));
         }
         previous = record.hash;
         ++expected;

@@ -43,20 +43,20 @@ bool isSkippable(const Plan& plan, const RunState& state, const PlanStep& step)
 
 QString skipConsequence(const Plan& plan, const PlanStep& step)
 {
-    const QString node = step.node ? step.node->value : QStringLiteral("the cluster");
+    const QString node = step.node ? step.node->value : Text::tr("the cluster");
     if (detail::isInstall(step) && step.span != procedure::Span::Spread) {
-        return QStringLiteral(
+        return Text::tr(
                    "%1 stays on its present version; versions are mixed until it is upgraded")
             .arg(node);
     }
     if (detail::takesBackup(step)) {
-        return QStringLiteral("There is no backup to go back to. %1").arg(plan.undo).trimmed();
+        return Text::tr("There is no backup to go back to. %1").arg(plan.undo).trimmed();
     }
     if (step.kind == StepKind::WaitAllReady) {
-        return QStringLiteral(
+        return Text::tr(
             "The run goes on although not every node is ready; every gate is still asked");
     }
-    return QStringLiteral("\"%1\" is left out on %2").arg(step.title, node);
+    return Text::tr("\"%1\" is left out on %2").arg(step.title, node);
 }
 
 /// Counts the upgraded nodes. Excludes a node that came back on its old version after the install,
@@ -93,11 +93,11 @@ QString cancelConsequence(const Plan& plan, const RunState& state)
 {
     QStringList parts;
     if (!state.nodesDown.empty()) {
-        parts.append(QStringLiteral("The outage is ended first"));
+        parts.append(Text::tr("The outage is ended first"));
     }
     if (state.nodeOut) {
         parts.append(
-            QStringLiteral("%1 is brought back and waited for first").arg(state.nodeOut->value));
+            Text::tr("%1 is brought back and waited for first").arg(state.nodeOut->value));
     }
     std::vector<NodeId> installed =
         state.nodesDown.empty() ? std::vector<NodeId>() : detail::doneNodes(plan, state);
@@ -106,30 +106,30 @@ QString cancelConsequence(const Plan& plan, const RunState& state)
     }
     for (const NodeId& node : installed) {
         if (restartsWhenCancelled(plan, state, node)) {
-            parts.append(QStringLiteral("%1 is restarted, even if its installation has failed")
+            parts.append(Text::tr("%1 is restarted, even if its installation has failed")
                              .arg(node.value));
         }
     }
     for (const ObligationView& obligation : state.obligations) {
         if (obligation.isOpen()) {
-            parts.append(QStringLiteral("\"%1\" is undone").arg(obligation.text()));
+            parts.append(Text::tr("\"%1\" is undone").arg(obligation.text()));
         }
     }
     const int done = countUpgraded(plan, state);
     const auto all = static_cast<int>(plan.order.size());
     if (done > 0 && done < all) {
         parts.append(
-            QStringLiteral("%1 of %2 nodes stay upgraded: versions are mixed").arg(done).arg(all));
+            Text::tr("%1 of %2 nodes stay upgraded: versions are mixed").arg(done).arg(all));
     }
     if (parts.isEmpty()) {
-        return QStringLiteral("Nothing more is sent; the cluster stays as it is");
+        return Text::tr("Nothing more is sent; the cluster stays as it is");
     }
     return parts.join(QStringLiteral("; "));
 }
 
 CommandOffer cancelOffer(const Plan& plan, const RunState& state)
 {
-    return {RunCommand::Cancel, QStringLiteral("Cancel the run"), cancelConsequence(plan, state),
+    return {RunCommand::Cancel, Text::tr("Cancel the run"), cancelConsequence(plan, state),
             state.nodeOut};
 }
 
@@ -137,7 +137,7 @@ CommandOffer confirmOffer(const Plan& plan, const RunState& state)
 {
     const auto* manual = std::get_if<act::Manual>(&*detail::stepAt(plan, state.current).act);
     return {.command = RunCommand::ConfirmDone,
-            .title = QStringLiteral("It is done"),
+            .title = Text::tr("It is done"),
             .consequence = manual != nullptr
                                ? detail::withValues(plan, state, state.current, manual->question)
                                : QString(),
@@ -151,8 +151,8 @@ std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state
     if (code == QLatin1String("value-missing")) {
         return {
             {.command = RunCommand::ConfirmDone,
-             .title = QStringLiteral("Use this value"),
-             .consequence = QStringLiteral("The run continues with it, and your name is recorded"),
+             .title = Text::tr("Use this value"),
+             .consequence = Text::tr("The run continues with it, and your name is recorded"),
              .asks = detail::valueAsked(plan, state)}};
     }
     if (code != QLatin1String("window-closed") && code != QLatin1String("fact-missing")) {
@@ -160,19 +160,19 @@ std::vector<CommandOffer> decisionOffers(const Plan& plan, const RunState& state
     }
     const PlanStep& step = detail::stepAt(plan, state.current);
     std::vector<CommandOffer> offers{
-        {RunCommand::Resume, QStringLiteral("Check again"),
-         QStringLiteral("Everything is looked at again before anything is sent")}};
+        {RunCommand::Resume, Text::tr("Check again"),
+         Text::tr("Everything is looked at again before anything is sent")}};
     if (code == QLatin1String("window-closed")) {
         offers.push_back(
-            {RunCommand::SkipStep, QStringLiteral("Continue outside the window"),
-             QStringLiteral(
+            {RunCommand::SkipStep, Text::tr("Continue outside the window"),
+             Text::tr(
                  "This applies to the next node or outage only, and your name is recorded")});
         return offers;
     }
-    offers.push_back({RunCommand::RetryStep, QStringLiteral("Carry it out"),
-                      QStringLiteral("The step runs as if its condition were met")});
+    offers.push_back({RunCommand::RetryStep, Text::tr("Carry it out"),
+                      Text::tr("The step runs as if its condition were met")});
     if (!step.closesObligation) {
-        offers.push_back({RunCommand::SkipStep, QStringLiteral("Skip \"%1\"").arg(step.title),
+        offers.push_back({RunCommand::SkipStep, Text::tr("Skip \"%1\"").arg(step.title),
                           skipConsequence(plan, step)});
     }
     return offers;
@@ -201,55 +201,55 @@ std::vector<CommandOffer> problemOffers(const Plan& plan, const RunState& state)
     };
     if (code == QLatin1String("operation-failed")) {
         if (step->act) {
-            add(RunCommand::RetryStep, QStringLiteral("Retry \"%1\"").arg(step->title),
+            add(RunCommand::RetryStep, Text::tr("Retry \"%1\"").arg(step->title),
                 commandIn(step->act) != nullptr
-                    ? QStringLiteral("The action runs again from the start")
-                    : QStringLiteral(
+                    ? Text::tr("The action runs again from the start")
+                    : Text::tr(
                         "It is asked whether it was done after all; only if not it is sent again"));
         }
         if (commandIn(step->act) != nullptr && detail::isInstall(*step)) {
-            add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
-                QStringLiteral("Choose this only if you have completed the installation by hand. "
+            add(RunCommand::ConfirmDone, Text::tr("It was done"),
+                Text::tr("Choose this only if you have completed the installation by hand. "
                                "The run goes on with the next step, which may reboot the node. The "
                                "running version is still verified, and your name is recorded"));
         }
         if (!ending && isSkippable(plan, state, *step)) {
-            add(RunCommand::SkipStep, QStringLiteral("Skip \"%1\"").arg(step->title),
+            add(RunCommand::SkipStep, Text::tr("Skip \"%1\"").arg(step->title),
                 skipConsequence(plan, *step));
         }
     } else if (code == QLatin1String("job-lost")) {
-        add(RunCommand::RetryStep, QStringLiteral("Run it again"),
+        add(RunCommand::RetryStep, Text::tr("Run it again"),
             detail::takesAway(*step)
-                ? QStringLiteral("The action runs again from the start, after a new quorum check")
-                : QStringLiteral("The action runs again from the start"));
+                ? Text::tr("The action runs again from the start, after a new quorum check")
+                : Text::tr("The action runs again from the start"));
         if (!detail::takesBackup(*step)) { // the backup of a lost job has not been downloaded
-            add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
-                QStringLiteral(
+            add(RunCommand::ConfirmDone, Text::tr("It was done"),
+                Text::tr(
                     "The run goes on as if the node had said so; your name is recorded"));
         }
     } else if (code == QLatin1String("warnings-not-accepted")) {
-        add(RunCommand::Resume, QStringLiteral("Check again"),
-            QStringLiteral("The checks run again"));
-        add(RunCommand::SkipStep, QStringLiteral("Accept the warnings"),
-            QStringLiteral("The run goes on anyway; your name is recorded"));
+        add(RunCommand::Resume, Text::tr("Check again"),
+            Text::tr("The checks run again"));
+        add(RunCommand::SkipStep, Text::tr("Accept the warnings"),
+            Text::tr("The run goes on anyway; your name is recorded"));
     } else if (code == QLatin1String("limit-passed")) {
-        add(RunCommand::Resume, QStringLiteral("Wait again"),
-            QStringLiteral("The limit starts anew; nothing is sent"));
+        add(RunCommand::Resume, Text::tr("Wait again"),
+            Text::tr("The limit starts anew; nothing is sent"));
         if (!ending && step->kind == StepKind::WaitAllReady) {
-            add(RunCommand::SkipStep, QStringLiteral("Do not wait"), skipConsequence(plan, *step));
+            add(RunCommand::SkipStep, Text::tr("Do not wait"), skipConsequence(plan, *step));
         }
     } else if (code == QLatin1String("outcome-unknown")) {
-        add(RunCommand::Resume, QStringLiteral("Ask again"),
-            QStringLiteral("Only asks; nothing is sent"));
-        add(RunCommand::RetryStep, QStringLiteral("Retry \"%1\"").arg(step->title),
-            QStringLiteral("It is asked whether it was done; only if not it is sent again"));
-        add(RunCommand::ConfirmDone, QStringLiteral("It was done"),
-            QStringLiteral("The run goes on as if the node had said so; your name is recorded"));
+        add(RunCommand::Resume, Text::tr("Ask again"),
+            Text::tr("Only asks; nothing is sent"));
+        add(RunCommand::RetryStep, Text::tr("Retry \"%1\"").arg(step->title),
+            Text::tr("It is asked whether it was done; only if not it is sent again"));
+        add(RunCommand::ConfirmDone, Text::tr("It was done"),
+            Text::tr("The run goes on as if the node had said so; your name is recorded"));
     } else {
         add(RunCommand::Resume, QStringLiteral("Resume"),
             code == QLatin1String("paused")
-                ? QStringLiteral("Goes on with the next step")
-                : QStringLiteral("Everything is looked at again before anything is sent"));
+                ? Text::tr("Goes on with the next step")
+                : Text::tr("Everything is looked at again before anything is sent"));
     }
     return offers;
 }
@@ -264,16 +264,16 @@ std::vector<CommandOffer> whilePaused(const Plan& plan, const RunState& state)
     if (state.current >= 0
         && mayLeaveToOperator(state, detail::stepAt(plan, state.current), code)) {
         offers.push_back(
-            {RunCommand::SkipStep, QStringLiteral("Go on without this step"),
-             QStringLiteral(
+            {RunCommand::SkipStep, Text::tr("Go on without this step"),
+             Text::tr(
                  "The remaining steps are carried out. You have to complete this one by hand")});
     }
     if (state.returnTo == RunPhase::Cancelling) {
         offers.push_back(
-            {RunCommand::Cancel, QStringLiteral("End now"),
+            {RunCommand::Cancel, Text::tr("End now"),
              state.nodeOut
-                 ? QStringLiteral("The run ends; %1 is left as it is").arg(state.nodeOut->value)
-                 : QStringLiteral("The run ends and leaves everything as it is")});
+                 ? Text::tr("The run ends; %1 is left as it is").arg(state.nodeOut->value)
+                 : Text::tr("The run ends and leaves everything as it is")});
     } else {
         offers.push_back(cancelOffer(plan, state));
     }
@@ -306,25 +306,25 @@ std::vector<CommandOffer> offersOf(const Plan& made, const RunState& state)
     if (state.stage == Stage::Ask && state.phase != RunPhase::Paused
         && state.phase != RunPhase::Resuming) {
         offers.push_back(confirmOffer(plan, state));
-        offers.push_back({RunCommand::ConfirmNotDone, QStringLiteral("It is not done"),
-                          QStringLiteral("The run pauses")});
+        offers.push_back({RunCommand::ConfirmNotDone, Text::tr("It is not done"),
+                          Text::tr("The run pauses")});
     }
     switch (state.phase) {
     case RunPhase::Paused: return whilePaused(plan, state);
     case RunPhase::Running: {
         const std::optional<NodeId> before = detail::nextToLeave(plan, state);
         offers.push_back({RunCommand::Pause,
-                          before ? QStringLiteral("Pause before %1").arg(before->value)
-                                 : QStringLiteral("Pause before the next step"),
+                          before ? Text::tr("Pause before %1").arg(before->value)
+                                 : Text::tr("Pause before the next step"),
                           state.nodeOut
-                              ? QStringLiteral("%1 is brought back first").arg(state.nodeOut->value)
-                              : QStringLiteral("The step at work is finished first")});
+                              ? Text::tr("%1 is brought back first").arg(state.nodeOut->value)
+                              : Text::tr("The step at work is finished first")});
         offers.push_back(cancelOffer(plan, state));
         break;
     }
     case RunPhase::Pausing:
-        offers.push_back({RunCommand::Resume, QStringLiteral("Do not pause"),
-                          QStringLiteral("The run goes on")});
+        offers.push_back({RunCommand::Resume, Text::tr("Do not pause"),
+                          Text::tr("The run goes on")});
         offers.push_back(cancelOffer(plan, state));
         break;
     case RunPhase::Resuming: offers.push_back(cancelOffer(plan, state)); break;

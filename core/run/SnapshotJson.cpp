@@ -62,7 +62,7 @@ Version versionIn(JsonReader& in, const char* key)
 {
     Result<Version> version = Version::parseVendor(in.string(key));
     if (!version) {
-        in.reject(key, QStringLiteral("a version"));
+        in.reject(key, Text::tr("a version"));
         return {};
     }
     return *version;

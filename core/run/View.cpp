@@ -14,7 +14,7 @@ namespace {
 
 QString nodeOf(const PlanStep& step)
 {
-    return step.node ? step.node->value : QStringLiteral("the cluster");
+    return step.node ? step.node->value : Text::tr("the cluster");
 }
 
 QString lastSeen(const RunState& state, const PlanStep& step, TimePoint now)
@@ -24,7 +24,7 @@ QString lastSeen(const RunState& state, const PlanStep& step, TimePoint now)
     if (record == nullptr || record->isReachable() || !record->last) {
         return {};
     }
-    return QStringLiteral("; %1 answered last %2 ago")
+    return Text::tr("; %1 answered last %2 ago")
         .arg(step.node->value, toDurationText(now - record->last->observedAt));
 }
 
@@ -32,32 +32,32 @@ QString waitingFor(const RunState& state, const PlanStep& step, TimePoint now)
 {
     const QString& missing = state.live.memory.missing;
     switch (state.stage) {
-    case Stage::Lease: return QStringLiteral("the right to coordinate the cluster");
-    case Stage::LookAll: return QStringLiteral("an answer of every node after the interruption");
+    case Stage::Lease: return Text::tr("the right to coordinate the cluster");
+    case Stage::LookAll: return Text::tr("an answer of every node after the interruption");
     case Stage::Look:
-        return missing.isEmpty() ? QStringLiteral("a fresh look at the cluster") : missing;
-    case Stage::Sent: return QStringLiteral("%1 to accept it").arg(nodeOf(step));
+        return missing.isEmpty() ? Text::tr("a fresh look at the cluster") : missing;
+    case Stage::Sent: return Text::tr("%1 to accept it").arg(nodeOf(step));
     case Stage::Follow:
         return (!missing.isEmpty() ? missing
                 : state.live.progressText.isEmpty()
-                    ? QStringLiteral("%1 to finish it").arg(nodeOf(step))
+                    ? Text::tr("%1 to finish it").arg(nodeOf(step))
                     : state.live.progressText)
                + lastSeen(state, step, now);
     case Stage::Probe:
-        return QStringLiteral("word of whether it was done") + lastSeen(state, step, now);
+        return Text::tr("word of whether it was done") + lastSeen(state, step, now);
     case Stage::RetryPause:
         return state.retryAt
-                   ? QStringLiteral("the next try in %1").arg(toDurationText(*state.retryAt - now))
+                   ? Text::tr("the next try in %1").arg(toDurationText(*state.retryAt - now))
                    : QString();
     case Stage::WaitBack:
     case Stage::WaitReady:
     case Stage::Verify:
         return (missing.isEmpty() ? step.waitsFor
-                                  : QStringLiteral("still missing: %1").arg(missing))
+                                  : Text::tr("still missing: %1").arg(missing))
                + lastSeen(state, step, now);
-    case Stage::Ask: return QStringLiteral("a person to say that it is done");
-    case Stage::Value: return QStringLiteral("a person to enter the value");
-    case Stage::Window: return QStringLiteral("the maintenance window to open");
+    case Stage::Ask: return Text::tr("a person to say that it is done");
+    case Stage::Value: return Text::tr("a person to enter the value");
+    case Stage::Window: return Text::tr("the maintenance window to open");
     case Stage::Idle:
     case Stage::Between: return {};
     }
@@ -117,7 +117,7 @@ StepView viewOfStep(const Plan& plan, const RunState& state, int index, TimePoin
         if (step.warnAfter > Millis(0) && state.stage != Stage::Window
             && now - state.limitFrom > step.warnAfter && !view.waitingFor.isEmpty()) {
             view.waitingFor +=
-                QStringLiteral(" (longer than the usual %1)").arg(toDurationText(step.warnAfter));
+                Text::tr(" (longer than the usual %1)").arg(toDurationText(step.warnAfter));
         }
     }
     return view;
@@ -206,13 +206,13 @@ QString leftBehind(const Plan& plan, const RunState& state)
         QStringList versions;
         for (const auto& [version, nodes] : byVersion) {
             versions.append(
-                QStringLiteral("%1 on %2").arg(version, nodes.join(QStringLiteral(", "))));
+                Text::tr("%1 on %2").arg(version, nodes.join(QStringLiteral(", "))));
         }
-        parts.append(QStringLiteral("mixed versions: %1").arg(versions.join(QStringLiteral("; "))));
+        parts.append(Text::tr("mixed versions: %1").arg(versions.join(QStringLiteral("; "))));
     }
     for (const ObligationView& obligation : state.obligations) {
         if (obligation.isOpen()) {
-            parts.append(QStringLiteral("not undone: %1").arg(obligation.text()));
+            parts.append(Text::tr("not undone: %1").arg(obligation.text()));
         }
     }
     for (std::size_t at = 0; at < state.steps.size(); ++at) {
@@ -220,19 +220,19 @@ QString leftBehind(const Plan& plan, const RunState& state)
         if (state.steps[at].state == StepState::Failed && commandIn(step.act) != nullptr
             && detail::isInstall(step)) {
             parts.append(
-                QStringLiteral("an installation on %1 that may be incomplete").arg(nodeOf(step)));
+                Text::tr("an installation on %1 that may be incomplete").arg(nodeOf(step)));
         }
     }
     if (stillOut(state)) {
         parts.append(
-            QStringLiteral("%1, which was not seen to come back").arg(state.nodeOut->value));
+            Text::tr("%1, which was not seen to come back").arg(state.nodeOut->value));
     }
     for (const NodeId& node : state.nodesDown) {
-        parts.append(QStringLiteral("%1, which was not seen to come back").arg(node.value));
+        parts.append(Text::tr("%1, which was not seen to come back").arg(node.value));
     }
     return parts.isEmpty()
-               ? QStringLiteral("It leaves nothing behind")
-               : QStringLiteral("It leaves behind %1").arg(parts.join(QStringLiteral("; ")));
+               ? Text::tr("It leaves nothing behind")
+               : Text::tr("It leaves behind %1").arg(parts.join(QStringLiteral("; ")));
 }
 
 /// True if every node in the plan was upgraded or was already on the target version. False for a
@@ -250,44 +250,44 @@ QString endOf(const Plan& plan, const RunState& state)
 {
     const QStringList missing = detail::leftOut(plan, state);
     return state.problem || missing.isEmpty()
-               ? QStringLiteral("Ended after a problem. ")
-               : QStringLiteral("Ended with %1. ").arg(missing.join(QStringLiteral(" and ")));
+               ? Text::tr("Ended after a problem. ")
+               : Text::tr("Ended with %1. ").arg(missing.join(QStringLiteral(" and ")));
 }
 
 QString sentenceOf(const Plan& plan, const RunState& state, const RunView& view)
 {
     const PlanStep* step = state.current >= 0 ? &detail::stepAt(plan, state.current) : nullptr;
     const QString at = step == nullptr ? QString()
-                                       : QStringLiteral("Step %1 of %2, \"%3\" on %4")
+                                       : Text::tr("Step %1 of %2, \"%3\" on %4")
                                              .arg(state.current + 1)
                                              .arg(plan.steps.size())
                                              .arg(step->title, nodeOf(*step));
     switch (view.phase) {
-    case RunPhase::Ready: return QStringLiteral("Planned, not started");
+    case RunPhase::Ready: return Text::tr("Planned, not started");
     case RunPhase::Resuming:
-        return QStringLiteral("Resuming: every node is asked before anything is sent");
+        return Text::tr("Resuming: every node is asked before anything is sent");
     case RunPhase::Running: return at.isEmpty() ? QStringLiteral("Starting") : at;
     case RunPhase::Pausing:
         return at
                + (view.pauseBefore
-                      ? QStringLiteral(". It pauses before %1").arg(view.pauseBefore->value)
-                      : QStringLiteral(". It pauses before the next step"));
+                      ? Text::tr(". It pauses before %1").arg(view.pauseBefore->value)
+                      : Text::tr(". It pauses before the next step"));
     case RunPhase::Paused: return view.attention ? view.attention->title : QStringLiteral("Paused");
-    case RunPhase::Cancelling: return QStringLiteral("Cancelling. %1").arg(at).trimmed();
+    case RunPhase::Cancelling: return Text::tr("Cancelling. %1").arg(at).trimmed();
     case RunPhase::Succeeded:
         if (detail::isVersionUnverified(plan)) {
-            return QStringLiteral("Finished. The nodes report no version, so Quorate has not "
+            return Text::tr("Finished. The nodes report no version, so Quorate has not "
                                   "verified that they run %1")
                 .arg(plan.targetVersion.toString());
         }
         return isUpgraded(plan, state)
-                   ? (plan.order.size() == 1 ? QStringLiteral("Finished: %1 node on %2")
-                                             : QStringLiteral("Finished: %1 nodes on %2"))
+                   ? (plan.order.size() == 1 ? Text::tr("Finished: %1 node on %2")
+                                             : Text::tr("Finished: %1 nodes on %2"))
                          .arg(plan.order.size())
                          .arg(plan.targetVersion.toString())
                    : QStringLiteral("Finished");
     case RunPhase::Failed: return endOf(plan, state) + leftBehind(plan, state);
-    case RunPhase::Cancelled: return QStringLiteral("Cancelled. %1").arg(leftBehind(plan, state));
+    case RunPhase::Cancelled: return Text::tr("Cancelled. %1").arg(leftBehind(plan, state));
     }
     return {};
 }
@@ -301,7 +301,7 @@ QString adviceOf(const Plan& plan, const RunState& state)
     }
     if (const detail::LostConnection lost = detail::lostConnection(plan, state);
         lost.node != nullptr) {
-        return QStringLiteral("%1 does not answer. %2").arg(lost.node->id.value, lost.advice);
+        return Text::tr("%1 does not answer. %2").arg(lost.node->id.value, lost.advice);
     }
     if (state.stage != Stage::Ask || !detail::takesAway(detail::stepAt(plan, state.current))) {
         return {};
@@ -310,7 +310,7 @@ QString adviceOf(const Plan& plan, const RunState& state)
         const bool isDown =
             record.error || (record.last && record.last->self.state != NodeState::Ready);
         if (isDown && record.id != state.nodeOut && plan.sourceVersions.contains(record.id)) {
-            return QStringLiteral(
+            return Text::tr(
                        "%1 is not ready. If you have not started this step yet, wait until it is.")
                 .arg(record.id.value);
         }
@@ -318,7 +318,7 @@ QString adviceOf(const Plan& plan, const RunState& state)
             && plan.order.size() > 1
             && detail::stepAt(plan, state.current).span == procedure::Span::Spread
             && record.last->self.version != plan.targetVersion) {
-            return QStringLiteral("%1 has the leading role now. If you have not started this step "
+            return Text::tr("%1 has the leading role now. If you have not started this step "
                                   "yet, move the role to another node first.")
                 .arg(record.id.value);
         }
@@ -363,8 +363,8 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
     view.cluster = plan.cluster;
     view.title = plan.targetVersion.isNull() || !plan.installs() // then nothing is installed
                      ? plan.procedureTitle
-                     : (plan.isDowngrade() ? QStringLiteral("Downgrade to %1 · %2")
-                                           : QStringLiteral("Upgrade to %1 · %2"))
+                     : (plan.isDowngrade() ? Text::tr("Downgrade to %1 · %2")
+                                           : Text::tr("Upgrade to %1 · %2"))
                            .arg(plan.targetVersion.toString(), plan.procedureTitle);
     view.startedBy = state.startedBy;
     view.phase = state.live.overlay ? RunPhase::Paused : state.phase;
@@ -392,7 +392,7 @@ RunView viewOf(const Plan& made, const RunState& state, TimePoint now)
         if (view.attention && !state.live.overlay && state.returnTo == RunPhase::Cancelling) {
             view.isEnding = true;
             view.attention->next =
-                QStringLiteral("This keeps the run from being cancelled cleanly. Solve it and "
+                Text::tr("This keeps the run from being cancelled cleanly. Solve it and "
                                "continue, or end the run now and leave the node as it is.");
         }
     } else if (state.stage == Stage::Ask) {

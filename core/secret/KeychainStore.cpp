@@ -22,31 +22,31 @@ Error toError(const QKeychain::Job& job)
     switch (job.error()) {
     case QKeychain::EntryNotFound:
         return makeError(ErrorKind::NotFound, QStringLiteral("secret-absent"),
-                         QStringLiteral("The keychain has no such entry"));
+                         Text::tr("The keychain has no such entry"));
     case QKeychain::NoBackendAvailable:
     case QKeychain::NotImplemented:
         return storageError("keychain-absent",
-                            QStringLiteral("There is no keychain: %1").arg(reason),
-                            QStringLiteral("Passwords are asked for each time"));
+                            Text::tr("There is no keychain: %1").arg(reason),
+                            Text::tr("Passwords are asked for each time"));
     case QKeychain::AccessDenied:
     case QKeychain::AccessDeniedByUser:
         return storageError("keychain-locked",
-                            QStringLiteral("The keychain is locked: %1").arg(reason),
-                            QStringLiteral("Unlock it, or type the password"));
+                            Text::tr("The keychain is locked: %1").arg(reason),
+                            Text::tr("Unlock it, or type the password"));
     case QKeychain::NoError:
     case QKeychain::CouldNotDeleteEntry:
     case QKeychain::OtherError: break;
     }
-    return storageError("keychain-failed", QStringLiteral("The keychain failed: %1").arg(reason),
-                        QStringLiteral("Until it works, passwords are asked for each time"));
+    return storageError("keychain-failed", Text::tr("The keychain failed: %1").arg(reason),
+                        Text::tr("Until it works, passwords are asked for each time"));
 }
 
 Error timeoutError(Millis limit)
 {
     return storageError(
         "keychain-timeout",
-        QStringLiteral("The keychain has not answered for %1").arg(toDurationText(limit)),
-        QStringLiteral("Unlock it and try again; nothing was changed by us"));
+        Text::tr("The keychain has not answered for %1").arg(toDurationText(limit)),
+        Text::tr("Unlock it and try again; nothing was changed by us"));
 }
 
 } // namespace

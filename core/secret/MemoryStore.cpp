@@ -32,7 +32,7 @@ private:
     static tl::unexpected<Error> absent()
     {
         return fail(ErrorKind::NotFound, QStringLiteral("secret-absent"),
-                    QStringLiteral("There is no such entry"));
+                    Text::tr("There is no such entry"));
     }
     QHash<QString, SecretPtr> m_secrets;
 };

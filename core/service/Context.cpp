@@ -15,7 +15,7 @@ using platform::Registration;
 Error nobodyToAsk(const Prompt& prompt)
 {
     return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-                     QStringLiteral("Logging in to %1 needs an answer, and nobody can be asked")
+                     Text::tr("Logging in to %1 needs an answer, and nobody can be asked")
                          .arg(prompt.host));
 }
 
@@ -24,8 +24,8 @@ Error unknownPlatform(const QString& name)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("unknown-platform"),
-        QStringLiteral("This version does not know clusters of the kind \"%1\"").arg(name),
-        QStringLiteral("Use the version that connected it"));
+        Text::tr("This version does not know clusters of the kind \"%1\"").arg(name),
+        Text::tr("Use the version that connected it"));
 }
 
 } // namespace

@@ -39,8 +39,8 @@ Result<void> makeHome(const QString& path)
     if (path.isEmpty() || (!existed && !QDir().mkpath(path))
         || (!existed && !os::makePrivate(path))) {
         return fail(ErrorKind::Storage, QStringLiteral("no-home"),
-                    QStringLiteral("Cannot make the folder \"%1\"").arg(path),
-                    QStringLiteral("Choose another one with --home"));
+                    Text::tr("Cannot make the folder \"%1\"").arg(path),
+                    Text::tr("Choose another one with --home"));
     }
     return {};
 }

@@ -159,9 +159,9 @@ Result<OperationStatus> ModelAnswers::follow(const ActTarget& target, const Oper
         status.error =
             known->isLost
                 ? makeError(ErrorKind::Server, QStringLiteral("job-lost"),
-                            QStringLiteral("The job was killed before it had recorded a result"))
+                            Text::tr("The job was killed before it had recorded a result"))
                 : makeError(ErrorKind::Server, QStringLiteral("model-failure"),
-                            QStringLiteral("The node reports a failure"));
+                            Text::tr("The node reports a failure"));
     }
     return status;
 }

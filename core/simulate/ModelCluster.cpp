@@ -20,7 +20,7 @@ constexpr Millis kStarting = Seconds(20);
 
 Error silent(const ActTarget& target)
 {
-    const QString who = target.node ? target.node->value : QStringLiteral("the cluster");
+    const QString who = target.node ? target.node->value : Text::tr("the cluster");
     return makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
                      who + QStringLiteral(" does not answer"));
 }

@@ -75,18 +75,18 @@ public:
         if (!m_durations.empty()) {
             m_summary.durationP90 = m_durations[(m_durations.size() - 1) * 9 / 10];
         }
-        QString margin = QStringLiteral("Lowest margin %1").arg(m_summary.marginLowest);
+        QString margin = Text::tr("Lowest margin %1").arg(m_summary.marginLowest);
         if (m_plan.hasOutage()) {
-            margin += QStringLiteral(" outside the planned outage");
+            margin += Text::tr(" outside the planned outage");
         } else if (std::ranges::count(m_plan.steps, procedure::Span::Spread,
                                       &procedure::PlanStep::span)
                    > 0) {
-            margin = QStringLiteral(
+            margin = Text::tr(
                 "The margin is not simulated while the product upgrades its nodes by itself");
         } else if (!m_plan.order.empty() && m_summary.marginLowest == 0) {
-            margin += QStringLiteral(" while a node is out");
+            margin += Text::tr(" while a node is out");
         }
-        m_summary.sentence = QStringLiteral("%1 runs with faults: %2 violations. %3.")
+        m_summary.sentence = Text::tr("%1 runs with faults: %2 violations. %3.")
                                  .arg(m_summary.runs)
                                  .arg(m_summary.violations.size())
                                  .arg(margin);

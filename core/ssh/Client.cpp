@@ -50,9 +50,9 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, [this] {
         end(-1, makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                          QStringLiteral("%1 did not respond within %2")
+                          Text::tr("%1 did not respond within %2")
                               .arg(m_login.host, toDurationText(m_timer.intervalAsDuration())),
-                          QStringLiteral("Check the host and the route to it")));
+                          Text::tr("Check the host and the route to it")));
     });
     connect(&m_process, &QProcess::readyReadStandardOutput, this, &Client::read);
     connect(&m_process, &QProcess::readyReadStandardError, this, [this] {
@@ -62,8 +62,8 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     const auto onError = [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart) {
             end(-1, makeError(ErrorKind::Validation, QStringLiteral("no-ssh"),
-                              QStringLiteral("The program ssh cannot be started"),
-                              QStringLiteral("Install the OpenSSH client")));
+                              Text::tr("The program ssh cannot be started"),
+                              Text::tr("Install the OpenSSH client")));
         }
     };
     connect(&m_process, &QProcess::errorOccurred, this, onError, Qt::QueuedConnection);
@@ -145,7 +145,7 @@ void Client::handshake()
             continue;
         }
         const QString key = QLatin1String("sudo\n") + m_login.cluster;
-        const Prompt prompt{.text = QStringLiteral("Password for sudo on %1:").arg(m_login.host)};
+        const Prompt prompt{.text = Text::tr("Password for sudo on %1:").arg(m_login.host)};
         deliver(ask(prompt, {key + m_login.host, key}), this,
                 [this](const Result<SecretPtr>& password) {
                     // A second line would reach the root shell.

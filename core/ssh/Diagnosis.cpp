@@ -27,8 +27,8 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
     const QString last = lastLines(messages);
     if (wasConnected) {
         return makeError(ErrorKind::Transport, QStringLiteral("ssh-lost"),
-                         QStringLiteral("The SSH connection to %1 was lost").arg(host),
-                         QStringLiteral("Check the host and the route to it"));
+                         Text::tr("The SSH connection to %1 was lost").arg(host),
+                         Text::tr("Check the host and the route to it"));
     }
     if (has(R"(IDENTIFICATION\sHAS\sCHANGED|REVOKED\sHOST\sKEY)")) {
         const QString key =
@@ -39,50 +39,50 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
                 .captured(1);
         return makeError(
             ErrorKind::Tls, QStringLiteral("host-key-changed"),
-            QStringLiteral("The host key of %1 has changed; it is now %2").arg(host, key),
-            QStringLiteral("Compare it with the key on the host's own console. Only if they match, "
+            Text::tr("The host key of %1 has changed; it is now %2").arg(host, key),
+            Text::tr("Compare it with the key on the host's own console. Only if they match, "
                            "remove the old entry (%1)")
                 .arg(visibleText(place)));
     }
     if (has(R"(Host\skey\sverification\sfailed)")) {
         return makeError(ErrorKind::Tls, QStringLiteral("host-key-unknown"),
-                         QStringLiteral("The host key of %1 is not trusted").arg(host),
-                         QStringLiteral("Verify its fingerprint, and add it to your known hosts"));
+                         Text::tr("The host key of %1 is not trusted").arg(host),
+                         Text::tr("Verify its fingerprint, and add it to your known hosts"));
     }
     if (has(R"(Permission\sdenied\s\(|Too\smany\sauthentication\sfailures)")) {
         return makeError(
             ErrorKind::Unauthorized, QStringLiteral("ssh-denied"),
-            QStringLiteral("%1 denied the SSH login: %2").arg(host, last),
-            QStringLiteral("Check the user name and the key; logging in with ssh must work"));
+            Text::tr("%1 denied the SSH login: %2").arg(host, last),
+            Text::tr("Check the user name and the key; logging in with ssh must work"));
     }
     if (has(R"(Could\snot\sresolve\shostname)")) {
         return makeError(
             ErrorKind::Transport, QStringLiteral("ssh-unknown-host"),
-            QStringLiteral("Cannot connect to %1: %2").arg(host, last),
-            QStringLiteral("Check the host name and the route; logging in with ssh must work"));
+            Text::tr("Cannot connect to %1: %2").arg(host, last),
+            Text::tr("Check the host name and the route; logging in with ssh must work"));
     }
     if (has(R"(configuration\soptions|Can't\sopen\suser\sconfig|Bad\sowner\sor\spermissions)")) {
         return makeError(
             ErrorKind::Validation, QStringLiteral("ssh-config"),
-            QStringLiteral("ssh cannot use its configuration: %1").arg(lastLines(messages, 2)),
-            QStringLiteral("Correct that file"));
+            Text::tr("ssh cannot use its configuration: %1").arg(lastLines(messages, 2)),
+            Text::tr("Correct that file"));
     }
     return makeError(
         ErrorKind::Transport, QStringLiteral("ssh-unreachable"),
         last.isEmpty()
-            ? QStringLiteral("%1 closed the connection without starting a shell").arg(host)
-            : QStringLiteral("Cannot connect to %1: %2").arg(host, last),
-        QStringLiteral("Check the host name and the route; logging in with ssh must work"));
+            ? Text::tr("%1 closed the connection without starting a shell").arg(host)
+            : Text::tr("Cannot connect to %1: %2").arg(host, last),
+        Text::tr("Check the host name and the route; logging in with ssh must work"));
 }
 
 Error diagnoseSudo(const QString& host, const QString& messages)
 {
     return makeError(
         ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),
-        QStringLiteral("sudo failed on %1: %2").arg(host, lastLines(messages)),
+        Text::tr("sudo failed on %1: %2").arg(host, lastLines(messages)),
         messages.contains(QLatin1String("tty"))
-            ? QStringLiteral("Turn off requiretty for this user in sudoers, or log in as root")
-            : QStringLiteral("Allow this user to run sh with sudo, or log in as root"));
+            ? Text::tr("Turn off requiretty for this user in sudoers, or log in as root")
+            : Text::tr("Allow this user to run sh with sudo, or log in as root"));
 }
 
 } // namespace quorate::ssh

@@ -47,9 +47,9 @@ void Shell::giveUpWaiting()
 {
     const Error error =
         makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
-                  QStringLiteral("%1 did not respond within %2")
+                  Text::tr("%1 did not respond within %2")
                       .arg(m_login.host, toDurationText(m_patience.intervalAsDuration())),
-                  QStringLiteral("Check the host and the route to it"));
+                  Text::tr("Check the host and the route to it"));
     m_stall = error;
     const std::deque<Request> overdue = m_queue;
     m_queue.resize(1);
@@ -105,8 +105,8 @@ void Shell::receive(const QByteArray& bytes)
     m_received += bytes;
     if (m_received.size() > kOutputBytesMax) {
         lose(makeError(ErrorKind::Protocol, QStringLiteral("output-too-long"),
-                       QStringLiteral("A command on %1 printed too much").arg(m_login.host),
-                       QStringLiteral("Limit its output in the system definition")));
+                       Text::tr("A command on %1 printed too much").arg(m_login.host),
+                       Text::tr("Limit its output in the system definition")));
         return;
     }
     const qsizetype start = m_received.indexOf(m_marker);

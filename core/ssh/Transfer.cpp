@@ -130,8 +130,8 @@ private:
     [[nodiscard]] Error unwritable() const
     {
         return makeError(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                         QStringLiteral("Cannot write %1: %2").arg(m_path, m_file.errorString()),
-                         QStringLiteral("Check the folder and the free space on this computer"));
+                         Text::tr("Cannot write %1: %2").arg(m_path, m_file.errorString()),
+                         Text::tr("Check the folder and the free space on this computer"));
     }
 
     void receive(QByteArray bytes)
@@ -161,10 +161,10 @@ private:
     {
         if (m_sha256 != QString::fromLatin1(m_hash.result().toHex())) {
             const QString why = m_sha256.isEmpty() ? lastLines(QString::fromUtf8(m_text))
-                                                   : QStringLiteral("its SHA-256 is different");
+                                                   : Text::tr("its SHA-256 is different");
             return fail(ErrorKind::Server, QStringLiteral("download-failed"),
-                        QStringLiteral("The download failed: %1").arg(why),
-                        QStringLiteral("Check the file on the host, then try again"));
+                        Text::tr("The download failed: %1").arg(why),
+                        Text::tr("Check the file on the host, then try again"));
         }
         if (const auto may = mayWrite(m_path); !may) {
             return fail(may.error());

@@ -122,10 +122,10 @@ Result<void> Activity::verifyActivity()
         if (entry.sequence != expected || entry.hash != hashOf(entry, previous)) {
             return fail(
                 ErrorKind::Storage, QStringLiteral("activity-broken"),
-                QStringLiteral(
+                Text::tr(
                     "The activity log was changed: entry %1 does not follow from the one before")
                     .arg(expected),
-                QStringLiteral("Compare it with a backup of %1").arg(connection.databaseName()));
+                Text::tr("Compare it with a backup of %1").arg(connection.databaseName()));
         }
         previous = entry.hash;
         ++expected;

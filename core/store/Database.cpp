@@ -29,8 +29,8 @@ QString nextConnectionName()
 Error openError(const QString& path, const QString& reason)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("store-unavailable"),
-                     QStringLiteral("Cannot open the store %1: %2").arg(path, reason),
-                     QStringLiteral("Check that the folder exists and can be written, or choose "
+                     Text::tr("Cannot open the store %1: %2").arg(path, reason),
+                     Text::tr("Check that the folder exists and can be written, or choose "
                                     "another one with --home"));
 }
 
@@ -63,7 +63,7 @@ Result<void> makePrivateFile(const QString& path)
         return fail(openError(path, file.errorString()));
     }
     if (!os::makePrivate(path)) {
-        return fail(openError(path, QStringLiteral("its rights cannot be limited to its owner")));
+        return fail(openError(path, Text::tr("its rights cannot be limited to its owner")));
     }
     return {};
 }
@@ -94,7 +94,7 @@ Result<void> Database::open(const QString& path)
     }
     QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), m_connection);
     if (!database.isValid()) {
-        return fail(openError(path, QStringLiteral("Qt's SQLite driver is not installed")));
+        return fail(openError(path, Text::tr("Qt's SQLite driver is not installed")));
     }
     database.setDatabaseName(QFileInfo(path).absoluteFilePath());
     database.setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(kBusyMax.count()));
@@ -102,7 +102,7 @@ Result<void> Database::open(const QString& path)
         return fail(openError(path, database.lastError().text()));
     }
     if (auto ready = prepare(database); !ready) {
-        return fail(std::move(ready).error().withContext(QStringLiteral("opening the store")));
+        return fail(std::move(ready).error().withContext(Text::tr("opening the store")));
     }
     m_file = os::fileIdentity(path);
     return {};
@@ -116,8 +116,8 @@ Result<void> Database::checkPlace() const
         return {};
     }
     return fail(ErrorKind::Storage, QStringLiteral("store-gone"),
-                QStringLiteral("The store %1 was deleted or moved away").arg(path),
-                QStringLiteral("Put the folder back where it was"));
+                Text::tr("The store %1 was deleted or moved away").arg(path),
+                Text::tr("Put the folder back where it was"));
 }
 
 QString Database::copyMark() const

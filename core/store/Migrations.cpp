@@ -160,8 +160,8 @@ Result<void> refuseForeign(QSqlDatabase& database, int present)
         return {};
     }
     return fail(ErrorKind::Storage, QStringLiteral("store-foreign"),
-                QStringLiteral("%1 is a database of another program").arg(database.databaseName()),
-                QStringLiteral("Choose another folder with --home"));
+                Text::tr("%1 is a database of another program").arg(database.databaseName()),
+                Text::tr("Choose another folder with --home"));
 }
 
 } // namespace
@@ -188,20 +188,20 @@ Result<void> migrate(QSqlDatabase& database)
     }
     if (*present < 0) {
         return fail(ErrorKind::Storage, QStringLiteral("store-damaged"),
-                    QStringLiteral("The store %1 has a nonexistent schema (%2)")
+                    Text::tr("The store %1 has a nonexistent schema (%2)")
                         .arg(database.databaseName())
                         .arg(*present),
-                    QStringLiteral("Restore it from a backup, or use another folder with --home"));
+                    Text::tr("Restore it from a backup, or use another folder with --home"));
     }
     if (*present > schemaNewest()) {
         return fail(
             ErrorKind::Storage, QStringLiteral("store-newer"),
-            QStringLiteral(
+            Text::tr(
                 "The store %1 was written by a newer Quorate (schema %2, this one knows %3)")
                 .arg(database.databaseName())
                 .arg(*present)
                 .arg(schemaNewest()),
-            QStringLiteral("Use that version, or another folder with --home"));
+            Text::tr("Use that version, or another folder with --home"));
     }
     for (int schema = *present + 1; schema <= schemaNewest(); ++schema) {
         if (auto done = applyStep(database, schema); !done) {

@@ -73,9 +73,9 @@ Result<ClusterProfile> profileOf(const QSqlQuery& row)
     auto file = ClusterFile::parse(row.value(1).toByteArray(), QStringLiteral("/"));
     if (!file) {
         return fail(makeError(ErrorKind::Storage, QStringLiteral("store-damaged"),
-                              QStringLiteral("The stored cluster %1 cannot be read: %2")
+                              Text::tr("The stored cluster %1 cannot be read: %2")
                                   .arg(id, file.error().message),
-                              QStringLiteral("Restore the store from a backup, or choose another "
+                              Text::tr("Restore the store from a backup, or choose another "
                                              "folder with --home")));
     }
     // Schema 4 stored the environment only in the cluster file.
@@ -122,8 +122,8 @@ Result<ClusterProfile> Profiles::profile(const ClusterId& id)
     }
     if (!query->next()) {
         return fail(ErrorKind::NotFound, QStringLiteral("cluster-removed"),
-                    QStringLiteral("Another program has removed the cluster %1").arg(id.value),
-                    QStringLiteral("Connect it again"));
+                    Text::tr("Another program has removed the cluster %1").arg(id.value),
+                    Text::tr("Connect it again"));
     }
     return profileOf(*query);
 }

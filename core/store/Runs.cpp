@@ -52,8 +52,8 @@ RunRow rowOf(const QSqlQuery& query)
 Error noSuchRun(const RunId& id)
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                     QStringLiteral("There is no run \"%1\" in this store").arg(id.value),
-                     QStringLiteral("List the runs to see their names"));
+                     Text::tr("There is no run \"%1\" in this store").arg(id.value),
+                     Text::tr("List the runs to see their names"));
 }
 
 /// The batch must continue the stored journal. A second writer or a missing record fails the whole
@@ -81,12 +81,12 @@ Result<void> checkContinues(detail::Statements& statements, QSqlDatabase& databa
     }
     return fail(
         ErrorKind::Conflict, QStringLiteral("journal-conflict"),
-        QStringLiteral(
+        Text::tr(
             "The journal of run %1 ends at record %2 and cannot be continued with record %3")
             .arg(run.value)
             .arg(last)
             .arg(first.sequence),
-        QStringLiteral("Another program has carried this run on; open it again"));
+        Text::tr("Another program has carried this run on; open it again"));
 }
 
 } // namespace
@@ -113,8 +113,8 @@ Result<void> Runs::createRun(const RunRow& row)
     }
     if (query->numRowsAffected() == 0) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    QStringLiteral("Another run of this cluster has not ended"),
-                    QStringLiteral("Resume it, or cancel it first"));
+                    Text::tr("Another run of this cluster has not ended"),
+                    Text::tr("Resume it, or cancel it first"));
     }
     return {};
 }
@@ -203,7 +203,7 @@ Result<void> Runs::append(const RunId& run, const std::vector<run::JournalRecord
     });
     if (!done) {
         return fail(std::move(done).error().withContext(
-            QStringLiteral("writing the journal of run %1").arg(run.value)));
+            Text::tr("writing the journal of run %1").arg(run.value)));
     }
     return {};
 }
@@ -225,10 +225,10 @@ Result<std::vector<run::JournalRecord>> Runs::read(const RunId& run)
         const auto payload = QJsonDocument::fromJson(query->value(3).toByteArray(), &problem);
         if (problem.error != QJsonParseError::NoError || !payload.isObject()) {
             return fail(ErrorKind::Storage, QStringLiteral("journal-damaged"),
-                        QStringLiteral("Record %1 of the journal of run %2 cannot be read")
+                        Text::tr("Record %1 of the journal of run %2 cannot be read")
                             .arg(query->value(0).toLongLong())
                             .arg(run.value),
-                        QStringLiteral("Restore the store from a backup"));
+                        Text::tr("Restore the store from a backup"));
         }
         list.push_back({.sequence = query->value(0).toLongLong(),
                         .at = detail::toTime(query->value(1)),

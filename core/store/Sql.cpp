@@ -89,32 +89,32 @@ Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QStri
     Error result;
     if (native == QLatin1String(kSqliteBusy) || native == QLatin1String(kSqliteLocked)) {
         result = makeError(ErrorKind::Storage, QStringLiteral("store-busy"),
-                           QStringLiteral("Another program holds the store %1").arg(path),
-                           QStringLiteral("End the other program, or try again in a moment"));
+                           Text::tr("Another program holds the store %1").arg(path),
+                           Text::tr("End the other program, or try again in a moment"));
     } else if (native == QLatin1String(kPostgresForbidden)) {
         result = makeError(ErrorKind::Forbidden, QStringLiteral("store-forbidden"),
-                           QStringLiteral("The database %1 denies access: %2")
+                           Text::tr("The database %1 denies access: %2")
                                .arg(path, error.databaseText().section(u'\n', 0, 0)),
                            QStringLiteral("Ask its owner to open it once with Quorate and then to "
                                           "grant you SELECT on its tables; importing also needs "
                                           "INSERT, UPDATE and DELETE"));
     } else if (native == QLatin1String(kSqliteFull) || isDiskFull(path)) {
         return makeError(ErrorKind::Storage, QStringLiteral("store-disk-full"),
-                         QStringLiteral("The disk of the store %1 is full").arg(path),
-                         QStringLiteral("Free some space"));
+                         Text::tr("The disk of the store %1 is full").arg(path),
+                         Text::tr("Free some space"));
     } else if (native == QLatin1String(kSqliteCorrupt)
                || native == QLatin1String(kSqliteNotADatabase)) {
         return makeError(
             ErrorKind::Storage, QStringLiteral("store-failed"),
-            QStringLiteral("The store %1 is damaged (%2)").arg(path, error.databaseText()),
-            QStringLiteral("Restore the file from a backup. Without a backup, rename it and "
+            Text::tr("The store %1 is damaged (%2)").arg(path, error.databaseText()),
+            Text::tr("Restore the file from a backup. Without a backup, rename it and "
                            "connect your clusters again; their history stays in the renamed file"));
     } else {
         const QString reason =
             error.databaseText().isEmpty() ? error.driverText() : error.databaseText();
         result = makeError(ErrorKind::Storage, QStringLiteral("store-failed"),
-                           QStringLiteral("The store %1 failed: %2").arg(path, reason),
-                           QStringLiteral("Check the disk and the rights of the folder"));
+                           Text::tr("The store %1 failed: %2").arg(path, reason),
+                           Text::tr("Check the disk and the rights of the folder"));
     }
     return result.withContext(doing);
 }

@@ -38,7 +38,7 @@ bool isAddress(const QString& place)
 Error cannotOpen(const QString& place, const QString& reason, const QString& cure)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("usage-unavailable"),
-                     QStringLiteral("Cannot open the usage data in %1: %2").arg(place, reason),
+                     Text::tr("Cannot open the usage data in %1: %2").arg(place, reason),
                      cure);
 }
 
@@ -47,13 +47,13 @@ Result<void> openShared(QSqlDatabase& database, const QString& place)
 {
     const QUrl url(place);
     if (!url.isValid() || url.path().size() < 2) {
-        return fail(cannotOpen(place, QStringLiteral("it names no database"),
-                               QStringLiteral("Write it like postgresql://user@host/database")));
+        return fail(cannotOpen(place, Text::tr("it names no database"),
+                               Text::tr("Write it like postgresql://user@host/database")));
     }
     if (!url.password().isEmpty() || QUrlQuery(url).hasQueryItem(QStringLiteral("password"))) {
         return fail(ErrorKind::Validation, QStringLiteral("usage"),
-                    QStringLiteral("A password in an address can be seen by others"),
-                    QStringLiteral("Leave it out and put it into ~/.pgpass or PGPASSWORD"));
+                    Text::tr("A password in an address can be seen by others"),
+                    Text::tr("Leave it out and put it into ~/.pgpass or PGPASSWORD"));
     }
     QStringList options{QStringLiteral("application_name=quorate"),
                         QStringLiteral("connect_timeout=%1").arg(kConnectSeconds)};
@@ -68,7 +68,7 @@ Result<void> openShared(QSqlDatabase& database, const QString& place)
     if (!database.open()) {
         return fail(
             cannotOpen(url.toString(QUrl::RemoveQuery), database.lastError().text().trimmed(),
-                       QStringLiteral("Check the address, and that the server lets you in")));
+                       Text::tr("Check the address, and that the server lets you in")));
     }
     return {};
 }
@@ -84,7 +84,7 @@ Result<void> openFile(QSqlDatabase& database, const QString& place)
     if (!database.open()) {
         return fail(
             cannotOpen(place, database.lastError().text(),
-                       QStringLiteral("Check the folder, or choose another one with --home")));
+                       Text::tr("Check the folder, or choose another one with --home")));
     }
     return {};
 }
@@ -107,8 +107,8 @@ Result<void> UsageDatabase::open(const QString& place)
     QSqlDatabase database = QSqlDatabase::addDatabase(
         m_isShared ? QStringLiteral("QPSQL") : QStringLiteral("QSQLITE"), m_connection);
     if (!database.isValid()) {
-        return fail(cannotOpen(place, QStringLiteral("Qt's driver for it is not installed"),
-                               QStringLiteral("Install libqt6sql6-psql or libqt6sql6-sqlite")));
+        return fail(cannotOpen(place, Text::tr("Qt's driver for it is not installed"),
+                               Text::tr("Install libqt6sql6-psql or libqt6sql6-sqlite")));
     }
     auto opened = m_isShared ? openShared(database, place) : openFile(database, place);
     if (opened) {
@@ -169,8 +169,8 @@ Result<void> UsageDatabase::prepare()
     }
     if (*form > kForm) {
         return fail(ErrorKind::Storage, QStringLiteral("usage-newer"),
-                    QStringLiteral("The usage data were written by a newer Quorate"),
-                    QStringLiteral("Use that version"));
+                    Text::tr("The usage data were written by a newer Quorate"),
+                    Text::tr("Use that version"));
     }
     return *form < kTablesForm ? createTables() : Result<void>();
 }

@@ -20,8 +20,8 @@ Result<Sessions> UsageDays::day(UsageKind kind, qint64 day)
     auto sessions = Sessions::fromBytes(day * kDayMs, query->value(0).toByteArray());
     if (!sessions) {
         return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
-                    QStringLiteral("The usage data of day %1 are damaged").arg(day),
-                    QStringLiteral("Restore them from a backup"));
+                    Text::tr("The usage data of day %1 are damaged").arg(day),
+                    Text::tr("Restore them from a backup"));
     }
     return *std::move(sessions);
 }

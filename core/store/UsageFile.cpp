@@ -28,7 +28,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
     }
     if (const qint64 repeated = added->sessions.repeated + added->denials.repeated; repeated > 0) {
         reading->notes.append(
-            QStringLiteral("Rows that repeat another row exactly were not counted again: %1")
+            Text::tr("Rows that repeat another row exactly were not counted again: %1")
                 .arg(repeated));
     }
     using Outcome = ImportedFile::Outcome;
@@ -36,7 +36,7 @@ Result<ImportedFile> importFile(UsageStore& store, const QString& path,
                             : reading->unreadable > 0            ? Outcome::Partial
                                                                  : Outcome::Complete;
     if (outcome == Outcome::Nothing) {
-        reading->notes.prepend(QStringLiteral("The file has no usage that could be read"));
+        reading->notes.prepend(Text::tr("The file has no usage that could be read"));
     }
     return ImportedFile{outcome, *std::move(reading), *added};
 }

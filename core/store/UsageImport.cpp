@@ -151,9 +151,9 @@ Result<UsageAdded> UsageImport::add(const metering::Reading& reading)
                       .isMixed = *mixed && !reading.cluster.isEmpty()};
         if (!import.learn()) {
             return fail(ErrorKind::Validation, QStringLiteral("too-many-attributes"),
-                        QStringLiteral("Sessions have at most %1 attributes")
+                        Text::tr("Sessions have at most %1 attributes")
                             .arg(metering::kFieldsMax - metering::field::Own),
-                        QStringLiteral("Leave a --column out"));
+                        Text::tr("Leave a --column out"));
         }
         written = m_names.addNames(import.names, before);
         written = written ? addMarks(import, added) : written;

@@ -49,8 +49,8 @@ Result<Names> UsageNames::names()
             const std::string_view text(texts.constData() + from, std::size_t(to - from));
             if (to < 0 || field < 0) {
                 return fail(ErrorKind::Storage, QStringLiteral("usage-damaged"),
-                            QStringLiteral("The usage data are damaged"),
-                            QStringLiteral("Restore them from a backup"));
+                            Text::tr("The usage data are damaged"),
+                            Text::tr("Restore them from a backup"));
             }
             if (field == kAttributes) {
                 names.attributes.append(QString::fromUtf8(text.data(), qsizetype(text.size())));

@@ -47,7 +47,7 @@ public:
         in.integer(word("format"), 1, 1);
         m_out.id = in.idText(word("id"));
         if (systemKindFrom(m_out.id)) {
-            in.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(m_out.id));
+            in.reject(word("id"), Text::tr("\"%1\" is taken").arg(m_out.id));
         }
         m_out.title = in.text(word("title"));
         m_out.isTestedOnStandIns = !in.choiceOr(word("tested"), {word("stand-ins")}, {}).isEmpty();
@@ -70,7 +70,7 @@ public:
         for (const QString& endpoint : m_out.tlsEndpoints) {
             if (!matches(R"(\S+:\S+|\$\S+)", endpoint)) {
                 in.reject(word("tls-endpoints"),
-                          QStringLiteral("\"%1\" must be HOST:PORT").arg(endpoint.left(kRoleMax)));
+                          Text::tr("\"%1\" must be HOST:PORT").arg(endpoint.left(kRoleMax)));
             }
         }
         readPanes(in);
@@ -91,7 +91,7 @@ private:
         for (const yaml::Entry& entry : entries) {
             if (!matches(pattern, entry.key)) {
                 m_report.reject(entry.line, entry.column, in.path(word(key)),
-                                QStringLiteral("the name \"%1\" must match %2")
+                                Text::tr("the name \"%1\" must match %2")
                                     .arg(entry.key.left(kRoleMax), word(pattern)));
             }
         }
@@ -104,7 +104,7 @@ private:
             return {};
         }
         if (m_out.shell == Shell::None) {
-            in.reject(word(key), QStringLiteral("needs SSH, but ssh.shell is none"));
+            in.reject(word(key), Text::tr("needs SSH, but ssh.shell is none"));
         }
         rejectSecrets(in, word(key), in.text(word(key)));
         return in.text(word(key)).trimmed();
@@ -117,11 +117,11 @@ private:
         const QString key = word(in.has(word("requests")) ? "requests" : "request");
         for (const Request& request : requestsOf(read).value_or(Requests{})) {
             if (request.isRelative() && !m_out.https) {
-                in.reject(key, QStringLiteral("a url that starts with / needs the field https"));
+                in.reject(key, Text::tr("a url that starts with / needs the field https"));
             } else if (!request.save.isEmpty() && !maySave) {
-                in.reject(key, QStringLiteral("only the requests of an action can save a file"));
+                in.reject(key, Text::tr("only the requests of an action can save a file"));
             } else if (request.isPoll && in.path({}).startsWith(word("poll."))) {
-                in.reject(key, QStringLiteral("the answer of a poll cannot be a poll"));
+                in.reject(key, Text::tr("the answer of a poll cannot be a poll"));
             }
             rejectSecrets(in, key, request.expressions().join(u'\n'));
             rejectSecrets(in, key, request.isRelative() ? QString() : request.templates());
@@ -133,7 +133,7 @@ private:
     {
         for (const Setting& setting : m_out.settings) {
             if (setting.isSecret && mentionsVariable(text, variableName(setting.id))) {
-                in.reject(key, QStringLiteral("the secret \"%1\" can only be sent in a request "
+                in.reject(key, Text::tr("the secret \"%1\" can only be sent in a request "
                                               "whose url starts with /")
                                    .arg(setting.id));
             }
@@ -148,7 +148,7 @@ private:
     Instruction instruction(yaml::MapReader& in, bool maySave = false)
     {
         if (in.has(word("run")) && hasRequests(in)) {
-            in.reject(word("request"), QStringLiteral("give either run or request, not both"));
+            in.reject(word("request"), Text::tr("give either run or request, not both"));
         }
         return hasRequests(in) ? requests(in, maySave) : Instruction{script(in, "run")};
     }
@@ -164,7 +164,7 @@ private:
         m_out.isSshOnDemand = in.flagOr(word("on-demand"), false);
         m_out.sshUser = in.textOr(word("user"), {});
         if (!matches(R"((\w[\w.@-]*)?)", m_out.sshUser)) {
-            in.reject(word("user"), QStringLiteral("must be a user name"));
+            in.reject(word("user"), Text::tr("must be a user name"));
         }
         if (in.has(word("hold"))) {
             yaml::MapReader hold = section(in, "hold", fields({"fallback-port", "advice"}));
@@ -172,14 +172,14 @@ private:
         }
         if ((m_out.sudo || m_out.hold) && m_out.shell != Shell::Posix) {
             in.reject(word(m_out.sudo ? "sudo" : "hold"),
-                      QStringLiteral("needs ssh.shell to be sh"));
+                      Text::tr("needs ssh.shell to be sh"));
         }
     }
 
     static QString port(yaml::MapReader& in, const char* key, const QString& fallback)
     {
         if (in.has(word(key)) && !matches(R"(\d{1,5}|\$\w+)", in.text(word(key)))) {
-            in.reject(word(key), QStringLiteral("must be a port number or a variable"));
+            in.reject(word(key), Text::tr("must be a port number or a variable"));
         }
         return in.textOr(word(key), fallback);
     }
@@ -201,7 +201,7 @@ private:
         for (const Request& request : requestsOf(https.signIn).value_or(Requests{})) {
             if (!request.isRelative() || !request.node.isEmpty()
                 || !request.expressions().isEmpty()) {
-                in.reject(word("requests"), QStringLiteral("each needs a url that starts with /, "
+                in.reject(word("requests"), Text::tr("each needs a url that starts with /, "
                                                            "and takes neither node nor jq"));
             }
         }
@@ -214,7 +214,7 @@ private:
         }
         for (const QString& status : in.texts(word("renew-on")) + fields({"401"})) {
             if (!matches(R"([34]\d\d)", status)) {
-                in.reject(word("renew-on"), QStringLiteral("must list statuses from 300 to 499"));
+                in.reject(word("renew-on"), Text::tr("must list statuses from 300 to 499"));
             }
             https.renewOn.append(status.toInt());
         }
@@ -229,7 +229,7 @@ private:
         yaml::MapReader in = section(parent, key, fields({"run", "request", "requests", "jq"}));
         Query read{instruction(in), in.text(word("jq"))};
         if (read.source.isEmpty()) {
-            in.reject(word("run"), QStringLiteral("missing; give run or request"));
+            in.reject(word("run"), Text::tr("missing; give run or request"));
         }
         return read;
     }
@@ -241,7 +241,7 @@ private:
         m_out.console = parent.textOr(word("console"), {});
         if (!matches(R"((https://\$address(:(\d{1,5}|\$\w+))?(/[\w./-]*)?)?)", m_out.console)) {
             parent.reject(word("console"),
-                          QStringLiteral("must have the form https://$address:PORT/PATH"));
+                          Text::tr("must have the form https://$address:PORT/PATH"));
         }
         if (!parent.has(word("certificate"))) {
             return;
@@ -253,11 +253,11 @@ private:
         if (!std::ranges::all_of(requestsOf(m_out.replaceCertificate).value_or(Requests{}),
                                  &Request::isRelative)) {
             in.reject(word("requests"),
-                      QStringLiteral("each needs a url that starts with /, because of the key"));
+                      Text::tr("each needs a url that starts with /, because of the key"));
         } else if (hasRequests(in) != m_out.certificateSteps.isEmpty()) {
-            in.reject(word("instructions"), QStringLiteral("give either requests or instructions"));
+            in.reject(word("instructions"), Text::tr("give either requests or instructions"));
         } else if (!m_out.https && m_out.tlsEndpoints.isEmpty()) {
-            parent.reject(word("certificate"), QStringLiteral("needs https or tls-endpoints"));
+            parent.reject(word("certificate"), Text::tr("needs https or tls-endpoints"));
         }
     }
 
@@ -275,16 +275,16 @@ private:
             const QString id = one.idText(word("id"));
             const bool isSecret = one.flagOr(word("secret"), false);
             if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
-                one.reject(word("id"), QStringLiteral("\"%1\" is taken").arg(id));
+                one.reject(word("id"), Text::tr("\"%1\" is taken").arg(id));
             } else if (isSecret && (one.has(word("default")) || !in.has(word("https")))) {
                 one.reject(word("secret"),
-                           QStringLiteral("needs the field https, and cannot have a default"));
+                           Text::tr("needs the field https, and cannot have a default"));
             } else if (!isSecret
                        && matches(".*(password|passwd|passphrase|secret|token|private-?key|"
                                   "api-?key).*|key",
                                   id)) {
                 one.reject(word("id"),
-                           QStringLiteral("looks like a secret, but settings are stored in plain "
+                           Text::tr("looks like a secret, but settings are stored in plain "
                                           "text; read secrets from a file on the node"));
             }
             taken.append(id);
@@ -313,14 +313,14 @@ private:
                                 fields({"run", "request", "requests"}));
             m_out.answers[entry.key] = instruction(one);
             if (m_out.answers[entry.key].isEmpty()) {
-                one.reject(word("run"), QStringLiteral("missing; give run or request"));
+                one.reject(word("run"), Text::tr("missing; give run or request"));
             } else if (m_out.isSshOnDemand && one.has(word("run"))) {
-                one.reject(word("run"), QStringLiteral("needs SSH, but ssh.on-demand is true"));
+                one.reject(word("run"), Text::tr("needs SSH, but ssh.on-demand is true"));
             }
         }
         if (m_out.answers.empty() || m_out.answers.size() > kAnswersMax) {
             in.reject(word("answers"),
-                      QStringLiteral("must have 1 to %1 entries").arg(kAnswersMax));
+                      Text::tr("must have 1 to %1 entries").arg(kAnswersMax));
         }
         // Read directly, because a program may be longer than other texts.
         const yaml::Node* program = in.node().find(word("jq"));
@@ -334,7 +334,7 @@ private:
         QString text = in.text(word(key));
         if (text.size() > kRoleMax || text != text.simplified() || text.contains(u',')) {
             in.reject(word(key),
-                      QStringLiteral("must be a name of at most %1 characters, without commas")
+                      Text::tr("must be a name of at most %1 characters, without commas")
                           .arg(kRoleMax));
         }
         return text;
@@ -346,7 +346,7 @@ private:
         const bool hasRole = in.has(word("role"));
         if (in.node().entries.size() != (hasRole && in.has(word("at-least")) ? 2U : 1U)) {
             in.reject(
-                {}, QStringLiteral(
+                {}, Text::tr(
                         "must be one of majority, exactly-one, or at-least with an optional role"));
         }
         if (in.has(word("majority"))) {
@@ -366,12 +366,12 @@ private:
             yaml::MapReader one(m_report, item, QStringLiteral("rules[%1]").arg(m_out.rules.size()),
                                 fields({"majority", "at-least", "role", "exactly-one"}));
             if (one.has(word("exactly-one")) && ownerRule(m_out.rules) != nullptr) {
-                one.reject(word("exactly-one"), QStringLiteral("may be given only once"));
+                one.reject(word("exactly-one"), Text::tr("may be given only once"));
             }
             m_out.rules.push_back(rule(one));
         }
         if (m_out.rules.empty()) {
-            in.reject(word("rules"), QStringLiteral("must have at least one rule"));
+            in.reject(word("rules"), Text::tr("must have at least one rule"));
         }
     }
 
@@ -380,11 +380,11 @@ private:
         const QRegularExpression form(in.textOr(word(key), {}));
         if (!form.isValid()) {
             in.reject(word(key),
-                      QStringLiteral("is not a regular expression: %1").arg(form.errorString()));
+                      Text::tr("is not a regular expression: %1").arg(form.errorString()));
         } else if (in.has(word(key)) && form.captureCount() < 1) {
-            in.reject(word(key), QStringLiteral("must have a group in parentheses"));
+            in.reject(word(key), Text::tr("must have a group in parentheses"));
         } else if (in.has(word(key)) && !form.namedCaptureGroups().contains(group)) {
-            in.reject(word(key), QStringLiteral("must have a group named %1").arg(group));
+            in.reject(word(key), Text::tr("must have a group named %1").arg(group));
         }
         return form.pattern();
     }
@@ -409,7 +409,7 @@ private:
         }
         const Millis limit = in.durationOr(word("check-timeout"), Seconds(out.checkSeconds));
         if (limit < Seconds(1) || limit > std::chrono::hours(24)) {
-            in.reject(word("check-timeout"), QStringLiteral("must be 1 s to 24 h"));
+            in.reject(word("check-timeout"), Text::tr("must be 1 s to 24 h"));
         }
         out.checkSeconds = int(limit / Seconds(1));
     }
@@ -434,28 +434,28 @@ private:
             restarts.indexOf(in.choiceOr(word("restarts"), restarts, restarts.first())), 0));
         out.backup = in.textOr(word("backup"), {});
         if (isGate && out.check.isEmpty()) {
-            in.reject(word("run"), QStringLiteral("missing; give run, request or check"));
+            in.reject(word("run"), Text::tr("missing; give run, request or check"));
         } else if (entry.key == kVerifyFallbackPort
                    && (!isGate || out.check.isRequest || !m_out.hold)) {
             in.reject(
                 word("check"),
-                QStringLiteral("must be a command, in a health gate of a system with ssh.hold"));
+                Text::tr("must be a command, in a health gate of a system with ssh.hold"));
         } else if (m_out.shell == Shell::Posix && !isGate && !out.run.isRequest && !out.isJob) {
             in.reject(word("check"),
-                      QStringLiteral("must be a command, because the action is one"));
+                      Text::tr("must be a command, because the action is one"));
         } else if (out.restarts != act::Command::Restarts::Nothing && !out.takesNodeAway) {
             in.reject(word("takes-node-away"),
-                      QStringLiteral("must be true for an action that restarts something"));
+                      Text::tr("must be true for an action that restarts something"));
         } else if (out.restarts == act::Command::Restarts::Service && m_out.jq.isEmpty()) {
             in.reject(
                 word("restarts"),
-                QStringLiteral(
+                Text::tr(
                     "cannot be service together with observe, which does not report restarts"));
         } else if (in.has(word("backup"))
                    && (!out.isJob || !matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}", out.backup))) {
             in.reject(
                 word("backup"),
-                QStringLiteral("must be a plain file name, in an action that runs in a shell"));
+                Text::tr("must be a plain file name, in an action that runs in a shell"));
         }
         for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
             out.backup = out.backup.isEmpty() ? request.save : out.backup;
@@ -476,7 +476,7 @@ Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fi
     if (!root) {
         return fail(root.error());
     }
-    yaml::Report report{fileName, code, QStringLiteral("Correct the file at this place"),
+    yaml::Report report{fileName, code, Text::tr("Correct the file at this place"),
                         std::nullopt};
     Definition definition = DefinitionReader(report).read(*root);
     if (report.error) {

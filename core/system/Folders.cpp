@@ -80,9 +80,9 @@ std::vector<Result<procedure::Procedure>> readProcedures(const Definition& defin
                                     : read.error().message.contains(QLatin1String(": system: "));
         if (isForeign) {
             read = fail(ErrorKind::Validation, QStringLiteral("bad-procedure"),
-                        QStringLiteral("%1: system: must be \"%2\", the id of its definition")
+                        Text::tr("%1: system: must be \"%2\", the id of its definition")
                             .arg(path, definition.id),
-                        QStringLiteral("Correct the file at this place"));
+                        Text::tr("Correct the file at this place"));
         }
         procedures.push_back(std::move(read));
     }
@@ -93,15 +93,15 @@ Result<QString> createDefinition(const QString& home, const QString& id, const Q
 {
     if (!anySystemFrom(id) || systemKindFrom(id)) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-system-id"),
-                    QStringLiteral("\"%1\" cannot be the id of a system").arg(id),
-                    QStringLiteral("Use small letters, digits and dashes, starting with a letter; "
+                    Text::tr("\"%1\" cannot be the id of a system").arg(id),
+                    Text::tr("Use small letters, digits and dashes, starting with a letter; "
                                    "mss, cm and generic are reserved"));
     }
     const QString folder = ownFolder(home) + u'/' + id;
     if (QFileInfo::exists(folder)) {
         return fail(ErrorKind::Conflict, QStringLiteral("system-exists"),
-                    QStringLiteral("%1 already exists").arg(folder),
-                    QStringLiteral("Edit it, or choose another id"));
+                    Text::tr("%1 already exists").arg(folder),
+                    Text::tr("Edit it, or choose another id"));
     }
     QDir().mkpath(folder); // if this fails, so does the first file
     const QString source = from.isEmpty() ? QString(kTemplateFolder) : from;

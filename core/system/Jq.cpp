@@ -24,9 +24,9 @@ Error unreadable(const QString& why)
 {
     return makeError(
         ErrorKind::Protocol, QStringLiteral("bad-observation"),
-        QStringLiteral("The jq program of the system definition failed: %1")
+        Text::tr("The jq program of the system definition failed: %1")
             .arg(why.left(kJqMessageMax)),
-        QStringLiteral("Test the definition against this host to see the raw answers"));
+        Text::tr("Test the definition against this host to see the raw answers"));
 }
 
 QString firstError(const QJsonObject& reply)
@@ -100,7 +100,7 @@ Jq::Jq(DefinitionPtr definition, QObject* parent, Millis timeout)
     m_timer.setSingleShot(true);
     m_timer.setInterval(timeout);
     connect(&m_timer, &QTimer::timeout, this, [this, timeout] {
-        abort(QStringLiteral("it did not finish within %1").arg(toDurationText(timeout)));
+        abort(Text::tr("it did not finish within %1").arg(toDurationText(timeout)));
     });
 }
 
@@ -128,10 +128,10 @@ Async<bool> Jq::compile()
             const int line = definition->jqLine + std::max(match.captured(2).toInt(), 1) - 1;
             return fail(
                 ErrorKind::Validation, QStringLiteral("bad-system"),
-                QStringLiteral("%1/system.yaml:%2:1: poll.jq: %3")
+                Text::tr("%1/system.yaml:%2:1: poll.jq: %3")
                     .arg(definition->folder, QString::number(line),
                          (match.hasMatch() ? match.captured(1) : error).left(kJqMessageMax)),
-                QStringLiteral("Correct the file at this place"));
+                Text::tr("Correct the file at this place"));
         });
 }
 
@@ -147,9 +147,9 @@ Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
             }
             if (outputs.size() != 1 || !outputs.first().isObject()) {
                 return fail(unreadable(
-                    outputs.isEmpty() ? QStringLiteral(
+                    outputs.isEmpty() ? Text::tr(
                         "it produced no output; a filter such as capture or select found no match")
-                                      : QStringLiteral("it must produce exactly one object")));
+                                      : Text::tr("it must produce exactly one object")));
             }
             return outputs.first().toObject();
         });
@@ -241,11 +241,11 @@ void Jq::sendNext()
         os::giveOwnGroup(*m_process); // Ctrl-C is meant for the run
         connect(m_process, &QProcess::readyRead, this, &Jq::read);
         connect(m_process, &QProcess::finished, this,
-                [this] { abort(QStringLiteral("it ran out of memory or crashed")); });
+                [this] { abort(Text::tr("it ran out of memory or crashed")); });
         m_process->start(helperProgram(), {QStringLiteral("--jq")});
         if (!m_process->waitForStarted()) {
             abort(
-                QStringLiteral("quorate-helper is missing beside the program; reinstall Quorate"));
+                Text::tr("quorate-helper is missing beside the program; reinstall Quorate"));
             return;
         }
     }
@@ -257,7 +257,7 @@ void Jq::read()
     const JsonLimits limits{.bytesMax = m_queue.empty() ? 0 : m_queue.front().replyBytesMax,
                             .valuesMax = kReplyValuesMax};
     if (m_process->bytesAvailable() > limits.bytesMax) {
-        abort(QStringLiteral("its output is too large"));
+        abort(Text::tr("its output is too large"));
     } else if (m_process->canReadLine()) {
         finish(parseJsonObject(m_process->readLine(), limits).map_error([](const Error& error) {
             return unreadable(error.message);

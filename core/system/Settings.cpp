@@ -13,8 +13,8 @@ Result<Variables> settingVariables(const Definition& definition, const Variables
     for (const Setting& setting : definition.settings) {
         if (setting.isSecret && given.contains(setting.id)) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),
-                        QStringLiteral("The setting \"%1\" is a secret").arg(setting.id),
-                        QStringLiteral("Enter it as a secret, so that it goes to the keychain"));
+                        Text::tr("The setting \"%1\" is a secret").arg(setting.id),
+                        Text::tr("Enter it as a secret, so that it goes to the keychain"));
         }
         if (setting.isSecret) {
             continue;
@@ -27,15 +27,15 @@ Result<Variables> settingVariables(const Definition& definition, const Variables
         if (!known.contains(id)) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("setting-unknown"),
-                QStringLiteral("The system %1 has no setting \"%2\"")
+                Text::tr("The system %1 has no setting \"%2\"")
                     .arg(definition.id, id.left(kShownIdMax)),
                 known.isEmpty()
-                    ? QStringLiteral("Connect without it")
-                    : QStringLiteral("Its settings are %1").arg(known.join(QStringLiteral(", "))));
+                    ? Text::tr("Connect without it")
+                    : Text::tr("Its settings are %1").arg(known.join(QStringLiteral(", "))));
         }
         if (value.size() > procedure::yaml::MapReader::kTextMax) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),
-                        QStringLiteral("The setting \"%1\" is longer than %2 characters")
+                        Text::tr("The setting \"%1\" is longer than %2 characters")
                             .arg(id)
                             .arg(procedure::yaml::MapReader::kTextMax));
         }

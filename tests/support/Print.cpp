@@ -35,6 +35,8 @@ namespace quorate {
 
 void PrintTo(ErrorKind kind, std::ostream* out) { *out << toString(kind).toStdString(); }
 
+void PrintTo(const Text& text, std::ostream* out) { ::PrintTo(text.english(), out); }
+
 void PrintTo(const Error& error, std::ostream* out)
 {
     *out << toString(error.kind).toStdString() << ": " << describe(error).toStdString();

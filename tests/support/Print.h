@@ -22,6 +22,7 @@ void PrintTo(const QStringList& list, std::ostream* out);
 namespace quorate {
 
 void PrintTo(ErrorKind kind, std::ostream* out);
+void PrintTo(const Text& text, std::ostream* out);
 void PrintTo(const Error& error, std::ostream* out);
 void PrintTo(const Version& version, std::ostream* out);
 /// Only whether there is one: a failing test must not print it either.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/BoardTable.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -16,11 +16,6 @@ using certificate::Standing;
 using certificate::Urgency;
 
 constexpr int kBadDays = 7; ///< red from here on: too little time for a slow authority
-
-QString tr(const char* text, int count = -1)
-{
-    return QCoreApplication::translate("BoardTable", text, nullptr, count);
-}
 
 QString nameOf(const BoardRow& row)
 {
@@ -39,7 +34,7 @@ QString remark(const BoardLine& line)
         return row.error->message;
     }
     if (!row.endsFirst.isEmpty() && row.urgency != Urgency::Fine) {
-        return tr("its authority %1 expires first").arg(row.endsFirst);
+        return QObject::tr("its authority %1 expires first").arg(row.endsFirst);
     }
     return row.problems.empty() ? QString() : row.problems.front().text;
 }
@@ -57,13 +52,13 @@ Tone remarkTone(const BoardLine& line)
 QString statusText(const BoardLine& line)
 {
     switch (line.status) {
-    case RowStatus::Valid: return tr("Valid");
-    case RowStatus::Unchecked: return tr("Not checked");
-    case RowStatus::Expiring: return tr("Expiring");
-    case RowStatus::Untrusted: return tr("Not trusted");
-    case RowStatus::NotYetValid: return tr("Not yet valid");
-    case RowStatus::Revoked: return tr("Revoked");
-    case RowStatus::Expired: return tr("Expired");
+    case RowStatus::Valid: return QObject::tr("Valid");
+    case RowStatus::Unchecked: return QObject::tr("Not checked");
+    case RowStatus::Expiring: return QObject::tr("Expiring");
+    case RowStatus::Untrusted: return QObject::tr("Not trusted");
+    case RowStatus::NotYetValid: return QObject::tr("Not yet valid");
+    case RowStatus::Revoked: return QObject::tr("Revoked");
+    case RowStatus::Expired: return QObject::tr("Expired");
     }
     return {};
 }
@@ -82,18 +77,18 @@ void addPlaces(std::vector<Column<BoardLine>>& columns)
 {
     using Row = BoardLine;
     columns.push_back({.info = {.id = QStringLiteral("endpoint"),
-                                .title = tr("Endpoint"),
+                                .title = QObject::tr("Endpoint"),
                                 .style = TextStyle::Fixed},
                        .text = [](const Row& line) { return line.row.place.endpoint; },
                        .toolTip = [](const Row& line) { return line.row.address; }});
     columns.push_back({.info = {.id = QStringLiteral("address"),
-                                .title = tr("Address"),
+                                .title = QObject::tr("Address"),
                                 .style = TextStyle::Fixed,
                                 .shownAtFirst = false},
                        .text = [](const Row& line) { return line.row.address; }});
-    columns.push_back({.info = {.id = QStringLiteral("role"), .title = tr("Role")},
+    columns.push_back({.info = {.id = QStringLiteral("role"), .title = QObject::tr("Role")},
                        .text = [](const Row& line) { return shownWord(line.row.place.role); }});
-    columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = tr("Cluster")},
+    columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& line) { return line.row.place.cluster; }});
 }
 
@@ -128,9 +123,9 @@ Glyph endGlyph(Urgency urgency)
 
 QString daysText(const BoardRow& row, int days)
 {
-    return row.chain.empty()               ? tr("unknown")
-           : row.urgency == Urgency::Ended ? tr("ended")
-                                           : tr("%1 d").arg(days);
+    return row.chain.empty()               ? QObject::tr("unknown")
+           : row.urgency == Urgency::Ended ? QObject::tr("ended")
+                                           : QObject::tr("%1 d").arg(days);
 }
 
 std::vector<BoardLine> boardLines(const service::Board& board, TimePoint now)
@@ -150,7 +145,7 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
     using Row = BoardLine;
     std::vector<Column<Row>> columns;
     columns.push_back(
-        {.info = {.id = QStringLiteral("days"), .title = tr("Ends in")},
+        {.info = {.id = QStringLiteral("days"), .title = QObject::tr("Ends in")},
          .text = [](const Row& line) { return daysText(line.row, line.days); },
          .sortValue =
              [](const Row& line) { // unknown sorts between urgent and not urgent
@@ -162,11 +157,11 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
              [](const Row& line) {
                  return line.row.chain.empty() ? QString() : utcText(line.row.endsAt);
              }});
-    columns.push_back({.info = {.id = QStringLiteral("status"), .title = tr("Status")},
+    columns.push_back({.info = {.id = QStringLiteral("status"), .title = QObject::tr("Status")},
                        .text = statusText,
                        .tone = [](const Row& line) { return lookOf(line).tone; },
                        .glyph = [](const Row& line) { return lookOf(line).glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("certificate"), .title = tr("Certificate")},
+    columns.push_back({.info = {.id = QStringLiteral("certificate"), .title = QObject::tr("Certificate")},
                        .text = [](const Row& line) { return nameOf(line.row); },
                        .toolTip =
                            [](const Row& line) {
@@ -176,15 +171,15 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
                            }});
     addPlaces(columns);
     columns.push_back(
-        {.info = {.id = QStringLiteral("issuer"), .title = tr("Issued by"), .shownAtFirst = false},
+        {.info = {.id = QStringLiteral("issuer"), .title = QObject::tr("Issued by"), .shownAtFirst = false},
          .text = [](const Row& line) {
              return line.row.chain.empty() ? QString() : line.row.chain.front().issuerName;
          }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("protocol"), .title = tr("Protocol"), .shownAtFirst = false},
+        {.info = {.id = QStringLiteral("protocol"), .title = QObject::tr("Protocol"), .shownAtFirst = false},
          .text = [](const Row& line) { return line.row.protocol; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("remark"), .title = tr("Note"), .stretch = true},
+        {.info = {.id = QStringLiteral("remark"), .title = QObject::tr("Note"), .stretch = true},
          .text = remark,
          .tone = remarkTone,
          .toolTip = remark});

@@ -15,8 +15,6 @@ using certificate::BoardRow;
 using certificate::Outlook;
 using service::SiteProgress;
 
-QString tr(const char* text) { return QCoreApplication::translate("ExchangeTable", text); }
-
 ExchangeLine lineOf(const BoardRow& row, TimePoint now)
 {
     ExchangeLine line;
@@ -63,28 +61,28 @@ std::vector<ExchangeLine> progressLines(const service::ExchangeProgress& progres
             line.glyph = Glyph::Check;
             line.tone = Tone::Ok;
             line.text = site.newSince
-                            ? tr("serving it since %1").arg(clockSecondsText(*site.newSince))
-                            : tr("serves it");
+                            ? QObject::tr("serving it since %1").arg(clockSecondsText(*site.newSince))
+                            : QObject::tr("serves it");
             if (progress.isRestore) {
-                line.text = tr("serves the previous certificate");
+                line.text = QObject::tr("serves the previous certificate");
             }
             if (std::ranges::any_of(site.row.problems, &certificate::Problem::isError)) {
                 line.glyph = Glyph::Triangle;
                 line.tone = Tone::Warn;
-                line.text = progress.isRestore ? tr("rolled back, but not trusted")
-                                               : tr("serves it, but is not trusted");
+                line.text = progress.isRestore ? QObject::tr("rolled back, but not trusted")
+                                               : QObject::tr("serves it, but is not trusted");
             }
             break;
         case SiteProgress::State::Former:
             line.glyph = progress.isEnded ? Glyph::Cross : Glyph::Turning;
             line.tone = progress.isEnded ? Tone::Bad : Tone::Accent;
             line.text =
-                progress.isRestore ? tr("not rolled back yet") : tr("still serves the former one");
+                progress.isRestore ? QObject::tr("not rolled back yet") : QObject::tr("still serves the former one");
             break;
         case SiteProgress::State::Silent:
             line.glyph = Glyph::Ring;
             line.tone = Tone::Unknown;
-            line.text = tr("does not answer");
+            line.text = QObject::tr("does not answer");
             break;
         }
         lines.push_back(std::move(line));
@@ -97,28 +95,28 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
     using Row = ExchangeLine;
     std::vector<Column<Row>> columns;
     columns.push_back({.info = {.id = QStringLiteral("endpoint"),
-                                .title = tr("Endpoint"),
+                                .title = QObject::tr("Endpoint"),
                                 .style = TextStyle::Fixed},
                        .text = [](const Row& line) { return line.now.place.endpoint; },
                        .toolTip = [](const Row& line) { return line.now.address; }});
-    columns.push_back({.info = {.id = QStringLiteral("now"), .title = tr("Serves now")},
+    columns.push_back({.info = {.id = QStringLiteral("now"), .title = QObject::tr("Serves now")},
                        .text = [](const Row& line) {
                            if (line.now.chain.empty()) {
-                               return tr("no answer");
+                               return QObject::tr("no answer");
                            }
                            const auto& own = line.now.chain.front();
-                           return own.isSelfIssued ? tr("self-signed") : own.issuerName;
+                           return own.isSelfIssued ? QObject::tr("self-signed") : own.issuerName;
                        }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("ends"), .title = tr("Ends in")},
+        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Ends in")},
          .text = [](const Row& line) { return daysText(line.now, line.days); },
          .sortValue = [](const Row& line) { return QVariant(line.days); },
          .tone = [](const Row& line) { return endTone(line.now.urgency, line.isClose); },
          .glyph = [](const Row& line) { return endGlyph(line.now.urgency); }});
-    columns.push_back({.info = {.id = QStringLiteral("protocol"), .title = tr("Protocol")},
+    columns.push_back({.info = {.id = QStringLiteral("protocol"), .title = QObject::tr("Protocol")},
                        .text = [](const Row& line) { return line.now.protocol; }});
     columns.insert(columns.begin() + 1, // most important, so visible even in a narrow window
-                   {.info = {.id = QStringLiteral("then"), .title = tr("Result"), .stretch = true},
+                   {.info = {.id = QStringLiteral("then"), .title = QObject::tr("Result"), .stretch = true},
                     .text = [](const Row& line) { return line.text; },
                     .tone = [](const Row& line) { return line.tone; },
                     .glyph = [](const Row& line) { return line.glyph; },

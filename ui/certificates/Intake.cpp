@@ -17,8 +17,6 @@ namespace {
 using certificate::Bundle;
 using ReadWith = std::function<Result<Bundle>(const Secret& password)>;
 
-QString tr(const char* text) { return QCoreApplication::translate("Intake", text); }
-
 bool isLocked(const Bundle& bundle)
 {
     return std::ranges::any_of(bundle.problems, [](const certificate::Problem& problem) {
@@ -44,9 +42,9 @@ Bundle servedBy(const certificate::TrustMember& server)
         .certificates = server.shown, .isServed = true, .revocations = server.revocations};
     if (!server.second.empty()) {
         bundle.problems.push_back({QStringLiteral("second-certificate"),
-                                   tr("The server also has a second certificate, %1")
+                                   QObject::tr("The server also has a second certificate, %1")
                                        .arg(identityOf(server.second.front())),
-                                   tr("Add the endpoint to the certificate list to check both"),
+                                   QObject::tr("Add the endpoint to the certificate list to check both"),
                                    false, true});
     }
     return bundle;
@@ -60,10 +58,10 @@ void readOpened(const UiContext& context, QObject* owner, const ReadWith& read,
         use(whole(std::move(bundle)));
         return;
     }
-    context.dialogs.askText({.title = tr("The file is encrypted"),
-                             .label = tr("Its password"),
+    context.dialogs.askText({.title = QObject::tr("The file is encrypted"),
+                             .label = QObject::tr("Its password"),
                              .text = {},
-                             .action = tr("Open it"),
+                             .action = QObject::tr("Open it"),
                              .secret = true},
                             [there = QPointer(owner), read, use](const QString& password) {
                                 if (there && !password.isNull()) {

@@ -4,7 +4,7 @@
 #include "core/base/Async.h"
 #include "core/base/Log.h"
 #include "core/domain/PlatformFacts.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/platform/LeaseRefusal.h"
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
@@ -165,7 +165,7 @@ void NodeActions::refreshEnabled()
         m_cluster != nullptr ? m_cluster->platform().capabilities() : platform::Capabilities{};
     for (qsizetype index = 0; index < static_cast<qsizetype>(m_acts.size()); ++index) {
         const Act& act = m_acts[static_cast<size_t>(index)];
-        const QString reason = shownText(whyNot(act, able));
+        const QString reason = visibleText(whyNot(act, able));
         m_actions[index]->setData(able.acts.empty() || able.can(act) || able.isByHand(act)
                                   || able.forbidden.contains(actName(act)));
         m_actions[index]->setEnabled(reason.isEmpty());
@@ -304,7 +304,7 @@ void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& 
     // Translate now: with more text appended, the phrase could be ambiguous.
     const QString what = QStringLiteral("%1: %2").arg(
         clusterName(m_context.clusters, service->status()->identity),
-        shownText(QStringLiteral("%1 %2").arg(actTitle(act), node.value)));
+        visibleText(QStringLiteral("%1 %2").arg(actTitle(act), node.value)));
     Q_EMIT started(tr("%1: under way").arg(what));
     deliver(service->perform(node, act), this, [this, what](Result<OperationStatus> outcome) {
         if (outcome) {

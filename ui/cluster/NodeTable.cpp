@@ -11,8 +11,6 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("NodeTable", text); }
-
 Version commonVersion(const ClusterSnapshot& snapshot)
 {
     std::map<Version, int> counts;
@@ -56,7 +54,7 @@ QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRul
     const NodeSelf& self = record.last->self;
     QStringList roles;
     if (countsVoters(rules)) {
-        roles.append(self.learner ? tr("learner") : self.voter ? tr("voter") : tr("no voter"));
+        roles.append(self.learner ? QObject::tr("learner") : self.voter ? QObject::tr("voter") : QObject::tr("no voter"));
     }
     // Show every owner: there should be only one, and the user must see it if there are two.
     if (isLeader || (ownerRule(rules) != nullptr && record.isReachable() && self.leader)) {
@@ -98,15 +96,15 @@ StateMark workerMark(PeerState state, bool cordoned)
 {
     switch (state) {
     case PeerState::Ready:
-        return {Glyph::Check, Tone::Ok, cordoned ? tr("Ready, cordoned") : tr("Ready")};
-    case PeerState::Busy: return {Glyph::Turning, Tone::Accent, tr("Restarting")};
-    case PeerState::Joining: return {Glyph::Turning, Tone::Accent, tr("Joining")};
-    case PeerState::Leaving: return {Glyph::Turning, Tone::Accent, tr("Leaving")};
-    case PeerState::Down: return {Glyph::Cross, Tone::Bad, tr("Down")};
-    case PeerState::Grace: return {Glyph::Ring, Tone::Unknown, tr("In grace")};
+        return {Glyph::Check, Tone::Ok, cordoned ? QObject::tr("Ready, cordoned") : QObject::tr("Ready")};
+    case PeerState::Busy: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
+    case PeerState::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
+    case PeerState::Leaving: return {Glyph::Turning, Tone::Accent, QObject::tr("Leaving")};
+    case PeerState::Down: return {Glyph::Cross, Tone::Bad, QObject::tr("Down")};
+    case PeerState::Grace: return {Glyph::Ring, Tone::Unknown, QObject::tr("In grace")};
     case PeerState::Unknown: break;
     }
-    return {Glyph::Ring, Tone::Unknown, tr("Not heard from lately")};
+    return {Glyph::Ring, Tone::Unknown, QObject::tr("Not heard from lately")};
 }
 
 /// Caches the texts that worker rows share; there may be thousands of rows.
@@ -124,7 +122,7 @@ public:
 
 private:
     std::map<std::pair<PeerState, bool>, StateMark> m_marks;
-    QString m_role = tr("worker");
+    QString m_role = QObject::tr("worker");
 };
 
 /// A worker cannot be queried directly. Its row shows the cluster's view of it, with the age of
@@ -147,21 +145,21 @@ std::vector<NodeColumn> identityColumns()
 {
     std::vector<NodeColumn> columns;
     columns.push_back(
-        {.info = {.id = QStringLiteral("node"), .title = tr("Node")},
+        {.info = {.id = QStringLiteral("node"), .title = QObject::tr("Node")},
          .text = [](const NodeRow& row) { return row.name; },
          .trailingGlyph =
              [](const NodeRow& row) { return row.leader ? Glyph::Star : Glyph::None; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("state"), .title = tr("State"), .stretch = true},
+        {.info = {.id = QStringLiteral("state"), .title = QObject::tr("State"), .stretch = true},
          .text = [](const NodeRow& row) { return row.state.word; },
          .sortValue = [](const NodeRow& row) { return QVariant(static_cast<int>(row.state.tone)); },
          .tone = [](const NodeRow& row) { return row.state.tone; },
          .glyph = [](const NodeRow& row) { return row.state.glyph; },
          .toolTip = [](const NodeRow& row) { return row.stateDetail; }});
-    columns.push_back({.info = {.id = QStringLiteral("role"), .title = tr("Role")},
+    columns.push_back({.info = {.id = QStringLiteral("role"), .title = QObject::tr("Role")},
                        .text = [](const NodeRow& row) { return row.role; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("version"), .title = tr("Version")},
+        {.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
          .text =
              [](const NodeRow& row) {
                  return row.version.isNull() ? QString() : row.version.toString();
@@ -177,7 +175,7 @@ std::vector<NodeColumn> identityColumns()
                  return row.versionDiffers ? Glyph::Triangle : Glyph::None;
              }});
     columns.push_back({.info = {.id = QStringLiteral("address"),
-                                .title = tr("Address"),
+                                .title = QObject::tr("Address"),
                                 .style = TextStyle::Fixed},
                        .text = [](const NodeRow& row) { return row.address; }});
     return columns;
@@ -186,7 +184,7 @@ std::vector<NodeColumn> identityColumns()
 void addFigureColumns(std::vector<NodeColumn>& columns)
 {
     columns.push_back(
-        {.info = {.id = QStringLiteral("disk"), .title = tr("Disk free"), .numeric = true},
+        {.info = {.id = QStringLiteral("disk"), .title = QObject::tr("Disk free"), .numeric = true},
          .text =
              [](const NodeRow& row) {
                  return row.diskFreeBytes ? bytesText(*row.diskFreeBytes) : QString();
@@ -195,17 +193,17 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
          .tone = [](const NodeRow& row) { return row.diskLow ? Tone::Warn : Tone::Plain; },
          .glyph = [](const NodeRow& row) { return row.diskLow ? Glyph::Triangle : Glyph::None; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("load"), .title = tr("Load"), .numeric = true},
+        {.info = {.id = QStringLiteral("load"), .title = QObject::tr("Load"), .numeric = true},
          .text =
              [](const NodeRow& row) { return row.load ? decimalText(*row.load, 2) : QString(); },
          .sortValue = [](const NodeRow& row) { return QVariant(row.load.value_or(-1)); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("peers"), .title = tr("Seen by peers")},
+        {.info = {.id = QStringLiteral("peers"), .title = QObject::tr("Seen by peers")},
          .text =
              [](const NodeRow& row) {
                  return row.peers.asked == 0
-                            ? tr("not known")
-                            : tr("%1 of %2").arg(row.peers.seeing).arg(row.peers.asked);
+                            ? QObject::tr("not known")
+                            : QObject::tr("%1 of %2").arg(row.peers.seeing).arg(row.peers.asked);
              },
          .sortValue = [](const NodeRow& row) { return QVariant(row.peers.seeing); },
          .tone =
@@ -213,17 +211,17 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
                  return row.peers.seeing < row.peers.asked ? Tone::Warn : Tone::Plain;
              }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("age"), .title = tr("Age"), .numeric = true, .ageing = true},
+        {.info = {.id = QStringLiteral("age"), .title = QObject::tr("Age"), .numeric = true, .ageing = true},
          .text =
              [](const NodeRow& row) {
-                 return row.answeredAt ? durationText(row.age) : tr("unknown");
+                 return row.answeredAt ? durationText(row.age) : QObject::tr("unknown");
              },
          .sortValue = [](const NodeRow& row) { return QVariant(qint64(row.age.count())); },
          .tone =
              [](const NodeRow& row) { return row.age > Seconds(10) ? Tone::Unknown : Tone::Muted; },
          .ageMs = [](const NodeRow& row) { return qint64(row.age.count()); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("started"), .title = tr("Started"), .shownAtFirst = false},
+        {.info = {.id = QStringLiteral("started"), .title = QObject::tr("Started"), .shownAtFirst = false},
          .text =
              [](const NodeRow& row) {
                  return row.startedAt ? dateTimeText(*row.startedAt) : QString();
@@ -272,7 +270,7 @@ std::vector<NodeRow> withLastKnown(std::vector<NodeRow> rows, const service::Clu
         if (last == nullptr) {
             continue;
         }
-        row.state.word = tr("%1 (was %2)").arg(row.state.word, last->state);
+        row.state.word = QObject::tr("%1 (was %2)").arg(row.state.word, last->state);
         row.answeredAt = last->at;
         row.age = std::chrono::floor<std::chrono::seconds>(now - last->at);
         row.version = Version::parseVendor(last->version).value_or(Version{});

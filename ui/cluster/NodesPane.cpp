@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/NodesPane.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
 #include "ui/common/Format.h"

@@ -13,11 +13,6 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text, int n = -1)
-{
-    return QCoreApplication::translate("Overview", text, nullptr, n);
-}
-
 constexpr int kEventsMax = 50; ///< the activity pane shows the rest
 constexpr std::chrono::hours kHistorySpan{24};
 
@@ -45,29 +40,29 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
         items.push_back(
             item("trust", bad,
                  sentences({status.connectionError->message, status.connectionError->cure}),
-                 tr("Reconnect…")));
+                 QObject::tr("Reconnect…")));
         return;
     }
     switch (status.connection) {
     case ConnectionState::NeedsPassword:
-        items.push_back(item("sign-in", bad, tr("The password is missing or was not accepted."),
-                             tr("Sign in…")));
+        items.push_back(item("sign-in", bad, QObject::tr("The password is missing or was not accepted."),
+                             QObject::tr("Sign in…")));
         break;
     case ConnectionState::NeedsTrust:
         items.push_back(item("trust", bad,
                              status.connectionError ? status.connectionError->message
-                                                    : tr("A certificate is not trusted."),
-                             tr("Look at it…")));
+                                                    : QObject::tr("A certificate is not trusted."),
+                             QObject::tr("Look at it…")));
         break;
     case ConnectionState::Disconnected:
         items.push_back(
             item("refresh", {Glyph::Ring, Tone::Unknown, {}},
-                 tr("No node can be reached from here. Check this workstation's network first."),
-                 tr("Try again")));
+                 QObject::tr("No node can be reached from here. Check this workstation's network first."),
+                 QObject::tr("Try again")));
         break;
     case ConnectionState::Partly: // even a single node's certificate needs a decision
         if (status.connectionError && status.connectionError->kind == ErrorKind::Tls) {
-            items.push_back(item("trust", bad, status.connectionError->message, tr("Look at it…")));
+            items.push_back(item("trust", bad, status.connectionError->message, QObject::tr("Look at it…")));
         }
         break;
     case ConnectionState::Connecting:
@@ -106,7 +101,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         if (disk && *disk < kDiskLowBytes && !usesSsh(status.identity)) {
             items.push_back(
                 item("nodes", {Glyph::Triangle, Tone::Warn, {}},
-                     tr("%1: %2 free, an upgrade needs 12 GB").arg(record.name, bytesText(*disk))));
+                     QObject::tr("%1: %2 free, an upgrade needs 12 GB").arg(record.name, bytesText(*disk))));
         }
     }
 }
@@ -139,31 +134,31 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
         if (count > 0 && count < reachable) {
             items.push_back(
                 item("upgrade", {Glyph::Ring, Tone::Unknown, {}},
-                     tr("%1 of %2 nodes hold package %3").arg(count).arg(reachable).arg(id.value),
-                     tr("Stage…")));
+                     QObject::tr("%1 of %2 nodes hold package %3").arg(count).arg(reachable).arg(id.value),
+                     QObject::tr("Stage…")));
         } else if (count > 0 && count == reachable && status.assessment.unknown == 0) {
             items.push_back(item("upgrade", {Glyph::Package, Tone::Accent, {}},
-                                 tr("All nodes hold package %1").arg(id.value), tr("Upgrade…")));
+                                 QObject::tr("All nodes hold package %1").arg(id.value), QObject::tr("Upgrade…")));
         }
     }
 }
 
 QString roleText(const quorum::RuleCount& count)
 {
-    return count.rule.role.isEmpty() ? tr("ready nodes") : count.rule.role;
+    return count.rule.role.isEmpty() ? QObject::tr("ready nodes") : count.rule.role;
 }
 
 QString ruleText(const quorum::RuleCount& count)
 {
     const QString role = roleText(count);
     if (count.rule.kind != AvailabilityRule::Kind::ExactlyOne) {
-        return tr("%1: %2 (%3 needed)")
+        return QObject::tr("%1: %2 (%3 needed)")
             .arg(role, QString::number(count.holders.size()), QString::number(count.needed));
     }
     QStringList names;
     std::ranges::transform(count.holders, std::back_inserter(names), &NodeId::value);
-    return tr("%1: %2 (exactly one needed)")
-        .arg(role, names.isEmpty() ? tr("none") : names.join(QStringLiteral(", ")));
+    return QObject::tr("%1: %2 (exactly one needed)")
+        .arg(role, names.isEmpty() ? QObject::tr("none") : names.join(QStringLiteral(", ")));
 }
 
 int rank(Tone tone)
@@ -217,14 +212,14 @@ QString ringCaption(const service::ClusterStatus& status)
         QStringList lines;
         for (const quorum::RuleCount& count : assessment.rules) {
             const bool isUnknown = count.holders.empty() && assessment.unknown > 0;
-            lines.append(isUnknown ? tr("%1: not known").arg(roleText(count)) : ruleText(count));
+            lines.append(isUnknown ? QObject::tr("%1: not known").arg(roleText(count)) : ruleText(count));
         }
         return lines.join(u'\n');
     }
-    QString caption = tr("needs %1 of %2").arg(assessment.majority).arg(assessment.voters);
+    QString caption = QObject::tr("needs %1 of %2").arg(assessment.majority).arg(assessment.voters);
     caption += QStringLiteral(" · ");
     caption +=
-        assessment.leader ? tr("leader %1").arg(assessment.leader->value) : tr("no leader known");
+        assessment.leader ? QObject::tr("leader %1").arg(assessment.leader->value) : QObject::tr("no leader known");
     return caption;
 }
 
@@ -276,20 +271,20 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
         dips += continues ? 0 : 1;
     }
     if (status.history.empty()) {
-        return tr("Nothing recorded yet.");
+        return QObject::tr("Nothing recorded yet.");
     }
     if (!countsVoters(status.identity.rules)) {
-        return dips == 0   ? tr("All nodes were ready whenever Quorate was monitoring them.")
-               : dips == 1 ? tr("A node was not ready once, for %1.").arg(durationText(below))
-                           : tr("A node was not ready %1 times, for %2 in total.")
+        return dips == 0   ? QObject::tr("All nodes were ready whenever Quorate was monitoring them.")
+               : dips == 1 ? QObject::tr("A node was not ready once, for %1.").arg(durationText(below))
+                           : QObject::tr("A node was not ready %1 times, for %2 in total.")
                                  .arg(dips)
                                  .arg(durationText(below));
     }
     if (dips == 0) {
-        return tr("All voters were ready whenever Quorate watched.");
+        return QObject::tr("All voters were ready whenever Quorate watched.");
     }
-    return dips == 1 ? tr("Voters were not all ready once, for %1.").arg(durationText(below))
-                     : tr("%1 times not all voters were ready, %2 in all.")
+    return dips == 1 ? QObject::tr("Voters were not all ready once, for %1.").arg(durationText(below))
+                     : QObject::tr("%1 times not all voters were ready, %2 in all.")
                            .arg(dips)
                            .arg(durationText(below));
 }
@@ -303,20 +298,20 @@ QString versionsText(const ClusterSnapshot& snapshot)
         }
     }
     if (byVersion.empty()) {
-        return tr("not known");
+        return QObject::tr("not known");
     }
     if (byVersion.size() == 1) {
         const bool all =
             byVersion.begin()->second.size() == static_cast<qsizetype>(snapshot.nodes.size());
-        return all ? tr("%1 on all").arg(byVersion.begin()->first.toString())
-                   : tr("%1 on %2")
+        return all ? QObject::tr("%1 on all").arg(byVersion.begin()->first.toString())
+                   : QObject::tr("%1 on %2")
                          .arg(byVersion.begin()->first.toString(),
                               byVersion.begin()->second.join(QStringLiteral(", ")));
     }
     QStringList parts;
     for (auto it = byVersion.rbegin(); it != byVersion.rend(); ++it) {
         parts.append(
-            tr("%1 on %2").arg(it->first.toString(), it->second.join(QStringLiteral(", "))));
+            QObject::tr("%1 on %2").arg(it->first.toString(), it->second.join(QStringLiteral(", "))));
     }
     return parts.join(QStringLiteral(" · "));
 }
@@ -325,13 +320,13 @@ QString leaseText(const service::ClusterStatus& status, TimePoint now)
 {
     QStringList parts;
     if (status.lease) {
-        parts.append(tr("%1, for %2")
+        parts.append(QObject::tr("%1, for %2")
                          .arg(status.lease->owner, durationText(now - status.lease->acquiredAt)));
     } else if (!status.leaseNamespace.isEmpty()) {
-        parts.append(tr("nobody holds it"));
+        parts.append(QObject::tr("nobody holds it"));
     }
     if (!status.leaseNamespace.isEmpty()) {
-        parts.append(tr("namespace %1").arg(status.leaseNamespace));
+        parts.append(QObject::tr("namespace %1").arg(status.leaseNamespace));
     }
     return dotted(parts);
 }
@@ -350,17 +345,17 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, Tim
     }
     if (service::assumedVoters(*status.snapshot).needsConfirmation()) {
         items.push_back(item("voters", {Glyph::Triangle, Tone::Warn, {}},
-                             tr("Nothing proves that the listed voters are all there are."),
-                             tr("Confirm…")));
+                             QObject::tr("Nothing proves that the listed voters are all there are."),
+                             QObject::tr("Confirm…")));
     }
     if (status.etcdError) {
         items.push_back(
             item("nodes", {Glyph::Triangle, Tone::Warn, {}},
-                 tr("Etcd can't be asked directly: %1").arg(status.etcdError->message)));
+                 QObject::tr("Etcd can't be asked directly: %1").arg(status.etcdError->message)));
     }
     if (status.lease && !status.lease->ours) {
         items.push_back(item("activity", {Glyph::Lock, Tone::Warn, {}},
-                             tr("%1 is changing this cluster now").arg(status.lease->owner)));
+                             QObject::tr("%1 is changing this cluster now").arg(status.lease->owner)));
     }
     addPackages(items, status);
     std::ranges::stable_sort(items, {},

@@ -10,25 +10,23 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("StateWords", text); }
-
 constexpr Seconds kFreshFor{10}; ///< docs/limits.md: "late" after 10 s
 
 StateMark ownState(NodeState state, const QString& ownWord)
 {
     switch (state) {
-    case NodeState::Ready: return {Glyph::Check, Tone::Ok, tr("Ready")};
-    case NodeState::Draining: return {Glyph::Turning, Tone::Accent, tr("Draining")};
-    case NodeState::Drained: return {Glyph::Pause, Tone::Warn, tr("Drained")};
-    case NodeState::Updating: return {Glyph::Turning, Tone::Accent, tr("Updating")};
-    case NodeState::Restarting: return {Glyph::Turning, Tone::Accent, tr("Restarting")};
-    case NodeState::Starting: return {Glyph::Turning, Tone::Accent, tr("Starting")};
-    case NodeState::Joining: return {Glyph::Turning, Tone::Accent, tr("Joining")};
-    case NodeState::NotReady: return {Glyph::Triangle, Tone::Warn, tr("Not ready")};
-    case NodeState::Stopped: return {Glyph::Cross, Tone::Bad, tr("Stopped")};
+    case NodeState::Ready: return {Glyph::Check, Tone::Ok, QObject::tr("Ready")};
+    case NodeState::Draining: return {Glyph::Turning, Tone::Accent, QObject::tr("Draining")};
+    case NodeState::Drained: return {Glyph::Pause, Tone::Warn, QObject::tr("Drained")};
+    case NodeState::Updating: return {Glyph::Turning, Tone::Accent, QObject::tr("Updating")};
+    case NodeState::Restarting: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
+    case NodeState::Starting: return {Glyph::Turning, Tone::Accent, QObject::tr("Starting")};
+    case NodeState::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
+    case NodeState::NotReady: return {Glyph::Triangle, Tone::Warn, QObject::tr("Not ready")};
+    case NodeState::Stopped: return {Glyph::Cross, Tone::Bad, QObject::tr("Stopped")};
     case NodeState::Unrecognised: break;
     }
-    return {Glyph::Ring, Tone::Unknown, ownWord.isEmpty() ? tr("Unknown") : ownWord};
+    return {Glyph::Ring, Tone::Unknown, ownWord.isEmpty() ? QObject::tr("Unknown") : ownWord};
 }
 
 } // namespace
@@ -47,12 +45,12 @@ QString clusterName(service::ClusterRegistry& clusters, const ClusterIdentity& i
 StateMark markOf(quorum::ClusterState state)
 {
     switch (state) {
-    case quorum::ClusterState::Quorate: return {Glyph::Dot, Tone::Ok, tr("Quorate")};
-    case quorum::ClusterState::AtRisk: return {Glyph::Triangle, Tone::Warn, tr("At risk")};
-    case quorum::ClusterState::Lost: return {Glyph::Cross, Tone::Bad, tr("Lost")};
+    case quorum::ClusterState::Quorate: return {Glyph::Dot, Tone::Ok, QObject::tr("Quorate")};
+    case quorum::ClusterState::AtRisk: return {Glyph::Triangle, Tone::Warn, QObject::tr("At risk")};
+    case quorum::ClusterState::Lost: return {Glyph::Cross, Tone::Bad, QObject::tr("Lost")};
     case quorum::ClusterState::Unknown: break;
     }
-    return {Glyph::Ring, Tone::Unknown, tr("Unknown")};
+    return {Glyph::Ring, Tone::Unknown, QObject::tr("Unknown")};
 }
 
 StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
@@ -60,29 +58,29 @@ StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
     using quorum::VoterReason;
     if (verdict == nullptr) {
         return record.isReachable() ? ownState(record.last->self.state, record.last->self.stateText)
-                                    : StateMark{Glyph::Ring, Tone::Unknown, tr("Can't be reached")};
+                                    : StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Can't be reached")};
     }
     switch (verdict->reason) {
     case VoterReason::SaysReady: return ownState(NodeState::Ready, {});
     case VoterReason::SaysNotReady: {
         if (!record.last) {
-            return {Glyph::Triangle, Tone::Warn, tr("Not ready")};
+            return {Glyph::Triangle, Tone::Warn, QObject::tr("Not ready")};
         }
         const bool claimsReady = record.last->self.state == NodeState::Ready;
-        return claimsReady ? StateMark{Glyph::Triangle, Tone::Warn, tr("Not serving")}
+        return claimsReady ? StateMark{Glyph::Triangle, Tone::Warn, QObject::tr("Not serving")}
                            : ownState(record.last->self.state, record.last->self.stateText);
     }
-    case VoterReason::PeersSayDown: return {Glyph::Cross, Tone::Bad, tr("Down")};
-    case VoterReason::PeersSayBusy: return {Glyph::Turning, Tone::Accent, tr("Restarting")};
+    case VoterReason::PeersSayDown: return {Glyph::Cross, Tone::Bad, QObject::tr("Down")};
+    case VoterReason::PeersSayBusy: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
     case VoterReason::InGrace:
-        return {Glyph::Ring, Tone::Unknown, tr("Can't be reached, its peers still wait")};
-    case VoterReason::CannotReach: return {Glyph::Ring, Tone::Unknown, tr("Can't be reached")};
-    case VoterReason::Stale: return {Glyph::Ring, Tone::Unknown, tr("Not heard from lately")};
-    case VoterReason::NeverSeen: return {Glyph::Ring, Tone::Unknown, tr("No answer yet")};
+        return {Glyph::Ring, Tone::Unknown, QObject::tr("Can't be reached, its peers still wait")};
+    case VoterReason::CannotReach: return {Glyph::Ring, Tone::Unknown, QObject::tr("Can't be reached")};
+    case VoterReason::Stale: return {Glyph::Ring, Tone::Unknown, QObject::tr("Not heard from lately")};
+    case VoterReason::NeverSeen: return {Glyph::Ring, Tone::Unknown, QObject::tr("No answer yet")};
     case VoterReason::NoMajority:
-        return {Glyph::Triangle, Tone::Bad, tr("Has no contact with a majority")};
+        return {Glyph::Triangle, Tone::Bad, QObject::tr("Has no contact with a majority")};
     case VoterReason::IsolatedFromPeers:
-        return {Glyph::Triangle, Tone::Bad, tr("Cut off from its peers")};
+        return {Glyph::Triangle, Tone::Bad, QObject::tr("Cut off from its peers")};
     }
     return {};
 }
@@ -101,7 +99,7 @@ bool reportsPeers(const ClusterSnapshot& snapshot)
 QString leaderWord(const AvailabilityRules& rules)
 {
     const AvailabilityRule* owner = ownerRule(rules);
-    return owner != nullptr ? owner->role : tr("leader");
+    return owner != nullptr ? owner->role : QObject::tr("leader");
 }
 
 bool needsReconnect(const Error& error)
@@ -114,38 +112,38 @@ bool needsReconnect(const Error& error)
 StateMark markOf(Environment environment)
 {
     switch (environment) {
-    case Environment::Production: return {Glyph::None, Tone::Bad, tr("production")};
-    case Environment::Staging: return {Glyph::None, Tone::Warn, tr("staging")};
-    case Environment::Test: return {Glyph::None, Tone::Muted, tr("test")};
-    case Environment::Practice: return {Glyph::None, Tone::Accent, tr("practice")};
+    case Environment::Production: return {Glyph::None, Tone::Bad, QObject::tr("production")};
+    case Environment::Staging: return {Glyph::None, Tone::Warn, QObject::tr("staging")};
+    case Environment::Test: return {Glyph::None, Tone::Muted, QObject::tr("test")};
+    case Environment::Practice: return {Glyph::None, Tone::Accent, QObject::tr("practice")};
     case Environment::Untagged: break;
     }
-    return {Glyph::None, Tone::Bad, tr("counts as production")};
+    return {Glyph::None, Tone::Bad, QObject::tr("counts as production")};
 }
 
 QString captionOf(const service::ClusterStatus& status, TimePoint now)
 {
     if (usesSsh(status.identity) && status.nodesReachable == 0 && status.connectionError
         && needsReconnect(*status.connectionError)) {
-        return tr("reconnect");
+        return QObject::tr("reconnect");
     }
     if (status.connection == service::ConnectionState::NeedsPassword) {
-        return tr("sign in");
+        return QObject::tr("sign in");
     }
     if (status.connection == service::ConnectionState::NeedsTrust) {
-        return tr("certificate");
+        return QObject::tr("certificate");
     }
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
     case quorum::ClusterState::AtRisk:
         return status.assessment.margin < 0 // a majority is proven, but not who is in it
-                   ? tr("at risk")
-                   : tr("margin %1").arg(status.assessment.margin);
-    case quorum::ClusterState::Lost: return tr("lost");
+                   ? QObject::tr("at risk")
+                   : QObject::tr("margin %1").arg(status.assessment.margin);
+    case quorum::ClusterState::Lost: return QObject::tr("lost");
     case quorum::ClusterState::Unknown: break;
     }
     const auto newest = status.snapshot->newestAnswer();
-    return newest ? tr("%1 old").arg(durationText(now - *newest)) : tr("never seen");
+    return newest ? QObject::tr("%1 old").arg(durationText(now - *newest)) : QObject::tr("never seen");
 }
 
 QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
@@ -159,12 +157,12 @@ QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
     const auto answered = status.snapshot->oldestAnswer();
     const auto known = answered ? answered : status.snapshot->newestAnswer();
     if (answered && now - *answered <= kFreshFor) {
-        text.age = tr("live · %1").arg(durationText(now - *answered));
+        text.age = QObject::tr("live · %1").arg(durationText(now - *answered));
     } else if (known) {
-        text.age = tr("not live · %1 old").arg(durationText(now - *known));
+        text.age = QObject::tr("not live · %1 old").arg(durationText(now - *known));
         text.stale = true;
     } else {
-        text.age = tr("no answer yet");
+        text.age = QObject::tr("no answer yet");
         text.stale = true;
     }
     return text;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/connect/ConnectDialog.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/service/cluster/Environments.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"

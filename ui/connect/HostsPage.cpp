@@ -139,7 +139,7 @@ QLineEdit* HostsPage::makeField(const QString& label, const QString& name)
 {
     auto* field = new QLineEdit(this);
     field->setObjectName(name);
-    field->setAccessibleName(shownText(label));
+    field->setAccessibleName(visibleText(label));
 
     connect(field, &QLineEdit::textChanged, this, &HostsPage::changed);
     return field;
@@ -195,7 +195,7 @@ void HostsPage::addFields(const systems::Definition& chosen)
         field->setPlaceholderText(
             setting.isSecret
                 ? tr("Saved in the keychain; if empty, you are asked when it is needed")
-                : shownText(setting.defaultValue));
+                : visibleText(setting.defaultValue));
         addSetting(setting.title, field);
         (setting.isSecret ? m_secrets : m_settings)[setting.id] = field;
     }
@@ -211,7 +211,7 @@ void HostsPage::loadSystems()
         for (const auto& [id, folder, read] : m_entries) {
             chosen = chosen.isEmpty() && read ? id : chosen;
             m_system->addItem(
-                shownText(read ? (*read)->title : tr("%1 (invalid definition)").arg(id)), id);
+                visibleText(read ? (*read)->title : tr("%1 (invalid definition)").arg(id)), id);
         }
         m_system->setCurrentIndex(std::max(0, m_system->findData(chosen)));
     }

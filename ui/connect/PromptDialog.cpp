@@ -2,7 +2,6 @@
 #include "ui/connect/PromptDialog.h"
 
 #include "core/base/VisibleText.h"
-#include "core/language/ShownText.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/CodeView.h"
 
@@ -63,7 +62,7 @@ QLineEdit* addSecretField(PlainDialog& dialog, const Prompt& prompt)
 
     const bool isPassword = prompt.kind == Prompt::Kind::Password;
     QLineEdit* field =
-        dialog.addField(shownText(prompt.text.simplified()), QStringLiteral("promptField"));
+        dialog.addField(visibleText(prompt.text.simplified()), QStringLiteral("promptField"));
     field->setEchoMode(QLineEdit::Password);
     // Such a secret may protect a backup, where a typing error would show only at the restore.
     QLineEdit* again = field;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/HappenedChart.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
 #include <QHelpEvent>
@@ -32,7 +32,7 @@ void HappenedChart::setData(const HappenedData& given)
     HappenedData data = given;
     for (HappenedLane& lane : data.lanes) {
         for (HappenedSpan& span : lane.spans) {
-            span.label = shownText(span.label);
+            span.label = visibleText(span.label);
         }
     }
     if (data == m_data) {

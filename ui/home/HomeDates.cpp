@@ -12,8 +12,6 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("Home", text); }
-
 DateMark nothing(const QString& why) { return {.text = QStringLiteral("–"), .toolTip = why}; }
 
 /// "today 00:10", "yesterday 23:40", "9 days ago", in local time.
@@ -23,9 +21,9 @@ QString dayText(TimePoint at, TimePoint now)
         return QDateTime::fromMSecsSinceEpoch(time.time_since_epoch().count()).date();
     };
     const qint64 days = dateOf(at).daysTo(dateOf(now));
-    return days <= 0   ? tr("today %1").arg(clockText(at))
-           : days == 1 ? tr("yesterday %1").arg(clockText(at))
-                       : tr("%1 days ago").arg(days);
+    return days <= 0   ? QObject::tr("today %1").arg(clockText(at))
+           : days == 1 ? QObject::tr("yesterday %1").arg(clockText(at))
+                       : QObject::tr("%1 days ago").arg(days);
 }
 
 } // namespace
@@ -52,8 +50,8 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
         }
     }
     if (first == nullptr) {
-        return nothing(board.takenAt ? tr("No certificate of this cluster was seen")
-                                     : tr("Nobody has looked at the certificates yet"));
+        return nothing(board.takenAt ? QObject::tr("No certificate of this cluster was seen")
+                                     : QObject::tr("Nobody has looked at the certificates yet"));
     }
     const int days = certificate::daysUntil(first->endsAt, now);
     const bool hasEnded = first->endsAt <= now;
@@ -61,27 +59,27 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
     const auto summary = summarize(rows, now, {.waiting = board.waiting});
     const Standing standing = summary.standing();
     const QString whose = first->endsFirst.isEmpty() ? first->chain.front().name : first->endsFirst;
-    return {.text = hasEnded    ? tr("ended")
-                    : days == 0 ? tr("today")
-                                : tr("%1 d").arg(days),
+    return {.text = hasEnded    ? QObject::tr("ended")
+                    : days == 0 ? QObject::tr("today")
+                                : QObject::tr("%1 d").arg(days),
             .at = first->endsAt,
             .tone = standing == Standing::Bad       ? Tone::Bad
                     : standing == Standing::Warning ? Tone::Warn
                     : standing == Standing::Unknown ? Tone::Unknown
                                                     : Tone::Plain,
-            .toolTip = tr("%1, %2").arg(whose, dateTimeText(first->endsAt)) + QLatin1Char('\n')
+            .toolTip = QObject::tr("%1, %2").arg(whose, dateTimeText(first->endsAt)) + QLatin1Char('\n')
                        + summary.text};
 }
 
 DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now)
 {
     if (backups == nullptr) {
-        return nothing(tr("No backup of this cluster is known here"));
+        return nothing(QObject::tr("No backup of this cluster is known here"));
     }
     const auto newest = std::ranges::max_element(*backups, {}, &product::Backup::createdAt);
     const QString state = product::judgeBackups(*backups, now).text;
     if (newest == backups->end()) {
-        return {.text = tr("never"), .tone = Tone::Warn, .toolTip = state};
+        return {.text = QObject::tr("never"), .tone = Tone::Warn, .toolTip = state};
     }
     return {.text = dayText(newest->createdAt, now),
             .at = newest->createdAt,

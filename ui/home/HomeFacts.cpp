@@ -11,8 +11,6 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("Home", text); }
-
 constexpr std::chrono::hours kSpan{24};
 /// The margin history has a point every five minutes while the cluster is monitored.
 constexpr Millis kWatchedGap = std::chrono::minutes(6);
@@ -24,28 +22,28 @@ StateMark standing(const service::ClusterStatus& status)
     const int margin = status.assessment.margin;
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
-        mark.word = status.assessment.voters == 1 ? tr("single node, ready")
-                    : margin == 1                 ? tr("one may fail")
-                                                  : tr("%1 may fail").arg(margin);
+        mark.word = status.assessment.voters == 1 ? QObject::tr("single node, ready")
+                    : margin == 1                 ? QObject::tr("one may fail")
+                                                  : QObject::tr("%1 may fail").arg(margin);
         return mark;
-    case quorum::ClusterState::AtRisk: mark.word = tr("no spare"); return mark;
+    case quorum::ClusterState::AtRisk: mark.word = QObject::tr("no spare"); return mark;
     case quorum::ClusterState::Lost:
-        mark.word = countsVoters(status.identity.rules) ? tr("majority lost") : tr("rule broken");
+        mark.word = countsVoters(status.identity.rules) ? QObject::tr("majority lost") : QObject::tr("rule broken");
         return mark;
     case quorum::ClusterState::Unknown: break;
     }
     if (usesSsh(status.identity) && status.connectionError
         && needsReconnect(*status.connectionError)) {
-        mark.word = tr("reconnect");
+        mark.word = QObject::tr("reconnect");
         return mark;
     }
     switch (status.connection) {
-    case service::ConnectionState::Connecting: mark.word = tr("being asked"); break;
-    case service::ConnectionState::NeedsPassword: mark.word = tr("sign in"); break;
-    case service::ConnectionState::NeedsTrust: mark.word = tr("certificate not trusted"); break;
-    case service::ConnectionState::Disconnected: mark.word = tr("can't be reached"); break;
+    case service::ConnectionState::Connecting: mark.word = QObject::tr("being asked"); break;
+    case service::ConnectionState::NeedsPassword: mark.word = QObject::tr("sign in"); break;
+    case service::ConnectionState::NeedsTrust: mark.word = QObject::tr("certificate not trusted"); break;
+    case service::ConnectionState::Disconnected: mark.word = QObject::tr("can't be reached"); break;
     case service::ConnectionState::Connected:
-    case service::ConnectionState::Partly: mark.word = tr("not known"); break;
+    case service::ConnectionState::Partly: mark.word = QObject::tr("not known"); break;
     }
     return mark;
 }
@@ -53,7 +51,7 @@ StateMark standing(const service::ClusterStatus& status)
 QString votersText(const service::ClusterStatus& status)
 {
     const auto counted = [](int ready, int voters) {
-        return tr("%1 of %2").arg(ready).arg(voters);
+        return QObject::tr("%1 of %2").arg(ready).arg(voters);
     };
     if (status.assessment.state != quorum::ClusterState::Unknown) {
         return counted(status.assessment.ready, status.assessment.voters);
@@ -64,7 +62,7 @@ QString votersText(const service::ClusterStatus& status)
         });
     return known == status.history.rend()
                ? QString()
-               : tr("last: %1").arg(counted(known->ready, known->voters));
+               : QObject::tr("last: %1").arg(counted(known->ready, known->voters));
 }
 
 QString versionsOf(const ClusterSnapshot& snapshot)
@@ -86,7 +84,7 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
 {
     if (const auto active = runs.activeRun(cluster.status()->identity.id)) {
         const auto view = runs.view(*active);
-        return tr("step %2 of %3, %1")
+        return QObject::tr("step %2 of %3, %1")
             .arg(service::shortTitle(view->title))
             .arg(view->stepNumber)
             .arg(view->steps.size());
@@ -102,24 +100,24 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
 QString rulesSummary(int broken, int unknown)
 {
     if (broken > 0) {
-        return broken == 1 ? tr("One cluster violates an availability rule.")
-                           : tr("%1 clusters violate an availability rule.").arg(broken);
+        return broken == 1 ? QObject::tr("One cluster violates an availability rule.")
+                           : QObject::tr("%1 clusters violate an availability rule.").arg(broken);
     }
-    return unknown == 0   ? tr("All availability rules hold.")
-           : unknown == 1 ? tr("The state of one cluster is unknown.")
-                          : tr("The state of %1 clusters is unknown.").arg(unknown);
+    return unknown == 0   ? QObject::tr("All availability rules hold.")
+           : unknown == 1 ? QObject::tr("The state of one cluster is unknown.")
+                          : QObject::tr("The state of %1 clusters is unknown.").arg(unknown);
 }
 
 using Row = ClusterRow;
 
 void addStateColumns(std::vector<Column<Row>>& columns)
 {
-    columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = tr("Cluster")},
+    columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& row) { return row.name; }});
-    columns.push_back({.info = {.id = QStringLiteral("for"), .title = tr("For")},
+    columns.push_back({.info = {.id = QStringLiteral("for"), .title = QObject::tr("For")},
                        .text = [](const Row& row) { return row.environment.word; },
                        .tone = [](const Row& row) { return row.environment.tone; }});
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = tr("State")},
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
                        .text = [](const Row& row) { return row.state.word; },
                        .sortValue = [](const Row& row) { return QVariant(int(row.state.tone)); },
                        .tone = [](const Row& row) { return row.state.tone; },
@@ -204,22 +202,22 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns;
     addStateColumns(columns);
-    columns.push_back({.info = {.id = QStringLiteral("voters"), .title = tr("Ready")},
+    columns.push_back({.info = {.id = QStringLiteral("voters"), .title = QObject::tr("Ready")},
                        .text = [](const Row& row) { return row.voters; }});
-    columns.push_back({.info = {.id = QStringLiteral("version"), .title = tr("Version")},
+    columns.push_back({.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
                        .text = [](const Row& row) { return row.versions; }});
     columns.push_back(
-        dateColumn(QStringLiteral("certificates"), tr("Certificates end"), &Row::certificates));
-    columns.push_back(dateColumn(QStringLiteral("backup"), tr("Last backup"), &Row::backup));
+        dateColumn(QStringLiteral("certificates"), QObject::tr("Certificates end"), &Row::certificates));
+    columns.push_back(dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
     columns.push_back(
-        {.info = {.id = QStringLiteral("work"), .title = tr("Work"), .stretch = true},
-         .text = [](const Row& row) { return row.work.isEmpty() ? tr("none") : row.work; },
+        {.info = {.id = QStringLiteral("work"), .title = QObject::tr("Work"), .stretch = true},
+         .text = [](const Row& row) { return row.work.isEmpty() ? QObject::tr("none") : row.work; },
          .tone = [](const Row& row) { return row.work.isEmpty() ? Tone::Muted : Tone::Accent; },
          .toolTip = [](const Row& row) { return row.work; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("age"), .title = tr("Age"), .numeric = true, .ageing = true},
+        {.info = {.id = QStringLiteral("age"), .title = QObject::tr("Age"), .numeric = true, .ageing = true},
          .text =
-             [](const Row& row) { return row.answeredAt ? durationText(row.age) : tr("never"); },
+             [](const Row& row) { return row.answeredAt ? durationText(row.age) : QObject::tr("never"); },
          .sortValue = [](const Row& row) { return QVariant(qint64(row.age.count())); },
          .tone =
              [](const Row& row) {
@@ -256,27 +254,27 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     text.tone = lost > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
     text.glyph = lost > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
     text.head = needs.empty()
-                    ? (warns ? tr("Nothing is waiting for you.") : tr("Nothing needs you."))
-                : needs.size() == 1 ? tr("One thing needs you.")
-                                    : tr("%1 things need you.").arg(needs.size());
+                    ? (warns ? QObject::tr("Nothing is waiting for you.") : QObject::tr("Nothing needs you."))
+                : needs.size() == 1 ? QObject::tr("One thing needs you.")
+                                    : QObject::tr("%1 things need you.").arg(needs.size());
     text.rest =
         QLatin1Char(' ')
         + (hasRules    ? rulesSummary(lost, unknown)
-           : lost == 1 ? tr("One cluster has lost its majority.")
-           : lost > 1  ? tr("%1 clusters have lost their majority.").arg(lost)
+           : lost == 1 ? QObject::tr("One cluster has lost its majority.")
+           : lost > 1  ? QObject::tr("%1 clusters have lost their majority.").arg(lost)
            : unknown == 1
-               ? tr("The state of one cluster is not known; no other has lost its majority.")
+               ? QObject::tr("The state of one cluster is not known; no other has lost its majority.")
            : unknown > 1
-               ? tr("The state of %1 clusters is not known; no other has lost its majority.")
+               ? QObject::tr("The state of %1 clusters is not known; no other has lost its majority.")
                      .arg(unknown)
-               : tr("No cluster has lost its majority."));
+               : QObject::tr("No cluster has lost its majority."));
     if (weakened > 0) {
         text.rest.prepend(QLatin1Char(' ')
-                          + (weakened == 1 ? tr("One cluster is at risk.")
-                                           : tr("%1 clusters are at risk.").arg(weakened)));
+                          + (weakened == 1 ? QObject::tr("One cluster is at risk.")
+                                           : QObject::tr("%1 clusters are at risk.").arg(weakened)));
     }
     if (oldest) {
-        text.age = tr("oldest answer %1").arg(durationText(now - *oldest));
+        text.age = QObject::tr("oldest answer %1").arg(durationText(now - *oldest));
     }
     return text;
 }
@@ -326,7 +324,7 @@ std::vector<EventItem> happenedEvents(service::ClusterRegistry& clusters,
         QString text = QStringLiteral("%1: %2").arg(nameOf(clusters, outage->cluster),
                                                     service::textOf(*outage, now));
         if (outage->notBefore) {
-            text += tr(" (began after %1, while Quorate was not watching)")
+            text += QObject::tr(" (began after %1, while Quorate was not watching)")
                         .arg(sensibleTimeText(*outage->notBefore, now));
         }
         items.push_back({sensibleTimeText(outage->start, now), text, toneOf(*outage)});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/home/NeedList.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Lists.h"
@@ -111,8 +111,8 @@ QWidget* NeedList::makeRow(const service::Need& need)
     auto* button = new QPushButton(shownWord(need.action), owner);
     button->setObjectName(QStringLiteral("need-%1").arg(need.id));
     button->setAccessibleName(
-        QStringLiteral("%1, %2, %3").arg(button->text(), shownText(need.title), need.clusterName));
-    button->setAccessibleDescription(shownText(need.text));
+        QStringLiteral("%1, %2, %3").arg(button->text(), visibleText(need.title), need.clusterName));
+    button->setAccessibleDescription(visibleText(need.text));
     if (&need == &m_needs.front()) {
         button->setProperty("kind", QStringLiteral("primary"));
     }

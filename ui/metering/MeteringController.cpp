@@ -2,7 +2,7 @@
 #include "ui/metering/MeteringController.h"
 
 #include "core/base/PlainFile.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/store/UsageFile.h"
 #include "ui/common/Format.h"
 
@@ -115,10 +115,10 @@ QString importWords(const metering::Reading& reading, const UsageStore::Added& a
     for (std::size_t at = 0; at < std::min(reading.troubles.size(), kTroublesNamed); ++at) {
         const metering::Trouble& trouble = reading.troubles[at];
         parts.append(MeteringController::tr("In line %1: %2")
-                         .arg(QString::number(trouble.line), shownText(trouble.text)));
+                         .arg(QString::number(trouble.line), visibleText(trouble.text)));
     }
     for (const QString& note : reading.notes) {
-        parts.append(shownText(note).remove(flag));
+        parts.append(visibleText(note).remove(flag));
     }
     return sentences(parts);
 }

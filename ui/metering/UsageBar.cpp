@@ -2,7 +2,6 @@
 #include "ui/metering/UsageBar.h"
 
 #include "core/base/VisibleText.h"
-#include "core/language/ShownText.h"
 #include "ui/common/Format.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -415,7 +414,7 @@ void UsageBar::askWhatIf()
                                             + whatIfWords(m_controller->board(), licences, *found));
                         } else {
                             Q_EMIT answered(sentences(
-                                {shownText(found.error().message), shownText(found.error().cure)}));
+                                {visibleText(found.error().message), visibleText(found.error().cure)}));
                         }
                     });
         });

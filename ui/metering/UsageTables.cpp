@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageTables.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -10,16 +10,14 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("UsageTables", text); }
-
 using Outcome = report::Refusal::Outcome;
 
 QString outcomeWord(Outcome outcome)
 {
     switch (outcome) {
-    case Outcome::NotIn: return tr("did not get in");
-    case Outcome::Later: return tr("got in later");
-    case Outcome::AtOnce: return tr("not a denial");
+    case Outcome::NotIn: return QObject::tr("did not get in");
+    case Outcome::Later: return QObject::tr("got in later");
+    case Outcome::AtOnce: return QObject::tr("not a denial");
     }
     return {};
 }
@@ -48,10 +46,10 @@ QString thenText(const report::Refusal& refusal)
 {
     switch (refusal.outcome) {
     case Outcome::NotIn:
-        return refusal.tries == 1 ? tr("gave up at once")
-                                  : tr("gave up after %1 tries").arg(refusal.tries);
-    case Outcome::Later: return tr("%1 later").arg(durationText(Millis(refusal.waitedMs)));
-    case Outcome::AtOnce: return tr("got in at once");
+        return refusal.tries == 1 ? QObject::tr("gave up at once")
+                                  : QObject::tr("gave up after %1 tries").arg(refusal.tries);
+    case Outcome::Later: return QObject::tr("%1 later").arg(durationText(Millis(refusal.waitedMs)));
+    case Outcome::AtOnce: return QObject::tr("got in at once");
     }
     return {};
 }
@@ -65,16 +63,16 @@ struct PoolLook {
 PoolLook lookOf(const report::PoolUse& use)
 {
     switch (use.state()) {
-    case report::PoolState::Exceeded: return {Glyph::Cross, Tone::Bad, tr("exceeded")};
-    case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, tr("full")};
-    case report::PoolState::NearlyFull: return {Glyph::Triangle, Tone::Warn, tr("nearly full")};
+    case report::PoolState::Exceeded: return {Glyph::Cross, Tone::Bad, QObject::tr("exceeded")};
+    case report::PoolState::Full: return {Glyph::Cross, Tone::Bad, QObject::tr("full")};
+    case report::PoolState::NearlyFull: return {Glyph::Triangle, Tone::Warn, QObject::tr("nearly full")};
     case report::PoolState::Enough:
-        return use.peak > 0 ? PoolLook{Glyph::Check, Tone::Ok, tr("enough")}
-                            : PoolLook{Glyph::Ring, Tone::Unknown, tr("no use recorded")};
+        return use.peak > 0 ? PoolLook{Glyph::Check, Tone::Ok, QObject::tr("enough")}
+                            : PoolLook{Glyph::Ring, Tone::Unknown, QObject::tr("no use recorded")};
     case report::PoolState::Unknown: break;
     }
     return {Glyph::Ring, Tone::Unknown,
-            use.licences > 0 ? tr("may be too small") : tr("size not known")};
+            use.licences > 0 ? QObject::tr("may be too small") : QObject::tr("size not known")};
 }
 
 QString licencesText(const report::PoolUse& use)
@@ -82,7 +80,7 @@ QString licencesText(const report::PoolUse& use)
     if (use.licences == use.fullestLicences) {
         return use.licences > 0 ? numberText(use.licences) : QString(QChar(0x2013));
     }
-    return tr("%1 (%2 when fullest)")
+    return QObject::tr("%1 (%2 when fullest)")
         .arg(numberText(use.licences), numberText(use.fullestLicences));
 }
 
@@ -103,10 +101,10 @@ QString termsText(const metering::PoolTerms& terms)
 {
     QStringList parts{shownWord(terms.type)};
     if (!terms.number.isEmpty()) {
-        parts.append(tr("no. %1").arg(terms.number));
+        parts.append(QObject::tr("no. %1").arg(terms.number));
     }
     if (!terms.version.isEmpty()) {
-        parts.append(tr("version %1").arg(terms.version));
+        parts.append(QObject::tr("version %1").arg(terms.version));
     }
     parts.append(shownWord(terms.enforcement));
     parts.removeAll(QString());
@@ -120,27 +118,27 @@ RefusalTableModel* makeRefusalTableModel(QObject* parent)
     using Row = RefusalRow;
     std::vector<Column<Row>> columns;
     columns.push_back(
-        {.info = {.id = QStringLiteral("outcome"), .title = tr("Turned away")},
+        {.info = {.id = QStringLiteral("outcome"), .title = QObject::tr("Turned away")},
          .text = [](const Row& row) { return outcomeWord(row.refusal.outcome); },
          .sortValue = [](const Row& row) { return QVariant(int(row.refusal.outcome)); },
          .tone = [](const Row& row) { return outcomeTone(row.refusal.outcome); },
          .glyph = [](const Row& row) { return outcomeGlyph(row.refusal.outcome); }});
-    columns.push_back({.info = {.id = QStringLiteral("user"), .title = tr("User")},
+    columns.push_back({.info = {.id = QStringLiteral("user"), .title = QObject::tr("User")},
                        .text = [](const Row& row) { return row.refusal.user; }});
     columns.push_back({.info = {.id = QStringLiteral("machine"),
-                                .title = tr("Machine"),
+                                .title = QObject::tr("Machine"),
                                 .style = TextStyle::Fixed},
                        .text = [](const Row& row) { return row.refusal.machine; }});
-    columns.push_back({.info = {.id = QStringLiteral("product"), .title = tr("Product")},
+    columns.push_back({.info = {.id = QStringLiteral("product"), .title = QObject::tr("Product")},
                        .text = [](const Row& row) { return row.refusal.product; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("reason"), .title = tr("Why"), .stretch = true},
+        {.info = {.id = QStringLiteral("reason"), .title = QObject::tr("Why"), .stretch = true},
          .text = [](const Row& row) { return row.refusal.reason; }});
-    columns.push_back({.info = {.id = QStringLiteral("then"), .title = tr("Then")},
+    columns.push_back({.info = {.id = QStringLiteral("then"), .title = QObject::tr("Then")},
                        .text = [](const Row& row) { return thenText(row.refusal); },
                        .sortValue = [](const Row& row) { return QVariant(row.refusal.waitedMs); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("at"), .title = tr("At"), .numeric = true},
+        {.info = {.id = QStringLiteral("at"), .title = QObject::tr("At"), .numeric = true},
          .text = [](const Row& row) { return dateTimeText(TimePoint(Millis(row.refusal.at))); },
          .sortValue = [](const Row& row) { return QVariant(row.refusal.at); }});
     return new RefusalTableModel(
@@ -151,9 +149,9 @@ PoolTableModel* makePoolTableModel(QObject* parent)
 {
     using Row = PoolRow;
     std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("pool"), .title = tr("Pool"), .stretch = true},
+    columns.push_back({.info = {.id = QStringLiteral("pool"), .title = QObject::tr("Pool"), .stretch = true},
                        .text = [](const Row& row) { return row.use.name; }});
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = tr("State")},
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
                        .text = [](const Row& row) { return lookOf(row.use).word; },
                        .sortValue =
                            [](const Row& row) {
@@ -162,13 +160,13 @@ PoolTableModel* makePoolTableModel(QObject* parent)
                            },
                        .tone = [](const Row& row) { return lookOf(row.use).tone; },
                        .glyph = [](const Row& row) { return lookOf(row.use).glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("peak"), .title = tr("Peak"), .numeric = true},
+    columns.push_back({.info = {.id = QStringLiteral("peak"), .title = QObject::tr("Peak"), .numeric = true},
                        .text = [](const Row& row) { return numberText(row.use.peak); },
                        .sortValue = [](const Row& row) { return QVariant(row.use.peak); }});
-    columns.push_back({.info = {.id = QStringLiteral("terms"), .title = tr("Kind")},
+    columns.push_back({.info = {.id = QStringLiteral("terms"), .title = QObject::tr("Kind")},
                        .text = [](const Row& row) { return termsText(row.use.terms); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("licences"), .title = tr("Licences"), .numeric = true},
+        {.info = {.id = QStringLiteral("licences"), .title = QObject::tr("Licences"), .numeric = true},
          .text = [](const Row& row) { return licencesText(row.use); },
          .sortValue = [](const Row& row) { return QVariant(row.use.licences); }});
     return new PoolTableModel(
@@ -187,19 +185,19 @@ SheetTableModel* makeSheetTableModel(report::UsageTable table, QObject* parent)
              .sortValue = [key](const Row& row) { return row.cells.value(key); }});
     };
     if (table == report::UsageTable::Peaks) {
-        add("name", tr("Pool"), false);
-        add("product", tr("Product"), false);
-        add("start", tr("From"));
-        add("peak", tr("Peak"));
-        add("licences", tr("Licences"));
+        add("name", QObject::tr("Pool"), false);
+        add("product", QObject::tr("Product"), false);
+        add("start", QObject::tr("From"));
+        add("peak", QObject::tr("Peak"));
+        add("licences", QObject::tr("Licences"));
     } else {
-        add("name", table == report::UsageTable::Hosts ? tr("Host") : tr("Name"), false);
-        add("sessions", tr("Sessions"));
-        add("hours", tr("Hours"));
+        add("name", table == report::UsageTable::Hosts ? QObject::tr("Host") : QObject::tr("Name"), false);
+        add("sessions", QObject::tr("Sessions"));
+        add("hours", QObject::tr("Hours"));
     }
     if (table == report::UsageTable::Hosts) {
-        add("users", tr("Users"));
-        add("peak", tr("Peak"));
+        add("users", QObject::tr("Users"));
+        add("peak", QObject::tr("Peak"));
     }
     return new SheetTableModel(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
@@ -231,21 +229,21 @@ LiveTableModel* makeLiveTableModel(QObject* parent)
         columns.push_back({.info = {.id = QString::fromLatin1(id), .title = title},
                            .text = [field](const Row& row) { return row.session.*field; }});
     };
-    add("user", tr("User"), &platform::LiveSession::user);
-    add("machine", tr("Machine"), &platform::LiveSession::machine);
-    add("address", tr("Address"), &platform::LiveSession::address);
-    add("host", tr("Host"), &platform::LiveSession::host);
-    add("product", tr("Product"), &platform::LiveSession::product);
+    add("user", QObject::tr("User"), &platform::LiveSession::user);
+    add("machine", QObject::tr("Machine"), &platform::LiveSession::machine);
+    add("address", QObject::tr("Address"), &platform::LiveSession::address);
+    add("host", QObject::tr("Host"), &platform::LiveSession::host);
+    add("product", QObject::tr("Product"), &platform::LiveSession::product);
     columns.push_back(
-        {.info = {.id = QStringLiteral("since"), .title = tr("Since"), .numeric = true},
+        {.info = {.id = QStringLiteral("since"), .title = QObject::tr("Since"), .numeric = true},
          .text = [](const Row& row) { return dateTimeText(row.session.since); },
          .sortValue =
              [](const Row& row) {
                  return QVariant(qint64(row.session.since.time_since_epoch().count()));
              }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("seen"), .title = tr("Last sign of life"), .numeric = true},
-         .text = [](const Row& row) { return tr("%1 ago").arg(durationText(row.silence)); },
+        {.info = {.id = QStringLiteral("seen"), .title = QObject::tr("Last sign of life"), .numeric = true},
+         .text = [](const Row& row) { return QObject::tr("%1 ago").arg(durationText(row.silence)); },
          .sortValue = [](const Row& row) { return QVariant(qint64(row.silence.count())); },
          .tone =
              [](const Row& row) { return row.silence >= kStaleAfter ? Tone::Warn : Tone::Plain; },
@@ -256,7 +254,7 @@ LiveTableModel* makeLiveTableModel(QObject* parent)
          .toolTip =
              [](const Row& row) {
                  return row.silence >= kStaleAfter
-                            ? tr("A sign of life is due every ten minutes; six are missing. Most "
+                            ? QObject::tr("A sign of life is due every ten minutes; six are missing. Most "
                                  "likely nobody is there, and the licence is held for nothing.")
                             : QString();
              }});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/metering/UsageWords.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -11,11 +11,9 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("UsageWords", text); }
-
 QString dayText(qint64 utc)
 {
-    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(utc).date(), tr("d MMMM yyyy"));
+    return QLocale().toString(QDateTime::fromMSecsSinceEpoch(utc).date(), QObject::tr("d MMMM yyyy"));
 }
 
 } // namespace
@@ -23,20 +21,20 @@ QString dayText(qint64 utc)
 UsageHeadline headlineOf(const report::UsageBoard& board)
 {
     const report::UsageFacts& facts = board.facts;
-    QStringList parts{shownText(report::headlineFor(facts.verdict.level))};
+    QStringList parts{visibleText(report::headlineFor(facts.verdict.level))};
     if (facts.verdict.pools.size() == 1) {
         const QString when = QLocale().toString(QDateTime::fromMSecsSinceEpoch(facts.peakAt),
-                                                tr("dddd d MMMM yyyy, HH:mm"));
+                                                QObject::tr("dddd d MMMM yyyy, HH:mm"));
         parts.append(facts.available > 0
-                         ? tr("Peak %1 of %2 licences on %3.")
+                         ? QObject::tr("Peak %1 of %2 licences on %3.")
                                .arg(numberText(facts.peak), numberText(facts.available), when)
-                         : tr("Peak %1 on %2.").arg(numberText(facts.peak), when));
+                         : QObject::tr("Peak %1 on %2.").arg(numberText(facts.peak), when));
     }
     for (const QString& finding : facts.verdict.findings) {
-        parts.append(shownText(finding));
+        parts.append(visibleText(finding));
     }
     if (std::ranges::count(facts.verdict.pools, 0, &report::PoolUse::licences) > 0) {
-        parts.append(tr("Set the number of licences under Pools."));
+        parts.append(QObject::tr("Set the number of licences under Pools."));
     }
     switch (facts.verdict.level) {
     case report::UsageVerdict::Level::Good: return {Glyph::Check, Tone::Ok, sentences(parts)};
@@ -52,7 +50,7 @@ QString deletedWords(const metering::Deleted& deleted)
 {
     return deleted.until == 0
                ? QString()
-               : tr("Before %1 there are only sums for each hour; %2 sessions and %3 denials were "
+               : QObject::tr("Before %1 there are only sums for each hour; %2 sessions and %3 denials were "
                     "deleted.")
                      .arg(dayText(deleted.until), numberText(deleted.sessions),
                           numberText(deleted.denials));
@@ -63,32 +61,32 @@ QString whatIfWords(const report::UsageBoard& board, int licences, const meterin
     const int available = board.facts.available;
     const QString with =
         available > 0
-            ? tr("with %1 instead of %2 licences").arg(numberText(licences), numberText(available))
-            : tr("with %1 licences").arg(numberText(licences));
-    const QString text = tr("%1: %2 denials on %3 days. In fact there were %4.")
+            ? QObject::tr("with %1 instead of %2 licences").arg(numberText(licences), numberText(available))
+            : QObject::tr("with %1 licences").arg(numberText(licences));
+    const QString text = QObject::tr("%1: %2 denials on %3 days. In fact there were %4.")
                              .arg(with, numberText(found.refused), numberText(found.days),
                                   numberText(board.facts.verdict.trueDenials));
     return board.facts.deleted.until == 0 ? text
                                           : text + QLatin1Char(' ')
-                                                + tr("Unknown for the time before %1.")
+                                                + QObject::tr("Unknown for the time before %1.")
                                                       .arg(dayText(board.facts.deleted.until));
 }
 
 QString periodWords(metering::Period period)
 {
     switch (period) {
-    case metering::Period::Hour: return tr("By hour");
-    case metering::Period::Day: return tr("By day");
-    case metering::Period::Week: return tr("By week");
+    case metering::Period::Hour: return QObject::tr("By hour");
+    case metering::Period::Day: return QObject::tr("By day");
+    case metering::Period::Week: return QObject::tr("By week");
     case metering::Period::Month: break;
     }
-    return tr("By month");
+    return QObject::tr("By month");
 }
 
 QString fieldWord(const metering::Names& names, int field)
 {
-    const QStringList own{tr("User"),    tr("Machine"), tr("Address"), tr("Host"),
-                          tr("Product"), tr("Version"), tr("Pool")};
+    const QStringList own{QObject::tr("User"),    QObject::tr("Machine"), QObject::tr("Address"), QObject::tr("Host"),
+                          QObject::tr("Product"), QObject::tr("Version"), QObject::tr("Pool")};
     return own.value(field, names.nameOf(field));
 }
 
@@ -114,20 +112,20 @@ QString rangeWords(const report::UsageQuestion& question)
     }
     const int days = question.days;
     switch (days) {
-    case 0: return tr("All data");
-    case 1: return tr("Last day");
-    case 365: return tr("Last year");
-    default: return tr("Last %1 days").arg(days);
+    case 0: return QObject::tr("All data");
+    case 1: return QObject::tr("Last day");
+    case 365: return QObject::tr("Last year");
+    default: return QObject::tr("Last %1 days").arg(days);
     }
 }
 
 QString stepWords(int hours)
 {
     switch (hours) {
-    case 1: return tr("Peak in use at once, each hour");
-    case 24: return tr("Peak in use at once, each day");
-    case 168: return tr("Peak in use at once, each week");
-    default: return tr("Peak in use at once, each %1 hours").arg(hours);
+    case 1: return QObject::tr("Peak in use at once, each hour");
+    case 24: return QObject::tr("Peak in use at once, each day");
+    case 168: return QObject::tr("Peak in use at once, each week");
+    default: return QObject::tr("Peak in use at once, each %1 hours").arg(hours);
     }
 }
 

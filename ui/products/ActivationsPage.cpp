@@ -2,7 +2,7 @@
 #include "ui/products/ActivationsPage.h"
 
 #include "core/base/PlainFile.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/service/change/ProductChanges.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/cluster/Practice.h"
@@ -176,7 +176,7 @@ QString ActivationsPage::whyNotChange() const
 
 void ActivationsPage::refreshActions()
 {
-    const QString reason = shownText(whyNotChange());
+    const QString reason = visibleText(whyNotChange());
     const QStringList chosen = m_matrix->chosenIds();
     const bool isProduct =
         chosen.size() == 1 && chosen.front().startsWith(QLatin1String("product "));

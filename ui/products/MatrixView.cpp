@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/MatrixView.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 #include <QVBoxLayout>
 

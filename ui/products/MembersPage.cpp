@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/MembersPage.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/platform/feature/Members.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/table/TableView.h"

@@ -11,8 +11,6 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("ServiceTables", text); }
-
 Tone readyTone(const Workload& workload)
 {
     if (workload.ready >= workload.wanted) {
@@ -70,7 +68,7 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
         {.info = {.id = QStringLiteral("ready"), .title = readyTitle},
          .text =
              [](const Row& row) {
-                 return tr("%1 of %2").arg(row.workload.ready).arg(row.workload.wanted);
+                 return QObject::tr("%1 of %2").arg(row.workload.ready).arg(row.workload.wanted);
              },
          .sortValue =
              [](const Row& row) { return QVariant(row.workload.ready - row.workload.wanted); },
@@ -78,7 +76,7 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
          .glyph = [](const Row& row) { return readyGlyph(row.workload); },
          .toolTip = [](const Row& row) { return row.workload.progress; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("restarts"), .title = tr("Restarts"), .numeric = true},
+        {.info = {.id = QStringLiteral("restarts"), .title = QObject::tr("Restarts"), .numeric = true},
          .text =
              [](const Row& row) {
                  return row.workload.restarts < 0 ? QString()
@@ -87,7 +85,7 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
          .sortValue = [](const Row& row) { return QVariant(row.workload.restarts); },
          .tone =
              [](const Row& row) { return row.workload.restarts > 0 ? Tone::Warn : Tone::Plain; }});
-    columns.push_back({.info = {.id = QStringLiteral("since"), .title = tr("Since")},
+    columns.push_back({.info = {.id = QStringLiteral("since"), .title = QObject::tr("Since")},
                        .text =
                            [](const Row& row) {
                                return row.workload.since ? dateTimeText(*row.workload.since)
@@ -99,7 +97,7 @@ std::vector<Column<WorkloadRow>> instanceColumns(const QString& readyTitle)
                                return QVariant(qint64(since.time_since_epoch().count()));
                            }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("nodes"), .title = tr("Nodes")},
+        {.info = {.id = QStringLiteral("nodes"), .title = QObject::tr("Nodes")},
          .text = [](const Row& row) { return row.workload.nodes.join(QStringLiteral(", ")); }});
     return columns;
 }
@@ -122,11 +120,11 @@ WorkloadTableModel* modelOf(std::vector<Column<WorkloadRow>> columns, QObject* p
 
 WorkloadTableModel* makeServiceTableModel(QObject* parent)
 {
-    std::vector<Column<WorkloadRow>> columns = instanceColumns(tr("Running"));
+    std::vector<Column<WorkloadRow>> columns = instanceColumns(QObject::tr("Running"));
     columns.insert(columns.begin(),
-                   {.info = {.id = QStringLiteral("name"), .title = tr("Name"), .stretch = true},
+                   {.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
                     .text = [](const WorkloadRow& row) { return row.workload.name; }});
-    columns.push_back(imageColumn(tr("Version")));
+    columns.push_back(imageColumn(QObject::tr("Version")));
     return modelOf(std::move(columns), parent);
 }
 
@@ -134,15 +132,15 @@ WorkloadTableModel* makeWorkloadTableModel(QObject* parent)
 {
     using Row = WorkloadRow;
     std::vector<Column<Row>> columns;
-    columns.push_back({.info = {.id = QStringLiteral("name"), .title = tr("Name"), .stretch = true},
+    columns.push_back({.info = {.id = QStringLiteral("name"), .title = QObject::tr("Name"), .stretch = true},
                        .text = [](const Row& row) { return row.workload.name; },
                        .toolTip = [](const Row& row) { return row.id; }});
-    columns.push_back({.info = {.id = QStringLiteral("namespace"), .title = tr("Namespace")},
+    columns.push_back({.info = {.id = QStringLiteral("namespace"), .title = QObject::tr("Namespace")},
                        .text = [](const Row& row) { return row.workload.nameSpace; }});
-    columns.push_back({.info = {.id = QStringLiteral("kind"), .title = tr("Kind")},
+    columns.push_back({.info = {.id = QStringLiteral("kind"), .title = QObject::tr("Kind")},
                        .text = [](const Row& row) { return row.workload.kind; }});
-    std::ranges::move(instanceColumns(tr("Ready")), std::back_inserter(columns));
-    columns.push_back(imageColumn(tr("Image")));
+    std::ranges::move(instanceColumns(QObject::tr("Ready")), std::back_inserter(columns));
+    columns.push_back(imageColumn(QObject::tr("Image")));
     return modelOf(std::move(columns), parent);
 }
 
@@ -151,7 +149,7 @@ EventTableModel* makeEventTableModel(QObject* parent)
     using Row = EventRow;
     std::vector<Column<Row>> columns;
     columns.push_back({.info = {.id = QStringLiteral("time"),
-                                .title = tr("Last seen"),
+                                .title = QObject::tr("Last seen"),
                                 .style = TextStyle::Fixed},
                        .text = [](const Row& row) { return dateTimeText(row.event.lastAt); },
                        .sortValue =
@@ -160,19 +158,19 @@ EventTableModel* makeEventTableModel(QObject* parent)
                            },
                        .toolTip = [](const Row& row) { return utcText(row.event.lastAt); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("reason"), .title = tr("Reason")},
+        {.info = {.id = QStringLiteral("reason"), .title = QObject::tr("Reason")},
          .text = [](const Row& row) { return row.event.reason; },
          .tone = [](const Row& row) { return row.event.warning ? Tone::Warn : Tone::Plain; },
          .glyph =
              [](const Row& row) { return row.event.warning ? Glyph::Triangle : Glyph::None; }});
-    columns.push_back({.info = {.id = QStringLiteral("object"), .title = tr("Object")},
+    columns.push_back({.info = {.id = QStringLiteral("object"), .title = QObject::tr("Object")},
                        .text = [](const Row& row) { return row.event.object; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("count"), .title = tr("Times"), .numeric = true},
+        {.info = {.id = QStringLiteral("count"), .title = QObject::tr("Times"), .numeric = true},
          .text = [](const Row& row) { return QString::number(row.event.count); },
          .sortValue = [](const Row& row) { return QVariant(row.event.count); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("message"), .title = tr("What"), .stretch = true},
+        {.info = {.id = QStringLiteral("message"), .title = QObject::tr("What"), .stretch = true},
          .text = [](const Row& row) { return row.event.message; },
          .toolTip = [](const Row& row) { return row.event.message; }});
     return new EventTableModel(

@@ -2,7 +2,7 @@
 #include "ui/products/ServicesPage.h"
 
 #include "core/domain/PlatformFacts.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/platform/LeaseRefusal.h"
 #include "core/platform/feature/Properties.h"
 #include "core/platform/feature/Workloads.h"
@@ -236,7 +236,7 @@ QString ServicesPage::whyNotRedeploy() const
 
 void ServicesPage::refreshAge()
 {
-    const QString reason = shownText(whyNotRedeploy());
+    const QString reason = visibleText(whyNotRedeploy());
     m_redeploy->setEnabled(reason.isEmpty());
     m_redeploy->setToolTip(reason);
     const bool isChosen = cluster() != nullptr && !m_workloads->chosenId().isEmpty();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/products/WebServerDialog.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/cluster/ChangeQuestion.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
@@ -98,7 +98,7 @@ void WebServerDialog::showFront(const service::WebServerFront& front)
     m_notice->setNotice(Glyph::None, Tone::Plain, {});
     QStringList findings;
     for (const QString& sentence : front.warnings + front.fine) {
-        findings.append(shownText(sentence));
+        findings.append(visibleText(sentence));
     }
     m_findings->setText(findings.join(QLatin1Char('\n')));
     m_findings->setTone(front.warnings.isEmpty() ? Tone::Plain : Tone::Warn);

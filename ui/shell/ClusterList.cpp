@@ -2,7 +2,6 @@
 #include "ui/shell/ClusterList.h"
 
 #include "core/base/VisibleText.h"
-#include "core/language/ShownText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/shell/SideDelegate.h"
@@ -199,7 +198,7 @@ void ClusterList::refreshItem(QListWidgetItem& item)
     item.setData(Qt::AccessibleTextRole,
                  QStringLiteral("%1, %2, %3").arg(item.text(), mark.word, caption));
     item.setToolTip(
-        QStringLiteral("%1\n%2").arg(item.text(), shownText(status->assessment.sentence.text())));
+        QStringLiteral("%1\n%2").arg(item.text(), visibleText(status->assessment.sentence.text())));
 }
 
 int ClusterList::activeRuns() const

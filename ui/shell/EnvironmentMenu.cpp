@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/EnvironmentMenu.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/service/cluster/Environments.h"
 #include "ui/cluster/StateWords.h"
 

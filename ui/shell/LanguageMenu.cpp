@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/LanguageMenu.h"
 
-#include "core/language/Languages.h"
+#include "core/translation/Languages.h"
 
 #include <QActionGroup>
 #include <QSettings>

@@ -9,8 +9,6 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("Lanes", text); }
-
 constexpr Millis kShortest{1000}; ///< a segment that took no time is still drawn
 
 struct LanesBuilder {
@@ -51,7 +49,7 @@ struct LanesBuilder {
         for (const NodeId& node : order) {
             data.lanes.push_back({node.value, node.value, leader == node, {}});
         }
-        data.lanes.push_back({QStringLiteral("cluster"), tr("cluster"), false, {}});
+        data.lanes.push_back({QStringLiteral("cluster"), QObject::tr("cluster"), false, {}});
     }
 };
 
@@ -74,10 +72,10 @@ QString detailOf(const run::StepView& step)
 {
     QStringList parts{step.endedAt ? step.result : step.waitingFor};
     if (step.startedAt) {
-        parts.append(tr("since %1").arg(clockSecondsText(*step.startedAt)));
+        parts.append(QObject::tr("since %1").arg(clockSecondsText(*step.startedAt)));
     }
     if (step.limitAt && !step.endedAt) {
-        parts.append(tr("limit %1").arg(clockSecondsText(*step.limitAt)));
+        parts.append(QObject::tr("limit %1").arg(clockSecondsText(*step.limitAt)));
     }
     return dotted(parts);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
@@ -198,7 +198,7 @@ void MethodPage::showParameters(const procedure::Procedure* method)
         }
         auto* edit = new QLineEdit(value, m_parameters);
         edit->setObjectName(QStringLiteral("parameter-%1").arg(spec.id));
-        edit->setAccessibleName(shownText(spec.title));
+        edit->setAccessibleName(visibleText(spec.title));
         connect(edit, &QLineEdit::textEdited, this,
                 [this, id = spec.id](const QString& text) { m_controller.setParameter(id, text); });
         connect(edit, &QLineEdit::editingFinished, &m_controller,

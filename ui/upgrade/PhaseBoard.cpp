@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/PhaseBoard.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/FlowLayout.h"
 #include "ui/common/widget/Labels.h"
@@ -30,7 +30,7 @@ QString phaseTitle(const run::StepView& step)
     case run::StepPhase::Verify: return PhaseBoard::tr("Verify");
     case run::StepPhase::Finish: return PhaseBoard::tr("Final steps");
     }
-    return shownText(step.title);
+    return visibleText(step.title);
 }
 
 const char* styleOf(Tone tone)
@@ -142,7 +142,7 @@ void PhaseBoard::showRun(const run::RunView& view, std::size_t chosenStep)
         QAbstractButton* button = m_buttons->button(index++);
         const StateMark mark = markOf(group, view);
         const QString name =
-            shownText(dotted({group.node.value_or(NodeId{}).value, group.title, mark.word}));
+            visibleText(dotted({group.node.value_or(NodeId{}).value, group.title, mark.word}));
         button->setChecked(group.contains(chosenStep));
         if (name != button->accessibleName()) {
             button->setAccessibleName(name);

@@ -13,27 +13,25 @@
 namespace quorate::ui {
 namespace {
 
-QString tr(const char* text) { return QCoreApplication::translate("PlanFacts", text); }
-
 using Row = StepRow;
 
 Column<Row> numberColumn()
 {
-    return {.info = {.id = QStringLiteral("number"), .title = tr("#"), .numeric = true},
+    return {.info = {.id = QStringLiteral("number"), .title = QObject::tr("#"), .numeric = true},
             .text = [](const Row& row) { return QString::number(row.number); },
             .sortValue = [](const Row& row) { return QVariant(row.number); }};
 }
 
 Column<Row> titleColumn()
 {
-    return {.info = {.id = QStringLiteral("step"), .title = tr("Step")},
+    return {.info = {.id = QStringLiteral("step"), .title = QObject::tr("Step")},
             .text = [](const Row& row) { return row.title; },
             .toolTip = [](const Row& row) { return row.title; }};
 }
 
 Column<Row> nodeColumn()
 {
-    return {.info = {.id = QStringLiteral("node"), .title = tr("Node")},
+    return {.info = {.id = QStringLiteral("node"), .title = QObject::tr("Node")},
             .text = [](const Row& row) { return row.node; }};
 }
 
@@ -53,7 +51,7 @@ QVariant sortTime(const Get& at)
 QString scriptOf(const act::Command& command, const QStringList& steps)
 {
     QStringList lines{QLatin1String("# ")
-                      + (steps.size() == 1 ? tr("Step %1: %2") : tr("Steps %1: %2"))
+                      + (steps.size() == 1 ? QObject::tr("Step %1: %2") : QObject::tr("Steps %1: %2"))
                             .arg(steps.join(QStringLiteral(", ")), command.action)};
     for (const auto& [name, value] : command.variables) {
         lines.append(name + u'=' + QString::fromUtf8(shellQuote(value)));
@@ -63,7 +61,7 @@ QString scriptOf(const act::Command& command, const QStringList& steps)
     }
     if (!command.check.isEmpty()) {
         lines.append(QLatin1String("# ")
-                     + tr("This check must pass within %1:")
+                     + QObject::tr("This check must pass within %1:")
                            .arg(durationText(Seconds(command.checkSeconds))));
         lines.append(command.check.text.trimmed());
     }
@@ -116,13 +114,13 @@ StateMark markOf(run::StepState state)
 {
     using run::StepState;
     switch (state) {
-    case StepState::Planned: return {Glyph::None, Tone::Muted, tr("planned")};
-    case StepState::Next: return {Glyph::None, Tone::Muted, tr("next")};
-    case StepState::Running: return {Glyph::Turning, Tone::Accent, tr("running")};
-    case StepState::Waiting: return {Glyph::Turning, Tone::Accent, tr("waiting")};
-    case StepState::Done: return {Glyph::Check, Tone::Ok, tr("done")};
-    case StepState::Skipped: return {Glyph::ArrowRight, Tone::Muted, tr("skipped")};
-    case StepState::Failed: return {Glyph::Cross, Tone::Bad, tr("failed")};
+    case StepState::Planned: return {Glyph::None, Tone::Muted, QObject::tr("planned")};
+    case StepState::Next: return {Glyph::None, Tone::Muted, QObject::tr("next")};
+    case StepState::Running: return {Glyph::Turning, Tone::Accent, QObject::tr("running")};
+    case StepState::Waiting: return {Glyph::Turning, Tone::Accent, QObject::tr("waiting")};
+    case StepState::Done: return {Glyph::Check, Tone::Ok, QObject::tr("done")};
+    case StepState::Skipped: return {Glyph::ArrowRight, Tone::Muted, QObject::tr("skipped")};
+    case StepState::Failed: return {Glyph::Cross, Tone::Bad, QObject::tr("failed")};
     }
     return {};
 }
@@ -131,15 +129,15 @@ StateMark markOf(run::RunPhase phase)
 {
     using run::RunPhase;
     switch (phase) {
-    case RunPhase::Ready: return {Glyph::Ring, Tone::Muted, tr("not started")};
-    case RunPhase::Resuming: return {Glyph::Turning, Tone::Accent, tr("resuming")};
-    case RunPhase::Running: return {Glyph::Turning, Tone::Accent, tr("running")};
-    case RunPhase::Pausing: return {Glyph::Pause, Tone::Accent, tr("pausing")};
-    case RunPhase::Paused: return {Glyph::Pause, Tone::Warn, tr("waits for you")};
-    case RunPhase::Cancelling: return {Glyph::Stop, Tone::Warn, tr("cancelling")};
-    case RunPhase::Succeeded: return {Glyph::Check, Tone::Ok, tr("succeeded")};
-    case RunPhase::Failed: return {Glyph::Cross, Tone::Bad, tr("failed")};
-    case RunPhase::Cancelled: return {Glyph::Stop, Tone::Muted, tr("cancelled")};
+    case RunPhase::Ready: return {Glyph::Ring, Tone::Muted, QObject::tr("not started")};
+    case RunPhase::Resuming: return {Glyph::Turning, Tone::Accent, QObject::tr("resuming")};
+    case RunPhase::Running: return {Glyph::Turning, Tone::Accent, QObject::tr("running")};
+    case RunPhase::Pausing: return {Glyph::Pause, Tone::Accent, QObject::tr("pausing")};
+    case RunPhase::Paused: return {Glyph::Pause, Tone::Warn, QObject::tr("waits for you")};
+    case RunPhase::Cancelling: return {Glyph::Stop, Tone::Warn, QObject::tr("cancelling")};
+    case RunPhase::Succeeded: return {Glyph::Check, Tone::Ok, QObject::tr("succeeded")};
+    case RunPhase::Failed: return {Glyph::Cross, Tone::Bad, QObject::tr("failed")};
+    case RunPhase::Cancelled: return {Glyph::Stop, Tone::Muted, QObject::tr("cancelled")};
     }
     return {};
 }
@@ -152,17 +150,17 @@ std::vector<StepRow> stepRows(const procedure::Plan& plan)
         row.id = step.id.value;
         row.number = static_cast<int>(rows.size()) + 1;
         row.title = step.title;
-        row.node = step.node ? step.node->value : tr("cluster");
+        row.node = step.node ? step.node->value : QObject::tr("cluster");
         row.state =
             step.takesVoterAway
                 ? StateMark{Glyph::Triangle, Tone::Warn,
-                            countsVoters(plan.cluster.rules) ? tr("voter out") : tr("node out")}
+                            countsVoters(plan.cluster.rules) ? QObject::tr("voter out") : QObject::tr("node out")}
                 : StateMark{Glyph::None, Tone::Muted, {}};
         if (step.span == procedure::Span::Outage) {
-            row.state = {Glyph::Triangle, Tone::Warn, tr("outage")};
+            row.state = {Glyph::Triangle, Tone::Warn, QObject::tr("outage")};
         }
         if (step.when == procedure::When::Leader) {
-            row.state.word = tr("only on the leader");
+            row.state.word = QObject::tr("only on the leader");
         }
         row.waitingFor = step.waitsFor;
         row.expected = step.expected;
@@ -179,7 +177,7 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
         row.id = step.id.value;
         row.number = static_cast<int>(rows.size()) + 1;
         row.title = step.title;
-        row.node = step.node ? step.node->value : tr("cluster");
+        row.node = step.node ? step.node->value : QObject::tr("cluster");
         row.state = waitsForPerson(view, step) ? markOf(run::RunPhase::Paused) : markOf(step.state);
         const bool over = step.state == run::StepState::Done
                           || step.state == run::StepState::Skipped
@@ -196,13 +194,13 @@ std::vector<StepRow> stepRows(const run::RunView& view, TimePoint now)
 SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns{numberColumn(), titleColumn(), nodeColumn()};
-    columns.push_back({.info = {.id = QStringLiteral("effect"), .title = tr("Effect")},
+    columns.push_back({.info = {.id = QStringLiteral("effect"), .title = QObject::tr("Effect")},
                        .text = [](const Row& row) { return row.state.word; },
                        .tone = [](const Row& row) { return row.state.tone; },
                        .glyph = [](const Row& row) { return row.state.glyph; }});
-    columns.push_back(waitingColumn(tr("Ends when")));
+    columns.push_back(waitingColumn(QObject::tr("Ends when")));
     columns.push_back(
-        {.info = {.id = QStringLiteral("expected"), .title = tr("About"), .numeric = true},
+        {.info = {.id = QStringLiteral("expected"), .title = QObject::tr("About"), .numeric = true},
          .text =
              [](const Row& row) {
                  return row.expected.count() > 0 ? durationText(row.expected) : QString();
@@ -215,18 +213,18 @@ SnapshotTableModel<StepRow>* makePlanTableModel(QObject* parent)
 SnapshotTableModel<StepRow>* makeRunTableModel(QObject* parent)
 {
     std::vector<Column<Row>> columns{numberColumn(), titleColumn(), nodeColumn()};
-    columns.push_back({.info = {.id = QStringLiteral("state"), .title = tr("State")},
+    columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
                        .text = [](const Row& row) { return row.state.word; },
                        .tone = [](const Row& row) { return row.state.tone; },
                        .glyph = [](const Row& row) { return row.state.glyph; }});
-    columns.push_back(waitingColumn(tr("Details")));
+    columns.push_back(waitingColumn(QObject::tr("Details")));
     columns.push_back(
-        {.info = {.id = QStringLiteral("since"), .title = tr("Started"), .numeric = true},
+        {.info = {.id = QStringLiteral("since"), .title = QObject::tr("Started"), .numeric = true},
          .text =
              [](const Row& row) { return row.since ? clockSecondsText(*row.since) : QString(); },
          .sortValue = [](const Row& row) { return sortTime(row.since); }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("limit"), .title = tr("Timeout"), .numeric = true},
+        {.info = {.id = QStringLiteral("limit"), .title = QObject::tr("Timeout"), .numeric = true},
          .text =
              [](const Row& row) {
                  return row.limitAt ? clockSecondsText(*row.limitAt) : QString();
@@ -249,15 +247,15 @@ std::vector<CheckRow> checkRows(const std::vector<procedure::CheckResult>& resul
         row.found = result.text;
         row.cure = result.outcome == CheckOutcome::Passed ? QString() : result.cure;
         if (result.outcome == CheckOutcome::Passed) {
-            row.state = {Glyph::Check, Tone::Ok, tr("passed")};
+            row.state = {Glyph::Check, Tone::Ok, QObject::tr("passed")};
         } else if (UpgradeController::isSettledByStaging(result)) {
-            row.state = {Glyph::Ring, Tone::Muted, tr("at staging")};
+            row.state = {Glyph::Ring, Tone::Muted, QObject::tr("at staging")};
         } else if (result.outcome == CheckOutcome::Unknown) {
-            row.state = {Glyph::Ring, Tone::Unknown, tr("not known")};
+            row.state = {Glyph::Ring, Tone::Unknown, QObject::tr("not known")};
         } else if (result.severity == Severity::Error) {
-            row.state = {Glyph::Cross, Tone::Bad, tr("failed")};
+            row.state = {Glyph::Cross, Tone::Bad, QObject::tr("failed")};
         } else {
-            row.state = {Glyph::Triangle, Tone::Warn, tr("warning")};
+            row.state = {Glyph::Triangle, Tone::Warn, QObject::tr("warning")};
         }
         rows.push_back(std::move(row));
     }
@@ -275,22 +273,22 @@ SnapshotTableModel<CheckRow>* makeCheckTableModel(QObject* parent)
 {
     std::vector<Column<CheckRow>> columns;
     columns.push_back(
-        {.info = {.id = QStringLiteral("state"), .title = tr("Result")},
+        {.info = {.id = QStringLiteral("state"), .title = QObject::tr("Result")},
          .text = [](const CheckRow& row) { return row.state.word; },
          .sortValue =
              [](const CheckRow& row) { return QVariant(-static_cast<int>(row.state.tone)); },
          .tone = [](const CheckRow& row) { return row.state.tone; },
          .glyph = [](const CheckRow& row) { return row.state.glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("check"), .title = tr("Check")},
+    columns.push_back({.info = {.id = QStringLiteral("check"), .title = QObject::tr("Check")},
                        .text = [](const CheckRow& row) { return row.title; }});
-    columns.push_back({.info = {.id = QStringLiteral("node"), .title = tr("Node")},
+    columns.push_back({.info = {.id = QStringLiteral("node"), .title = QObject::tr("Node")},
                        .text = [](const CheckRow& row) { return row.node; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("found"), .title = tr("Found"), .stretch = true},
+        {.info = {.id = QStringLiteral("found"), .title = QObject::tr("Found"), .stretch = true},
          .text = [](const CheckRow& row) { return row.found; },
          .toolTip = [](const CheckRow& row) { return row.found; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("cure"), .title = tr("What to do"), .stretch = true},
+        {.info = {.id = QStringLiteral("cure"), .title = QObject::tr("What to do"), .stretch = true},
          .text = [](const CheckRow& row) { return row.cure; },
          .toolTip = [](const CheckRow& row) { return row.cure; }});
     return new SnapshotTableModel<CheckRow>(

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/PlainFile.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "core/procedure/Planner.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
@@ -273,7 +273,7 @@ void PlanPage::refreshWarnings()
         row->setContentsMargins(0, 0, 0, 0);
         auto* check = new QCheckBox(line);
         check->setObjectName(QStringLiteral("accept-%1").arg(warning.id));
-        check->setAccessibleName(shownText(warning.text));
+        check->setAccessibleName(visibleText(warning.text));
         check->setChecked(m_controller.isAccepted(warning.id));
         auto* text = new TickLabel(theme(), tr("I accept: %1").arg(warning.text), check, line);
         row->addWidget(check, 0, Qt::AlignTop);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/RunPage.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Card.h"
 #include "ui/common/widget/FlowLayout.h"
@@ -311,7 +311,7 @@ void RunPage::refreshOffers(const run::RunView& view)
         auto* button =
             new QPushButton(captionOf(shownWord(offerTitle(view, each))), m_title->parentWidget());
         button->setObjectName(QStringLiteral("offer-%1").arg(run::toString(each.command)));
-        button->setToolTip(shownText(each.consequence));
+        button->setToolTip(visibleText(each.consequence));
         button->setAccessibleDescription(button->toolTip());
         const bool isMain =
             isPlainRetry(view, each)

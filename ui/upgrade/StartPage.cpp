@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/upgrade/StartPage.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
 #include "ui/common/table/TableView.h"
@@ -173,8 +173,8 @@ void StartPage::refreshDamaged()
     }
     const QString reason =
         damaged.empty() ? QString() : tr("A run that cannot be read has to be given up first.");
-    m_upgrade->setToolTip(shownText(reason));
-    m_upgrade->setAccessibleDescription(shownText(reason));
+    m_upgrade->setToolTip(visibleText(reason));
+    m_upgrade->setAccessibleDescription(visibleText(reason));
 }
 
 bool StartPage::isDamaged(const RunId& id) const

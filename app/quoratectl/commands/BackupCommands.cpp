@@ -55,8 +55,8 @@ void listBackups(Session& session)
                  backup.version.isNull() ? QStringLiteral("-") : backup.version.toString(),
                  toBytesText(backup.sizeBytes),
                  backup.complete         ? QStringLiteral("here")
-                 : backup.path.isEmpty() ? QStringLiteral("on the node only")
-                                         : QStringLiteral("here, not complete")});
+                 : backup.path.isEmpty() ? Text::tr("on the node only")
+                                         : Text::tr("here, not complete")});
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("folder"), folder},
@@ -87,8 +87,8 @@ void takeBackup(Session& session)
         }
         if (nodes.empty()) {
             session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                                      QStringLiteral("No such node answers"),
-                                      QStringLiteral("See: nodes")));
+                                      Text::tr("No such node answers"),
+                                      Text::tr("See: nodes")));
             return;
         }
         if (wanted.isEmpty()) { // all hold the same data; one is enough
@@ -104,7 +104,7 @@ void pruneBackups(Session& session)
     const int keep =
         session.arguments().value("--keep", QString::number(kBackupsKept)).toInt(&isNumber);
     if (!isNumber || keep < 1) {
-        session.endWith(usage(QStringLiteral("--keep needs a number of at least 1")));
+        session.endWith(usage(Text::tr("--keep needs a number of at least 1")));
         return;
     }
     withBackups(session, [&session, keep](service::ClusterService& cluster, const QString&,

@@ -143,15 +143,15 @@ void addList(const QString& path, BoardWish& wish)
     const auto listed = net::readEndpointList(*bytes);
     if (listed.empty()) {
         wish.unread.push_back(certificate::uncheckedRow(
-            {.endpoint = path}, QStringLiteral("The list names no endpoint"),
-            QStringLiteral("Write one HOST:PORT or URL on each line")));
+            {.endpoint = path}, Text::tr("The list names no endpoint"),
+            Text::tr("Write one HOST:PORT or URL on each line")));
     }
     for (const auto& [line, endpoint] : listed) {
         if (endpoint) {
             wish.request.endpoints.push_back(*endpoint);
         } else {
             wish.unread.push_back(certificate::uncheckedRow(
-                {.endpoint = QStringLiteral("%1, line %2").arg(path, QString::number(line))},
+                {.endpoint = Text::tr("%1, line %2").arg(path, QString::number(line))},
                 endpoint.error().message, endpoint.error().cure));
         }
     }
@@ -183,8 +183,8 @@ void showCertificateBoard(Session& session)
         return;
     }
     if (arguments.json() && isPiped(arguments)) {
-        session.endWith(usage(QStringLiteral("Standard output is for --json already"),
-                              QStringLiteral("Name a file instead of \"-\"")));
+        session.endWith(usage(Text::tr("Standard output is for --json already"),
+                              Text::tr("Name a file instead of \"-\"")));
         return;
     }
     service::CertificateService& certificates = session.services().certificates();
@@ -219,9 +219,9 @@ void showCertificateBoard(Session& session)
         });
         if (removed != 1) {
             return fail(ErrorKind::NotFound, QStringLiteral("unknown-ca"),
-                        QStringLiteral("\"%1\" matches %2 of your CAs")
+                        Text::tr("\"%1\" matches %2 of your CAs")
                             .arg(which, QString::number(removed)),
-                        QStringLiteral("Give the SHA-256 fingerprint of one of them"));
+                        Text::tr("Give the SHA-256 fingerprint of one of them"));
         }
         if (auto saved = certificates.setAuthorities(all); !saved) {
             return saved;
@@ -250,7 +250,7 @@ void showAuthorities(Session& session)
     if (session.arguments().json()) {
         printJson({{QStringLiteral("authorities"), certificatesJson(all, session.now())}});
     } else if (all.empty()) {
-        print(QStringLiteral("No CA has been added"));
+        print(Text::tr("No CA has been added"));
     } else {
         for (const certificate::Certificate& one : all) {
             print(identityOf(one));

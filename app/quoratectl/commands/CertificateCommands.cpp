@@ -47,7 +47,7 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     QFile input;
     if (!input.open(stdin, QIODevice::ReadOnly)) {
         return fail(ErrorKind::Storage, QStringLiteral("unreadable-file"),
-                    QStringLiteral("Standard input cannot be read"));
+                    Text::tr("Standard input cannot be read"));
     }
     QByteArray bytes;
     while (!input.atEnd() && bytes.size() <= certificate::ReadLimits::kBytesMax) {
@@ -71,8 +71,8 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     if (paths != QStringList{QStringLiteral("-")}) {
         return certificate::readFiles(paths, word);
     }
-    return *password ? fail(usage(QStringLiteral("Standard input is in use for the password"),
-                                  QStringLiteral("Write the certificates to a file first")))
+    return *password ? fail(usage(Text::tr("Standard input is in use for the password"),
+                                  Text::tr("Write the certificates to a file first")))
                      : readPasted(word);
 }
 
@@ -115,13 +115,13 @@ void showBundle(const Arguments& arguments, Bundle bundle, std::optional<int> da
         }
         for (const PrivateKey& key : bundle.keys) {
             const Certificate* owner = ownerOf(key, bundle);
-            print(QStringLiteral("Private key, %1, of %2")
+            print(Text::tr("Private key, %1, of %2")
                       .arg(key.kind,
-                           owner != nullptr ? owner->name : QStringLiteral("another certificate")));
+                           owner != nullptr ? owner->name : Text::tr("another certificate")));
         }
         printProblems(bundle.problems);
         if (!bundle.ignored.isEmpty()) {
-            print(QStringLiteral("These files hold no certificate: %1")
+            print(Text::tr("These files hold no certificate: %1")
                       .arg(bundle.ignored.join(QStringLiteral(", "))));
         }
     }
@@ -158,15 +158,15 @@ QJsonObject servedJson(const std::vector<Answer>& answers, TimePoint now)
 void printAnswer(const Answer& answer, TimePoint now)
 {
     const BoardRow& row = answer.row;
-    print(QStringLiteral("%1 serves by %2%3:")
+    print(Text::tr("%1 serves by %2%3:")
               .arg(answer.addresses.join(QStringLiteral(", ")), row.protocol,
-                   row.asksForCertificate ? QStringLiteral(", and asks for a client certificate")
+                   row.asksForCertificate ? Text::tr(", and asks for a client certificate")
                                           : QString()));
     for (const Certificate& certificate : answer.certificates) {
         printCertificate(certificate, now);
     }
     if (row.root && std::ranges::count(answer.certificates, *row.root) == 0) {
-        print(QStringLiteral("Its root on this computer is %1").arg(identityOf(*row.root)));
+        print(Text::tr("Its root on this computer is %1").arg(identityOf(*row.root)));
     }
     printProblems(row.problems);
 }
@@ -247,8 +247,8 @@ void startShow(const Arguments& arguments, TimePoint now)
 {
     Question question{now, arguments.value("--host")};
     if (arguments.has("--host") && question.host.isEmpty()) {
-        return fail(usage(QStringLiteral("--host is empty"),
-                          QStringLiteral("Name the host, or leave --host out")));
+        return fail(usage(Text::tr("--host is empty"),
+                          Text::tr("Name the host, or leave --host out")));
     }
     if (arguments.has("--host")) {
         const auto host = certificate::hostFrom(question.host);
@@ -277,7 +277,7 @@ void sayVerdict(const Verdict& verdict, const Summary& summary)
 {
     printHead(summary.text);
     for (const Certificate& certificate : verdict.chain) {
-        print(QStringLiteral("  %1, until %2, issued by %3")
+        print(Text::tr("  %1, until %2, issued by %3")
                   .arg(certificate.name, dayText(certificate.notAfter), certificate.issuerName));
     }
     printProblems(verdict.problems);

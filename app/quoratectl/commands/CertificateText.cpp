@@ -68,16 +68,16 @@ void printCertificate(const Certificate& certificate, TimePoint now)
 {
     const int left = certificate::daysUntil(certificate.notAfter, now);
     const QString rest =
-        left >= 0 ? QStringLiteral("%1 days left").arg(left) : QStringLiteral("expired");
+        left >= 0 ? Text::tr("%1 days left").arg(left) : QStringLiteral("expired");
     printHead(certificate.name);
-    print(QStringLiteral("  subject    %1").arg(certificate.subject));
-    print(QStringLiteral("  issuer     %1").arg(certificate.issuer));
+    print(Text::tr("  subject    %1").arg(certificate.subject));
+    print(Text::tr("  issuer     %1").arg(certificate.issuer));
     if (!certificate.names.isEmpty()) {
-        print(QStringLiteral("  for        %1").arg(certificate.names.join(QStringLiteral(", "))));
+        print(Text::tr("  for        %1").arg(certificate.names.join(QStringLiteral(", "))));
     }
-    print(QStringLiteral("  valid      %1 to %2 (%3)")
+    print(Text::tr("  valid      %1 to %2 (%3)")
               .arg(dayText(certificate.notBefore), dayText(certificate.notAfter), rest));
-    print(QStringLiteral("  key        %1, signed with %2")
+    print(Text::tr("  key        %1, signed with %2")
               .arg(certificate.key, certificate.signature));
     print(QStringLiteral("  SHA-256    %1").arg(net::fingerprintText(certificate.sha256)));
 }
@@ -105,7 +105,7 @@ Result<std::optional<int>> askedDays(const Arguments& arguments)
     bool isNumber = false;
     const int days = arguments.value("--days").toInt(&isNumber);
     if (!isNumber || days < 0 || days > kDaysMax) {
-        return fail(usage(QStringLiteral("--days needs a number of days")));
+        return fail(usage(Text::tr("--days needs a number of days")));
     }
     return std::optional(days);
 }

@@ -19,7 +19,7 @@ void refuseChange(Session& session, const service::Change& change, const QString
                    {QStringLiteral("sentence"), sentence},
                    {QStringLiteral("error"), toJson(error)}});
     }
-    printError(QStringLiteral("%1: refused. Nothing was sent.").arg(change.title));
+    printError(Text::tr("%1: refused. Nothing was sent.").arg(change.title));
     reportError(error);
     session.end(kRefused);
 }
@@ -29,8 +29,8 @@ bool mayChange(Session& session, const service::Change& change, bool needsName, 
 {
     const Arguments& arguments = session.arguments();
     if (needsName && arguments.value("--confirm") != name) {
-        session.endWith(usage(QStringLiteral("This cluster counts as production"),
-                              QStringLiteral("Confirm with --confirm %1").arg(name)));
+        session.endWith(usage(Text::tr("This cluster counts as production"),
+                              Text::tr("Confirm with --confirm %1").arg(name)));
         return false;
     }
     if (arguments.has("--yes")) {
@@ -38,15 +38,15 @@ bool mayChange(Session& session, const service::Change& change, bool needsName, 
     }
     if (!isTerminal()) {
         session.endWith(
-            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
+            usage(Text::tr("Cannot prompt for input here"), Text::tr("Say --yes")));
         return false;
     }
     QTextStream in(stdin);
-    print(QStringLiteral("%1? Type yes to continue:").arg(change.title));
+    print(Text::tr("%1? Type yes to continue:").arg(change.title));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }
-    print(QStringLiteral("Nothing was sent."));
+    print(Text::tr("Nothing was sent."));
     session.end(kRefused);
     return false;
 }
@@ -55,7 +55,7 @@ void followChange(Session& session, service::ClusterService& cluster)
 {
     QObject::connect(new Signals(&session), &Signals::interrupted, &session, [&cluster] {
         if (cluster.stopChange()) {
-            printError(QStringLiteral("Ends after this step"));
+            printError(Text::tr("Ends after this step"));
         }
     });
     if (session.arguments().json()) {
@@ -63,7 +63,7 @@ void followChange(Session& session, service::ClusterService& cluster)
     }
     QObject::connect(&cluster, &service::ClusterService::changeProgressed, &session,
                      [last = QString()](const service::ChangeProgress& progress) mutable {
-                         const QString line = QStringLiteral("  %1 of %2  %3: %4")
+                         const QString line = Text::tr("  %1 of %2  %3: %4")
                                                   .arg(progress.done + 1)
                                                   .arg(progress.steps)
                                                   .arg(progress.step, progress.message);
@@ -111,7 +111,7 @@ void carryOut(Session& session, service::ClusterService& cluster, const service:
                                {QStringLiteral("sentence"), preview.sentence},
                                {QStringLiteral("steps"), *done}});
                 } else {
-                    print(QStringLiteral("%1: done").arg(change.title));
+                    print(Text::tr("%1: done").arg(change.title));
                 }
                 session.end(kDone);
             });

@@ -36,7 +36,7 @@ void listClusters(Session& session)
     if (session.arguments().json()) {
         printJson({{QStringLiteral("clusters"), list}});
     } else if (rows.empty()) {
-        print(QStringLiteral("No cluster was connected yet. Use: quoratectl connect FILE"));
+        print(Text::tr("No cluster was connected yet. Use: quoratectl connect FILE"));
     } else {
         printTable({QStringLiteral("ID"), QStringLiteral("NAME"), QStringLiteral("SYSTEM"),
                     QStringLiteral("ENVIRONMENT"), QStringLiteral("NODES"), QStringLiteral("USER")},
@@ -54,7 +54,7 @@ void removeCluster(Session& session)
     } else if (!*named) {
         session.endWith(
             makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
-                      QStringLiteral("There is no cluster \"%1\" here").arg(reference)));
+                      Text::tr("There is no cluster \"%1\" here").arg(reference)));
     } else if (auto removed = session.services().clusters().remove((*named)->id); !removed) {
         session.endWith(removed.error());
     } else {
@@ -66,7 +66,7 @@ void setReadOnly(Session& session)
 {
     const QString wanted = session.arguments().positional(0);
     if (wanted != QLatin1String("on") && wanted != QLatin1String("off")) {
-        session.endWith(usage(QStringLiteral("Say on or off, not \"%1\"").arg(wanted)));
+        session.endWith(usage(Text::tr("Say on or off, not \"%1\"").arg(wanted)));
         return;
     }
     session.withCluster(
@@ -79,10 +79,10 @@ void setReadOnly(Session& session)
             if (session.arguments().json()) {
                 printJson({{QStringLiteral("cluster"), name}, {QStringLiteral("readOnly"), on}});
             } else {
-                print(on ? QStringLiteral("%1 is read-only").arg(name)
-                         : QStringLiteral("%1 may be changed").arg(name));
+                print(on ? Text::tr("%1 is read-only").arg(name)
+                         : Text::tr("%1 may be changed").arg(name));
                 if (on && session.services().runs().activeRun(cluster.status()->identity.id)) {
-                    print(QStringLiteral(
+                    print(Text::tr(
                         "Its run finishes the node that it is working on, then pauses."));
                 }
             }
@@ -97,8 +97,8 @@ Result<std::optional<Environment>> environmentIn(const QString& word)
     if (word.isEmpty() || (environment && *environment != Environment::Untagged)) {
         return environment;
     }
-    return fail(usage(QStringLiteral("\"%1\" is not an environment").arg(word),
-                      QStringLiteral("Say production, staging, test or practice")));
+    return fail(usage(Text::tr("\"%1\" is not an environment").arg(word),
+                      Text::tr("Say production, staging, test or practice")));
 }
 
 /// Explains that an untagged cluster counts as production. Empty for other clusters.
@@ -106,7 +106,7 @@ QString environmentHint(const ClusterIdentity& identity)
 {
     return identity.environment != Environment::Untagged
                ? QString()
-               : QStringLiteral("No environment is set for %1, so it counts as production. To set "
+               : Text::tr("No environment is set for %1, so it counts as production. To set "
                                 "one: quoratectl --cluster %2 cluster environment NAME")
                      .arg(identity.name, identity.id.value);
 }
@@ -158,12 +158,12 @@ void showLease(Session& session, const service::ClusterStatus& status,
                    {QStringLiteral("leaseNamespace"), place},
                    {QStringLiteral("lease"), held}});
     } else {
-        print(QStringLiteral("The maintenance lease of %1 is kept in the namespace %2; %3")
+        print(Text::tr("The maintenance lease of %1 is kept in the namespace %2; %3")
                   .arg(status.identity.name, place,
-                       lease ? QStringLiteral("%1 has held it for %2")
+                       lease ? Text::tr("%1 has held it for %2")
                                    .arg(lease->owner,
                                         toDurationText(session.now() - lease->acquiredAt))
-                             : QStringLiteral("nobody holds it")));
+                             : Text::tr("nobody holds it")));
     }
     session.end(kDone);
 }
@@ -195,7 +195,7 @@ void sayConnected(Session& session, const ClusterIdentity& identity)
                                 {QStringLiteral("name"), identity.name},
                                 {QStringLiteral("environment"), toString(identity.environment)}}}});
     } else {
-        print(QStringLiteral("Connected %1 (%2)").arg(identity.name, identity.id.value));
+        print(Text::tr("Connected %1 (%2)").arg(identity.name, identity.id.value));
         if (const QString hint = environmentHint(identity); !hint.isEmpty()) {
             print(hint);
         }

@@ -28,14 +28,14 @@ QString fingerprintOf(const QByteArray& sha256)
 void show(const EvidenceVerdict& verdict)
 {
     printHead(verdict.title);
-    print(QStringLiteral("  cluster      %1").arg(verdict.cluster));
-    print(QStringLiteral("  run          %1, %2").arg(verdict.run.value, verdict.result));
-    print(QStringLiteral("  plan         %1").arg(verdict.planHash));
-    print(QStringLiteral("  made         %1 by %2, %3")
+    print(Text::tr("  cluster      %1").arg(verdict.cluster));
+    print(Text::tr("  run          %1, %2").arg(verdict.run.value, verdict.result));
+    print(Text::tr("  plan         %1").arg(verdict.planHash));
+    print(Text::tr("  made         %1 by %2, %3")
               .arg(verdict.madeAt, verdict.madeBy, verdict.program));
     if (verdict.isSigned) {
-        print(QStringLiteral("  signed by    %1").arg(verdict.signer));
-        print(QStringLiteral("  fingerprint  %1").arg(fingerprintOf(verdict.signerSha256)));
+        print(Text::tr("  signed by    %1").arg(verdict.signer));
+        print(Text::tr("  fingerprint  %1").arg(fingerprintOf(verdict.signerSha256)));
     }
     for (const report::EvidenceCheck& check : verdict.checks) {
         print(QStringLiteral("  ") + markOf(check.state) + check.text);

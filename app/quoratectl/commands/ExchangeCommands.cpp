@@ -91,33 +91,33 @@ void printPreview(const ExchangePreview& preview, TimePoint now)
     for (const Forecast& forecast : rehearsal.places) {
         const auto& chain = forecast.now.chain;
         rows.push_back({placeText(forecast.now),
-                        chain.empty() ? QStringLiteral("no answer") : chain.front().issuerName,
+                        chain.empty() ? Text::tr("no answer") : chain.front().issuerName,
                         chain.empty() ? QString() : dayText(forecast.now.endsAt), forecast.text});
     }
-    printTable({QStringLiteral("Endpoint"), QStringLiteral("Issued now by"), QStringLiteral("Ends"),
-                QStringLiteral("With this certificate")},
+    printTable({QStringLiteral("Endpoint"), Text::tr("Issued now by"), QStringLiteral("Ends"),
+                Text::tr("With this certificate")},
                std::move(rows));
     for (const QString& user : preview.pair.usedBy) {
-        print(QStringLiteral("used by %1").arg(user));
+        print(Text::tr("used by %1").arg(user));
     }
     for (const QString& line : preview.differences) {
         print(line);
     }
     for (const QString& line : rehearsal.warnings) {
-        print(QStringLiteral("warning  %1").arg(line));
+        print(Text::tr("warning  %1").arg(line));
     }
     for (const certificate::Problem& problem : rehearsal.problems) {
         if (!(rehearsal.warnings + rehearsal.blocking).contains(problem.text)) {
-            print(QStringLiteral("note     %1").arg(problem.text));
+            print(Text::tr("note     %1").arg(problem.text));
         }
     }
     for (const QString& line : rehearsal.blocking) {
-        print(QStringLiteral("error    %1").arg(line));
+        print(Text::tr("error    %1").arg(line));
     }
     if (preview.refusal) {
-        print(QStringLiteral("refused  %1").arg(describe(*preview.refusal)));
+        print(Text::tr("refused  %1").arg(describe(*preview.refusal)));
     }
-    printHead(preview.refusal ? QStringLiteral("It cannot be applied.")
+    printHead(preview.refusal ? Text::tr("It cannot be applied.")
                               : summarize(rehearsal).text);
 }
 
@@ -133,8 +133,8 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
         if (!session.arguments().json() && site.state != SiteProgress::State::New) {
             print(QStringLiteral("  %1 %2").arg(
                 placeText(site.row), site.state == SiteProgress::State::Silent
-                                         ? QStringLiteral("does not answer")
-                                         : QStringLiteral("still serves another certificate")));
+                                         ? Text::tr("does not answer")
+                                         : Text::tr("still serves another certificate")));
         }
     }
     if (session.arguments().json()) {
@@ -158,11 +158,11 @@ void saySteps(const QStringList& steps, bool isJson)
         printJson({{QStringLiteral("steps"), QJsonArray::fromStringList(steps)}});
         return;
     }
-    printHead(QStringLiteral("This product takes a certificate only by hand"));
+    printHead(Text::tr("This product takes a certificate only by hand"));
     for (const QString& step : steps) {
         print(QStringLiteral("  - ") + step);
     }
-    print(QStringLiteral("Watching until every endpoint serves it"));
+    print(Text::tr("Watching until every endpoint serves it"));
 }
 
 void follow(Session& session, Async<ExchangeProgress> progress)
@@ -173,7 +173,7 @@ void follow(Session& session, Async<ExchangeProgress> progress)
             if (now.sites.empty() && !now.steps.isEmpty() && !now.isEnded) {
                 saySteps(now.steps, isJson);
             } else if (std::exchange(last, now.done()) != now.done() && !now.isEnded && !isJson) {
-                print(QStringLiteral("  %1 of %2 endpoints serve it")
+                print(Text::tr("  %1 of %2 endpoints serve it")
                           .arg(now.done())
                           .arg(now.sites.size()));
             }
@@ -190,15 +190,15 @@ void follow(Session& session, Async<ExchangeProgress> progress)
     }
     if (!isTerminal()) {
         session.endWith(
-            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
+            usage(Text::tr("Cannot prompt for input here"), Text::tr("Say --yes")));
         return false;
     }
     QTextStream in(stdin);
-    print(question + QStringLiteral(" Type yes to continue:"));
+    print(question + Text::tr(" Type yes to continue:"));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }
-    print(QStringLiteral("Nothing was sent."));
+    print(Text::tr("Nothing was sent."));
     session.end(kRefused);
     return false;
 }
@@ -216,7 +216,7 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
         printPreview(preview, session.now());
     }
     const QString question =
-        QStringLiteral("Apply it to %1 endpoints?").arg(preview.rehearsal.places.size());
+        Text::tr("Apply it to %1 endpoints?").arg(preview.rehearsal.places.size());
     if (preview.isByHand || hasConsent(session, question)) {
         follow(session, session.services().exchanges().apply(wish));
     }
@@ -248,7 +248,7 @@ void checkCertificate(Session& session)
         session.arguments().json() ? printJson(previewJson(preview, session.now()))
                                    : printPreview(preview, session.now());
         if (!session.arguments().json()) {
-            print(QStringLiteral("Nothing was changed."));
+            print(Text::tr("Nothing was changed."));
         }
         session.end(!preview.rehearsal.isGood() || preview.refusal ? kRefused
                     : summarize(preview.rehearsal).isComplete()    ? kDone
@@ -273,12 +273,12 @@ void restoreCertificate(Session& session)
             session.services().exchanges().previewRestore(id, pair, folder),
             [&session, id, pair, folder](const service::RestorePreview& target) {
                 if (!session.arguments().json()) {
-                    print(QStringLiteral("The rollback installs %1.").arg(target.identity));
+                    print(Text::tr("The rollback installs %1.").arg(target.identity));
                     for (const QString& line : target.warnings) {
-                        print(QStringLiteral("warning  %1").arg(line));
+                        print(Text::tr("warning  %1").arg(line));
                     }
                 }
-                if (hasConsent(session, QStringLiteral("Restore %1?").arg(target.identity))) {
+                if (hasConsent(session, Text::tr("Restore %1?").arg(target.identity))) {
                     follow(session,
                            session.services().exchanges().goBack(id, pair, folder, target.sha256));
                 }

@@ -6,7 +6,7 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 #include <QTimer>
 
@@ -30,17 +30,17 @@ Error notTakenUp(const RunId& id)
 {
     return makeError(
         ErrorKind::Timeout, QStringLiteral("not-taken-up"),
-        QStringLiteral("The program executing run %1 did not pick up the command; it was withdrawn")
+        Text::tr("The program executing run %1 did not pick up the command; it was withdrawn")
             .arg(id.value),
-        QStringLiteral("Use that program, or end it and repeat the command"));
+        Text::tr("Use that program, or end it and repeat the command"));
 }
 
 /// The command is no longer pending, but it had no effect.
 Error withoutEffect(const RunId& id)
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("not-taken-up"),
-                     QStringLiteral("Run %1 stands as it did before the command").arg(id.value),
-                     QStringLiteral("quoratectl run show shows what is possible"));
+                     Text::tr("Run %1 stands as it did before the command").arg(id.value),
+                     Text::tr("quoratectl run show shows what is possible"));
 }
 
 /// Withdraws the command. Returns true if the program driving the run had not picked it up yet.
@@ -147,8 +147,8 @@ private:
                       .arg(view.stepNumber)
                       .arg(view.steps.size())
                       .arg(step->node ? step->node->value : QStringLiteral("cluster"),
-                           shownText(step->title), shownWord(run::toString(step->state)),
-                           shownText(step->result.isEmpty() ? step->waitingFor : step->result)));
+                           visibleText(step->title), shownWord(run::toString(step->state)),
+                           visibleText(step->result.isEmpty() ? step->waitingFor : step->result)));
         } else {
             print(view.sentence);
         }
@@ -218,14 +218,14 @@ private:
                        != view.offers.end();
             };
             if (offers(run::RunCommand::RetryStep) && !offers(run::RunCommand::Resume)) {
-                print(QStringLiteral("To run the step again: quoratectl run retry %1")
+                print(Text::tr("To run the step again: quoratectl run retry %1")
                           .arg(view.id.value));
             } else if (!run::isEnded(view.phase)) {
-                print(QStringLiteral("To continue: quoratectl run resume %1").arg(view.id.value));
+                print(Text::tr("To continue: quoratectl run resume %1").arg(view.id.value));
             }
             if (offers(run::RunCommand::RetryStep) && offers(run::RunCommand::ConfirmDone)) {
                 print(
-                    QStringLiteral("If it was done: quoratectl run confirm %1").arg(view.id.value));
+                    Text::tr("If it was done: quoratectl run confirm %1").arg(view.id.value));
             }
         }
         m_session.end(code);
@@ -236,7 +236,7 @@ private:
         const service::RunViewPtr view = m_session.services().runs().view(m_id);
         if (m_interrupted || !view) {
             printError(
-                QStringLiteral("Left run %1 where it is. To continue: quoratectl run resume %1")
+                Text::tr("Left run %1 where it is. To continue: quoratectl run resume %1")
                     .arg(m_id.value));
             if (json() && view) {
                 QJsonObject line = summaryOf(*view);
@@ -253,9 +253,9 @@ private:
         m_interrupted = true;
         auto asked = m_session.services().runs().command(m_id, run::RunCommand::Pause);
         printError(
-            asked ? QStringLiteral("Pausing once the current step has finished and its node is "
+            asked ? Text::tr("Pausing once the current step has finished and its node is "
                                    "back. Press Ctrl-C again to exit now; the run can be resumed.")
-                  : QStringLiteral("It cannot pause now (%1). Press Ctrl-C again to exit now; the "
+                  : Text::tr("It cannot pause now (%1). Press Ctrl-C again to exit now; the "
                                    "run can be resumed.")
                         .arg(asked.error().message));
     }
@@ -305,7 +305,7 @@ private:
             line[QStringLiteral("result")] = QStringLiteral("taken");
             printJson(line);
         } else {
-            print(QStringLiteral("The program executing run %1 has accepted it: %2")
+            print(Text::tr("The program executing run %1 has accepted it: %2")
                       .arg(m_id.value, view->sentence));
         }
         m_session.end(kDone);

@@ -14,16 +14,16 @@ QString verdictOf(const Observation& observation)
 {
     const NodeSelf& self = observation.self;
     QStringList parts{self.state == NodeState::Ready
-                          ? QStringLiteral("%1 is ready").arg(self.name)
-                          : QStringLiteral("%1 is not ready").arg(self.name)};
+                          ? Text::tr("%1 is ready").arg(self.name)
+                          : Text::tr("%1 is not ready").arg(self.name)};
     if (!self.version.isNull()) {
-        parts.append(QStringLiteral("it runs version %1").arg(self.version.toString()));
+        parts.append(Text::tr("it runs version %1").arg(self.version.toString()));
     }
     if (self.leader) {
-        parts.append(QStringLiteral("it is the leader"));
+        parts.append(Text::tr("it is the leader"));
     }
     if (!self.roles.isEmpty()) {
-        parts.append(QStringLiteral("its roles are %1").arg(self.roles.join(QStringLiteral(", "))));
+        parts.append(Text::tr("its roles are %1").arg(self.roles.join(QStringLiteral(", "))));
     }
     std::ranges::transform(self.conditions, std::back_inserter(parts), &Condition::text);
     return parts.join(QStringLiteral("; "));
@@ -34,14 +34,14 @@ void printTrial(const platform::Trial& trial)
     for (auto it = trial.answers.begin(); it != trial.answers.end(); ++it) {
         const QJsonValue answer = *it;
         if (answer[QLatin1String("ok")].isUndefined()) { // from the platform that `observe` names
-            printHead(QStringLiteral("Answer %1").arg(it.key()));
+            printHead(Text::tr("Answer %1").arg(it.key()));
             printLines(QString::fromUtf8(QJsonDocument(answer.toObject()).toJson()).trimmed());
             continue;
         }
         const QJsonValue status = answer[QLatin1String("status")];
         printHead(status.isNull()
-                      ? QStringLiteral("Answer %1: no response").arg(it.key())
-                      : QStringLiteral("Answer %1: status %2").arg(it.key()).arg(status.toInt()));
+                      ? Text::tr("Answer %1: no response").arg(it.key())
+                      : Text::tr("Answer %1: status %2").arg(it.key()).arg(status.toInt()));
         for (const char* part : {"text", "error"}) {
             if (const QString text = answer[QLatin1String(part)].toString().trimmed();
                 !text.isEmpty()) {
@@ -50,7 +50,7 @@ void printTrial(const platform::Trial& trial)
         }
     }
     if (!trial.output.isEmpty()) {
-        printHead(QStringLiteral("Result of jq"));
+        printHead(Text::tr("Result of jq"));
         printLines(QString::fromUtf8(QJsonDocument(trial.output).toJson()).trimmed());
     }
     printHead(QStringLiteral("Verdict"));
@@ -130,14 +130,14 @@ private:
         } else {
             printTrial(trial);
             if (sessions && *sessions) {
-                print(QStringLiteral("Active sessions: %1").arg((*sessions)->size()));
+                print(Text::tr("Active sessions: %1").arg((*sessions)->size()));
             }
             if (!median.isNull()) {
-                print(QStringLiteral("Median poll time: %1 ms").arg(median.toInteger()));
+                print(Text::tr("Median poll time: %1 ms").arg(median.toInteger()));
             }
         }
         if (sessions && !*sessions) {
-            printError(QStringLiteral("The active sessions cannot be read: %1")
+            printError(Text::tr("The active sessions cannot be read: %1")
                            .arg(sessions->error().message));
         }
         m_session.end(isReady ? kDone : kRefused);

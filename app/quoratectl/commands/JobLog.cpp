@@ -3,7 +3,7 @@
 
 #include "app/quoratectl/Output.h"
 #include "core/base/Text.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 namespace quorate::ctl {
 
@@ -25,10 +25,10 @@ void JobLog::print(const run::RunView& view)
                            .arg(*m_next + 1)
                            .arg(view.steps.size())
                            .arg(step.node ? step.node->value : QStringLiteral("cluster"),
-                                shownText(step.title),
+                                visibleText(step.title),
                                 detail.isEmpty() || detail == QLatin1String("done")
                                     ? state
-                                    : state + u' ' + u'(' + shownText(detail) + u')'));
+                                    : state + u' ' + u'(' + visibleText(detail) + u')'));
         };
         if (!step.endedAt) {
             const bool hasBegun = step.attempts > 0 || step.state == StepState::Waiting

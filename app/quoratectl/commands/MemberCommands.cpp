@@ -94,8 +94,8 @@ void change(Session& session, const QString& leaving, const QString& joining)
             const QString how = isNew ? howToBringOne(cluster) : QString();
             session.endWith(makeError(
                 ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                QStringLiteral("There is no such node: %1").arg(isNew ? joining : leaving),
-                how.isEmpty() ? QStringLiteral("See: member list") : how));
+                Text::tr("There is no such node: %1").arg(isNew ? joining : leaving),
+                how.isEmpty() ? Text::tr("See: member list") : how));
             return;
         }
         const auto forecast = service::forecastOf(wish, *status);
@@ -133,12 +133,12 @@ void listMembers(Session& session)
                             {QStringLiteral("version"), each.version.toString()},
                             {QStringLiteral("ready"), each.ready},
                             {QStringLiteral("sameProducts"), each.sameProducts.value_or(false)}});
-            rows.push_back({each.name, QStringLiteral("could join"),
-                            each.ready ? QStringLiteral("ready") : QStringLiteral("not ready"),
-                            each.learns ? QStringLiteral("learner, does not vote yet")
+            rows.push_back({each.name, Text::tr("could join"),
+                            each.ready ? QStringLiteral("ready") : Text::tr("not ready"),
+                            each.learns ? Text::tr("learner, does not vote yet")
                             : each.sameProducts.value_or(false)
                                 ? QString()
-                                : QStringLiteral("other products")});
+                                : Text::tr("other products")});
         }
         if (session.arguments().json()) {
             printJson(
@@ -148,7 +148,7 @@ void listMembers(Session& session)
                         QStringLiteral("NOTE")},
                        rows);
             if (const QString how = howToBringOne(cluster); found.empty() && !how.isEmpty()) {
-                print(QStringLiteral("A new node: ") + how);
+                print(Text::tr("A new node: ") + how);
             }
         }
         session.end(kDone);

@@ -41,20 +41,20 @@ constexpr auto kUsageFile = "usage.db";
                                         {QStringLiteral("mdy"), metering::MonthFirst}};
     const auto order = orders.constFind(arguments.value("--dates"));
     if (order == orders.constEnd()) {
-        return fail(usage(QStringLiteral("--dates is ymd, dmy or mdy")));
+        return fail(usage(Text::tr("--dates is ymd, dmy or mdy")));
     }
     options.dates = *order;
     for (const QString& column : arguments.values("--column")) {
         const qsizetype equals = column.indexOf(QLatin1Char('='));
         if (equals < 1) {
-            return fail(usage(QStringLiteral("--column is written like start=Begin")));
+            return fail(usage(Text::tr("--column is written like start=Begin")));
         }
         options.columns.emplace_back(column.left(equals), column.mid(equals + 1));
     }
     if (arguments.has("--date")) {
         const QDate date = QDate::fromString(arguments.value("--date"), Qt::ISODate);
         if (!date.isValid()) {
-            return fail(usage(QStringLiteral("--date is written like 2024-03-15")));
+            return fail(usage(Text::tr("--date is written like 2024-03-15")));
         }
         options.firstDay = QDate(1970, 1, 1).daysTo(date);
     }
@@ -88,25 +88,25 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
              {QStringLiteral("notes"), QJsonArray::fromStringList(reading.notes)}});
         return;
     }
-    printHead(QStringLiteral("%1 added").arg(all.added),
-              QStringLiteral(", %1 known already, %2 ended since, %3 not readable; %4 rows of a %5")
+    printHead(Text::tr("%1 added").arg(all.added),
+              Text::tr(", %1 known already, %2 ended since, %3 not readable; %4 rows of a %5")
                   .arg(all.known)
                   .arg(all.ended)
                   .arg(reading.unreadable)
                   .arg(reading.rows)
                   .arg(reading.kind));
     if (added.late > 0) {
-        print(QStringLiteral("  %1 are older than what is kept and were left out (meter keep)")
+        print(Text::tr("  %1 are older than what is kept and were left out (meter keep)")
                   .arg(added.late));
     }
     for (const QString& note : reading.notes) {
         print(QStringLiteral("  ") + note);
     }
     for (const metering::Trouble& trouble : reading.troubles) {
-        printError(QStringLiteral("  line %1: %2").arg(trouble.line).arg(trouble.text));
+        printError(Text::tr("  line %1: %2").arg(trouble.line).arg(trouble.text));
     }
     if (reading.unreadable > qint64(reading.troubles.size())) {
-        printError(QStringLiteral("  and %1 more")
+        printError(Text::tr("  and %1 more")
                        .arg(reading.unreadable - qint64(reading.troubles.size())));
     }
 }
@@ -149,8 +149,8 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         for (const QString& key : keys) {
             shown.append(QLatin1Char('"') + names.shownPool(key) + QLatin1Char('"'));
         }
-        return fail(usage(QStringLiteral("There are %1 pools called %2").arg(keys.size()).arg(name),
-                          QStringLiteral("Name one: %1").arg(shown.join(QStringLiteral(", ")))));
+        return fail(usage(Text::tr("There are %1 pools called %2").arg(keys.size()).arg(name),
+                          Text::tr("Name one: %1").arg(shown.join(QStringLiteral(", ")))));
     }
     return keys.value(0, name);
 }
@@ -167,7 +167,7 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         const int licences = arguments.value("--licences").toInt(&isNumber);
         const auto since = timeOption(arguments, "--from", zone, Edge::Begin);
         if (!isNumber || licences < 1 || arguments.positional(0).isEmpty()) {
-            return fail(usage(QStringLiteral("Name a pool, and its number with --licences")));
+            return fail(usage(Text::tr("Name a pool, and its number with --licences")));
         }
         if (!since) {
             return fail(since.error());
@@ -200,13 +200,13 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
         bool isNumber = false;
         const int days = asked.toInt(&isNumber);
         if (!isNumber || days < 0) {
-            return fail(usage(QStringLiteral("Give a number of days; 0 keeps all for ever")));
+            return fail(usage(Text::tr("Give a number of days; 0 keeps all for ever")));
         }
         if (days > 0 && !arguments.has("--yes")) {
-            return fail(usage(QStringLiteral("Sessions and denials older than %1 days would be "
+            return fail(usage(Text::tr("Sessions and denials older than %1 days would be "
                                              "deleted; only sums for each hour are left of them")
                                   .arg(days),
-                              QStringLiteral("Say --yes")));
+                              Text::tr("Say --yes")));
         }
         if (auto set = store.setKeptDays(days); !set) {
             return fail(std::move(set).error());
@@ -226,8 +226,8 @@ void sayImport(const Arguments& arguments, const store::ImportedFile& file)
                    {QStringLiteral("denials"), deleted->denials}});
         return kDone;
     }
-    print(*days == 0 ? QStringLiteral("Single sessions are kept for ever")
-                     : QStringLiteral("Single sessions are kept for %1 days").arg(*days));
+    print(*days == 0 ? Text::tr("Single sessions are kept for ever")
+                     : Text::tr("Single sessions are kept for %1 days").arg(*days));
     if (deleted->until != 0) {
         print(report::deletedText(*deleted, zone));
     }

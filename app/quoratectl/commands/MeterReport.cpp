@@ -63,8 +63,8 @@ private:
     {
         return makeError(
             ErrorKind::Storage, QStringLiteral("cannot-write"),
-            QStringLiteral("%1 cannot be written: %2").arg(m_file.fileName(), m_file.errorString()),
-            QStringLiteral("Check the folder and its free space"));
+            Text::tr("%1 cannot be written: %2").arg(m_file.fileName(), m_file.errorString()),
+            Text::tr("Check the folder and its free space"));
     }
     QSaveFile m_file;
 };
@@ -109,7 +109,7 @@ void writeText(const report::Cover& cover, const std::vector<Sheet>& sheets, con
         }
         printTable(sheet.heads, std::move(rows), false);
         if (sheet.count > kRowsShown) {
-            print(QStringLiteral("… and %1 more; --csv and --json show all")
+            print(Text::tr("… and %1 more; --csv and --json show all")
                       .arg(sheet.count - kRowsShown));
         }
     }
@@ -151,8 +151,8 @@ void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Se
         }
         if (equals < 1 || field < 0) {
             return fail(
-                usage(QStringLiteral("--where %1 names nothing that sessions have").arg(condition),
-                      QStringLiteral("Write it like product=NAME")));
+                usage(Text::tr("--where %1 names nothing that sessions have").arg(condition),
+                      Text::tr("Write it like product=NAME")));
         }
         const QString value = condition.mid(equals + 1);
         const QStringList pools =
@@ -172,7 +172,7 @@ void choosePoolsOf(const QStringList& clusters, const metering::Names& names, Se
     const int minutes =
         arguments.has("--within") ? arguments.value("--within").toInt(&isNumber) : 10;
     if (!isNumber || minutes < 0 || minutes > kMinutesMax) {
-        return fail(usage(QStringLiteral("--within needs a number of minutes")));
+        return fail(usage(Text::tr("--within needs a number of minutes")));
     }
     return minutes * qint64(60'000);
 }
@@ -193,7 +193,7 @@ sheetsOf(const Arguments& arguments, const report::UsageReport& asked, const Usa
     };
     if (command == QLatin1String("meter sessions") && !by.isEmpty()) {
         const int field = asked.usage.names().fieldCalled(by);
-        put(field < 0 ? fail(usage(QStringLiteral("Sessions have no \"%1\"").arg(by)))
+        put(field < 0 ? fail(usage(Text::tr("Sessions have no \"%1\"").arg(by)))
                       : activitySheet(asked, field));
     } else if (command == QLatin1String("meter sessions")) {
         put(sessionsSheet(asked, arguments.has("--open")));
@@ -270,9 +270,9 @@ Result<std::optional<qint64>> timeOption(const Arguments& arguments, const char*
     metering::TimeReader reader(zone, metering::YearFirst);
     const auto time = reader.read(text);
     if (!written || !time || !written->isSure) {
-        return fail(usage(QStringLiteral("%1 %2 is not a time")
+        return fail(usage(Text::tr("%1 %2 is not a time")
                               .arg(QLatin1String(option), arguments.value(option)),
-                          QStringLiteral("Write it like 2024-03-31 or 2024-03-31T18:00")));
+                          Text::tr("Write it like 2024-03-31 or 2024-03-31T18:00")));
     }
     const bool isDay = written->clock < 0 && !written->utc && !written->local;
     return edge == Edge::End && isDay ? zone.bounds(metering::Period::Day, *time, *time)[1] : *time;
@@ -282,7 +282,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
                         const std::vector<Sheet>& sheets, const Zone& zone, const QJsonObject& more)
 {
     if (int(arguments.json()) + int(arguments.has("--csv")) + int(arguments.has("--pdf")) > 1) {
-        return fail(usage(QStringLiteral("Choose one of --json, --csv and --pdf")));
+        return fail(usage(Text::tr("Choose one of --json, --csv and --pdf")));
     }
     Sink sink;
     if (auto opened = sink.open(arguments); !opened) {
@@ -290,8 +290,8 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
     }
     if (arguments.has("--pdf")) {
         if (arguments.outputFile().isEmpty() && isTerminal()) {
-            return fail(usage(QStringLiteral("A terminal cannot display a PDF"),
-                              QStringLiteral("Name a file with -o")));
+            return fail(usage(Text::tr("A terminal cannot display a PDF"),
+                              Text::tr("Name a file with -o")));
         }
         const auto pdf = report::toPdf(cover, sheets, zone);
         if (!pdf) {
@@ -308,7 +308,7 @@ Result<int> writeSheets(const Arguments& arguments, const report::Cover& cover,
     } else if (arguments.json()) {
         writeJson(sink, sheets, more);
     } else if (!arguments.outputFile().isEmpty()) {
-        return fail(usage(QStringLiteral("-o needs --json, --csv or --pdf")));
+        return fail(usage(Text::tr("-o needs --json, --csv or --pdf")));
     } else {
         writeText(cover, sheets, zone);
     }

@@ -21,7 +21,7 @@ void sayRefused(Session& session, const QString& title, const QString& sentence,
                    {QStringLiteral("sentence"), sentence},
                    {QStringLiteral("error"), toJson(error)}});
     }
-    printError(QStringLiteral("%1: refused. Nothing was sent.").arg(title));
+    printError(Text::tr("%1: refused. Nothing was sent.").arg(title));
     reportError(error);
     session.end(kRefused);
 }
@@ -32,14 +32,14 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
 {
     const Arguments& arguments = session.arguments();
     if (preview.needsTypedName && arguments.value("--confirm") != nodeName) {
-        const QString cure = QStringLiteral("Confirm with --confirm %1").arg(nodeName);
+        const QString cure = Text::tr("Confirm with --confirm %1").arg(nodeName);
         session.endWith(
             environment == Environment::Production
-                ? usage(QStringLiteral("This cluster is in production"), cure)
-                : usage(QStringLiteral("Nobody has said what this cluster is for, so it counts as "
+                ? usage(Text::tr("This cluster is in production"), cure)
+                : usage(Text::tr("Nobody has said what this cluster is for, so it counts as "
                                        "production"),
                         cure
-                            + QStringLiteral(", or say what it is for: quoratectl cluster "
+                            + Text::tr(", or say what it is for: quoratectl cluster "
                                              "environment NAME")));
         return false;
     }
@@ -48,15 +48,15 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
     }
     if (!isTerminal()) {
         session.endWith(
-            usage(QStringLiteral("Cannot prompt for input here"), QStringLiteral("Say --yes")));
+            usage(Text::tr("Cannot prompt for input here"), Text::tr("Say --yes")));
         return false;
     }
     QTextStream in(stdin);
-    print(QStringLiteral("%1? Type yes to continue:").arg(preview.title));
+    print(Text::tr("%1? Type yes to continue:").arg(preview.title));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }
-    print(QStringLiteral("Nothing was sent."));
+    print(Text::tr("Nothing was sent."));
     session.end(kRefused);
     return false;
 }
@@ -103,7 +103,7 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
                                {QStringLiteral("sentence"), preview.gate.sentence},
                                {QStringLiteral("operation"), status->id.value}});
                 } else {
-                    print(QStringLiteral("%1: done").arg(preview.title));
+                    print(Text::tr("%1: done").arg(preview.title));
                 }
                 session.end(kDone);
             });
@@ -161,7 +161,7 @@ void drainNode(Session& session)
         bool isNumber = false;
         const int seconds = arguments.value(option).toInt(&isNumber);
         if (!isNumber || seconds < 0 || seconds > kDaySeconds) {
-            session.endWith(usage(QStringLiteral("%1 needs a number of seconds, 0 to %2")
+            session.endWith(usage(Text::tr("%1 needs a number of seconds, 0 to %2")
                                       .arg(QLatin1String(option))
                                       .arg(kDaySeconds)));
             return;

@@ -18,17 +18,17 @@ void showPackage(Session& session, const Package& package)
         from.append(range.toString());
     }
     printHead(package.id().value, QStringLiteral(" · ") + displayName(package.manifest.system));
-    print(QStringLiteral("  version    %1").arg(package.manifest.version.toString()));
+    print(Text::tr("  version    %1").arg(package.manifest.version.toString()));
     if (package.files.empty()) {
-        print(QStringLiteral("  for        %1").arg(from.join(QStringLiteral(", "))));
+        print(Text::tr("  for        %1").arg(from.join(QStringLiteral(", "))));
     }
     for (const VendorFile& file : package.files) {
-        print(QStringLiteral("  file       %1").arg(file.name));
+        print(Text::tr("  file       %1").arg(file.name));
     }
-    print(QStringLiteral("  size       %1").arg(toBytesText(package.sizeBytes)));
+    print(Text::tr("  size       %1").arg(toBytesText(package.sizeBytes)));
     print(QStringLiteral("  SHA-256    %1").arg(QString::fromLatin1(package.sha256.toHex())));
-    print((package.files.empty() ? QStringLiteral("  signed by  %1")
-                                 : QStringLiteral("  proof      %1"))
+    print((package.files.empty() ? Text::tr("  signed by  %1")
+                                 : Text::tr("  proof      %1"))
               .arg(package.signedBy));
 }
 
@@ -42,7 +42,7 @@ platform::StagingListener progressPrinter()
         int& last = (*shown)[progress.node];
         if (tenth > last) {
             last = tenth;
-            printError(QStringLiteral("  %1: %2 of %3, %4/s")
+            printError(Text::tr("  %1: %2 of %3, %4/s")
                            .arg(progress.node.value, toBytesText(progress.bytesDone),
                                 toBytesText(progress.bytesTotal),
                                 toBytesText(static_cast<qint64>(progress.bytesPerSecond))));
@@ -59,8 +59,8 @@ void showStaged(Session& session, const Package& package, const std::vector<Stag
         }
         printJson({{QStringLiteral("package"), toJson(package)}, {QStringLiteral("staged"), list}});
     } else {
-        print((staged.size() == 1 ? QStringLiteral("%1 is on %2 node and verified there")
-                                  : QStringLiteral("%1 is on %2 nodes and verified there"))
+        print((staged.size() == 1 ? Text::tr("%1 is on %2 node and verified there")
+                                  : Text::tr("%1 is on %2 nodes and verified there"))
                   .arg(package.id().value)
                   .arg(staged.size()));
     }

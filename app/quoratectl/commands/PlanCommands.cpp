@@ -23,10 +23,10 @@ Result<std::map<QString, QString>> parametersOf(const Arguments& arguments)
     for (const QString& given : arguments.values("--param")) {
         const qsizetype equals = given.indexOf(QLatin1Char('='));
         if (equals < 1) {
-            return fail(usage(QStringLiteral("--param needs NAME=VALUE, not \"%1\"").arg(given)));
+            return fail(usage(Text::tr("--param needs NAME=VALUE, not \"%1\"").arg(given)));
         }
         if (!parameters.try_emplace(given.left(equals), given.mid(equals + 1)).second) {
-            return fail(usage(QStringLiteral("--param %1 is given twice").arg(given.left(equals))));
+            return fail(usage(Text::tr("--param %1 is given twice").arg(given.left(equals))));
         }
     }
     return parameters;
@@ -39,7 +39,7 @@ Result<int> reserveOf(const Arguments& arguments)
     const int reserve = text.toInt(&isNumber);
     if (!isNumber || reserve < 0) {
         return fail(
-            usage(QStringLiteral("--reserve needs a number of voters, not \"%1\"").arg(text)));
+            usage(Text::tr("--reserve needs a number of voters, not \"%1\"").arg(text)));
     }
     return reserve;
 }
@@ -70,13 +70,13 @@ void writePlan(Session& session, const procedure::Plan& plan)
     } else if (path.isEmpty()) {
         printLines(QString::fromUtf8(text).trimmed());
     } else {
-        print(QStringLiteral("%1: %2 steps, about %3, hash %4")
+        print(Text::tr("%1: %2 steps, about %3, hash %4")
                   .arg(path)
                   .arg(plan.steps.size())
                   .arg(toDurationText(plan.expectedDuration()), procedure::planHash(plan)));
         for (const procedure::PlanWarning& warning : plan.warnings) {
-            print((warning.severity == Severity::Info ? QStringLiteral("  note %1: %2")
-                                                      : QStringLiteral("  warning %1: %2"))
+            print((warning.severity == Severity::Info ? Text::tr("  note %1: %2")
+                                                      : Text::tr("  warning %1: %2"))
                       .arg(warning.id, warning.text));
         }
     }
@@ -92,9 +92,9 @@ Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const c
     const QString text = arguments.value(option).trimmed();
     const QDateTime at = QDateTime::fromString(text, Qt::ISODate);
     if (!at.isValid() || !text.contains(u':')) {
-        return fail(usage(QStringLiteral("%1 needs a date and a time, not \"%2\"")
+        return fail(usage(Text::tr("%1 needs a date and a time, not \"%2\"")
                               .arg(QLatin1String(option), text),
-                          QStringLiteral("Write it like \"2027-03-31 22:00\" for local time, or "
+                          Text::tr("Write it like \"2027-03-31 22:00\" for local time, or "
                                          "2027-03-31T22:00Z for UTC")));
     }
     return TimePoint(Millis(at.toMSecsSinceEpoch()));
@@ -235,7 +235,7 @@ void showSummary(Session& session, const simulate::Summary& summary)
     } else {
         print(summary.sentence);
         print(
-            QStringLiteral(
+            Text::tr(
                 "%1 succeeded, %2 waited for a person, %3 failed; about %4, nine of ten within %5")
                 .arg(summary.succeeded)
                 .arg(summary.waitedForPerson)
@@ -310,7 +310,7 @@ void listProcedures(Session& session)
 void makePlan(Session& session)
 {
     if (!session.arguments().has("--procedure")) {
-        session.endWith(usage(QStringLiteral("plan needs --procedure ID")));
+        session.endWith(usage(Text::tr("plan needs --procedure ID")));
         return;
     }
     withPlanRequest(session, [&session](const service::PlanRequest& request) {
@@ -336,7 +336,7 @@ void simulatePlan(Session& session)
         session.arguments().value("--seed", QString::number(options.seed)).toULongLong(&seedGood);
     if (!runsGood || !seedGood || options.runs < 1) {
         session.endWith(
-            usage(QStringLiteral("--runs and --seed are whole numbers, --runs at least 1")));
+            usage(Text::tr("--runs and --seed are whole numbers, --runs at least 1")));
         return;
     }
     session.whenReady<simulate::Summary>(

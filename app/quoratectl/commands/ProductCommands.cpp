@@ -79,13 +79,13 @@ void sayMatrix(const product::Matrix& matrix, const QStringList& unseen)
     printTable(head, rows);
     const QStringList odd = matrix.oddNodes();
     if (!unseen.isEmpty()) {
-        print(QStringLiteral("? What %1 has is not known").arg(unseen.join(QStringLiteral(", "))));
+        print(Text::tr("? What %1 has is not known").arg(unseen.join(QStringLiteral(", "))));
     }
     if (odd.isEmpty() && !unseen.isEmpty()) {
         return;
     }
-    print(odd.isEmpty() ? QStringLiteral("All nodes are alike.")
-                        : QStringLiteral("Not like the others: %1. See: product parity")
+    print(odd.isEmpty() ? Text::tr("All nodes are alike.")
+                        : Text::tr("Not like the others: %1. See: product parity")
                               .arg(odd.join(QStringLiteral(", "))));
 }
 
@@ -167,13 +167,13 @@ void sayParity(const product::Parity& parity)
         print(QStringLiteral("≠ ") + difference);
     }
     for (const QString& node : parity.unseen) {
-        print(QStringLiteral("? What %1 has is not known").arg(node));
+        print(Text::tr("? What %1 has is not known").arg(node));
     }
     for (const product::Mend& mend : parity.mends) {
         print(QStringLiteral("→ ") + mend.text);
     }
     if (parity.isAlike()) {
-        print(QStringLiteral("All nodes are alike."));
+        print(Text::tr("All nodes are alike."));
     }
 }
 
@@ -210,7 +210,7 @@ void addProducts(Session& session)
             session.end(choice.refusal.isEmpty() ? kDone : kRefused);
         } else if (!choice.refusal.isEmpty()) {
             session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("activation-refused"),
-                                      choice.refusal, QStringLiteral("Nothing was sent")));
+                                      choice.refusal, Text::tr("Nothing was sent")));
         } else {
             carryOut(session, cluster, service::installActivations(choice, *status));
         }
@@ -242,8 +242,8 @@ void removeProduct(Session& session)
         const service::Change change = service::removeActivations(from, {file}, keepIn);
         if (change.steps.empty()) {
             session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("activation-unknown"),
-                                      QStringLiteral("No such node has %1").arg(file),
-                                      QStringLiteral("See: product list --json")));
+                                      Text::tr("No such node has %1").arg(file),
+                                      Text::tr("See: product list --json")));
         } else {
             carryOut(session, cluster, change);
         }
@@ -299,7 +299,7 @@ void showLicences(Session& session, const product::LicenceList& list)
         printJson({{QStringLiteral("licences"), items},
                    {QStringLiteral("problems"), QJsonArray::fromStringList(list.problems)}});
     } else if (rows.empty()) {
-        print(QStringLiteral("No node reports a licence."));
+        print(Text::tr("No node reports a licence."));
     } else {
         printTable({QStringLiteral("LICENCE"), QStringLiteral("STATE"), QStringLiteral("EXPIRES"),
                     QStringLiteral("COUNT"), QStringLiteral("NODES"), QStringLiteral("NOTE")},

@@ -63,7 +63,7 @@ Result<product::PropertyEdits> editsFrom(const Arguments& arguments)
     for (const QString& text : arguments.positionals().mid(1)) {
         const qsizetype at = text.indexOf(QLatin1Char('='));
         if (at <= 0) {
-            return fail(usage(QStringLiteral("\"%1\" is not KEY=VALUE").arg(text)));
+            return fail(usage(Text::tr("\"%1\" is not KEY=VALUE").arg(text)));
         }
         edits[text.left(at)] = text.mid(at + 1);
     }
@@ -83,9 +83,9 @@ Result<product::PropertySet> setNamed(const Sets& sets, const QString& name)
         choices.append(set.id);
     }
     return fail(
-        usage(sets.empty() ? QStringLiteral("This service has no properties")
-                           : QStringLiteral("Say which properties are meant"),
-              QStringLiteral("--set is one of: %1").arg(choices.join(QStringLiteral(", ")))));
+        usage(sets.empty() ? Text::tr("This service has no properties")
+                           : Text::tr("Say which properties are meant"),
+              Text::tr("--set is one of: %1").arg(choices.join(QStringLiteral(", ")))));
 }
 
 QString firstProblem(const product::PropertySet& set,
@@ -121,7 +121,7 @@ void tryChange(Session& session, service::ClusterService& cluster, const product
                            {QStringLiteral("properties"), setJson(after)}});
             } else {
                 printLines(product::diffText(changes));
-                print(QStringLiteral("The cluster would accept it. Nothing was changed."));
+                print(Text::tr("The cluster would accept it. Nothing was changed."));
             }
             session.end(kDone);
         });
@@ -138,12 +138,12 @@ void showProperties(Session& session)
             }
             printHead(set.title, set.id == QLatin1String("properties")
                                      ? QString()
-                                     : QStringLiteral("  --set \"%1\"").arg(set.id));
+                                     : Text::tr("  --set \"%1\"").arg(set.id));
             std::vector<QStringList> rows;
             for (const product::Property& each : set.properties) {
                 rows.push_back({each.key,
                                 product::isSecret(each.key, each.value)
-                                    ? QStringLiteral("(not shown)")
+                                    ? Text::tr("(not shown)")
                                     : each.value,
                                 each.description});
             }
@@ -175,7 +175,7 @@ void setProperties(Session& session)
         if (!problem.isEmpty() || changes.empty()) {
             session.endWith(changes.empty()
                                 ? makeError(ErrorKind::Validation, QStringLiteral("no-change"),
-                                            QStringLiteral("It is set like that already"))
+                                            Text::tr("It is set like that already"))
                                 : makeError(ErrorKind::Validation,
                                             QStringLiteral("property-invalid"), problem));
             return;
@@ -199,8 +199,8 @@ void redeployService(Session& session)
             const auto change = service::redeployService(service, *status);
             if (change.steps.empty()) {
                 session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("service-unknown"),
-                                          QStringLiteral("No node runs %1").arg(service.name),
-                                          QStringLiteral("See: service list")));
+                                          Text::tr("No node runs %1").arg(service.name),
+                                          Text::tr("See: service list")));
             } else {
                 carryOut(session, cluster, change);
             }
@@ -214,7 +214,7 @@ void showLogs(Session& session)
     const int minutes =
         session.arguments().value("--minutes", QStringLiteral("15")).toInt(&isNumber);
     if (!isNumber || minutes < 1) {
-        session.endWith(usage(QStringLiteral("--minutes needs a number of at least 1")));
+        session.endWith(usage(Text::tr("--minutes needs a number of at least 1")));
         return;
     }
     session.withFreshStatus(

@@ -53,9 +53,9 @@ Result<std::shared_ptr<const Secret>> readPassphrase(const QString& path)
     const auto others = QFile::ReadGroup | QFile::ReadOther;
     if (path.isEmpty() || (os::permissionsOf(QFile(path)) & others)) {
         return fail(
-            usage(path.isEmpty() ? QStringLiteral("Replication needs a passphrase")
-                                 : QStringLiteral("%1 can be read by others").arg(path),
-                  QStringLiteral("Name a file that only you can read: --passphrase-file FILE")));
+            usage(path.isEmpty() ? Text::tr("Replication needs a passphrase")
+                                 : Text::tr("%1 can be read by others").arg(path),
+                  Text::tr("Name a file that only you can read: --passphrase-file FILE")));
     }
     return readPlainFile(path, kPassphraseBytesMax).map([](QByteArray bytes) {
         auto secret = std::make_shared<const Secret>(
@@ -75,14 +75,14 @@ void showReplication(Session& session)
         for (const product::ReplicationState& state : states) {
             servers.append(replicationJson(state));
             if (state.error) {
-                rows.push_back({state.name, QStringLiteral("not known"), {}, {}, {}});
+                rows.push_back({state.name, Text::tr("not known"), {}, {}, {}});
                 continue;
             }
             const auto passed = std::ranges::count(state.peers, QStringLiteral("passed"),
                                                    &product::ReplicationPeer::outcome);
             rows.push_back({state.name, toString(state.role), product::vendorWord(state.role),
                             state.transport,
-                            QStringLiteral("%1 of %2").arg(passed).arg(state.peers.size())});
+                            Text::tr("%1 of %2").arg(passed).arg(state.peers.size())});
         }
         for (const product::ReplicationFinding& finding : findings) {
             texts.append(QJsonObject{{QStringLiteral("severity"), toString(finding.severity)},
@@ -117,15 +117,15 @@ void setUpReplication(Session& session)
         });
         if (primary == states.end()) {
             session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("node-unknown"),
-                                      QStringLiteral("There is no server %1").arg(wanted),
-                                      QStringLiteral("See: replication show")));
+                                      Text::tr("There is no server %1").arg(wanted),
+                                      Text::tr("See: replication show")));
             return;
         }
         const platform::ReplicationSettings settings{.transport = QStringLiteral("https"),
                                                      .passphrase = *passphrase};
         carryOut(session, cluster,
                  service::changeReplication(
-                     QStringLiteral("Let %1 hand its settings to the others").arg(primary->name),
+                     Text::tr("Let %1 hand its settings to the others").arg(primary->name),
                      states, product::setUpSteps(states, primary->node), settings));
     });
 }
@@ -135,7 +135,7 @@ void takeReplicationApart(Session& session)
     withReplication(session, [&session](service::ClusterService& cluster, const States& states) {
         const platform::ReplicationSettings settings{.transport = QStringLiteral("https")};
         carryOut(session, cluster,
-                 service::changeReplication(QStringLiteral("Take the replication apart"), states,
+                 service::changeReplication(Text::tr("Take the replication apart"), states,
                                             product::takeApartSteps(states), settings));
     });
 }

@@ -35,12 +35,12 @@ void sayRequest(const Arguments& arguments, const service::RequestOrder& order,
     if (isPiped) {
         printData(QString::fromLatin1(record.pem).trimmed());
     } else {
-        print(QStringLiteral("The request for %1 is in %2: send it to your authority")
+        print(Text::tr("The request for %1 is in %2: send it to your authority")
                   .arg(names, order.requestFile));
     }
     say(record.keyFile.isEmpty()
-            ? QStringLiteral("The keychain keeps the key until the answer comes")
-            : QStringLiteral("The key is in %1, encrypted").arg(record.keyFile));
+            ? Text::tr("The keychain keeps the key until the answer comes")
+            : Text::tr("The key is in %1, encrypted").arg(record.keyFile));
 }
 
 void makeRequest(Session& session, const QStringList& names)
@@ -53,8 +53,8 @@ void makeRequest(Session& session, const QStringList& names)
         return;
     }
     if (arguments.value("--key-file") == QLatin1String("-")) {
-        session.endWith(usage(QStringLiteral("A key is never written to standard output"),
-                              QStringLiteral("Name a file after --key-file")));
+        session.endWith(usage(Text::tr("A key is never written to standard output"),
+                              Text::tr("Name a file after --key-file")));
         return;
     }
     service::RequestOrder order;
@@ -107,8 +107,8 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
     });
     if (found.empty()) {
         session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("no-request"),
-                                  QStringLiteral("No pending request for %1").arg(which),
-                                  QStringLiteral("See: cert requests")));
+                                  Text::tr("No pending request for %1").arg(which),
+                                  Text::tr("See: cert requests")));
         return;
     }
     if (found.size() > 1) {
@@ -118,15 +118,15 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
         }
         session.endWith(
             makeError(ErrorKind::Conflict, QStringLiteral("several-requests"),
-                      QStringLiteral("%1 requests for %2 pending").arg(found.size()).arg(which),
-                      QStringLiteral("Say which by its key: --forget %1")
+                      Text::tr("%1 requests for %2 pending").arg(found.size()).arg(which),
+                      Text::tr("Say which by its key: --forget %1")
                           .arg(keys.join(QStringLiteral(" or ")))));
         return;
     }
     session.whenReady<bool>(session.services().requests().forget(found.front().keyPrint),
                             [&session, record = found.front()](bool) {
                                 if (!session.arguments().json()) {
-                                    print(QStringLiteral("Removed the request for %1 made on %2")
+                                    print(Text::tr("Removed the request for %1 made on %2")
                                               .arg(record.name, timeText(record)));
                                 }
                                 session.end(kDone);
@@ -141,8 +141,8 @@ void requestCertificate(Session& session)
         return;
     }
     if (!arguments.has("--cluster") && arguments.access() == nullptr) {
-        session.endWith(usage(QStringLiteral("cert request needs names"),
-                              QStringLiteral("Write them, or the cluster that needs them: "
+        session.endWith(usage(Text::tr("cert request needs names"),
+                              Text::tr("Write them, or the cluster that needs them: "
                                              "--for CLUSTER")));
         return;
     }
@@ -153,8 +153,8 @@ void requestCertificate(Session& session)
                 const QStringList names = namesOf(pairs, session.arguments().value("--pair"));
                 if (names.isEmpty()) {
                     session.endWith(
-                        usage(QStringLiteral("The names this certificate needs are unknown"),
-                              QStringLiteral("List them after the command")));
+                        usage(Text::tr("The names this certificate needs are unknown"),
+                              Text::tr("List them after the command")));
                 } else {
                     makeRequest(session, names);
                 }
@@ -184,7 +184,7 @@ void listRequests(Session& session)
         printJson({{QStringLiteral("requests"), list}});
     } else {
         printTable({QStringLiteral("For"), QStringLiteral("Made"), QStringLiteral("SHA-256"),
-                    QStringLiteral("Its key")},
+                    Text::tr("Its key")},
                    std::move(rows));
     }
     session.end(kDone);

@@ -28,9 +28,9 @@ Result<service::RunSummaryPtr> latestRun(const std::vector<service::RunSummaryPt
         }
     }
     if (open.size() > 1) {
-        return fail(usage(QStringLiteral("Several runs have not ended: %1")
+        return fail(usage(Text::tr("Several runs have not ended: %1")
                               .arg(choices.join(QStringLiteral(", "))),
-                          QStringLiteral("Name one of them, or its cluster with --cluster")));
+                          Text::tr("Name one of them, or its cluster with --cluster")));
     }
     return !open.empty() ? open.front() : runs.empty() ? service::RunSummaryPtr() : runs.front();
 }
@@ -59,9 +59,9 @@ Result<service::RunSummaryPtr> chosenSummary(Session& session)
     }
     if (isElsewhere(*named)) {
         return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
-                    QStringLiteral("Run %1 belongs to another cluster, %2")
+                    Text::tr("Run %1 belongs to another cluster, %2")
                         .arg(name, (*named)->cluster.name),
-                    QStringLiteral("Name its own cluster, or none"));
+                    Text::tr("Name its own cluster, or none"));
     }
     return *named;
 }
@@ -91,9 +91,9 @@ void endUnknownRun(Session& session)
         return;
     }
     session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                              name.isEmpty() ? QStringLiteral("There is no run")
-                                             : QStringLiteral("There is no run \"%1\"").arg(name),
-                              QStringLiteral("quoratectl run list shows them")));
+                              name.isEmpty() ? Text::tr("There is no run")
+                                             : Text::tr("There is no run \"%1\"").arg(name),
+                              Text::tr("quoratectl run list shows them")));
 }
 
 /// Like chosenRun(), but on failure ends the session with the reason and returns null.
@@ -119,10 +119,10 @@ const run::CommandOffer* offerOf(const run::RunView& view, run::RunCommand comma
 {
     if (session.arguments().has("--value") != offer.asks.has_value()) {
         return fail(
-            offer.asks ? usage(QStringLiteral("This step needs a value: %1").arg(offer.asks->title),
-                               QStringLiteral("Give it with --value"))
-                       : usage(QStringLiteral("This step takes no value"),
-                               QStringLiteral("Leave out --value")));
+            offer.asks ? usage(Text::tr("This step needs a value: %1").arg(offer.asks->title),
+                               Text::tr("Give it with --value"))
+                       : usage(Text::tr("This step takes no value"),
+                               Text::tr("Leave out --value")));
     }
     service::RunService& runs = session.services().runs();
     return offer.asks ? runs.answer(id, session.arguments().value("--value").trimmed())
@@ -143,9 +143,9 @@ std::optional<Error> otherStep(const Arguments& arguments, const run::RunView& v
         return std::nullopt;
     }
     return makeError(ErrorKind::Precondition, QStringLiteral("other-step"),
-                     QStringLiteral("Run %1 is at step %2, \"%3\", and not at %4")
+                     Text::tr("Run %1 is at step %2, \"%3\", and not at %4")
                          .arg(view.id.value, now->id.value, now->title, meant),
-                     QStringLiteral("quoratectl run show shows what it waits for"));
+                     Text::tr("quoratectl run show shows what it waits for"));
 }
 
 void sayDone(Session& session, const RunId& id, const QString& result, const QString& sentence)
@@ -207,8 +207,8 @@ void sayRuns(Session& session)
                 session.services().clusters().service(cluster)->status()->identity.name;
             const auto problem = session.services().runs().problemOf(id);
             const QString why =
-                QStringLiteral("%1. quoratectl run cancel %2 gives it up")
-                    .arg(problem ? problem->message : QStringLiteral("It cannot be read"),
+                Text::tr("%1. quoratectl run cancel %2 gives it up")
+                    .arg(problem ? problem->message : Text::tr("It cannot be read"),
                          id.value);
             list.append(QJsonObject{{QStringLiteral("id"), id.value},
                                     {QStringLiteral("cluster"), cluster.value},
@@ -251,7 +251,7 @@ void sayRun(Session& session)
         print(view->attention->next);
     }
     for (const QString& title : service::openTitles(*view)) {
-        print(QStringLiteral("still to be undone: %1").arg(title));
+        print(Text::tr("still to be undone: %1").arg(title));
     }
     std::vector<QStringList> rows;
     for (const run::StepView& step : view->steps) {
@@ -273,7 +273,7 @@ void sayRun(Session& session)
     }
     std::ranges::for_each(guidanceOf(*view), printLines);
     for (const run::CommandOffer& offer : view->offers) {
-        print(QStringLiteral("possible: %1: %2").arg(verbOf(offer.command), offer.consequence));
+        print(Text::tr("possible: %1: %2").arg(verbOf(offer.command), offer.consequence));
     }
     session.end(kDone);
 }
@@ -288,7 +288,7 @@ void commandUnreadable(Session& session, run::RunCommand command)
         return;
     }
     sayAsked(session, id,
-             QStringLiteral("Run %1 is given up; the nodes are left as they are").arg(id.value));
+             Text::tr("Run %1 is given up; the nodes are left as they are").arg(id.value));
 }
 
 void giveCommand(Session& session, run::RunCommand command)
@@ -306,9 +306,9 @@ void giveCommand(Session& session, run::RunCommand command)
     const run::CommandOffer* offer = offerOf(*view, command);
     if (offer == nullptr) {
         session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                                  QStringLiteral("\"%1\" is not possible now: %2")
+                                  Text::tr("\"%1\" is not possible now: %2")
                                       .arg(run::toString(command), view->sentence),
-                                  QStringLiteral("quoratectl run show lists the options")));
+                                  Text::tr("quoratectl run show lists the options")));
         return;
     }
     if (const auto other = otherStep(session.arguments(), *view)) {
@@ -320,7 +320,7 @@ void giveCommand(Session& session, run::RunCommand command)
         return;
     }
     if (command == run::RunCommand::Pause) {
-        sayAsked(session, id, QStringLiteral("Asked run %1 to pause").arg(id.value));
+        sayAsked(session, id, Text::tr("Asked run %1 to pause").arg(id.value));
         return;
     }
     const bool answers =
@@ -363,7 +363,7 @@ void restoredRun(Session& session)
         return;
     }
     sayDone(session, view->id, QStringLiteral("restored"),
-            QStringLiteral("Run %1: noted as restored by hand: %2").arg(view->id.value, titles));
+            Text::tr("Run %1: noted as restored by hand: %2").arg(view->id.value, titles));
 }
 
 void reportRun(Session& session)
@@ -402,7 +402,7 @@ QStringList guidanceOf(const run::RunView& view)
 {
     QStringList lines{view.advice};
     if (view.waitsUntil) {
-        lines.append(QStringLiteral("The run starts when the maintenance window opens at %1.")
+        lines.append(Text::tr("The run starts when the maintenance window opens at %1.")
                          .arg(toIso(*view.waitsUntil)));
     }
     const run::StepView* step = run::currentStep(view);
@@ -410,14 +410,14 @@ QStringList guidanceOf(const run::RunView& view)
     if (step != nullptr && confirm != nullptr && (confirm->asks || !step->instructions.isEmpty())) {
         lines += {step->instructions.trimmed(), step->link};
         if (!step->lookFor.isEmpty()) {
-            lines.append(QStringLiteral("What to look for: %1").arg(step->lookFor.trimmed()));
+            lines.append(Text::tr("What to look for: %1").arg(step->lookFor.trimmed()));
         }
         lines.append(step->question.trimmed());
         const QString command = QStringLiteral("quoratectl run confirm %1 --step %2")
                                     .arg(view.id.value, step->id.value);
-        lines.append(confirm->asks ? QStringLiteral("To enter \"%1\": %2 --value TEXT")
+        lines.append(confirm->asks ? Text::tr("To enter \"%1\": %2 --value TEXT")
                                          .arg(confirm->asks->title, command)
-                                   : QStringLiteral("To confirm: %1").arg(command));
+                                   : Text::tr("To confirm: %1").arg(command));
     }
     lines.removeAll(QString());
     return lines;

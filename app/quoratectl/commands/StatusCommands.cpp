@@ -38,7 +38,7 @@ QString noteOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
         }
     }
     if (record.last->self.cordoned) {
-        notes.append(QStringLiteral("cordoned: it takes no new work"));
+        notes.append(Text::tr("cordoned: it takes no new work"));
     }
     return notes.join(QStringLiteral("; "));
 }
@@ -47,14 +47,14 @@ QStringList nodeRow(const NodeRecord& record, const service::ClusterStatus& stat
 {
     const quorum::Assessment& assessment = status.assessment;
     const quorum::VoterVerdict* verdict = assessment.verdictOf(record.id);
-    QString state = QStringLiteral("cannot be reached");
+    QString state = Text::tr("cannot be reached");
     if (record.isReachable()) {
         const NodeSelf& self = record.last->self;
         state = self.state == NodeState::Unrecognised ? self.stateText : toString(self.state);
     } else if (record.error && !status.identity.rules.empty() && !record.error->retryable) {
         state = QStringLiteral("unknown"); // it was reached; the note says what went wrong
     } else if (!record.attemptedAt) {
-        state = QStringLiteral("not asked yet");
+        state = Text::tr("not asked yet");
     }
     QString role = verdict ? QStringLiteral("voter") : QStringLiteral("-");
     if (assessment.leader == record.id) {
@@ -119,7 +119,7 @@ void printStatus(Session& session, const service::ClusterStatus& status)
     print(QStringLiteral("%1 · %2 · %3%4")
               .arg(status.identity.name, displayName(status.identity.system),
                    quorum::toString(status.assessment.state),
-                   status.practice ? QStringLiteral(" · practice cluster") : QString()));
+                   status.practice ? Text::tr(" · practice cluster") : QString()));
     for (const QString& reason : status.assessment.reasons) {
         print(QStringLiteral("  ") + reason);
     }

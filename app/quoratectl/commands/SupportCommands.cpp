@@ -15,8 +15,8 @@ int saveSupportBundle(const Arguments& arguments)
         arguments.has("-o") ? arguments.outputFile() : service::supportBundleName(clock.now());
     const auto files =
         path.isEmpty()
-            ? fail(usage(QStringLiteral("A support bundle cannot be written to standard output"),
-                         QStringLiteral("Give a file name after -o")))
+            ? fail(usage(Text::tr("A support bundle cannot be written to standard output"),
+                         Text::tr("Give a file name after -o")))
             : service::writeSupportBundle(arguments.home(), path, clock);
     if (!files) {
         sayError(files.error(), arguments.json());
@@ -26,7 +26,7 @@ int saveSupportBundle(const Arguments& arguments)
         printJson({{QStringLiteral("file"), path},
                    {QStringLiteral("contents"), QJsonArray::fromStringList(*files)}});
     } else {
-        print(QStringLiteral("Saved the support bundle to %1. It contains host and user names, so "
+        print(Text::tr("Saved the support bundle to %1. It contains host and user names, so "
                              "review it before you share it.")
                   .arg(path));
     }

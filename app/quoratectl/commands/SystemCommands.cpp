@@ -29,7 +29,7 @@ Result<SecretSettings> secretsIn(const Arguments& arguments)
     for (const QString& given : arguments.values("--secret")) {
         const QString path = given.section(u'=', 1);
         if (given.indexOf(u'=') < 1 || !QFileInfo(path).isFile()) { // it may be the secret itself
-            return fail(usage(QStringLiteral("--secret needs ID=FILE, and the file must exist")));
+            return fail(usage(Text::tr("--secret needs ID=FILE, and the file must exist")));
         }
         if (auto checked = requirePrivate(QFile(path), "credentials-exposed"); !checked) {
             return fail(std::move(checked).error());
@@ -39,7 +39,7 @@ Result<SecretSettings> secretsIn(const Arguments& arguments)
             bytes->chop(1);
         }
         if (!bytes || bytes->isEmpty()) {
-            return fail(bytes ? usage(QStringLiteral("%1 is empty").arg(path)) : bytes.error());
+            return fail(bytes ? usage(Text::tr("%1 is empty").arg(path)) : bytes.error());
         }
         secrets[given.section(u'=', 0, 0)] = std::make_shared<const Secret>(*std::move(bytes));
     }
@@ -52,16 +52,16 @@ Result<void> review(Session& session, const systems::Definition& definition)
     if (all.isAccepted(definition)) {
         return {};
     }
-    printError(QStringLiteral("The definition in %1 runs these commands on your hosts:")
+    printError(Text::tr("The definition in %1 runs these commands on your hosts:")
                    .arg(definition.folder));
     printErrorLines(systems::commandsText(definition));
     if (session.arguments().has("--accept-system")) {
         return all.accept(definition);
     }
     return fail(ErrorKind::Precondition, QStringLiteral("system-not-accepted"),
-                QStringLiteral("The definition of %1 is new or has changed, so nothing was run")
+                Text::tr("The definition of %1 is new or has changed, so nothing was run")
                     .arg(definition.id),
-                QStringLiteral("Review the commands above, then repeat with --accept-system"));
+                Text::tr("Review the commands above, then repeat with --accept-system"));
 }
 
 /// Accepts a folder, its system.yaml, or the id of a system.
@@ -88,7 +88,7 @@ Result<ClusterFile> clusterOf(const Arguments& arguments, const systems::Definit
     }
     for (const QString& given : arguments.values("--setting")) {
         if (given.indexOf(u'=') < 1) {
-            return fail(usage(QStringLiteral("--setting needs ID=VALUE, not \"%1\"").arg(given)));
+            return fail(usage(Text::tr("--setting needs ID=VALUE, not \"%1\"").arg(given)));
         }
         list.settings[given.section(u'=', 0, 0)] = given.section(u'=', 1);
     }
@@ -107,7 +107,7 @@ QStringList syntaxErrors(const systems::Definition& definition)
         shell.start(QStringLiteral("sh"),
                     {QStringLiteral("-n"), QStringLiteral("-c"), script.text});
         if (shell.waitForFinished() && shell.exitCode() != 0) {
-            errors.append(QStringLiteral("%1/system.yaml: %2: %3")
+            errors.append(Text::tr("%1/system.yaml: %2: %3")
                               .arg(definition.folder, field,
                                    QString::fromUtf8(shell.readAllStandardError()).simplified()));
         }
@@ -133,7 +133,7 @@ void reportCheck(Session& session, const systems::Definition& definition,
             problems.append(describe(read.error()));
         } else if (procedures.contains(read->id.value)) {
             problems.append(
-                QStringLiteral("Two procedures have the id \"%1\"").arg(read->id.value));
+                Text::tr("Two procedures have the id \"%1\"").arg(read->id.value));
         } else {
             procedures.append(read->id.value);
         }
@@ -148,9 +148,9 @@ void reportCheck(Session& session, const systems::Definition& definition,
                    {QStringLiteral("problems"), QJsonArray::fromStringList(problems)}});
     } else if (problems.isEmpty()) {
         print(procedures.isEmpty()
-                  ? QStringLiteral("The definition of %1 is valid. It has no procedures yet.")
+                  ? Text::tr("The definition of %1 is valid. It has no procedures yet.")
                         .arg(definition.id)
-                  : QStringLiteral("The definition of %1 is valid, and so are its procedures: %2")
+                  : Text::tr("The definition of %1 is valid, and so are its procedures: %2")
                         .arg(definition.id, procedures.join(QStringLiteral(", "))));
     }
     session.end(problems.isEmpty() ? kDone : kRefused);
@@ -191,9 +191,9 @@ void listSystems(Session& session)
                     QStringLiteral("FOLDER")},
                    rows, false);
         if (anyUntested) {
-            print(QStringLiteral("* Tested only against stand-ins, never against the product "
+            print(Text::tr("* Tested only against stand-ins, never against the product "
                                  "itself. Such a cluster starts read-only."));
-            print(QStringLiteral("  Begin with: quoratectl system try ID HOST"));
+            print(Text::tr("  Begin with: quoratectl system try ID HOST"));
         }
     }
     session.end(allValid ? kDone : kRefused);
@@ -223,7 +223,7 @@ void newSystem(Session& session)
     } else {
         printData(*folder);
         printError(
-            QStringLiteral("Edit system.yaml in this folder, then run: quoratectl system check %1")
+            Text::tr("Edit system.yaml in this folder, then run: quoratectl system check %1")
                 .arg(arguments.positional(0)));
     }
     session.end(kDone);
@@ -251,7 +251,7 @@ void trySystem(Session& session)
     const int repeats = arguments.value("--repeat", QStringLiteral("0")).toInt(&isNumber);
     if (!isNumber || repeats < 0 || repeats > kRepeatsMax) {
         session.endWith(
-            usage(QStringLiteral("--repeat needs a number from 0 to %1").arg(kRepeatsMax)));
+            usage(Text::tr("--repeat needs a number from 0 to %1").arg(kRepeatsMax)));
         return;
     }
     const auto definition = definitionAt(session, arguments.positional(0));
@@ -324,7 +324,7 @@ void sayIfUntested(Session& session, const service::ClusterService& cluster)
     if (definition && definition->isTestedOnStandIns && cluster.status()->readOnly) {
         printError(service::standInNotice(*definition));
         printError(
-            QStringLiteral("The cluster is read-only. First compare the verdict of \"quoratectl "
+            Text::tr("The cluster is read-only. First compare the verdict of \"quoratectl "
                            "system try %1 HOST\" with the product's own console. "
                            "To allow changes: quoratectl --cluster %2 cluster read-only off")
                 .arg(definition->id, cluster.status()->identity.id.value));
@@ -344,8 +344,8 @@ Result<ClusterFile> clusterOfArguments(Session& session)
     const Arguments& arguments = session.arguments();
     if (!arguments.has("--system") || arguments.positionals().isEmpty()) {
         return fail(
-            usage(QStringLiteral("To connect hosts over SSH, give --system ID and every HOST"),
-                  QStringLiteral("See quoratectl system list")));
+            usage(Text::tr("To connect hosts over SSH, give --system ID and every HOST"),
+                  Text::tr("See quoratectl system list")));
     }
     return session.services()
         .systems()
@@ -380,12 +380,12 @@ Result<void> acceptKnownSystem(Session& session)
         arguments.value("--cluster", all.size() == 1 ? all.front().value : QString()));
     if (!profile || !*profile || !factsOf((*profile)->file.platform).usesSsh) {
         return arguments.has("--accept-system") && !arguments.has("--cluster") && all.size() > 1
-                   ? fail(usage(QStringLiteral(
+                   ? fail(usage(Text::tr(
                        "--accept-system needs --cluster, because several clusters are known")))
                    : Result<void>();
     }
     if (arguments.has("--accept-system") && session.services().runs().activeRun((*profile)->id)) {
-        printError(QStringLiteral("The unfinished run keeps the commands of its plan. To use "
+        printError(Text::tr("The unfinished run keeps the commands of its plan. To use "
                                   "changed actions, cancel it and plan again."));
     }
     return acceptSystem(session, (*profile)->file.system.id);

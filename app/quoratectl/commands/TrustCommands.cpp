@@ -24,9 +24,9 @@ using State = TrustCell::State;
 QString word(const TrustCell& cell)
 {
     switch (cell.state) {
-    case State::Trusted: return QStringLiteral("yes, until ") + dayText(*cell.until);
+    case State::Trusted: return Text::tr("yes, until ") + dayText(*cell.until);
     case State::Missing: return QStringLiteral("NO");
-    case State::Misnamed: return QStringLiteral("NO, other name");
+    case State::Misnamed: return Text::tr("NO, other name");
     case State::Unknown: return QStringLiteral("unknown");
     }
     return {};
@@ -44,7 +44,7 @@ QString word(const TrustCell& cell)
         const QString host = service::serverName(text.section(QLatin1Char('='), 0, 0));
         const auto found = std::ranges::find(members, host, &TrustMember::name);
         if (found == members.end() || !text.contains(QLatin1Char('='))) {
-            return fail(usage(QStringLiteral("--trusted needs HOST=PATH with one of the servers")));
+            return fail(usage(Text::tr("--trusted needs HOST=PATH with one of the servers")));
         }
         auto list = certificate::readFiles({text.section(QLatin1Char('='), 1)},
                                            *password ? **password : none);
@@ -99,13 +99,13 @@ void printMatrix(const TrustMembers& members, const std::vector<TrustCell>& cell
     for (const TrustMember& member : members) {
         if (!member.shown.empty()) {
             const certificate::Certificate& own = member.shown.front();
-            print(QStringLiteral("%1 serves %2, issued by %3, until %4, SHA-256 %5")
+            print(Text::tr("%1 serves %2, issued by %3, until %4, SHA-256 %5")
                       .arg(member.name, own.name, own.issuerName, dayText(own.notAfter),
                            net::fingerprintText(own.sha256)));
         }
     }
     if (cells.empty()) {
-        print(QStringLiteral("Nothing was checked, because that takes at least two servers"));
+        print(Text::tr("Nothing was checked, because that takes at least two servers"));
     }
     for (const QString& step : service::trustSteps(cells)) {
         print(step);
@@ -137,7 +137,7 @@ void show(const Arguments& arguments, TrustMembers members, TimePoint now)
         done = service::saveCertificates(arguments.value("--save"), members, arguments.has("--yes"))
                    .map([](const QStringList&) {});
         if (!done && done.error().kind == ErrorKind::Conflict) {
-            done.error().cure = QStringLiteral("Choose another folder, or use --yes to replace it");
+            done.error().cure = Text::tr("Choose another folder, or use --yes to replace it");
         }
     }
     if (!done) {

@@ -45,7 +45,7 @@ void startUpgrade(Session& session)
 {
     if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
         session.endWith(
-            usage(QStringLiteral("upgrade needs --plan FILE, and --yes for your consent")));
+            usage(Text::tr("upgrade needs --plan FILE, and --yes for your consent")));
         return;
     }
     auto plan = readPlan(session.arguments().value("--plan"));
@@ -65,8 +65,8 @@ void startUpgrade(Session& session)
         if (here.id != plan.cluster.id) {
             session.endWith(makeError(
                 ErrorKind::Precondition, QStringLiteral("other-cluster"),
-                QStringLiteral("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
-                QStringLiteral("Make a plan for this cluster")));
+                Text::tr("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
+                Text::tr("Make a plan for this cluster")));
             return;
         }
         startPlan(session, plan);

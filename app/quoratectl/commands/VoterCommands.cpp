@@ -28,9 +28,9 @@ void showVoters(Session& session, const service::ClusterStatus& status)
     } else if (!confirmed.isEmpty()) {
         print(QStringLiteral("%1 (%2)").arg(list, confirmed));
     } else if (isKnown) {
-        print(QStringLiteral("%1 (as the cluster reports them)").arg(list));
+        print(Text::tr("%1 (as the cluster reports them)").arg(list));
     } else {
-        print(QStringLiteral("%1 (assumed; there may be more)").arg(list));
+        print(Text::tr("%1 (assumed; there may be more)").arg(list));
         if (const QString hint = votersHint(status); !hint.isEmpty()) {
             print(hint);
         }
@@ -42,7 +42,7 @@ void clusterVoters(Session& session)
 {
     const bool withdraws = session.arguments().has("--withdraw");
     if (withdraws && !session.arguments().positionals().isEmpty()) {
-        session.endWith(usage(QStringLiteral("Give either the nodes or --withdraw")));
+        session.endWith(usage(Text::tr("Give either the nodes or --withdraw")));
         return;
     }
     session.withCluster([&session, withdraws](service::ClusterService& cluster) {
@@ -82,7 +82,7 @@ QString votersHint(const service::ClusterStatus& status)
 {
     const service::VoterList voters = service::assumedVoters(*status.snapshot);
     return voters.needsConfirmation()
-               ? QStringLiteral("If you know that etcd has no other members, confirm them: "
+               ? Text::tr("If you know that etcd has no other members, confirm them: "
                                 "quoratectl --cluster %1 cluster voters %2")
                      .arg(status.identity.id.value, voters.names.join(u' '))
                : QString();

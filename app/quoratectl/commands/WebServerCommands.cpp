@@ -16,8 +16,8 @@ void showCurrent(Session& session, service::ClusterService& cluster)
         if (session.arguments().json()) {
             printJson({{QStringLiteral("address"), url}});
         } else {
-            print(url.isEmpty() ? QStringLiteral("Users connect directly to the cluster.")
-                                : QStringLiteral("Users connect via %1.").arg(url));
+            print(url.isEmpty() ? Text::tr("Users connect directly to the cluster.")
+                                : Text::tr("Users connect via %1.").arg(url));
         }
         session.end(kDone);
     });
@@ -38,7 +38,7 @@ void showPlan(const Session& session, const service::WebServerFront& front)
         return;
     }
     if (front.services.empty()) {
-        print(QStringLiteral("The services are set like that already."));
+        print(Text::tr("The services are set like that already."));
     }
     for (const auto& service : front.services) {
         printHead(service.id.name, {});

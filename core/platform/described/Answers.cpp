@@ -21,7 +21,7 @@ Answer answerOf(const QByteArray& section, const QByteArray& marker)
 {
     const qsizetype end = section.lastIndexOf('\n' + marker + '=');
     if (end < 0) {
-        return {.error = QStringLiteral("The output is longer than 1 MiB")};
+        return {.error = Text::tr("The output is longer than 1 MiB")};
     }
     const int status = section.mid(end + marker.size() + 2).toInt();
     return {.ok = status == 0, .status = status, .text = section.left(end)};
@@ -59,8 +59,8 @@ Error badOutput(const QString& why)
 {
     return makeError(
         ErrorKind::Protocol, QStringLiteral("bad-observation"),
-        QStringLiteral("The output of the jq program is not valid: %1").arg(why),
-        QStringLiteral("Test the definition against this host to see the raw answers"));
+        Text::tr("The output of the jq program is not valid: %1").arg(why),
+        Text::tr("Test the definition against this host to see the raw answers"));
 }
 
 /// Removes nulls, and turns numeric ids into text.
@@ -75,7 +75,7 @@ Result<void> normalise(QJsonObject& output)
               .split(u',');
     for (const QString& key : output.keys()) {
         if (!known.contains(key)) {
-            return fail(badOutput(QStringLiteral("\"%1\" is not a field; the fields are %2")
+            return fail(badOutput(Text::tr("\"%1\" is not a field; the fields are %2")
                                       .arg(sentence(key), known.join(QStringLiteral(", ")))));
         }
         if (output.value(key).isNull()) {
@@ -113,7 +113,7 @@ void readFacts(JsonReader& in, NodeSelf& self)
     const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
     for (auto it = facts.begin(); it != facts.end(); ++it) {
         if (it->isArray() || it->isObject() || facts.size() > kListMax) {
-            in.reject("facts", QStringLiteral("at most %1 flags, numbers or texts").arg(kListMax));
+            in.reject("facts", Text::tr("at most %1 flags, numbers or texts").arg(kListMax));
         } else if (!it->isNull()) {
             self.facts[sentence(it.key())] = sentence(it->toVariant().toString());
         }
@@ -132,7 +132,7 @@ void readState(JsonReader& in, NodeSelf& self, bool needsVersion)
     }
     const auto version = Version::parseVendor(in.stringOr("version", {}).trimmed());
     if (isReady && needsVersion && !version) {
-        in.reject("version", QStringLiteral("a version such as 3.5.16, because the node is ready"));
+        in.reject("version", Text::tr("a version such as 3.5.16, because the node is ready"));
     }
     self.version = version.value_or(Version{});
     self.leader = in.booleanOr("leader", false);
@@ -232,7 +232,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
         voters < 1 || voters > ClusterFile::kNodesMax) {
         in.reject(
             "voters",
-            QStringLiteral("1 to %1, or null if it is not known").arg(ClusterFile::kNodesMax));
+            Text::tr("1 to %1, or null if it is not known").arg(ClusterFile::kNodesMax));
     }
     if (in.error()) {
         return fail(badOutput(in.error()->message));

@@ -207,8 +207,8 @@ private:
         if (found == actions.end()) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("not-offered"),
-                QStringLiteral("The system definition has no action \"%1\"").arg(actName(act)),
-                QStringLiteral("Add it to the definition, or do it on the node"));
+                Text::tr("The system definition has no action \"%1\"").arg(actName(act)),
+                Text::tr("Add it to the definition, or do it on the node"));
         }
         const QJsonObject fields = toJson(act);
         Variables variables = m_hosts.variables(node);

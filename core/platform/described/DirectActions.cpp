@@ -24,7 +24,7 @@ OperationStatus unanswered(const Error& error, const QString& output)
 {
     return failedAction(
         "job-lost",
-        QStringLiteral("There was no response, and no check proves that it was done: %1")
+        Text::tr("There was no response, and no check proves that it was done: %1")
             .arg(error.message),
         output);
 }
@@ -66,7 +66,7 @@ void DirectActions::onResponse(Work work, const Result<Answer>& answer)
     status.message = answer ? answer->saved : QString();
     if (answer && !answer->ok) {
         const QString exited =
-            QStringLiteral("The command exited with status %1").arg(answer->status.value_or(0));
+            Text::tr("The command exited with status %1").arg(answer->status.value_or(0));
         status = failedAction("command-failed",
                               answer->failure.isEmpty() ? exited : answer->failure, status.output);
     } else if (!answer && (isRefusal(answer.error()) || work.command.run.isEmpty())) {
@@ -108,7 +108,7 @@ Result<OperationStatus> DirectActions::status(const QString& key) const
 {
     if (!m_statuses.contains(key)) {
         return fail(ErrorKind::NotFound, QStringLiteral("no-job"),
-                    QStringLiteral("The node has no such job"));
+                    Text::tr("The node has no such job"));
     }
     return m_statuses.at(key);
 }
@@ -126,10 +126,10 @@ Async<ProbeOutcome> DirectActions::probe(const NodeId& node, const act::Command&
         m_statuses[key] =
             isProven
                 ? OperationStatus{.state = OperationStatus::State::Succeeded,
-                                  .message = QStringLiteral("its check passes")}
+                                  .message = Text::tr("its check passes")}
                 : failedAction(
                     "job-lost",
-                    QStringLiteral("Quorate was interrupted, and no check proves that it was done"),
+                    Text::tr("Quorate was interrupted, and no check proves that it was done"),
                     {});
         return outcomeOf(m_statuses[key]);
     };

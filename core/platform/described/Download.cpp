@@ -43,7 +43,7 @@ void receivePart(const HeldDownload& work)
                 work.out.resolve(work.file->commit().map([&work] { return work.sha256; }));
             } else {
                 work.out.resolve(fail(ErrorKind::Protocol, QStringLiteral("download-failed"),
-                                      QStringLiteral("The SHA-256 of %1 differs after the download")
+                                      Text::tr("The SHA-256 of %1 differs after the download")
                                           .arg(work.file->path())));
             }
         });

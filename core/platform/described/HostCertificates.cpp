@@ -11,8 +11,8 @@ namespace quorate::platform::described {
 Error HostCertificates::notReplaceable()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("not-offered"),
-                     QStringLiteral("Quorate cannot replace the certificates of hosts over SSH"),
-                     QStringLiteral("Replace them on the nodes"));
+                     Text::tr("Quorate cannot replace the certificates of hosts over SSH"),
+                     Text::tr("Replace them on the nodes"));
 }
 
 std::vector<CertificateSite> HostCertificates::sitesOf(const ClusterFileNode& node,
@@ -34,7 +34,7 @@ std::vector<CertificateSite> HostCertificates::sitesOf(const ClusterFileNode& no
             continue; // an empty setting turns an endpoint off
         }
         endpoint->host.replace(placeholder, address);
-        const QString role = QStringLiteral("%1, port %2")
+        const QString role = Text::tr("%1, port %2")
                                  .arg(m_hosts.definition()->title, QString::number(endpoint->port));
         sites.push_back({.place = {.role = role, .isPublic = false}, .endpoint = *endpoint});
     }
@@ -89,7 +89,7 @@ Async<std::vector<CertificatePair>> HostCertificates::certificatePairs(std::stop
                 site.place.isShared = true;
                 // We do not know whether users connect by the nodes' own names.
                 pair.names.push_back({.name = host,
-                                      .who = QStringLiteral("users who open %1 directly").arg(host),
+                                      .who = Text::tr("users who open %1 directly").arg(host),
                                       .isRequired = false});
             }
             Variables variables = m_hosts.variables(m_hosts.file().nodes.front().id);
@@ -108,11 +108,11 @@ Async<QStringList> HostCertificates::rehearseExchange(CertificateExchange, std::
         return ready<QStringList>(fail(notReplaceable()));
     }
     return ready<QStringList>(QStringList{
-        QStringLiteral(
+        Text::tr(
             "The certificate is sent to one node after another. The nodes offer no dry run"),
-        QStringLiteral(
+        Text::tr(
             "The current key cannot be read from the nodes, so keep your own copy to roll back"),
-        QStringLiteral("If the current certificate is pinned, connect again afterwards to accept "
+        Text::tr("If the current certificate is pinned, connect again afterwards to accept "
                        "the new one")});
 }
 

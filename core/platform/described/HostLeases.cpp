@@ -12,9 +12,9 @@ Error heldBy(const Lease& lease, TimePoint now)
 {
     return makeError(
         ErrorKind::Conflict, QStringLiteral("lease-held"),
-        QStringLiteral("%1 has held the maintenance lease for %2 (%3)")
+        Text::tr("%1 has held the maintenance lease for %2 (%3)")
             .arg(lease.owner, toDurationText(now - lease.acquiredAt), lease.note),
-        QStringLiteral("Wait until it is released. Unless it is renewed, it expires in %1")
+        Text::tr("Wait until it is released. Unless it is renewed, it expires in %1")
             .arg(toDurationText(lease.expiresAt - now)));
 }
 
@@ -45,8 +45,8 @@ std::optional<Error> HostLeases::refusalIn(const QByteArray& output) const
     if (output.startsWith("expired")) {
         return makeError(
             ErrorKind::Conflict, QStringLiteral("lease-expired"),
-            QStringLiteral("The maintenance lease had expired on the node, so nothing was started"),
-            QStringLiteral("Try again"));
+            Text::tr("The maintenance lease had expired on the node, so nothing was started"),
+            Text::tr("Try again"));
     }
     const auto lease = leaseIn(output);
     return lease ? std::optional(heldBy(*lease, m_hosts.now())) : std::nullopt;
@@ -77,9 +77,9 @@ Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
                     ? results.front().error()
                     : makeError(
                         ErrorKind::Storage, QStringLiteral("lease-unwritable"),
-                        QStringLiteral("No node can store the maintenance lease: %1")
+                        Text::tr("No node can store the maintenance lease: %1")
                             .arg(ssh::lastLines(QString::fromUtf8(results.front()->text))),
-                        QStringLiteral("Check the free space and the permissions on the nodes")));
+                        Text::tr("Check the free space and the permissions on the nodes")));
         });
 }
 

@@ -21,7 +21,7 @@ TimePoint timeIn(JsonReader& in, const char* key)
     const QString text = in.string(key);
     const auto time = fromIso(text.contains(u'T') ? text : text + QLatin1String("T00:00:00Z"));
     if (!time) {
-        in.reject(key, QStringLiteral("a date or a time such as 2027-01-31T10:00:00Z"));
+        in.reject(key, Text::tr("a date or a time such as 2027-01-31T10:00:00Z"));
     }
     return time.value_or(TimePoint{});
 }
@@ -37,7 +37,7 @@ Result<std::vector<T>> itemsOf(const QJsonObject& list, Read read)
     }
     if (in.error()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
-                    QStringLiteral("The output of the jq program is not valid: %1")
+                    Text::tr("The output of the jq program is not valid: %1")
                         .arg(in.error()->message));
     }
     return items;
@@ -89,7 +89,7 @@ Async<QJsonObject> HostLists::ask(const NodeId& node, const systems::Query& quer
         [](const QJsonValue& items) -> Result<QJsonObject> {
             if (!items.isArray()) {
                 return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
-                            QStringLiteral("The jq program did not produce a list"));
+                            Text::tr("The jq program did not produce a list"));
             }
             return QJsonObject{{QStringLiteral("items"), items}};
         });
@@ -128,7 +128,7 @@ Async<product::LicenceList> HostLists::licences()
                 } else if (all.problems.size() + 1 == std::ssize(lists)) {
                     return fail(read.error());
                 } else {
-                    all.problems.append(QStringLiteral("The licences of %1 cannot be read: %2")
+                    all.problems.append(Text::tr("The licences of %1 cannot be read: %2")
                                             .arg(node, read.error().message));
                 }
             }
@@ -171,8 +171,8 @@ Async<UsageNews> HostLists::newsSince(QString cursor, std::stop_token stop)
                 if (session.since > now + kClockSkewMax) {
                     return fail(
                         ErrorKind::Validation, QStringLiteral("session-in-future"),
-                        QStringLiteral("A session starts in the future, so no usage was recorded"),
-                        QStringLiteral("Check the appliance's clock, or connect the cluster again "
+                        Text::tr("A session starts in the future, so no usage was recorded"),
+                        Text::tr("Check the appliance's clock, or connect the cluster again "
                                        "with the right time zone"));
                 }
                 metering::Session row{.start = session.since.time_since_epoch().count(),

@@ -116,8 +116,8 @@ Error HostServices::noRedeploy()
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("not-offered"),
-        QStringLiteral("Services on hosts over SSH are restarted by a procedure, not redeployed"),
-        QStringLiteral("Run the system's rolling restart"));
+        Text::tr("Services on hosts over SSH are restarted by a procedure, not redeployed"),
+        Text::tr("Run the system's rolling restart"));
 }
 
 Async<Inventory> HostServices::inventory(std::stop_token)
@@ -153,10 +153,10 @@ Async<LogLines> HostServices::readLog(const NodeId& node, const QString& service
         [node, now = m_hosts.now()](const Answer& answer) -> Result<LogLines> {
             if (!answer.ok) {
                 return fail(ErrorKind::Server, QStringLiteral("logs-failed"),
-                            QStringLiteral("The log cannot be read on %1: %2")
+                            Text::tr("The log cannot be read on %1: %2")
                                 .arg(node.value,
                                      ssh::lastLines(QString::fromUtf8(answer.text) + answer.error)),
-                            QStringLiteral("Check the logs command of the system definition"));
+                            Text::tr("Check the logs command of the system definition"));
             }
             return logLinesFrom(answer.text, node.value, now);
         });

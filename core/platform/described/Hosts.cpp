@@ -100,8 +100,8 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
     const auto found = std::ranges::find(file().nodes, node, &ClusterFileNode::id);
     if (found == file().nodes.end()) {
         return fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
-                    QStringLiteral("This cluster has no node \"%1\"").arg(node.value),
-                    QStringLiteral("List the nodes to see their names"));
+                    Text::tr("This cluster has no node \"%1\"").arg(node.value),
+                    Text::tr("List the nodes to see their names"));
     }
     // QUrl makes a host name lower case, but the aliases of an SSH configuration are
     // case-sensitive.
@@ -193,8 +193,8 @@ Async<Answer> Hosts::runOverFallback(const NodeId& node, const act::Command& gat
         || second->fallbackPort == (second->port > 0 ? second->port : kSshPort)) {
         return ready<Answer>(
             fail(ErrorKind::Validation, QStringLiteral("no-fallback-port"),
-                 QStringLiteral("No second SSH port is set for %1").arg(node.value),
-                 QStringLiteral("Connect the cluster again with that setting")));
+                 Text::tr("No second SSH port is set for %1").arg(node.value),
+                 Text::tr("Connect the cluster again with that setting")));
     }
     second->port = std::exchange(second->fallbackPort, -1);
     second->advice.clear();

@@ -37,26 +37,26 @@ Error startError(const NodeId& node, const QString& said)
 {
     if (said.startsWith(QLatin1String("busy "))) {
         return makeError(ErrorKind::Conflict, QStringLiteral("busy"),
-                         QStringLiteral("Another job is still running on %1, in %2")
+                         Text::tr("Another job is still running on %1, in %2")
                              .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
-                         QStringLiteral("Wait until it has ended, then try again"));
+                         Text::tr("Wait until it has ended, then try again"));
     }
     if (said.startsWith(QLatin1String("full "))) {
         return makeError(
             ErrorKind::Storage, QStringLiteral("job-unwritable"),
-            QStringLiteral("Nothing was started, because the disk that holds %2 on %1 is full")
+            Text::tr("Nothing was started, because the disk that holds %2 on %1 is full")
                 .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
-            QStringLiteral("Free some space on the node, then try again"));
+            Text::tr("Free some space on the node, then try again"));
     }
     if (said.startsWith(QLatin1String("unwritable "))) {
         return makeError(ErrorKind::Storage, QStringLiteral("job-unwritable"),
-                         QStringLiteral("Nothing was started, because the job cannot be recorded "
+                         Text::tr("Nothing was started, because the job cannot be recorded "
                                         "on %1; its disk may be full: %2")
                              .arg(node.value, ssh::lastLines(said.section(u' ', 1), 3)),
-                         QStringLiteral("Free some space on the node, then try again"));
+                         Text::tr("Free some space on the node, then try again"));
     }
     return makeError(ErrorKind::Server, QStringLiteral("job-not-started"),
-                     QStringLiteral("The job was not seen to start on %1: %2")
+                     Text::tr("The job was not seen to start on %1: %2")
                          .arg(node.value, ssh::lastLines(said)));
 }
 
@@ -81,7 +81,7 @@ OperationStatus failedAction(const char* code, const QString& message, const QSt
         last.prepend(cause + QStringLiteral(" … "));
     }
     const QString text =
-        last.isEmpty() ? message : QStringLiteral("%1. Its last output: %2").arg(message, last);
+        last.isEmpty() ? message : Text::tr("%1. Its last output: %2").arg(message, last);
     return {.state = State::Failed,
             .message = text,
             .error = makeError(ErrorKind::Server, QLatin1String(code), text),
@@ -92,8 +92,8 @@ OperationStatus failedCheck(const act::Command& command, const QString& output)
 {
     const QString message =
         command.run.isEmpty()
-            ? QStringLiteral("The check did not pass within %1")
-            : QStringLiteral("The action ran, but its check did not pass within %1");
+            ? Text::tr("The check did not pass within %1")
+            : Text::tr("The action ran, but its check did not pass within %1");
     return failedAction("check-failed", message.arg(toDurationText(Seconds(command.checkSeconds))),
                         output);
 }
@@ -114,9 +114,9 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
     const QRegularExpressionMatch head = form.match(text);
     if (!head.hasMatch()) {
         return report == "none\n" ? fail(ErrorKind::NotFound, QStringLiteral("no-job"),
-                                         QStringLiteral("The node has no such job"))
+                                         Text::tr("The node has no such job"))
                                   : fail(ErrorKind::Protocol, QStringLiteral("bad-job-status"),
-                                         QStringLiteral("The job's status cannot be read: %1")
+                                         Text::tr("The job's status cannot be read: %1")
                                              .arg(ssh::lastLines(text)));
     }
     const bool hasRebooted = head.captured(1) == QLatin1String("rebooted");
@@ -128,9 +128,9 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
         && (hasNoResult || result == QLatin1String("0") || result.toInt() > kKilledBySignal)) {
         return hasRebooted ? OperationStatus{.state = State::Succeeded,
                                              .progress = 1,
-                                             .message = QStringLiteral("the host has rebooted"),
+                                             .message = Text::tr("the host has rebooted"),
                                              .output = output}
-                           : OperationStatus{.message = QStringLiteral("the host to reboot"),
+                           : OperationStatus{.message = Text::tr("the host to reboot"),
                                              .output = output};
     }
     if (result == QLatin1String("0")) {
@@ -142,20 +142,20 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
     if (hasNoResult) {
         return failedAction(
             "job-lost",
-            hasRebooted ? QStringLiteral("The host restarted before the job had recorded a result")
-                        : QStringLiteral("The job was killed before it had recorded a result"),
+            hasRebooted ? Text::tr("The host restarted before the job had recorded a result")
+                        : Text::tr("The job was killed before it had recorded a result"),
             output);
     }
     if (result == QLatin1String("package")) {
         return failedAction("package-changed",
-                            QStringLiteral("Nothing was run, because the package on the node is "
+                            Text::tr("Nothing was run, because the package on the node is "
                                            "damaged or missing and must be staged again"),
                             output);
     }
     return result == QLatin1String("check")
                ? failedCheck(command, output)
                : failedAction("command-failed",
-                              QStringLiteral("The command exited with status %1").arg(result),
+                              Text::tr("The command exited with status %1").arg(result),
                               output);
 }
 
@@ -221,7 +221,7 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
     }
     const std::optional<Result<QString>>& download = m_downloads.at(key);
     if (!download) {
-        return {.message = QStringLiteral("the download of the backup"), .output = status.output};
+        return {.message = Text::tr("the download of the backup"), .output = status.output};
     }
     if (!*download) {
         return {.state = State::Failed,
@@ -229,7 +229,7 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
                 .error = download->error(),
                 .output = status.output};
     }
-    status.message = QStringLiteral("downloaded to %1, SHA-256 %2").arg(path, **download);
+    status.message = Text::tr("downloaded to %1, SHA-256 %2").arg(path, **download);
     return status;
 }
 

@@ -14,19 +14,19 @@ QString whyNotReady(const Observation& seen, const HostFacts& facts)
     if (self.state != NodeState::Ready) {
         const auto cause = std::ranges::max_element(self.conditions, {}, &Condition::severity);
         return cause == self.conditions.end()
-                   ? QStringLiteral("The node's state is %1").arg(self.stateText)
+                   ? Text::tr("The node's state is %1").arg(self.stateText)
                    : cause->text;
     }
     // Names repeat across clusters, but boot IDs do not.
     if (!facts.bootId.isEmpty() && self.bootId != facts.bootId) {
-        return QStringLiteral("The node has not reported to its cluster since the host booted, or "
+        return Text::tr("The node has not reported to its cluster since the host booted, or "
                               "the kubeconfig belongs to another cluster");
     }
     if (const PeerView* view = seen.viewOf(seen.node);
         view != nullptr && view->state != PeerState::Ready) {
-        return QStringLiteral("The cluster lists the node as %1").arg(view->stateText);
+        return Text::tr("The cluster lists the node as %1").arg(view->stateText);
     }
-    return self.voter ? QString() : QStringLiteral("The node is not a voter");
+    return self.voter ? QString() : Text::tr("The node is not a voter");
 }
 
 QJsonObject outputFor(const Observation& seen, const HostFacts& facts)
@@ -97,9 +97,9 @@ Result<PlatformRequest> Observer::openAccess() const
     if (access.open == nullptr || file.isEmpty() || QDir::isRelativePath(file)) {
         return fail(
             ErrorKind::Validation, QStringLiteral("kubeconfig-needed"),
-            QStringLiteral(
+            Text::tr(
                 "The setting \"kubeconfig\" must be the absolute path of a file on this computer"),
-            QStringLiteral("Connect the cluster again with that setting"));
+            Text::tr("Connect the cluster again with that setting"));
     }
     // Only the options that name files. A setting cannot approve anything.
     Given given;
@@ -113,7 +113,7 @@ Result<PlatformRequest> Observer::openAccess() const
         .and_then([](const Opening& opening) -> Result<PlatformRequest> {
             if (opening.question) {
                 Error refusal = opening.question->refusal;
-                refusal.cure = QStringLiteral("Use a kubeconfig that contains its credentials");
+                refusal.cure = Text::tr("Use a kubeconfig that contains its credentials");
                 return fail(std::move(refusal));
             }
             return PlatformRequest{.file = opening.file,
@@ -169,9 +169,9 @@ Async<QJsonObject> Observer::askPlatform(const NodeId& node, const HostFacts& fa
     if (found == m_nodes.end()) {
         return ready<QJsonObject>(
             fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
-                 QStringLiteral("The cluster of the kubeconfig has no control-plane node named %1")
+                 Text::tr("The cluster of the kubeconfig has no control-plane node named %1")
                      .arg(node.value),
-                 QStringLiteral("List only control-plane hosts, by their node names")));
+                 Text::tr("List only control-plane hosts, by their node names")));
     }
     return m_hosts.then<QJsonObject>(
         m_platform->observe(found->id, {}),

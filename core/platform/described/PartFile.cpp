@@ -11,7 +11,7 @@ namespace {
 Error notBase64(const QString& path)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("not-base64"),
-                     QStringLiteral("The download for %1 is not complete base64 text").arg(path));
+                     Text::tr("The download for %1 is not complete base64 text").arg(path));
 }
 
 } // namespace
@@ -31,8 +31,8 @@ PartFile::~PartFile()
 Error PartFile::unwritable() const
 {
     return makeError(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                     QStringLiteral("Cannot write %1: %2").arg(m_path, m_file.errorString()),
-                     QStringLiteral("Check the free space and the permissions of that folder"));
+                     Text::tr("Cannot write %1: %2").arg(m_path, m_file.errorString()),
+                     Text::tr("Check the free space and the permissions of that folder"));
 }
 
 Result<void> PartFile::append(const QByteArray& bytes)

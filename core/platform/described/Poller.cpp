@@ -143,7 +143,7 @@ Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
                        // down.
                        if (!hasResponded && !observed.contains(QLatin1String("member"))) {
                            return fail(ErrorKind::Transport, QStringLiteral("no-answer"), silence,
-                                       QStringLiteral("Check the host and the route to it"));
+                                       Text::tr("Check the host and the route to it"));
                        }
                        if (!observed.isEmpty()) {
                            answers[name] = observed;

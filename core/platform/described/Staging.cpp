@@ -92,11 +92,11 @@ private:
             const QString said = ssh::lastLines(QString::fromUtf8(output->text), 3);
             finish(fail(
                 ErrorKind::Conflict, QStringLiteral("package-refused"),
-                QStringLiteral("The package was not staged on %1: %2")
-                    .arg(m_progress.node.value, said.isEmpty() ? QStringLiteral(
+                Text::tr("The package was not staged on %1: %2")
+                    .arg(m_progress.node.value, said.isEmpty() ? Text::tr(
                                                     "it failed the check of the system definition")
                                                                : said),
-                QStringLiteral(
+                Text::tr(
                     "If a dependency is missing, add its file to the package. Otherwise check the "
                     "file and the free space on the node. Then stage the package again")));
         } else if (m_index + 1 < m_package.files.size()) {
@@ -162,8 +162,8 @@ Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& packag
     if (!hosts.keepsShell() || package.files.empty()) {
         return ready<Staged>(
             fail(ErrorKind::Validation, QStringLiteral("not-offered"),
-                 QStringLiteral("Packages cannot be uploaded to the nodes of this system"),
-                 QStringLiteral("Copy the file to the nodes with the vendor's own tools")));
+                 Text::tr("Packages cannot be uploaded to the nodes of this system"),
+                 Text::tr("Copy the file to the nodes with the vendor's own tools")));
     }
     std::vector<Async<StagedPackage>> uploads;
     uploads.reserve(nodes.size());

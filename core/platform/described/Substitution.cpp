@@ -75,9 +75,9 @@ Result<QString> bareCommand(const QString& command, const Variables& variables)
     if (!refused.isEmpty()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-value"),
-            QStringLiteral("The value of \"%1\" cannot be sent to a host without a shell")
+            Text::tr("The value of \"%1\" cannot be sent to a host without a shell")
                 .arg(refused),
-            QStringLiteral("Use only letters, digits and simple punctuation, without spaces"));
+            Text::tr("Use only letters, digits and simple punctuation, without spaces"));
     }
     return text;
 }
@@ -127,14 +127,14 @@ Result<net::HttpRequest> httpRequest(const systems::Request& request, const Vari
         request.isRelative() ? request.url : substituted(request.url, variables, inUrl);
     if (!first.isValid() || first.host().isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
-                    QStringLiteral("\"%1\" is not a valid URL").arg(shown),
-                    QStringLiteral("Check the cluster's settings and the system definition"));
+                    Text::tr("\"%1\" is not a valid URL").arg(shown),
+                    Text::tr("Check the cluster's settings and the system definition"));
     }
     const int usualPort = first.scheme() == QLatin1String("https") ? 443 : 80;
     if (built.url.scheme() != first.scheme() || built.url.host() != first.host()
         || built.url.port(usualPort) != first.port(usualPort)) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-url"),
-                    QStringLiteral("The next page of %1 is on another server").arg(shown));
+                    Text::tr("The next page of %1 is on another server").arg(shown));
     }
     return built;
 }

@@ -37,8 +37,8 @@ Async<QUrl> WebClient::origin(const NodeId& node)
         url.setHost(address);
         if (port < 0 || !url.isValid()) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
-                        QStringLiteral("The HTTPS port of %1 is not a port number").arg(node.value),
-                        QStringLiteral("Check the cluster's settings and the system definition"));
+                        Text::tr("The HTTPS port of %1 is not a port number").arg(node.value),
+                        Text::tr("Check the cluster's settings and the system definition"));
         }
         url.setPort(port);
         return url;
@@ -201,8 +201,8 @@ Async<WebClient::Grant> WebClient::grantFor(const NodeId& node)
 {
     if (m_request.user.isEmpty()) {
         return ready<Grant>(fail(ErrorKind::Precondition, QStringLiteral("no-account"),
-                                 QStringLiteral("The cluster was connected without an API account"),
-                                 QStringLiteral("Connect it again with one")));
+                                 Text::tr("The cluster was connected without an API account"),
+                                 Text::tr("Connect it again with one")));
     }
     Session& session = m_sessions[node];
     const Grant& held = session.grant;
@@ -224,7 +224,7 @@ void WebClient::signInNext()
         m_queue.pop_front();
         ++m_signingIn;
         const Prompt prompt{.host = node.value,
-                            .text = QStringLiteral("Password of %1:").arg(m_request.user)};
+                            .text = Text::tr("Password of %1:").arg(m_request.user)};
         auto password = m_refusal            ? ready<ssh::SecretPtr>(fail(*m_refusal))
                         : m_request.password ? ready<ssh::SecretPtr>(m_request.password)
                                              : ask(prompt);
@@ -269,8 +269,8 @@ Async<WebClient::Grant> WebClient::grantFrom(const NodeId& node, const Answer& r
     if (status == kUnauthorized || status == kForbidden) {
         return ready<Grant>(
             fail(ErrorKind::Unauthorized, QStringLiteral("sign-in-refused"),
-                 QStringLiteral("%1 refused the sign-in of %2").arg(node.value, m_request.user),
-                 QStringLiteral("Check the account, then connect again. Until then, the password "
+                 Text::tr("%1 refused the sign-in of %2").arg(node.value, m_request.user),
+                 Text::tr("Check the account, then connect again. Until then, the password "
                                 "is not sent again")));
     }
     if (!response.ok) {
@@ -288,8 +288,8 @@ Async<WebClient::Grant> WebClient::grantFrom(const NodeId& node, const Answer& r
             if (grant.token.isEmpty()) {
                 return fail(
                     ErrorKind::Unauthorized, QStringLiteral("no-token"),
-                    QStringLiteral("%1 answered the sign-in without a token").arg(node.value),
-                    QStringLiteral("Use an account without a second factor, and check the "
+                    Text::tr("%1 answered the sign-in without a token").arg(node.value),
+                    Text::tr("Use an account without a second factor, and check the "
                                    "sign-in of the system definition"));
             }
             if (const double seconds = found[1].toDouble(); seconds > 0) {

@@ -61,9 +61,9 @@ Async<KubernetesCluster> askVersion(const AskingPtr& asking, std::stop_token sto
                        if (out.nodes.empty()) {
                            return fail(
                                ErrorKind::Validation, QStringLiteral("no-control-plane"),
-                               QStringLiteral("The cluster does not tell which of its nodes serve "
+                               Text::tr("The cluster does not tell which of its nodes serve "
                                               "the API (a hosted control plane?)"),
-                               QStringLiteral("Ask for the right to read the Endpoints "
+                               Text::tr("Ask for the right to read the Endpoints "
                                               "\"kubernetes\" in the namespace default"));
                        }
                        return out;
@@ -98,11 +98,11 @@ Error noMajority(const AskingPtr& asking)
 {
     return makeError(
         ErrorKind::Server, QStringLiteral("no-majority"),
-        QStringLiteral(
+        Text::tr(
             "%1 answers, but its etcd has no contact with a majority, so that it cannot list the "
             "nodes of its cluster")
             .arg(asking->server.host()),
-        QStringLiteral("Bring its control-plane nodes back first (power, network, etcd). A "
+        Text::tr("Bring its control-plane nodes back first (power, network, etcd). A "
                        "previously connected cluster is shown even without them"));
 }
 
@@ -185,7 +185,7 @@ Result<Observation> secondHand(Observation seen)
     const PeerView* view = seen.viewOf(seen.node);
     seen.self.secondHand = true;
     seen.self.state = NodeState::Unrecognised;
-    seen.self.stateText = view ? view->stateText : QStringLiteral("not listed");
+    seen.self.stateText = view ? view->stateText : Text::tr("not listed");
     seen.self.version = view ? view->version.value_or(Version{}) : Version{};
     seen.self.conditions = view ? view->conditions : std::vector<Condition>{};
     seen.cluster.majority.reset();
@@ -194,14 +194,14 @@ Result<Observation> secondHand(Observation seen)
 
 Result<Observation> asManaged(Observation seen)
 {
-    seen.self.name = QStringLiteral("control plane");
+    seen.self.name = Text::tr("control plane");
     seen.self.voter = true;
     seen.self.facts.clear();
     std::erase_if(seen.self.conditions, [](const Condition& condition) {
         return condition.id == QLatin1String("node-absent");
     });
     seen.self.conditions.push_back({kManagedControlPlane, Severity::Info,
-                                    QStringLiteral("it is run by the cluster's provider")});
+                                    Text::tr("it is run by the cluster's provider")});
     seen.cluster.proofMissing.clear();
     const bool isReady = seen.self.state == NodeState::Ready;
     seen.cluster.members.insert(seen.cluster.members.begin(),
@@ -287,19 +287,19 @@ KubernetesCluster clusterFrom(const std::vector<NodePtr>& nodes, const QStringLi
     if (roles.controlPlane().isEmpty()) {
         const bool managed = out.nodes.empty() && isManaged(apiServers, server, version);
         out.nodes.assign(managed ? 1 : 0,
-                         {NodeId{kManagedNode}, QStringLiteral("control plane"), server});
+                         {NodeId{kManagedNode}, Text::tr("control plane"), server});
         return out;
     }
     std::ranges::sort(out.nodes, {}, &ClusterFileNode::id);
     if (!isNamed && !out.nodes.empty()) {
         out.notes.append(
-            QStringLiteral("The kubeconfig names %1, which is no node's own address "
+            Text::tr("The kubeconfig names %1, which is no node's own address "
                            "(a load balancer?): each node's API server is asked at its "
                            "internal address")
                 .arg(server.host()));
     }
     if (roles.votersAssumed) {
-        out.notes.append(QStringLiteral("Nothing says which nodes hold etcd: those that serve the "
+        out.notes.append(Text::tr("Nothing says which nodes hold etcd: those that serve the "
                                         "API are counted as its voters"));
     }
     return out;

@@ -33,7 +33,7 @@ struct EtcdFiles {
 Error withFile(Error error, const EtcdFiles& files)
 {
     if (error.code == QLatin1String("client-key-mismatch")) {
-        error.message = QStringLiteral("The private key %1 does not belong to the certificate %2")
+        error.message = Text::tr("The private key %1 does not belong to the certificate %2")
                             .arg(files.key, files.certificate);
         return error;
     }
@@ -68,9 +68,9 @@ Error withFile(Error error, const EtcdFiles& files)
         }
         if (!liesIn(by.absolutePath(), file.path)) {
             return fail(ErrorKind::Precondition, QStringLiteral("file-elsewhere"),
-                        QStringLiteral("%1 wants to read a file in another folder: %2")
+                        Text::tr("%1 wants to read a file in another folder: %2")
                             .arg(file.kubeconfig, file.path),
-                        QStringLiteral("If the kubeconfig is your own, name it in KUBECONFIG"));
+                        Text::tr("If the kubeconfig is your own, name it in KUBECONFIG"));
         }
         if (!approved.contains(file.path.toUtf8())) {
             out.append(file.path);
@@ -89,9 +89,9 @@ Error withFile(Error error, const EtcdFiles& files)
     if (files.certificate.isEmpty() || files.key.isEmpty() || files.authority.isEmpty()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("etcd-incomplete"),
-            QStringLiteral(
+            Text::tr(
                 "Querying etcd needs all three: a certificate, its key and etcd's authority"),
-            QStringLiteral("Name all three files, or none"));
+            Text::tr("Name all three files, or none"));
     }
     const auto pems = readEtcdPems(files.certificate, files.key, files.authority);
     if (!pems) {
@@ -131,36 +131,36 @@ Question aboutFiles(const QStringList& files)
 {
     return {
         .title =
-            QStringLiteral("This kubeconfig reads files on this computer. Are they meant for it?"),
+            Text::tr("This kubeconfig reads files on this computer. Are they meant for it?"),
         .subject = files.join(QLatin1Char('\n')),
         .hint =
-            QStringLiteral("What they hold may be sent to the server that the kubeconfig names."),
-        .yes = QStringLiteral("Let them be read"),
+            Text::tr("What they hold may be sent to the server that the kubeconfig names."),
+        .yes = Text::tr("Let them be read"),
         .approval = {{QString::fromLatin1(kAcceptFile), files}},
         .refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("file-not-accepted"),
-            QStringLiteral("This kubeconfig reads files on this computer and may send their "
+            Text::tr("This kubeconfig reads files on this computer and may send their "
                            "contents to its server: %1")
                 .arg(files.join(QStringLiteral(", "))),
-            QStringLiteral("If they are meant for it, repeat with --accept-file FILE for each"))};
+            Text::tr("If they are meant for it, repeat with --accept-file FILE for each"))};
 }
 
 Question aboutPlugin(const KubeconfigRequest& request)
 {
     return {
-        .title = QStringLiteral("To sign in, this kubeconfig runs a program. Is it the right one?"),
+        .title = Text::tr("To sign in, this kubeconfig runs a program. Is it the right one?"),
         .subject = request.pluginCommand,
-        .hint = QStringLiteral(
+        .hint = Text::tr(
             "It runs with your permissions on this computer, now and whenever its credentials "
             "expire. You will be asked again if the program or its arguments change."),
-        .yes = QStringLiteral("Let it run"),
+        .yes = Text::tr("Let it run"),
         .approval = {{QString::fromLatin1(kAllowPlugin),
                       {QString::fromLatin1(request.pluginKey.toHex())}}},
         .refusal =
             makeError(ErrorKind::Precondition, QStringLiteral("plugin-not-allowed"),
-                      QStringLiteral("To sign in, this kubeconfig runs a program: %1")
+                      Text::tr("To sign in, this kubeconfig runs a program: %1")
                           .arg(request.pluginCommand),
-                      QStringLiteral("If that is what it should do, repeat with --allow-plugin"))};
+                      Text::tr("If that is what it should do, repeat with --allow-plugin"))};
 }
 
 /// The command-line switch approves any plug-in; a window approves only the one it showed.
@@ -191,7 +191,7 @@ Result<Opening> openAccess(const QString& file, const QString& entry, const Give
         const bool isTyped =
             file.isEmpty() && etcd.error().code == QLatin1String("etcd-incomplete");
         return isTyped ? fail(ErrorKind::Validation, QStringLiteral("usage"), etcd.error().message,
-                              QStringLiteral("Give --etcd-cert, --etcd-key and --etcd-ca together"))
+                              Text::tr("Give --etcd-cert, --etcd-key and --etcd-ca together"))
                        : fail(std::move(etcd).error());
     }
     const auto request =

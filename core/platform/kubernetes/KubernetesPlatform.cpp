@@ -89,8 +89,8 @@ public:
     {
         return ready<std::vector<StagedPackage>>(
             fail(ErrorKind::Validation, QStringLiteral("no-staging"),
-                 QStringLiteral("Kubernetes takes no packages"),
-                 QStringLiteral("Put it on the nodes by hand")));
+                 Text::tr("Kubernetes takes no packages"),
+                 Text::tr("Put it on the nodes by hand")));
     }
 
     [[nodiscard]] Result<void*> findOffered(std::type_index type) override

@@ -18,8 +18,8 @@ constexpr int kPagesMax = 100;               // when listing backups
 Error storageError(const QString& path, const QString& reason)
 {
     return makeError(ErrorKind::Storage, QStringLiteral("backup-not-written"),
-                     QStringLiteral("%1 cannot be written: %2").arg(path, reason),
-                     QStringLiteral("Choose a folder that you can write to, with enough room"));
+                     Text::tr("%1 cannot be written: %2").arg(path, reason),
+                     Text::tr("Choose a folder that you can write to, with enough room"));
 }
 
 /// A file that gets its final name only when complete. An incomplete one is removed.
@@ -58,7 +58,7 @@ public:
     Result<void> keep()
     {
         if (!os::syncFile(m_file.handle())) {
-            return fail(storageError(m_file.fileName(), QStringLiteral("it cannot be synced")));
+            return fail(storageError(m_file.fileName(), Text::tr("it cannot be synced")));
         }
         m_file.close();
         QFile::remove(m_path);
@@ -111,9 +111,9 @@ Async<bool> downloadFile(const std::shared_ptr<NodeClient>& node, net::HttpReque
                    [file, sha256](const net::HttpResponse&) -> Result<bool> {
                        if (!sha256.isEmpty() && file->sha256() != sha256) {
                            return fail(ErrorKind::Protocol, QStringLiteral("backup-corrupt"),
-                                       QStringLiteral("The backup that arrived is not the one that "
+                                       Text::tr("The backup that arrived is not the one that "
                                                       "the node listed"),
-                                       QStringLiteral("Take the backup again"));
+                                       Text::tr("Take the backup again"));
                        }
                        return file->keep().map([] { return true; });
                    });
@@ -140,7 +140,7 @@ Async<BackupAnswer> findBackup(std::shared_ptr<NodeClient> node, QString id, QSt
                        if (page->nextCursor.isEmpty() || pagesLeft <= 1) {
                            return ready<BackupAnswer>(
                                fail(ErrorKind::NotFound, QStringLiteral("backup-unknown"),
-                                    QStringLiteral("The node does not list backup %1").arg(id)));
+                                    Text::tr("The node does not list backup %1").arg(id)));
                        }
                        return findBackup(node, id, page->nextCursor, pagesLeft - 1, stop);
                    });
@@ -164,7 +164,7 @@ Async<BackupFiles> downloadBackup(std::shared_ptr<NodeClient> node, QString back
     const BackupFiles files = backupFiles(folder, node->id().value, backupId);
     if (!QDir().mkpath(folder)) {
         return ready<BackupFiles>(
-            fail(storageError(folder, QStringLiteral("the folder cannot be made"))));
+            fail(storageError(folder, Text::tr("the folder cannot be made"))));
     }
     auto content = andThen(
         findBackup(node, backupId, {}, kPagesMax, stop),

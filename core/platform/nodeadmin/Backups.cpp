@@ -38,12 +38,12 @@ OperationStatus Backups::adjusted(const std::shared_ptr<NodeClient>& node,
     case Job::State::Downloading:
         status.state = OperationStatus::State::Running;
         status.progress = 0.99;
-        status.message = QStringLiteral("Downloading the backup and its key");
+        status.message = Text::tr("Downloading the backup and its key");
         break;
-    case Job::State::Done: status.message = QStringLiteral("Saved as %1").arg(job->savedAs); break;
+    case Job::State::Done: status.message = Text::tr("Saved as %1").arg(job->savedAs); break;
     case Job::State::Failed:
         status.state = OperationStatus::State::Failed;
-        status.message = QStringLiteral("The backup was made but could not be downloaded");
+        status.message = Text::tr("The backup was made but could not be downloaded");
         status.error = job->error;
         job->state = Job::State::Waiting; // the next poll retries
         job->attempts = 0;

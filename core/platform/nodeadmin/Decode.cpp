@@ -10,7 +10,7 @@ QString readId(JsonReader& in, const char* key)
 {
     const QString text = in.string(key);
     if (text.isEmpty() || text.size() > kIdMax) {
-        in.reject(key, QStringLiteral("an id of 1 to %1 characters").arg(kIdMax));
+        in.reject(key, Text::tr("an id of 1 to %1 characters").arg(kIdMax));
     }
     return text;
 }
@@ -19,7 +19,7 @@ qint64 readCount(JsonReader& in, const char* key)
 {
     const qint64 value = in.integer(key);
     if (value < 0) {
-        in.reject(key, QStringLiteral("a number that is not negative"));
+        in.reject(key, Text::tr("a number that is not negative"));
     }
     return std::max<qint64>(value, 0);
 }
@@ -28,7 +28,7 @@ Version readVersion(JsonReader& in, const char* key, const QString& text)
 {
     const auto version = Version::parse(text);
     if (!version) {
-        in.reject(key, QStringLiteral("a version like 14.2.0"));
+        in.reject(key, Text::tr("a version like 14.2.0"));
         return {};
     }
     return *version;
@@ -39,7 +39,7 @@ QByteArray readSha256(JsonReader& in, const char* key)
     const QString text = in.string(key);
     const QByteArray bytes = QByteArray::fromHex(text.toLatin1());
     if (text.size() != 64 || bytes.size() != 32) {
-        in.reject(key, QStringLiteral("64 hex digits"));
+        in.reject(key, Text::tr("64 hex digits"));
     }
     return bytes;
 }
@@ -48,7 +48,7 @@ double readFraction(JsonReader& in, const char* key, double max)
 {
     const double value = in.number(key);
     if (!(value >= 0 && value <= max)) {
-        in.reject(key, QStringLiteral("a number from 0 to %1").arg(max));
+        in.reject(key, Text::tr("a number from 0 to %1").arg(max));
         return 0;
     }
     return value;
@@ -60,11 +60,11 @@ std::vector<T> readList(JsonReader& in, const char* key, int countMax, Read read
 {
     std::vector<T> list;
     if (!in.has(key)) {
-        in.reject(key, QStringLiteral("a list"));
+        in.reject(key, Text::tr("a list"));
     }
     auto elements = in.objects(key);
     if (elements.size() > static_cast<std::size_t>(countMax)) {
-        in.reject(key, QStringLiteral("at most %1 elements").arg(countMax));
+        in.reject(key, Text::tr("at most %1 elements").arg(countMax));
         return list;
     }
     for (JsonReader& element : elements) {
@@ -154,7 +154,7 @@ Millis readDownAfter(JsonReader& in)
     JsonReader limits = in.object("limits");
     const qint64 value = limits.integer("downMs");
     if (value < 1 || value > kDayMs) {
-        limits.reject("downMs", QStringLiteral("from 1 to %1").arg(kDayMs));
+        limits.reject("downMs", Text::tr("from 1 to %1").arg(kDayMs));
     }
     in.absorb(limits);
     return Millis(std::clamp<qint64>(value, 1, kDayMs));
@@ -170,7 +170,7 @@ OperationStatus::State readOperationState(JsonReader& in)
         return OperationStatus::State::Succeeded;
     }
     if (text != QStringLiteral("failed")) {
-        in.reject("state", QStringLiteral("running, succeeded or failed"));
+        in.reject("state", Text::tr("running, succeeded or failed"));
     }
     return OperationStatus::State::Failed;
 }
@@ -178,7 +178,7 @@ OperationStatus::State readOperationState(JsonReader& in)
 Error readOperationError(JsonReader& in, const QString& message)
 {
     Error error = makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                            message.isEmpty() ? QStringLiteral("The node could not do it")
+                            message.isEmpty() ? Text::tr("The node could not do it")
                                               : message.left(1000));
     if (in.optionalObject("problem")) {
         JsonReader problem = in.object("problem");
@@ -247,7 +247,7 @@ Result<SessionAnswer> decodeSession(const QJsonObject& object)
         return c.unicode() > 0x20 && c.unicode() < 0x7f;
     });
     if (token.size() < 16 || token.size() > kTokenMax || !printable) {
-        in.reject("token", QStringLiteral("16 to %1 printable characters").arg(kTokenMax));
+        in.reject("token", Text::tr("16 to %1 printable characters").arg(kTokenMax));
     }
     answer.token = std::make_shared<const Secret>(token.toLatin1());
     answer.expiresAt = in.time("expiresAt");
@@ -288,7 +288,7 @@ Result<ClusterView> decodeCluster(const QJsonObject& object)
         const auto& id = view.members[at].id;
         const auto same = [&id](const PeerView& other) { return other.id == id; };
         if (std::count_if(view.members.begin(), view.members.end(), same) > 1) {
-            in.reject("members", QStringLiteral("each member once"));
+            in.reject("members", Text::tr("each member once"));
             break;
         }
     }
@@ -331,7 +331,7 @@ Result<Page<UploadAnswer>> decodeUploads(const QJsonObject& object)
         upload.length = readCount(in, "length");
         upload.offset = readCount(in, "offset");
         if (upload.offset > upload.length) {
-            in.reject("offset", QStringLiteral("at most the length"));
+            in.reject("offset", Text::tr("at most the length"));
         }
         return upload;
     });
@@ -353,7 +353,7 @@ Result<std::optional<Lease>> decodeLease(const QJsonObject& object)
     JsonReader in(object);
     std::optional<Lease> lease;
     if (!in.has("lease")) {
-        in.reject("lease", QStringLiteral("a lease or null"));
+        in.reject("lease", Text::tr("a lease or null"));
     }
     if (in.optionalObject("lease")) {
         JsonReader inner = in.object("lease");

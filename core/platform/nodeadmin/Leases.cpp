@@ -13,10 +13,10 @@ QString freshKey() { return QUuid::createUuid().toString(QUuid::WithoutBraces); 
 Error withOwner(Error error, const Lease& lease, TimePoint now)
 {
     error.message =
-        QStringLiteral("%1 has coordinated this cluster for %2%3")
+        Text::tr("%1 has coordinated this cluster for %2%3")
             .arg(lease.owner, toDurationText(now - lease.acquiredAt),
                  lease.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(lease.note));
-    error.cure = QStringLiteral("Ask the owner, or wait: unless it is renewed the lease ends in %1")
+    error.cure = Text::tr("Ask the owner, or wait: unless it is renewed the lease ends in %1")
                      .arg(toDurationText(lease.expiresAt - now));
     return error;
 }
@@ -76,7 +76,7 @@ Async<Lease> Leases::take(const QByteArray& method, const QString& owner, const 
                     }
                     if (!*lease || !(*lease)->ours) {
                         return fail(ErrorKind::Protocol, QStringLiteral("lease-not-ours"),
-                                    QStringLiteral("The node says yes to the lease but "
+                                    Text::tr("The node says yes to the lease but "
                                                    "names another owner"));
                     }
                     return **lease;

@@ -14,9 +14,9 @@ namespace {
 Error wrongNode(const NodeId& wanted, const NodeId& found)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("wrong-node"),
-                     QStringLiteral("The node at this address calls itself \"%1\", not \"%2\"")
+                     Text::tr("The node at this address calls itself \"%1\", not \"%2\"")
                          .arg(found.value, wanted.value),
-                     QStringLiteral("Correct the addresses of the cluster"));
+                     Text::tr("Correct the addresses of the cluster"));
 }
 
 Result<Observation> joinObservation(const NodeClientPtr& node, const QJsonObject& self,
@@ -90,7 +90,7 @@ resolveOperation(const Nodes& nodes, const ActTarget& target, const OperationId&
         }
     }
     return fail(ErrorKind::NotFound, QStringLiteral("operation-unknown"),
-                QStringLiteral("No node of the cluster has operation %1").arg(operation.value));
+                Text::tr("No node of the cluster has operation %1").arg(operation.value));
 }
 
 Result<void> checkFolder(const Act& act)
@@ -98,8 +98,8 @@ Result<void> checkFolder(const Act& act)
     const auto* backup = std::get_if<act::TakeBackup>(&act);
     if (backup != nullptr && !QDir::isAbsolutePath(backup->folder)) {
         return fail(ErrorKind::Validation, QStringLiteral("no-backup-folder"),
-                    QStringLiteral("A backup needs a folder of this workstation"),
-                    QStringLiteral("Choose a folder"));
+                    Text::tr("A backup needs a folder of this workstation"),
+                    Text::tr("Choose a folder"));
     }
     return {};
 }
@@ -111,7 +111,7 @@ Async<OperationId> performOn(std::shared_ptr<Backups> backups, NodeClientPtr nod
     if (!wanted) {
         return ready<OperationId>(
             fail(ErrorKind::Validation, QStringLiteral("act-not-remote"),
-                 QStringLiteral("\"%1\" is not something a node can be asked to do")
+                 Text::tr("\"%1\" is not something a node can be asked to do")
                      .arg(actTitle(act))));
     }
     if (auto folder = checkFolder(act); !folder) {

@@ -15,7 +15,7 @@ CertificateSite userSite(const QString& name, const QUrl& address)
     CertificateSite site;
     site.endpoint = {name, address.port(443), net::Opening::None};
     site.address = address.host();
-    site.place.role = QStringLiteral("cluster certificate");
+    site.place.role = Text::tr("cluster certificate");
     site.place.isShared = true;
     return site;
 }
@@ -48,7 +48,7 @@ Error explained(Error error)
 {
     if (error.code == QLatin1String("certificate-changed")) {
         error.code = QStringLiteral("pair-changed");
-        error.cure = QStringLiteral("Look at what is there now, and begin again");
+        error.cure = Text::tr("Look at what is there now, and begin again");
     }
     return error;
 }
@@ -94,7 +94,7 @@ Result<CertificatePair> decodeClusterCertificate(const QJsonObject& object)
         QByteArray::fromHex(in.optionalString("formerSha256").value_or(QString()).toLatin1());
     pair.keepsFormer = !pair.formerSha256.isEmpty();
     pair.names.push_back(
-        {.name = name, .who = QStringLiteral("all users of the cluster"), .inCommonName = true});
+        {.name = name, .who = Text::tr("all users of the cluster"), .inCommonName = true});
     for (JsonReader& endpoint : in.objects("endpoints")) {
         const QString own = endpoint.string("name");
         const QUrl address(QStringLiteral("https://") + endpoint.string("address"));
@@ -107,7 +107,7 @@ Result<CertificatePair> decodeClusterCertificate(const QJsonObject& object)
         pair.sites.push_back(userSite(own, address));
         pair.names.push_back(
             {.name = own,
-             .who = QStringLiteral("users who open %1 directly").arg(endpoint.string("node")),
+             .who = Text::tr("users who open %1 directly").arg(endpoint.string("node")),
              .isRequired = !isBalanced});
         in.absorb(endpoint);
     }

@@ -67,7 +67,7 @@ Result<NodeClientPtr> Nodes::find(const NodeId& id) const
         }
     }
     return fail(ErrorKind::Validation, QStringLiteral("unknown-node"),
-                QStringLiteral("The cluster has no node \"%1\"").arg(id.value));
+                Text::tr("The cluster has no node \"%1\"").arg(id.value));
 }
 
 void Nodes::learnMembers(const ClusterView& view)
@@ -102,7 +102,7 @@ Async<net::HttpResponse> Nodes::askAny(Send send)
 {
     if (m_clients.empty()) {
         return ready<Response>(fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                                    QStringLiteral("The cluster has no node")));
+                                    Text::tr("The cluster has no node")));
     }
     Resolver<Response> out;
     auto future = out.future();

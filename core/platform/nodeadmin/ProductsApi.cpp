@@ -39,7 +39,7 @@ product::Activation readActivationEntry(JsonReader& in)
     out.answers = in.booleanOr("answers", true);
     const auto version = Version::parse(in.string("version"));
     if (!version) {
-        in.reject("version", QStringLiteral("a version like 14.2.0"));
+        in.reject("version", Text::tr("a version like 14.2.0"));
         return out;
     }
     out.version = *version;
@@ -54,7 +54,7 @@ Result<std::vector<product::Activation>> decodeActivations(const QJsonObject& ob
     std::vector<product::Activation> list;
     for (JsonReader& entry : in.objects("items")) {
         if (list.size() == kActivationsMax) {
-            in.reject("items", QStringLiteral("at most %1 elements").arg(kActivationsMax));
+            in.reject("items", Text::tr("at most %1 elements").arg(kActivationsMax));
             break;
         }
         list.push_back(readActivationEntry(entry));
@@ -71,7 +71,7 @@ Result<std::vector<product::TrustedCertificate>> decodeTrusted(const QJsonObject
         const QByteArray pem = entry.string("certificate").toLatin1();
         const auto read = certificate::readBundle(pem).certificates;
         if (read.size() != 1) {
-            entry.reject("certificate", QStringLiteral("one certificate as PEM"));
+            entry.reject("certificate", Text::tr("one certificate as PEM"));
         }
         in.absorb(entry);
         if (in.error() || list.size() == kActivationsMax) {

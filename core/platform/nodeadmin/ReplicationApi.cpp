@@ -24,7 +24,7 @@ Result<product::ReplicationState> decodeReplication(const QJsonObject& object)
     product::ReplicationState state;
     const auto role = product::replicationRoleFrom(in.string("role"));
     if (!role) {
-        in.reject("role", QStringLiteral("standalone, primary or replica"));
+        in.reject("role", Text::tr("standalone, primary or replica"));
     }
     state.role = role.value_or(product::ReplicationRole::Standalone);
     state.transport = in.string("transport");
@@ -131,7 +131,7 @@ Async<bool> ReplicationApi::carryOut(ReplicationStep step, ReplicationSettings s
                        }
                        if (isTest && peer.outcome != QLatin1String("passed")) {
                            return fail(ErrorKind::Conflict, peer.outcome, peer.text,
-                                       QStringLiteral("Fix that, then test again"));
+                                       Text::tr("Fix that, then test again"));
                        }
                        return true;
                    });

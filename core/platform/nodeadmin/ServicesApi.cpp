@@ -188,7 +188,7 @@ Inventory inventoryOf(const std::vector<NodeServices>& nodes, TimePoint now)
         each.workload.wanted = each.workload.ready == 0 ? 0 : each.instances;
         if (each.outdated > 0 && each.workload.ready > 0) {
             each.workload.progress =
-                QStringLiteral("%1 of %2 instances keep the old properties until it is redeployed")
+                Text::tr("%1 of %2 instances keep the old properties until it is redeployed")
                     .arg(each.outdated)
                     .arg(each.instances);
         }

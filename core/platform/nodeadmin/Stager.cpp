@@ -42,10 +42,10 @@ Error notVerified(const StagedPackage& package, const QString& code)
 {
     return makeError(ErrorKind::Validation,
                      code.isEmpty() ? QStringLiteral("package-not-verified") : code.left(64),
-                     QStringLiteral("The node does not accept the package: %1")
-                         .arg(package.problem.isEmpty() ? QStringLiteral("it gives no reason")
+                     Text::tr("The node does not accept the package: %1")
+                         .arg(package.problem.isEmpty() ? Text::tr("it gives no reason")
                                                         : package.problem.left(500)),
-                     QStringLiteral("Get the package again from its publisher"));
+                     Text::tr("Get the package again from its publisher"));
 }
 
 } // namespace
@@ -241,8 +241,8 @@ Async<bool> Stager::judge(std::size_t index, const net::UploadOutcome& outcome)
         [self = shared_from_this(), index, out](Result<StagedPackage> found) {
             if (found && found->sha256 != self->m_package.sha256) {
                 found = fail(ErrorKind::Conflict, QStringLiteral("other-package"),
-                             QStringLiteral("The node lists another file under this name"),
-                             QStringLiteral("Remove it from the node and stage again"));
+                             Text::tr("The node lists another file under this name"),
+                             Text::tr("Remove it from the node and stage again"));
             }
             self->end(index, std::move(found));
             out.resolve(true);

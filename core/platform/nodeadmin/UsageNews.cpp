@@ -60,7 +60,7 @@ Result<QString> readPage(const QJsonObject& page, const QString& before, bool& i
         const LiveSession session = readSession(item);
         const auto end = item.optionalTime("end");
         if (end && *end < session.since) {
-            item.reject("end", QStringLiteral("a time after the start"));
+            item.reject("end", Text::tr("a time after the start"));
         }
         if (!item.error()) {
             use(session, end, item);

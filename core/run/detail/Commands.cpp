@@ -23,15 +23,15 @@ Result<void> checkValue(const CommandOffer& offer, const std::optional<QString>&
 {
     if (offer.asks && !value) {
         return fail(ErrorKind::Validation, QStringLiteral("value-needed"),
-                    QStringLiteral("This step needs a value: %1").arg(offer.asks->title),
-                    QStringLiteral("Confirm it again, with the value"));
+                    Text::tr("This step needs a value: %1").arg(offer.asks->title),
+                    Text::tr("Confirm it again, with the value"));
     }
     const QString problem = !value       ? QString()
                             : offer.asks ? procedure::valueProblem(*offer.asks, *value)
-                                         : QStringLiteral("This step takes no value");
+                                         : Text::tr("This step takes no value");
     if (!problem.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-value"), problem,
-                    QStringLiteral("Correct it and confirm again"));
+                    Text::tr("Correct it and confirm again"));
     }
     return {};
 }
@@ -86,7 +86,7 @@ bool Commands::obey(const event::Commanded& commanded)
     case RunCommand::ConfirmDone: confirmCommanded(commanded); break;
     case RunCommand::ConfirmNotDone:
         m_flow.pause(QStringLiteral("not-done"),
-                     QStringLiteral("%1 says that it is not done").arg(commanded.by));
+                     Text::tr("%1 says that it is not done").arg(commanded.by));
         break;
     }
     return true;
@@ -105,7 +105,7 @@ void Commands::confirmCommanded(const event::Commanded& commanded)
     if (commanded.value) {
         m_state.values.try_emplace(m_flow.step().id, *commanded.value);
     }
-    m_flow.operationSucceeded(QStringLiteral("confirmed by %1").arg(commanded.by));
+    m_flow.operationSucceeded(Text::tr("confirmed by %1").arg(commanded.by));
 }
 
 void Commands::resumeCommanded()
@@ -144,7 +144,7 @@ void Commands::cancelCommanded()
     if (paused && m_state.returnTo == RunPhase::Cancelling) {
         if (m_state.stage != Stage::Between) {
             m_flow.finishStep(StepState::Failed,
-                              QStringLiteral("given up: the run was ended by a person"));
+                              Text::tr("given up: the run was ended by a person"));
         }
         m_flow.finish(m_state.problem
                           ? RunPhase::Failed
@@ -159,7 +159,7 @@ void Commands::cancelCommanded()
     }
     if (paused
         && (code == QLatin1String("operation-failed") || code == QLatin1String("job-lost"))) {
-        m_flow.finishStep(StepState::Failed, QStringLiteral("failed; the run was cancelled"));
+        m_flow.finishStep(StepState::Failed, Text::tr("failed; the run was cancelled"));
         m_flow.nextStep();
         return;
     }
@@ -170,7 +170,7 @@ void Commands::cancelCommanded()
 void Commands::cancelAtWork()
 {
     const auto drop = [this] {
-        m_flow.finishStep(StepState::Skipped, QStringLiteral("the run was cancelled"));
+        m_flow.finishStep(StepState::Skipped, Text::tr("the run was cancelled"));
         m_flow.nextStep();
     };
     switch (m_state.stage) {
@@ -225,8 +225,8 @@ void Commands::skipCommanded(const QString& by)
     m_flow.progress().leftOut = !accepted;
 
     m_flow.finishStep(accepted ? StepState::Done : StepState::Skipped,
-                      accepted ? QStringLiteral("warnings accepted by %1").arg(by)
-                               : QStringLiteral("skipped by %1").arg(by));
+                      accepted ? Text::tr("warnings accepted by %1").arg(by)
+                               : Text::tr("skipped by %1").arg(by));
     m_flow.nextStep();
 }
 

@@ -23,7 +23,7 @@ bool Conditions::lacks(const QString& fact, const QString& whyItWasSkipped)
     if (!m_state.needsFacts) {
         return skip(whyItWasSkipped);
     }
-    const QString what = QStringLiteral("%1 does not report %2").arg(m_own->node.value, fact);
+    const QString what = Text::tr("%1 does not report %2").arg(m_own->node.value, fact);
     // A node that is still starting may report it in a moment.
     if (m_own->self.state == NodeState::Ready
         || m_flow.now() - m_state.stageSince >= lookLimit(m_plan) / 2) {
@@ -41,7 +41,7 @@ bool Conditions::isNotOnTarget()
         // A service that this run has stopped reports no version, and some systems never do.
         const bool isExpected = isHeld(m_state, m_own->node) || isVersionUnverified(m_plan);
         if (!isExpected || !m_plan.sourceVersions.contains(m_own->node)) {
-            return lacks(QStringLiteral("its version"), {});
+            return lacks(Text::tr("its version"), {});
         }
         version = m_plan.sourceVersions.at(m_own->node);
     }
@@ -49,7 +49,7 @@ bool Conditions::isNotOnTarget()
     if (version == m_plan.targetVersion
         && (commandIn(m_step.act) == nullptr || m_flow.progress().attempts == 0)) {
         m_flow.progress().onTarget = true;
-        return skip(QStringLiteral("it is on %1 already").arg(m_plan.targetVersion.toString()));
+        return skip(Text::tr("it is on %1 already").arg(m_plan.targetVersion.toString()));
     }
     return true;
 }
@@ -60,29 +60,29 @@ bool Conditions::meetsWhen()
     switch (m_step.when) {
     case When::Always: return true;
     case When::UpdatesAvailable: {
-        const QString none = QStringLiteral("no updates are offered");
+        const QString none = Text::tr("no updates are offered");
         if (!self.updatesAvailable.value_or(false)
             && !areUpdatesLookedFor(m_plan, m_state, *m_step.node)) {
-            return skip(QStringLiteral("nobody has looked for updates")); // the run ends as failed
+            return skip(Text::tr("nobody has looked for updates")); // the run ends as failed
         }
         return self.updatesAvailable ? *self.updatesAvailable || skip(none)
-                                     : lacks(QStringLiteral("whether updates are available"), none);
+                                     : lacks(Text::tr("whether updates are available"), none);
     }
     case When::RebootNeeded: {
-        const QString none = QStringLiteral("no restart is needed");
+        const QString none = Text::tr("no restart is needed");
         return self.rebootNeeded ? *self.rebootNeeded || skip(none)
-                                 : lacks(QStringLiteral("whether it needs a reboot"), none);
+                                 : lacks(Text::tr("whether it needs a reboot"), none);
     }
     case When::NotOnTarget: return isNotOnTarget();
-    case When::Leader: return self.leader || skip(QStringLiteral("it is not the leader"));
+    case When::Leader: return self.leader || skip(Text::tr("it is not the leader"));
     case When::RestartedSinceGate: {
-        const QString none = QStringLiteral("it has not restarted");
+        const QString none = Text::tr("it has not restarted");
         const auto atGate = m_state.bootIdAtGate.find(*m_step.node);
         if (atGate == m_state.bootIdAtGate.end()) {
             return skip(none);
         }
         return atGate->second != self.bootId
-               || (self.bootId.isEmpty() ? lacks(QStringLiteral("a boot ID"), none) : skip(none));
+               || (self.bootId.isEmpty() ? lacks(Text::tr("a boot ID"), none) : skip(none));
     }
     }
     return true;
@@ -95,11 +95,11 @@ bool Conditions::meetsFact(const QString& name, bool wanted)
     }
     const auto found = m_own->self.facts.find(name);
     if (found == m_own->self.facts.end()) {
-        return lacks(QStringLiteral("the fact \"%1\"").arg(name), {});
+        return lacks(Text::tr("the fact \"%1\"").arg(name), {});
     }
     return procedure::isAffirmative(found->second) == wanted
-           || skip((wanted ? QStringLiteral("\"%1\" is false on this node")
-                           : QStringLiteral("\"%1\" is true on this node"))
+           || skip((wanted ? Text::tr("\"%1\" is false on this node")
+                           : Text::tr("\"%1\" is true on this node"))
                        .arg(name));
 }
 
@@ -108,7 +108,7 @@ bool Conditions::hasValues()
     if (const QString& id = m_step.data.onlyIf; !id.isEmpty()) {
         const ValueSource source = sourceOf(m_plan, m_state, m_state.current, id);
         if (source.value ? !procedure::isAffirmative(*source.value) : source.wasSkipped) {
-            return skip(QStringLiteral("it is not needed"));
+            return skip(Text::tr("it is not needed"));
         }
     }
     if (const auto missing = valueAsked(m_plan, m_state); missing && m_flow.guards().values) {
@@ -124,12 +124,12 @@ bool Conditions::areMet()
         const auto found =
             std::ranges::find(m_state.obligations, *m_step.closesObligation, &ObligationView::id);
         if (found != m_state.obligations.end() && !found->openedAt) {
-            return skip(QStringLiteral("nothing to undo"));
+            return skip(Text::tr("nothing to undo"));
         }
     }
     if (m_step.isProof
         && m_state.steps[static_cast<std::size_t>(m_state.current) - 1].state != StepState::Done) {
-        return skip(QStringLiteral("there is nothing to verify"));
+        return skip(Text::tr("there is nothing to verify"));
     }
     if (m_step.kind == procedure::StepKind::WaitBack && m_step.node
         && m_state.nodeOut == m_step.node) {
@@ -141,7 +141,7 @@ bool Conditions::areMet()
         return hasValues();
     }
     if (m_own == nullptr) {
-        m_state.live.memory.missing = QStringLiteral("%1 has not answered").arg(m_step.node->value);
+        m_state.live.memory.missing = Text::tr("%1 has not answered").arg(m_step.node->value);
         return false;
     }
     return meetsFact(m_step.data.ifFact, true) && meetsFact(m_step.data.unlessFact, false)

@@ -183,7 +183,7 @@ bool Engine::handle(const event::Followed& followed)
     case OperationStatus::State::Failed:
         m_flow.failOperation(status.error.value_or(
             makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
-                      status.message.isEmpty() ? QStringLiteral("The node reports a failure")
+                      status.message.isEmpty() ? Text::tr("The node reports a failure")
                                                : status.message)));
         break;
     }
@@ -212,7 +212,7 @@ bool Engine::handle(const event::Probed& probed)
     }
     switch (*probed.answer) {
     case ProbeOutcome::Done:
-        m_flow.operationSucceeded(QStringLiteral("found done when asked"));
+        m_flow.operationSucceeded(Text::tr("found done when asked"));
         break;
     case ProbeOutcome::Running:
         if (m_state.operation) {
@@ -220,7 +220,7 @@ bool Engine::handle(const event::Probed& probed)
             m_flow.request(effect::Follow{m_flow.target(), *m_state.operation, m_state.serial,
                                           pollPause(m_plan)});
         } else {
-            m_state.live.memory.missing = QStringLiteral("it is still at work");
+            m_state.live.memory.missing = Text::tr("it is still at work");
             again();
         }
         break;
@@ -230,8 +230,8 @@ bool Engine::handle(const event::Probed& probed)
             m_flow.failOperation(
                 makeError(ErrorKind::Server, QStringLiteral("operation-failed"),
                           *probed.answer == ProbeOutcome::Undone
-                              ? QStringLiteral("It was done, but has been undone since")
-                              : QStringLiteral("The node began it, and says that it failed")));
+                              ? Text::tr("It was done, but has been undone since")
+                              : Text::tr("The node began it, and says that it failed")));
             break;
         }
         m_state.newKey = true;
@@ -241,7 +241,7 @@ bool Engine::handle(const event::Probed& probed)
     case ProbeOutcome::NotDone: m_flow.foundNotDone(); break;
     case ProbeOutcome::Unknown:
         m_state.live.memory.missing =
-            QStringLiteral("the cluster cannot tell yet whether it was done");
+            Text::tr("the cluster cannot tell yet whether it was done");
         again();
         break;
     }
@@ -320,7 +320,7 @@ bool Engine::handle(const event::Interrupted&)
     const bool waits = m_state.phase == RunPhase::Paused && m_state.attention;
     m_state.live.overlay = waits ? *m_state.attention
                                  : attentionFor(m_plan, m_state, QStringLiteral("interrupted"),
-                                                QStringLiteral("Nobody carries out this run now"));
+                                                Text::tr("Nobody carries out this run now"));
     return true;
 }
 
@@ -329,7 +329,7 @@ bool Engine::handle(const event::JournalFailed& failed)
     m_state.live.overlay = attentionFor(m_plan, m_state, QStringLiteral("journal-failed"),
                                         failed.error.message, failed.error);
     if (!failed.error.cure.isEmpty()) { // the cause may not be a full disk
-        m_state.live.overlay->next = failed.error.cure + QStringLiteral(". Then resume.");
+        m_state.live.overlay->next = failed.error.cure + Text::tr(". Then resume.");
     }
     return true;
 }

@@ -78,7 +78,7 @@ void Flow::reenter(Stage stage)
                       || stage == Stage::RetryPause || stage == Stage::Value;
     if (m_state.phase == RunPhase::Cancelling && m_state.current >= 0 && stage != Stage::Between
         && !sent && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, QStringLiteral("the run was cancelled"));
+        finishStep(StepState::Skipped, Text::tr("the run was cancelled"));
         nextStep();
         return;
     }
@@ -186,13 +186,13 @@ void Flow::nextStep()
     for (int index = m_state.current + 1; index < count; ++index) {
         if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(index)) {
             m_state.current = index;
-            finishStep(StepState::Skipped, QStringLiteral("the run was cancelled"));
+            finishStep(StepState::Skipped, Text::tr("the run was cancelled"));
             continue;
         }
         if (m_state.pauseWished && !m_state.nodeOut && m_state.phase != RunPhase::Cancelling) {
             m_state.stage = Stage::Between;
             pause(QStringLiteral("paused"),
-                  QStringLiteral("Paused before \"%1\"").arg(stepAt(m_plan, index).title));
+                  Text::tr("Paused before \"%1\"").arg(stepAt(m_plan, index).title));
             return;
         }
         enterStep(index);
@@ -205,7 +205,7 @@ void Flow::nextStep()
     for (const ObligationView& obligation : m_state.obligations) {
         if (obligation.isOpen()) {
             pause(QStringLiteral("obligation-open"),
-                  QStringLiteral("\"%1\" is still to be undone").arg(obligation.title));
+                  Text::tr("\"%1\" is still to be undone").arg(obligation.title));
             return;
         }
     }
@@ -304,10 +304,10 @@ void Flow::foundNotDone()
     } else if (m_state.tries >= std::max(step().retry.attemptsMax, 1)) {
         failOperation(
             makeError(ErrorKind::Server, QStringLiteral("not-begun"),
-                      QStringLiteral("It was sent %1 times, and the node never started it")
+                      Text::tr("It was sent %1 times, and the node never started it")
                           .arg(m_state.tries)));
     } else if (m_state.phase == RunPhase::Cancelling && !isWantedWhenCancelling(m_state.current)) {
-        finishStep(StepState::Skipped, QStringLiteral("not started; the run was cancelled"));
+        finishStep(StepState::Skipped, Text::tr("not started; the run was cancelled"));
         nextStep();
     } else {
         lookIn(Stage::Look);
@@ -319,7 +319,7 @@ bool Flow::foundJob(ProbeOutcome outcome)
     if (outcome == ProbeOutcome::NotDone && m_state.operation && !m_state.newKey) {
         failOperation(makeError(
             ErrorKind::Server, QStringLiteral("job-lost"),
-            QStringLiteral("The node accepted the job, but no longer has a record of it")));
+            Text::tr("The node accepted the job, but no longer has a record of it")));
         return true;
     }
     if (outcome != ProbeOutcome::Done && outcome != ProbeOutcome::Running

@@ -239,11 +239,11 @@ QString leftOutText(const Plan& plan, const RunState& state, int index)
     const bool isWork =
         command != nullptr && command->takesNodeAway && !command->installs && !command->handsOver;
     if ((isWork || planned.isProof || isOfUpdates(planned)) && planned.node) {
-        return QStringLiteral("\"%1\" left out on %2").arg(planned.title, planned.node->value);
+        return Text::tr("\"%1\" left out on %2").arg(planned.title, planned.node->value);
     }
     const bool scales = planned.act && std::holds_alternative<act::ScaleCluster>(*planned.act);
     return scales || isOfUpdates(planned) || planned.kind == StepKind::WaitAllReady
-               ? QStringLiteral("\"%1\" left out").arg(planned.title)
+               ? Text::tr("\"%1\" left out").arg(planned.title)
                : QString();
 }
 
@@ -278,7 +278,7 @@ QStringList leftOut(const Plan& plan, const RunState& state)
         }
     }
     if (!old.isEmpty()) {
-        parts.prepend(QStringLiteral("%1 not upgraded").arg(old.join(QStringLiteral(", "))));
+        parts.prepend(Text::tr("%1 not upgraded").arg(old.join(QStringLiteral(", "))));
     }
     return parts;
 }

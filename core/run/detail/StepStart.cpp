@@ -107,8 +107,8 @@ bool StepStart::fitsWindow()
     m_flow.pause(
         QStringLiteral("window-closed"),
         m_flow.now() >= *end
-            ? QStringLiteral("the window ended %1 ago").arg(toDurationText(m_flow.now() - *end))
-            : QStringLiteral("it is expected to take %1, and %2 remain")
+            ? Text::tr("the window ended %1 ago").arg(toDurationText(m_flow.now() - *end))
+            : Text::tr("it is expected to take %1, and %2 remain")
                   .arg(toDurationText(needed), toDurationText(*end - m_flow.now())));
     return false;
 }
@@ -123,7 +123,7 @@ bool StepStart::mayBeginOutage()
     for (const NodeRecord& record : m_state.live.snapshot->nodes) {
         if (!record.address.isEmpty()
             && (!record.isReachable() || record.attemptedAt < m_state.stageSince)) {
-            silent.append(QStringLiteral("%1 has not answered").arg(record.id.value));
+            silent.append(Text::tr("%1 has not answered").arg(record.id.value));
         }
     }
     m_state.live.memory.missing = silent.join(QStringLiteral(", "));
@@ -133,7 +133,7 @@ bool StepStart::mayBeginOutage()
 void StepStart::judgeChecks()
 {
     if (!m_flow.isRoundComplete()) {
-        m_state.live.memory.missing = QStringLiteral("not every node was asked yet");
+        m_state.live.memory.missing = Text::tr("not every node was asked yet");
         return;
     }
     procedure::CheckContext context;
@@ -182,8 +182,8 @@ void StepStart::judgeChecks()
         m_flow.finishStep(
             StepState::Done,
             accepted.isEmpty()
-                ? QStringLiteral("all checks passed")
-                : QStringLiteral("passed; accepted: %1").arg(accepted.join(QStringLiteral(", "))));
+                ? Text::tr("all checks passed")
+                : Text::tr("passed; accepted: %1").arg(accepted.join(QStringLiteral(", "))));
         m_flow.nextStep();
     }
 }
@@ -210,7 +210,7 @@ bool StepStart::isOutdated()
         return false;
     }
     m_flow.pause(QStringLiteral("plan-outdated"),
-                 QStringLiteral("it runs %1, and not %2 any more")
+                 Text::tr("it runs %1, and not %2 any more")
                      .arg(own->self.version.toString(), planned->second.toString()));
     return true;
 }
@@ -242,17 +242,17 @@ bool StepStart::mayLeave(QString* sentence)
     }
     if (m_flow.guards().oneAtATime && m_state.nodeOut && *m_state.nodeOut != leaving) {
         m_flow.pause(QStringLiteral("gate-refused"),
-                     QStringLiteral("%1 is still out").arg(m_state.nodeOut->value));
+                     Text::tr("%1 is still out").arg(m_state.nodeOut->value));
         return false;
     }
     if (m_flow.guards().gateFresh && !m_flow.isRoundComplete()) {
-        m_state.live.memory.missing = QStringLiteral("not every node was asked yet");
+        m_state.live.memory.missing = Text::tr("not every node was asked yet");
         return false;
     }
     quorum::GateRequest request;
     request.leaving = leaving;
     request.drainOnly = drainsOnly(m_plan, m_state.current);
-    request.verb = request.drainOnly ? QStringLiteral("is drained") : verbOf(m_flow.step());
+    request.verb = request.drainOnly ? Text::tr("is drained") : verbOf(m_flow.step());
     request.permanent =
         m_flow.step().act && std::holds_alternative<act::Shutdown>(*m_flow.step().act);
     request.expected = m_flow.step().expected;
@@ -297,12 +297,12 @@ bool StepStart::isStagedAsPlanned(const Observation& own)
     QString what;
     if (found == nullptr) {
         what =
-            QStringLiteral("%1 does not have the package %2").arg(own.node.value, wanted.id.value);
+            Text::tr("%1 does not have the package %2").arg(own.node.value, wanted.id.value);
     } else if (!found->verified) {
-        what = QStringLiteral("%1 has not verified the package: %2")
+        what = Text::tr("%1 has not verified the package: %2")
                    .arg(own.node.value, found->problem);
     } else if (found->sha256 != wanted.sha256) {
-        what = QStringLiteral(
+        what = Text::tr(
                    "The package on %1 is not the planned one: its SHA-256 is %2, planned is %3")
                    .arg(own.node.value, QString::fromLatin1(found->sha256.toHex().left(16)),
                         QString::fromLatin1(wanted.sha256.toHex().left(16)));
@@ -344,13 +344,13 @@ void StepStart::prepareAct()
     if (!m_flow.step().act) {
         m_flow.failOperation(
             makeError(ErrorKind::Validation, QStringLiteral("no-act"),
-                      QStringLiteral("The plan does not say what this step does")));
+                      Text::tr("The plan does not say what this step does")));
         return;
     }
     const Observation* own = freshOwn();
     if (m_flow.step().node && own == nullptr && m_flow.step().kind == StepKind::Act) {
         m_state.live.memory.missing =
-            QStringLiteral("%1 has not answered").arg(m_flow.step().node->value);
+            Text::tr("%1 has not answered").arg(m_flow.step().node->value);
         return;
     }
     if (takesAway(m_flow.step())

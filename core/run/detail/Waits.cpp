@@ -25,7 +25,7 @@ void addErrors(const NodeRecord& record, quorum::BackReading& reading)
     for (const Condition& condition : record.last->self.conditions) {
         if (condition.severity == Severity::Error) {
             reading.missing.append(
-                QStringLiteral("%1 reports: %2").arg(record.id.value, condition.text));
+                Text::tr("%1 reports: %2").arg(record.id.value, condition.text));
         }
     }
 }
@@ -36,13 +36,13 @@ quorum::BackReading readAlone(const NodeRecord* record, const quorum::BackCriter
     quorum::BackReading reading;
     if (record == nullptr || !record->isReachable()
         || record->last->self.state != NodeState::Ready) {
-        reading.missing.append(QStringLiteral("%1 is not ready").arg(criteria.node.value));
+        reading.missing.append(Text::tr("%1 is not ready").arg(criteria.node.value));
         return reading;
     }
     if (const Version& version = record->last->self.version;
         criteria.version && version != *criteria.version) {
         reading.wrongVersion = true;
-        reading.missing.append(QStringLiteral("version is %1, expected %2")
+        reading.missing.append(Text::tr("version is %1, expected %2")
                                    .arg(version.toString(), criteria.version->toString()));
     }
     addErrors(*record, reading);
@@ -57,7 +57,7 @@ QString readyText(const NodeRecord* record)
     }
     const Version& version = record->last->self.version;
     return version.isNull() ? QStringLiteral("ready")
-                            : QStringLiteral("ready on %1").arg(version.toString());
+                            : Text::tr("ready on %1").arg(version.toString());
 }
 
 } // namespace
@@ -94,7 +94,7 @@ void Waits::judgeWaitBack()
                                          ? readAlone(record, criteria)
                                          : quorum::readBack(m_flow.reading(), criteria);
     m_state.live.memory.missing = fresh ? back.missing.join(QStringLiteral(", "))
-                                        : QStringLiteral("an answer of %1").arg(node.value);
+                                        : Text::tr("an answer of %1").arg(node.value);
     if (!m_flow.guards().waitBack) {
         m_state.live.memory.back.greenCount = 1;
     } else {
@@ -120,7 +120,7 @@ void Waits::judgeWaitBack()
         if (!quorum::isBack(m_state.live.memory.back, criteria)) {
             if (back.green) {
                 m_state.live.memory.missing =
-                    QStringLiteral("stable for %1").arg(toDurationText(criteria.stabilisation));
+                    Text::tr("stable for %1").arg(toDurationText(criteria.stabilisation));
             }
             return;
         }
@@ -143,11 +143,11 @@ void Waits::readSpanEnd(const quorum::Assessment& now, quorum::BackReading& read
         addErrors(record, reading);
         if (record.last->self.state == NodeState::Ready && record.last->self.version.isNull()
             && std::ranges::count(done, record.id) > 0 && !isVersionUnverified(m_plan)) {
-            reading.missing.append(QStringLiteral("the version of %1").arg(record.id.value));
+            reading.missing.append(Text::tr("the version of %1").arg(record.id.value));
         }
     }
     if (now.ready == now.voters && now.state == quorum::ClusterState::Unknown) {
-        reading.missing.append(QStringLiteral("agreement among the nodes"));
+        reading.missing.append(Text::tr("agreement among the nodes"));
     }
     reading.wrongVersion =
         reading.wrongVersion && now.ready == now.voters && !mayStillInstall(m_plan, m_flow.step());
@@ -159,7 +159,7 @@ void Waits::judgeWaitReady()
     quorum::BackReading reading;
     TimePoint observedAt = m_flow.now();
     if (!m_flow.isRoundComplete()) {
-        reading.missing.append(QStringLiteral("an answer of every node"));
+        reading.missing.append(Text::tr("an answer of every node"));
     }
     for (const quorum::VoterVerdict& verdict : now.verdicts) {
         if (verdict.state != quorum::VoterState::Ready) {
@@ -168,12 +168,12 @@ void Waits::judgeWaitReady()
     }
     for (const quorum::RuleCount& count : now.rules) {
         if (count.margin < 0) {
-            reading.missing.append(QStringLiteral("the rule \"%1\"").arg(count.rule.toString()));
+            reading.missing.append(Text::tr("the rule \"%1\"").arg(count.rule.toString()));
         }
     }
     if (now.voters < m_plan.voters) {
         reading.missing.append(
-            QStringLiteral("%1 of %2 voters").arg(now.voters).arg(m_plan.voters));
+            Text::tr("%1 of %2 voters").arg(now.voters).arg(m_plan.voters));
     }
     for (const NodeId& node : doneNodes(m_plan, m_state)) {
         const NodeRecord* record = m_state.live.snapshot->node(node);
@@ -181,7 +181,7 @@ void Waits::judgeWaitReady()
             && !record->last->self.version.isNull()
             && record->last->self.version != m_plan.targetVersion) {
             reading.wrongVersion = true;
-            reading.missing.append(QStringLiteral("%1 is on %2, expected %3")
+            reading.missing.append(Text::tr("%1 is on %2, expected %3")
                                        .arg(node.value, record->last->self.version.toString(),
                                             m_plan.targetVersion.toString()));
         }
@@ -213,8 +213,8 @@ void Waits::judgeWaitReady()
             m_state.nodesDown.clear();
         }
         m_flow.finishStep(StepState::Done,
-                          (now.rules.empty() ? QStringLiteral("%1 of %2 voters ready")
-                                             : QStringLiteral("%1 of %2 nodes ready"))
+                          (now.rules.empty() ? Text::tr("%1 of %2 voters ready")
+                                             : Text::tr("%1 of %2 nodes ready"))
                               .arg(now.ready)
                               .arg(now.voters));
         m_flow.nextStep();
@@ -238,14 +238,14 @@ void Waits::judgeVerify()
         const bool fresh =
             record.isReachable() && record.attemptedAt && *record.attemptedAt >= m_state.stageSince;
         if (!fresh) {
-            running.append(QStringLiteral("%1 has not answered").arg(record.id.value));
+            running.append(Text::tr("%1 has not answered").arg(record.id.value));
             continue;
         }
         const auto& services = record.last->self.services;
         const auto found = std::ranges::find(services, stopped->service, &ServiceState::id);
         if (found != services.end() && found->running) {
             running.append(
-                QStringLiteral("%1 still runs on %2").arg(stopped->service, record.id.value));
+                Text::tr("%1 still runs on %2").arg(stopped->service, record.id.value));
         }
     }
     m_state.live.memory.missing = running.join(QStringLiteral(", "));

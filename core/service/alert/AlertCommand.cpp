@@ -66,7 +66,7 @@ public:
     {
         const Async<bool> answer = m_out.future();
         if (m_words.isEmpty()) {
-            end(QStringLiteral("it names no program"));
+            end(Text::tr("it names no program"));
             return answer;
         }
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -95,14 +95,14 @@ private:
         listen();
         const QString said = visibleText(QString::fromUtf8(m_said).simplified());
         if (m_isLate) {
-            end(QStringLiteral("it had not ended after %1").arg(toDurationText(kCommandLimit)));
+            end(Text::tr("it had not ended after %1").arg(toDurationText(kCommandLimit)));
         } else if (how == QProcess::NormalExit && code == 0) {
             end({});
         } else if (!said.isEmpty()) {
             end(said);
         } else {
-            end(how == QProcess::NormalExit ? QStringLiteral("it ended with code %1").arg(code)
-                                            : QStringLiteral("it crashed"));
+            end(how == QProcess::NormalExit ? Text::tr("it ended with code %1").arg(code)
+                                            : Text::tr("it crashed"));
         }
     }
 
@@ -112,9 +112,9 @@ private:
         m_out.resolve(problem.isEmpty()
                           ? Result<bool>(true)
                           : fail(ErrorKind::Server, QStringLiteral("alert-command"),
-                                 QStringLiteral("The alert command %1 failed: %2")
+                                 Text::tr("The alert command %1 failed: %2")
                                      .arg(m_words.value(0), problem),
-                                 QStringLiteral("Try it in a terminal, then correct it under "
+                                 Text::tr("Try it in a terminal, then correct it under "
                                                 "Alerts")));
     }
 

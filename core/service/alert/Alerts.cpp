@@ -35,19 +35,19 @@ Result<void> judgeSettings(const AlertSettings& settings)
                          && !url.host().isEmpty() && url.userInfo().isEmpty();
     if (!settings.webhook.isEmpty() && !isHttps) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-webhook"),
-                    QStringLiteral("\"%1\" is no https address").arg(settings.webhook),
-                    QStringLiteral("Give it as https://host/path, without a user or password"));
+                    Text::tr("\"%1\" is no https address").arg(settings.webhook),
+                    Text::tr("Give it as https://host/path, without a user or password"));
     }
     if (isHttps && settings.format == WebhookFormat::PagerDuty
         && settings.routingKey.size() != kRoutingKeySize) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-routing-key"),
-                    QStringLiteral("PagerDuty needs an integration key of 32 characters"),
-                    QStringLiteral("Copy it from the service's Events API v2 integration"));
+                    Text::tr("PagerDuty needs an integration key of 32 characters"),
+                    Text::tr("Copy it from the service's Events API v2 integration"));
     }
     if (!settings.command.isEmpty() && QProcess::splitCommand(settings.command).isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-command"),
-                    QStringLiteral("The command names no program"),
-                    QStringLiteral("Give a program and its arguments"));
+                    Text::tr("The command names no program"),
+                    Text::tr("Give a program and its arguments"));
     }
     return {};
 }
@@ -149,8 +149,8 @@ Async<bool> Alerts::tryOut(const AlertSettings& settings)
     Need need;
     need.id = kTrial;
     need.severity = Severity::Info;
-    need.title = QStringLiteral("A test of Quorate's alerts");
-    need.text = QStringLiteral("Nothing has happened.");
+    need.title = Text::tr("A test of Quorate's alerts");
+    need.text = Text::tr("Nothing has happened.");
     need.since = m_clock->now();
     Q_EMIT wanted(need, settings);
     return send(need, settings);
@@ -209,7 +209,7 @@ std::vector<Need> Alerts::ownNeeds() const
     Need need;
     need.id = QStringLiteral("alert-not-sent");
     need.clusterName = QStringLiteral("Quorate");
-    need.title = QStringLiteral("An alert was not sent");
+    need.title = Text::tr("An alert was not sent");
     need.text = m_problem->message + QLatin1Char('.');
     need.action = QStringLiteral("Alerts…");
     need.target = QStringLiteral("alerts");
@@ -265,11 +265,11 @@ Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
             Error error = std::move(answer).error();
             error.endpoint.clear();
             if (error.code == QLatin1String("certificate-unknown")) {
-                error.message = QStringLiteral("Its certificate is not from a trusted CA");
-                error.cure = QStringLiteral(
+                error.message = Text::tr("Its certificate is not from a trusted CA");
+                error.cure = Text::tr(
                     "Add that CA on the Certificates tab, with More, Add a trusted CA");
             }
-            error.message = QStringLiteral("The webhook at %1 failed: %2").arg(host, error.message);
+            error.message = Text::tr("The webhook at %1 failed: %2").arg(host, error.message);
             out.resolve(fail(std::move(error)));
         });
     return out.future();

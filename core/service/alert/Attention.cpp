@@ -72,16 +72,16 @@ QString sshObstacle(const ClusterStatus& status)
     }
     if (status.connectionError
         && status.connectionError->code == QLatin1String("system-not-accepted")) {
-        return QStringLiteral("System definition not accepted");
+        return Text::tr("System definition not accepted");
     }
     const QString code = status.connectionError.value_or(Error{}).code;
     if (code == QLatin1String("sign-in-refused")
         || code.startsWith(QLatin1String("certificate-"))) {
         return {}; // about the HTTPS port, as on any other platform
     }
-    return status.connection == ConnectionState::NeedsPassword ? QStringLiteral("SSH login failed")
+    return status.connection == ConnectionState::NeedsPassword ? Text::tr("SSH login failed")
            : status.connection == ConnectionState::NeedsTrust
-               ? QStringLiteral("Host key not trusted")
+               ? Text::tr("Host key not trusted")
                : QString();
 }
 
@@ -110,19 +110,19 @@ public:
             const bool interrupted = view->attention->code == QLatin1String("interrupted");
             const QString what = shortTitle(view->title);
             Need& need = add(Need::Kind::Run, QStringLiteral("run/") + active->value,
-                             interrupted ? QStringLiteral("%1 was interrupted").arg(what)
-                                         : QStringLiteral("%1 is waiting for you").arg(what),
+                             interrupted ? Text::tr("%1 was interrupted").arg(what)
+                                         : Text::tr("%1 is waiting for you").arg(what),
                              view->attention->title);
-            need.action = QStringLiteral("Open the run");
+            need.action = Text::tr("Open the run");
             need.target = QStringLiteral("run:") + active->value;
             need.since = waitsSince(*view);
         }
         for (const RunId& id : runs.damagedRuns(m_status.identity.id)) {
             Need& need =
                 add(Need::Kind::Run, QStringLiteral("damaged/") + id.value,
-                    QStringLiteral("Run %1 can't be read").arg(id.value),
-                    QStringLiteral("No other run can start on this cluster before it is given up"));
-            need.action = QStringLiteral("Look at it");
+                    Text::tr("Run %1 can't be read").arg(id.value),
+                    Text::tr("No other run can start on this cluster before it is given up"));
+            need.action = Text::tr("Look at it");
             need.target = QStringLiteral("upgrade");
         }
     }
@@ -131,11 +131,11 @@ public:
         if (m_status.assessment.state == quorum::ClusterState::Lost && !m_isPlanned) {
             Need& need =
                 add(Need::Kind::Quorum, QStringLiteral("lost"),
-                    m_status.assessment.rules.empty() ? QStringLiteral("Majority lost")
-                                                      : QStringLiteral("Availability rule broken"),
+                    m_status.assessment.rules.empty() ? Text::tr("Majority lost")
+                                                      : Text::tr("Availability rule broken"),
                     m_status.assessment.sentence.text());
             need.severity = Severity::Error;
-            need.action = QStringLiteral("Look at the nodes");
+            need.action = Text::tr("Look at the nodes");
             need.target = QStringLiteral("nodes");
         }
     }
@@ -151,13 +151,13 @@ public:
                               : QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::NeedsPassword) {
             Need& need =
-                add(Need::Kind::Access, QStringLiteral("password"), QStringLiteral("Sign in"), why);
-            need.action = QStringLiteral("Sign in…");
+                add(Need::Kind::Access, QStringLiteral("password"), Text::tr("Sign in"), why);
+            need.action = Text::tr("Sign in…");
             need.target = QStringLiteral("sign-in");
         } else if (m_status.connection == ConnectionState::NeedsTrust) {
             Need& need = add(Need::Kind::Access, QStringLiteral("trust"),
-                             QStringLiteral("Certificate not trusted"), why);
-            need.action = QStringLiteral("Look at it…");
+                             Text::tr("Certificate not trusted"), why);
+            need.action = Text::tr("Look at it…");
             need.target = QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::Disconnected && !m_isPlanned
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
@@ -167,10 +167,10 @@ public:
             if (clock.now() - askedSince > kSilenceMax) {
                 Need& need =
                     add(Need::Kind::Quorum, QStringLiteral("silent"),
-                        QStringLiteral("No node can be reached"),
-                        QStringLiteral("The cluster may be down, or only this computer cut off"));
+                        Text::tr("No node can be reached"),
+                        Text::tr("The cluster may be down, or only this computer cut off"));
                 need.since = heard;
-                need.action = QStringLiteral("Look at the nodes");
+                need.action = Text::tr("Look at the nodes");
                 need.target = QStringLiteral("nodes");
             }
         }
@@ -182,9 +182,9 @@ public:
             const QString name = node && !node->name.isEmpty() ? node->name : open.node.value;
             Need& need =
                 add(Need::Kind::Run, QStringLiteral("act/") + open.node.value,
-                    QStringLiteral("%1 was cut short").arg(titleOf(name, open.act)),
-                    QStringLiteral("Choose it again to continue: finished work is not repeated"));
-            need.action = QStringLiteral("Look at the nodes");
+                    Text::tr("%1 was cut short").arg(titleOf(name, open.act)),
+                    Text::tr("Choose it again to continue: finished work is not repeated"));
+            need.action = Text::tr("Look at the nodes");
             need.target = QStringLiteral("nodes");
             need.since = open.at;
         }
@@ -209,8 +209,8 @@ public:
         if (!open.isEmpty()) {
             Need& need =
                 add(Need::Kind::Obligation, QStringLiteral("open/") + open.join(QLatin1Char('/')),
-                    QStringLiteral("Left to undo"), open.join(QStringLiteral(", ")));
-            need.action = QStringLiteral("Open the run");
+                    Text::tr("Left to undo"), open.join(QStringLiteral(", ")));
+            need.action = Text::tr("Open the run");
             need.target =
                 leftBy ? QStringLiteral("run:") + leftBy->value : QStringLiteral("upgrade");
         }
@@ -233,9 +233,9 @@ public:
                 continue;
             }
             Need& need = add(Need::Kind::Node, QStringLiteral("left/") + node.id.value,
-                             QStringLiteral("%1 takes no work").arg(node.name),
-                             QStringLiteral("A run ended and left it that way"));
-            need.action = QStringLiteral("Resume it…");
+                             Text::tr("%1 takes no work").arg(node.name),
+                             Text::tr("A run ended and left it that way"));
+            need.action = Text::tr("Resume it…");
             need.target = QStringLiteral("resume:") + node.id.value;
             need.since = isLeft ? (*last)->endedAt : std::nullopt;
         }
@@ -256,8 +256,8 @@ public:
             return;
         }
         Need& need = add(Need::Kind::Other, QStringLiteral("versions"),
-                         QStringLiteral("An upgrade is unfinished"), mixed->text);
-        need.action = isLeft ? QStringLiteral("Open the run") : QStringLiteral("Look at the nodes");
+                         Text::tr("An upgrade is unfinished"), mixed->text);
+        need.action = isLeft ? Text::tr("Open the run") : Text::tr("Look at the nodes");
         need.target = isLeft ? QStringLiteral("run:") + (*last)->id.value : QStringLiteral("nodes");
         need.since = isLeft ? (*last)->endedAt : std::nullopt;
     }

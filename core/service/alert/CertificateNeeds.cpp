@@ -24,10 +24,10 @@ void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>
         need.kind = Need::Kind::Certificate;
         need.cluster = cluster;
         need.clusterName = row.place.cluster;
-        need.title = QStringLiteral("A certificate is not trusted");
+        need.title = Text::tr("A certificate is not trusted");
         need.text =
-            QStringLiteral("%1, served by %2.").arg(row.chain.front().name, row.place.endpoint);
-        need.action = QStringLiteral("Look at it");
+            Text::tr("%1, served by %2.").arg(row.chain.front().name, row.place.endpoint);
+        need.action = Text::tr("Look at it");
         need.target = QStringLiteral("certificates");
     }
 }
@@ -57,14 +57,14 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
         need.clusterName = row.place.cluster;
         need.severity = *reached == 0 ? Severity::Error : Severity::Warning;
         const int days = certificate::daysUntil(row.endsAt, now);
-        need.title = *reached == 0 ? QStringLiteral("A certificate has expired")
-                     : days == 0   ? QStringLiteral("A certificate expires today")
-                     : days == 1   ? QStringLiteral("A certificate expires tomorrow")
-                                   : QStringLiteral("A certificate expires in %1 days").arg(days);
+        need.title = *reached == 0 ? Text::tr("A certificate has expired")
+                     : days == 0   ? Text::tr("A certificate expires today")
+                     : days == 1   ? Text::tr("A certificate expires tomorrow")
+                                   : Text::tr("A certificate expires in %1 days").arg(days);
         need.text = row.endsFirst.isEmpty()
-                        ? QStringLiteral("%1, served by %2.").arg(own.name, row.place.endpoint)
-                        : QStringLiteral("%1, the authority of %2.").arg(row.endsFirst, own.name);
-        need.action = QStringLiteral("Look at it");
+                        ? Text::tr("%1, served by %2.").arg(own.name, row.place.endpoint)
+                        : Text::tr("%1, the authority of %2.").arg(row.endsFirst, own.name);
+        need.action = Text::tr("Look at it");
         need.target = QStringLiteral("certificates");
         needs.push_back(std::move(need));
     }

@@ -44,11 +44,11 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         need.cluster = status.identity.id;
         need.clusterName = status.identity.name;
         need.title =
-            (isSilent ? QStringLiteral("%1 cannot be reached") : QStringLiteral("%1 is down"))
+            (isSilent ? Text::tr("%1 cannot be reached") : Text::tr("%1 is down"))
                 .arg(verdict.name);
-        need.text = countsRoles ? QStringLiteral("One more failure breaks an availability rule.")
-                                : QStringLiteral("One more failure stops the cluster.");
-        need.action = QStringLiteral("Look at the nodes");
+        need.text = countsRoles ? Text::tr("One more failure breaks an availability rule.")
+                                : Text::tr("One more failure stops the cluster.");
+        need.action = Text::tr("Look at the nodes");
         need.target = QStringLiteral("nodes");
         need.since = outage->start;
     }

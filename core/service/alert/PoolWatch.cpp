@@ -30,10 +30,10 @@ std::vector<Need> poolNeeds(const std::vector<platform::PoolLevel>& levels,
         need.kind = Need::Kind::Pool;
         need.cluster = cluster;
         need.clusterName = clusterName;
-        need.title = isFull ? QStringLiteral("All licences are in use")
-                            : QStringLiteral("A pool is nearly full");
-        need.text = QStringLiteral("%1: %2 licences.").arg(level.pool).arg(level.licences);
-        need.action = QStringLiteral("Look at it");
+        need.title = isFull ? Text::tr("All licences are in use")
+                            : Text::tr("A pool is nearly full");
+        need.text = Text::tr("%1: %2 licences.").arg(level.pool).arg(level.licences);
+        need.action = Text::tr("Look at it");
         need.target = QStringLiteral("metering");
     }
     return needs;

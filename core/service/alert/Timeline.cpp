@@ -56,10 +56,10 @@ QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState
             names.append(record.name);
         }
     }
-    return names.isEmpty() ? QStringLiteral("its peers") : listed(names);
+    return names.isEmpty() ? Text::tr("its peers") : listed(names);
 }
 
-QString console() { return QStringLiteral("this console"); }
+QString console() { return Text::tr("this console"); }
 
 /// The node's state is unchanged, but the outage is no longer planned.
 bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
@@ -128,27 +128,27 @@ QString textOf(const Outage& outage, TimePoint now)
     const bool lasts = !outage.end;
     QString text;
     if (outage.state == kLost) {
-        text = (lasts ? QStringLiteral("The cluster has been without its majority for %1")
-                      : QStringLiteral("The cluster was without its majority for %1"))
+        text = (lasts ? Text::tr("The cluster has been without its majority for %1")
+                      : Text::tr("The cluster was without its majority for %1"))
                    .arg(lasted);
     } else if (outage.state == kRuleBroken) {
-        text = (lasts ? QStringLiteral("An availability rule has been broken for %1")
-                      : QStringLiteral("An availability rule was broken for %1"))
+        text = (lasts ? Text::tr("An availability rule has been broken for %1")
+                      : Text::tr("An availability rule was broken for %1"))
                    .arg(lasted);
     } else if (outage.isOfCluster()) {
-        text = (lasts ? QStringLiteral("No node has been within reach for %1")
-                      : QStringLiteral("No node was within reach for %1"))
+        text = (lasts ? Text::tr("No node has been within reach for %1")
+                      : Text::tr("No node was within reach for %1"))
                    .arg(lasted);
     } else {
         text =
-            (lasts ? QStringLiteral("%1 has been %2 for %3") : QStringLiteral("%1 was %2 for %3"))
+            (lasts ? Text::tr("%1 has been %2 for %3") : Text::tr("%1 was %2 for %3"))
                 .arg(outage.name, outage.state, lasted);
     }
     if (!outage.plannedBy.isEmpty()) {
-        return QStringLiteral("%1 (planned: %2)").arg(text, outage.plannedBy);
+        return Text::tr("%1 (planned: %2)").arg(text, outage.plannedBy);
     }
     const bool isOwnWord = outage.seenBy == outage.name || outage.isOfCluster();
-    return isOwnWord ? text : QStringLiteral("%1, as seen by %2").arg(text, outage.seenBy);
+    return isOwnWord ? text : Text::tr("%1, as seen by %2").arg(text, outage.seenBy);
 }
 
 Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,

@@ -32,8 +32,8 @@ constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four is 8 KB
         || file.write(bytes) != bytes.size() || !file.commit()
         || (permissions && !os::makePrivate(path))) { // Windows ignores the permissions
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                    QStringLiteral("Cannot write %1: %2").arg(path, file.errorString()),
-                    QStringLiteral("Choose a folder of your own"));
+                    Text::tr("Cannot write %1: %2").arg(path, file.errorString()),
+                    Text::tr("Choose a folder of your own"));
     }
     return {};
 }
@@ -44,20 +44,20 @@ QStringList stepsByHand(const ClusterFile& file)
     const QString host =
         file.nodes.empty() ? QStringLiteral("HOST") : file.nodes.front().address.host();
     if (file.system == SystemKind::Mss) {
-        return {QStringLiteral("Sign in at https://%1/adminconsole, and choose Cluster "
+        return {Text::tr("Sign in at https://%1/adminconsole, and choose Cluster "
                                "Management, then Settings")
                     .arg(host),
-                QStringLiteral("Import certificate.pem below Certificate and key.pem below Private "
+                Text::tr("Import certificate.pem below Certificate and key.pem below Private "
                                "Key, and click Apply; it takes some minutes")};
     }
     if (file.system == SystemKind::Cm) {
-        return {QStringLiteral("Open Admin Settings, Interfaces, and the interface \"web\""),
-                QStringLiteral("Upload key-and-certificate.pem as its certificate, in PEM form"),
-                QStringLiteral("Restart the web service if it asks for that")};
+        return {Text::tr("Open Admin Settings, Interfaces, and the interface \"web\""),
+                Text::tr("Upload key-and-certificate.pem as its certificate, in PEM form"),
+                Text::tr("Restart the web service if it asks for that")};
     }
-    return {QStringLiteral("Put certificate.pem and key.pem where the server reads its own from; "
+    return {Text::tr("Put certificate.pem and key.pem where the server reads its own from; "
                            "some want both in one file: key-and-certificate.pem"),
-            QStringLiteral("Let the server read them again")};
+            Text::tr("Let the server read them again")};
 }
 
 } // namespace
@@ -65,8 +65,8 @@ QStringList stepsByHand(const ClusterFile& file)
 Error noFormer()
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("no-former-pair"),
-                     QStringLiteral("No former certificate was kept here"),
-                     QStringLiteral("Apply its files again"));
+                     Text::tr("No former certificate was kept here"),
+                     Text::tr("Apply its files again"));
 }
 
 platform::CertificatePair pairByHand(const ClusterFile& file,
@@ -86,13 +86,13 @@ platform::CertificatePair pairByHand(const ClusterFile& file,
         for (const net::TlsEndpoint& endpoint : served) {
             platform::CertificateSite site;
             site.endpoint = endpoint;
-            site.place.role = QStringLiteral("cluster certificate");
+            site.place.role = Text::tr("cluster certificate");
             site.place.isShared = true;
             pair.sites.push_back(std::move(site));
         }
         // We do not know whether users connect by the nodes' own names.
         pair.names.push_back({.name = host,
-                              .who = QStringLiteral("users who open %1 directly").arg(host),
+                              .who = Text::tr("users who open %1 directly").arg(host),
                               .isRequired = false});
     }
     return pair;
@@ -116,10 +116,10 @@ Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder
         return fail(whole.error());
     }
     QStringList steps{
-        QStringLiteral("Keep a copy of the current certificate and key for rollback"),
-        QStringLiteral("The new ones are in %1, which only you can open").arg(folder)};
+        Text::tr("Keep a copy of the current certificate and key for rollback"),
+        Text::tr("The new ones are in %1, which only you can open").arg(folder)};
     steps += ownSteps.isEmpty() ? stepsByHand(file) : ownSteps;
-    steps.append(QStringLiteral("When every endpoint serves the new certificate, delete that "
+    steps.append(Text::tr("When every endpoint serves the new certificate, delete that "
                                 "folder: the key in it is not encrypted"));
     return steps;
 }
@@ -142,8 +142,8 @@ Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
     const QString key = dir.filePath(QLatin1String(kKeyFile));
     if (!dir.mkpath(QStringLiteral(".")) || !os::makePrivate(folder)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                    QStringLiteral("The folder %1 cannot be made private").arg(folder),
-                    QStringLiteral("Choose a folder of your own"));
+                    Text::tr("The folder %1 cannot be made private").arg(folder),
+                    Text::tr("Choose a folder of your own"));
     }
     return writePrivateFile(certificate, chainPem)
         .and_then([&] { return writePrivateFile(key, keyPem.reveal()); })

@@ -21,9 +21,9 @@ constexpr int kNamedMax = 3;
 
 QString endText(int days)
 {
-    return days <= 0   ? QStringLiteral("has ended")
-           : days == 1 ? QStringLiteral("expires within a day")
-                       : QStringLiteral("expires within %1 days").arg(days);
+    return days <= 0   ? Text::tr("has ended")
+           : days == 1 ? Text::tr("expires within a day")
+                       : Text::tr("expires within %1 days").arg(days);
 }
 
 } // namespace
@@ -32,8 +32,8 @@ Result<void> CertificateService::addAuthorities(const std::vector<certificate::C
 {
     if (std::ranges::none_of(found, &certificate::Certificate::isSelfIssued)) {
         return fail(ErrorKind::Validation, QStringLiteral("no-root"),
-                    QStringLiteral("There is no root certificate in it"),
-                    QStringLiteral("Add the self-signed certificate at the top of the chain"));
+                    Text::tr("There is no root certificate in it"),
+                    Text::tr("Add the self-signed certificate at the top of the chain"));
     }
     auto all = authorities();
     for (const certificate::Certificate& one : found) {
@@ -211,8 +211,8 @@ void CertificateServiceImpl::remind()
     }
     const QString first = fresh.mid(0, kNamedMax).join(QStringLiteral(", "));
     Q_EMIT reminded(fresh.size() == 1
-                        ? QStringLiteral("The certificate of %1 %2").arg(first, endText(most))
-                        : QStringLiteral("%1 certificates expire soon, the first of them %2: %3")
+                        ? Text::tr("The certificate of %1 %2").arg(first, endText(most))
+                        : Text::tr("%1 certificates expire soon, the first of them %2: %3")
                               .arg(fresh.size())
                               .arg(endText(most), fresh.size() > kNamedMax
                                                       ? first + QStringLiteral(", …")

@@ -82,7 +82,7 @@ Result<Restore> restoreOf(Context& context, const ClusterId& cluster,
         .exchange = {.id = pair.id, .version = pair.version},
         .preview = {pair.formerSha256, QStringLiteral("SHA-256 %1")
                                            .arg(certificate::fingerprintOf(pair.formerSha256))},
-        .name = QStringLiteral("the former certificate")};
+        .name = Text::tr("the former certificate")};
     if (saved) {
         out.exchange = exchangeOf(pair, former, former.certificates);
         if (!out.exchange.keyPem) {
@@ -94,10 +94,10 @@ Result<Restore> restoreOf(Context& context, const ClusterId& cluster,
         // Such a cluster swaps its two certificates, so the "previous" one is now the withdrawn
         // one.
         return fail(ErrorKind::Precondition, QStringLiteral("already-restored"),
-                    QStringLiteral("The previous certificate has already been restored. Another "
+                    Text::tr("The previous certificate has already been restored. Another "
                                    "rollback would reinstall the withdrawn one, %1")
                         .arg(out.preview.identity),
-                    QStringLiteral("Nothing was changed. To use that one again, apply its files"));
+                    Text::tr("Nothing was changed. To use that one again, apply its files"));
     }
     if (!former.certificates.empty()
         && (saved || former.certificates.front().sha256 == pair.formerSha256)) {
@@ -106,7 +106,7 @@ Result<Restore> restoreOf(Context& context, const ClusterId& cluster,
         out.preview = {leaf.sha256, certificate::identityOf(leaf)};
         if (leaf.notAfter <= context.clock->now()) {
             out.preview.warnings.append(
-                QStringLiteral("That certificate has expired, so clients will reject it"));
+                Text::tr("That certificate has expired, so clients will reject it"));
         }
     }
     return out;

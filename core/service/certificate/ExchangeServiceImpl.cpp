@@ -23,8 +23,8 @@ using platform::Certificates;
 Error unknownCluster()
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("unknown-cluster"),
-                     QStringLiteral("This cluster is not known here any more"),
-                     QStringLiteral("Connect it again"));
+                     Text::tr("This cluster is not known here any more"),
+                     Text::tr("Connect it again"));
 }
 
 ExchangeProgress progressFor(const Certificate& leaf, const QStringList& steps = {})
@@ -104,11 +104,11 @@ Async<CertificatePair> ExchangeServiceImpl::findPair(const ClusterId& cluster, c
                 names.append(pair.id);
             }
             return fail(ErrorKind::Validation, QStringLiteral("which-pair"),
-                        id.isEmpty() ? QStringLiteral("This cluster has several certificates")
-                                     : QStringLiteral("There is no certificate \"%1\"").arg(id),
+                        id.isEmpty() ? Text::tr("This cluster has several certificates")
+                                     : Text::tr("There is no certificate \"%1\"").arg(id),
                         names.isEmpty()
-                            ? QStringLiteral("Make one on the cluster first")
-                            : QStringLiteral("Choose one: ") + names.join(QStringLiteral(", ")));
+                            ? Text::tr("Make one on the cluster first")
+                            : Text::tr("Choose one: ") + names.join(QStringLiteral(", ")));
         });
 }
 
@@ -120,13 +120,13 @@ std::optional<Error> ExchangeServiceImpl::refusalOf(const ClusterId& cluster) co
     }
     if (service->status()->readOnly) {
         return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
-                         QStringLiteral("This cluster is read-only here"),
-                         QStringLiteral("Switch read-only mode off first"));
+                         Text::tr("This cluster is read-only here"),
+                         Text::tr("Switch read-only mode off first"));
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(cluster)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         QStringLiteral("A run of this cluster has not ended"),
-                         QStringLiteral("Let it end, or cancel it first"));
+                         Text::tr("A run of this cluster has not ended"),
+                         Text::tr("Let it end, or cancel it first"));
     }
     return platform::leaseRefusal(service->platform().capabilities());
 }
@@ -237,7 +237,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
                          ? *preview.refusal
                          : makeError(ErrorKind::Precondition, QStringLiteral("rehearsal-failed"),
                                      preview.rehearsal.blocking.first(),
-                                     QStringLiteral("Nothing was sent. Use a "
+                                     Text::tr("Nothing was sent. Use a "
                                                     "certificate without this"))));
         }
         const Certificate leaf = preview.rehearsal.chain.front();
@@ -253,7 +253,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
             }
             return self->send(wish.cluster,
                               exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain),
-                              QStringLiteral("Replace certificate %1 with %2")
+                              Text::tr("Replace certificate %1 with %2")
                                   .arg(preview.pair.id, certificate::identityOf(leaf)));
         };
         return andThen(andThen(self->keepFormer(wish, preview.pair.id, leaf), send),
@@ -319,10 +319,10 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
                 [out](Result<bool> kept) {
                     if (!kept) {
                         kept.error().message =
-                            QStringLiteral("The current pair cannot be saved for rollback: %1")
+                            Text::tr("The current pair cannot be saved for rollback: %1")
                                 .arg(kept.error().message);
                         kept.error().cure =
-                            QStringLiteral("Nothing was sent. Name a folder to keep "
+                            Text::tr("Nothing was sent. Name a folder to keep "
                                            "it in");
                     }
                     out.resolve(std::move(kept));
@@ -396,8 +396,8 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
         if (!confirmed.isEmpty() && confirmed != target.sha256) {
             return ready<ExchangeProgress>(
                 fail(ErrorKind::Conflict, QStringLiteral("pair-changed"),
-                     QStringLiteral("The previous certificate has changed since you confirmed"),
-                     QStringLiteral("Look at what is there now, and begin again")));
+                     Text::tr("The previous certificate has changed since you confirmed"),
+                     Text::tr("Look at what is there now, and begin again")));
         }
         const auto noted = self ? noteRestore(self->m_context, cluster, restore)
                                 : Result<void>(fail(cancelledError()));
@@ -405,7 +405,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
             return ready<ExchangeProgress>(fail(noted.error()));
         }
         const QString title =
-            QStringLiteral("Roll certificate %1 back to %2").arg(restore.pair.id, target.identity);
+            Text::tr("Roll certificate %1 back to %2").arg(restore.pair.id, target.identity);
         return andThen(self->send(cluster, restore.exchange, title), [self, cluster, restore](int) {
             return self ? self->watchFor(cluster, restore.pair,
                                          {.name = restore.name,

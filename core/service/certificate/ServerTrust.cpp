@@ -113,7 +113,7 @@ QStringList trustSteps(const std::vector<certificate::TrustCell>& cells)
     for (const certificate::TrustCell& cell : cells) {
         if (cell.state == State::Misnamed) {
             steps.append(
-                QStringLiteral("%1 shows a certificate for %2: give it one for %1, or write "
+                Text::tr("%1 shows a certificate for %2: give it one for %1, or write "
                                "the name by which the others reach it")
                     .arg(cell.whom, cell.names.join(QStringLiteral(", "))));
         }
@@ -127,7 +127,7 @@ QStringList trustSteps(const std::vector<certificate::TrustCell>& cells)
     steps.removeDuplicates();
     for (const auto& [server, files] : lacking) {
         steps.append(
-            QStringLiteral("On %1: copy %2 into the folder MSSData/certificates. In Administrative "
+            Text::tr("On %1: copy %2 into the folder MSSData/certificates. In Administrative "
                            "WebStation open Security Setup, Certificates, and the list of "
                            "certificates that the server trusts; choose Import, write the file's "
                            "name and a friendly name, and submit")

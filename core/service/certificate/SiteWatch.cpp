@@ -25,25 +25,25 @@ QString ExchangeProgress::text() const
 {
     if (sites.empty()) {
         return isEnded
-                   ? QStringLiteral("The cluster has accepted %1. No endpoint is known, so none "
+                   ? Text::tr("The cluster has accepted %1. No endpoint is known, so none "
                                     "was checked.")
                          .arg(identity)
-                   : QStringLiteral("No endpoint has answered yet.");
+                   : Text::tr("No endpoint has answered yet.");
     }
     const QString count = QString::number(done());
     const QString all = QString::number(sites.size());
     QStringList sentences{
-        isRestore ? QStringLiteral("%1 of %2 endpoints serve the previous certificate, %3.")
+        isRestore ? Text::tr("%1 of %2 endpoints serve the previous certificate, %3.")
                         .arg(count, all, identity)
-                  : QStringLiteral("%1 of %2 endpoints serve %3.").arg(count, all, identity)};
+                  : Text::tr("%1 of %2 endpoints serve %3.").arg(count, all, identity)};
     if (isRestore && isComplete()) {
-        sentences.prepend(QStringLiteral("Rolled back."));
+        sentences.prepend(Text::tr("Rolled back."));
     }
     if (std::ranges::any_of(sites, [](const SiteProgress& site) {
             return site.state == SiteProgress::State::New
                    && std::ranges::any_of(site.row.problems, &certificate::Problem::isError);
         })) {
-        sentences.append(QStringLiteral("This computer does not trust it."));
+        sentences.append(Text::tr("This computer does not trust it."));
     }
     return sentences.join(QLatin1Char(' '));
 }

@@ -73,7 +73,7 @@ Async<std::vector<Front::Service>> readServices(ClusterService& cluster)
             }
             if (found.empty()) {
                 out.resolve(fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                                 QStringLiteral("No service of this cluster has settings for a web "
+                                 Text::tr("No service of this cluster has settings for a web "
                                                 "server in front")));
             } else {
                 out.resolve(std::move(found));
@@ -90,8 +90,8 @@ Result<QString> originOf(const QString& typed)
                           && (url.path().isEmpty() || url.path() == QLatin1String("/"));
     if (!isOrigin || url.scheme() != QLatin1String("https")) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                    QStringLiteral("\"%1\" is not the address of a web server").arg(typed),
-                    QStringLiteral("Write it like https://web.example.com, without a path"));
+                    Text::tr("\"%1\" is not the address of a web server").arg(typed),
+                    Text::tr("Write it like https://web.example.com, without a path"));
     }
     return url.adjusted(QUrl::StripTrailingSlash).toString();
 }
@@ -105,22 +105,22 @@ void judgeCertificates(Front& front, const certificate::TrustMember& server,
     const auto own = certificate::readBundle(pair.chainPem).certificates;
     if (server.error) {
         front.warnings.append(
-            QStringLiteral(
+            Text::tr(
                 "%1 is not answering: %2. Set it up first, or users will hit a dead end.")
                 .arg(host, server.error->message));
     } else if (!own.empty() && !server.shown.empty()) {
         if (own.front().sha256 == server.shown.front().sha256) {
             front.fine.append(
-                QStringLiteral("%1 and the cluster serve the same certificate.").arg(host));
+                Text::tr("%1 and the cluster serve the same certificate.").arg(host));
         } else {
             front.warnings.append(
-                QStringLiteral("%1 serves the certificate %2, the cluster %3. Both need the same "
+                Text::tr("%1 serves the certificate %2, the cluster %3. Both need the same "
                                "one: import the web server's on the page Certificates.")
                     .arg(host, server.shown.front().name, own.front().name));
         }
     }
     if (!pair.names.empty() && pair.names.front().name != host) {
-        front.warnings.append(QStringLiteral("The cluster's DNS name is %1. Behind a web server it "
+        front.warnings.append(Text::tr("The cluster's DNS name is %1. Behind a web server it "
                                              "has to be %2: change it on the appliance.")
                                   .arg(pair.names.front().name, host));
     }
@@ -201,8 +201,8 @@ Change changeWebServer(const WebServerFront& front, const ClusterStatus& status)
         std::ranges::move(one.steps, std::back_inserter(change.steps));
     }
     change.title = front.address.isEmpty()
-                       ? QStringLiteral("Let users connect without a web server in front")
-                       : QStringLiteral("Put the cluster behind %1").arg(front.address);
+                       ? Text::tr("Let users connect without a web server in front")
+                       : Text::tr("Put the cluster behind %1").arg(front.address);
     return change;
 }
 

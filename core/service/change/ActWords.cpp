@@ -42,9 +42,9 @@ QString byHandConsequenceOf(const QString& nodeName, const Act& act, bool cordon
 {
     const QString drain =
         cordoned
-            ? QStringLiteral("%1 takes no new work; if it is not drained yet, do that first.")
-            : QStringLiteral("%1 still takes work: drain it first, or what runs there is cut off.");
-    return QStringLiteral(
+            ? Text::tr("%1 takes no new work; if it is not drained yet, do that first.")
+            : Text::tr("%1 still takes work: drain it first, or what runs there is cut off.");
+    return Text::tr(
                "%1 %2 If Quorate exits meanwhile, or you stop waiting, there is nothing to undo.")
         .arg(actText(infoOf(act).consequenceByHand, act, nodeName), drain.arg(nodeName));
 }

@@ -45,7 +45,7 @@ Async<Backups> lookAtBackups(ClusterService& cluster, const QString& folder)
                 together.insert(together.end(), answer->begin(), answer->end());
             } else {
                 error = answer.error();
-                error->cure = QStringLiteral("Copies on this computer are kept in %1").arg(folder);
+                error->cure = Text::tr("Copies on this computer are kept in %1").arg(folder);
             }
         }
         std::ranges::stable_sort(together, std::greater<>{}, &product::Backup::createdAt);
@@ -64,7 +64,7 @@ product::BackupState backupState(const Backups& backups, const ClusterStatus& st
         state.severity = std::max(state.severity, Severity::Warning);
         state.text =
             QStringList{state.text, silence,
-                        QStringLiteral("Copies on this computer are kept in %1").arg(folder)}
+                        Text::tr("Copies on this computer are kept in %1").arg(folder)}
                 .join(QStringLiteral(". "));
     }
     return state;
@@ -75,21 +75,21 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
 {
     Change change;
     change.title = nodes.size() == 1
-                       ? QStringLiteral("Take a backup")
-                       : QStringLiteral("Take a backup of %1 nodes").arg(nodes.size());
+                       ? Text::tr("Take a backup")
+                       : Text::tr("Take a backup of %1 nodes").arg(nodes.size());
     const bool usesSsh = factsOf(status.identity.platform).usesSsh;
     change.consequence =
-        (usesSsh ? QStringLiteral("The service is not interrupted. The backup is downloaded to %1; "
+        (usesSsh ? Text::tr("The service is not interrupted. The backup is downloaded to %1; "
                                   "Quorate does not encrypt it.")
-                 : QStringLiteral("Nobody is cut off. Backups and their keys are brought to %1; "
+                 : Text::tr("Nobody is cut off. Backups and their keys are brought to %1; "
                                   "whoever has both can read them."))
             .arg(folder);
     for (const NodeId& id : nodes) {
         const NodeRecord* node = status.snapshot->node(id);
         const QString name = node == nullptr || node->name.isEmpty() ? id.value : node->name;
         ChangeStep step;
-        step.title = QStringLiteral("Back up %1").arg(name);
-        step.request = usesSsh ? QStringLiteral("Run the action take-backup on %1").arg(name)
+        step.title = Text::tr("Back up %1").arg(name);
+        step.request = usesSsh ? Text::tr("Run the action take-backup on %1").arg(name)
                                : QStringLiteral("POST /backups → %1").arg(name);
         step.target.node = id;
         step.act = act::TakeBackup{folder};
@@ -102,15 +102,15 @@ Change takeBackups(const ClusterStatus& status, const std::vector<NodeId>& nodes
 Change removeBackups(const Backups& backups)
 {
     Change change;
-    change.title = QStringLiteral("Remove %1 backups from their nodes").arg(backups.size());
+    change.title = Text::tr("Remove %1 backups from their nodes").arg(backups.size());
     change.consequence =
-        QStringLiteral("They cannot be restored from the nodes any more. Copies on "
+        Text::tr("They cannot be restored from the nodes any more. Copies on "
                        "this computer stay.");
     change.destructive = std::ranges::any_of(
         backups, [](const product::Backup& backup) { return !backup.complete; });
     for (const product::Backup& backup : backups) {
         ChangeStep step;
-        step.title = QStringLiteral("Remove %1 from %2").arg(backup.id, backup.nodeName);
+        step.title = Text::tr("Remove %1 from %2").arg(backup.id, backup.nodeName);
         // A backup on an SSH host is just a file, and has no version.
         step.request =
             backup.version.isNull()

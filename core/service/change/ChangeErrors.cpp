@@ -42,20 +42,20 @@ OperationStatus succeeded(const std::optional<OperationId>& id, const QString& m
 Error undoneError()
 {
     return makeError(ErrorKind::Conflict, QStringLiteral("undone"),
-                     QStringLiteral("It was done, but has been undone since"),
-                     QStringLiteral("Find out why before you do it again"));
+                     Text::tr("It was done, but has been undone since"),
+                     Text::tr("Find out why before you do it again"));
 }
 
 Error cutShortError()
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("cut-short"),
-                     QStringLiteral("It was begun before, and cut short"));
+                     Text::tr("It was begun before, and cut short"));
 }
 
 QString ChangeWords::whom() const
 {
     const std::optional<NodeId>& node = step.target.node;
-    return !step.whom.isEmpty() ? step.whom : node ? node->value : QStringLiteral("the cluster");
+    return !step.whom.isEmpty() ? step.whom : node ? node->value : Text::tr("the cluster");
 }
 
 /// Drains are the only acts that a platform can stop.
@@ -63,22 +63,22 @@ Error ChangeWords::stoppedError() const
 {
     if (!step.canStop) {
         return makeError(ErrorKind::Cancelled, QStringLiteral("change-stopped"),
-                         QStringLiteral("You stopped \"%1\"").arg(change.title));
+                         Text::tr("You stopped \"%1\"").arg(change.title));
     }
     if (step.byHand) {
         return makeError(
             ErrorKind::Cancelled, QStringLiteral("stopped-waiting"),
-            QStringLiteral("You stopped waiting for %1").arg(whom()),
-            QStringLiteral("Nothing was sent and nothing has to be undone; look at the node "
+            Text::tr("You stopped waiting for %1").arg(whom()),
+            Text::tr("Nothing was sent and nothing has to be undone; look at the node "
                            "yourself if you had begun"));
     }
     return makeError(
         ErrorKind::Cancelled, QStringLiteral("drain-stopped"),
-        QStringLiteral("You stopped draining %1").arg(whom()),
-        wasSent ? QStringLiteral("Pods that have moved stay where they are, and %1 takes no new "
+        Text::tr("You stopped draining %1").arg(whom()),
+        wasSent ? Text::tr("Pods that have moved stay where they are, and %1 takes no new "
                                  "work until it is resumed")
                       .arg(whom())
-                : QStringLiteral("Nothing was sent and nothing has to be undone"));
+                : Text::tr("Nothing was sent and nothing has to be undone"));
 }
 
 /// Precondition must mean that nothing was sent. Completed steps stay done, and a retry does not
@@ -89,13 +89,13 @@ Error ChangeWords::explained(Error error) const
     if (error.kind == ErrorKind::Precondition && (isOpen || done > 0)) {
         error.kind = ErrorKind::Conflict;
         if (isOpen && !hasBegun) {
-            error.cure = QStringLiteral("A request was sent before and got no clear answer; look "
+            error.cure = Text::tr("A request was sent before and got no clear answer; look "
                                         "at %1 before you try again")
                              .arg(whom());
         }
     }
     if (done > 0) {
-        const QString before = QStringLiteral("%1 of %2 steps were done and stay: the last was "
+        const QString before = Text::tr("%1 of %2 steps were done and stay: the last was "
                                               "\"%3\"")
                                    .arg(done)
                                    .arg(change.steps.size())
@@ -108,10 +108,10 @@ Error ChangeWords::explained(Error error) const
 QString ChangeWords::endText(const Error& error) const
 {
     const QString line = !wasSent || error.kind == ErrorKind::Precondition
-                             ? QStringLiteral("%1: refused, nothing was sent: %2")
-                         : step.byHand ? QStringLiteral("%1: not seen done, nothing was sent: %2")
-                         : error.kind == ErrorKind::Cancelled ? QStringLiteral("%1: stopped: %2")
-                                                              : QStringLiteral("%1: failed: %2");
+                             ? Text::tr("%1: refused, nothing was sent: %2")
+                         : step.byHand ? Text::tr("%1: not seen done, nothing was sent: %2")
+                         : error.kind == ErrorKind::Cancelled ? Text::tr("%1: stopped: %2")
+                                                              : Text::tr("%1: failed: %2");
     return line.arg(step.title, error.message);
 }
 

@@ -75,7 +75,7 @@ void ChangeRun::begin()
         onHeld();
         return;
     }
-    say(QStringLiteral("Taking the right to change this cluster"), 0);
+    say(Text::tr("Taking the right to change this cluster"), 0);
     if (m_progress.ended) {
         return; // a slot has stopped the change
     }
@@ -101,7 +101,7 @@ void ChangeRun::onLease(const Result<platform::Lease>& lease)
         onHeld();
     } else if (m_sends > 0 ? !isHeldByAnother(lease.error()) // the step may still succeed
                            : mayPass(lease.error()) && ++m_leaseTries < kLeaseTriesMax) {
-        say(QStringLiteral("Waiting for the right to change this cluster: %1")
+        say(Text::tr("Waiting for the right to change this cluster: %1")
                 .arg(lease.error().message),
             0);
         m_again.start();
@@ -140,13 +140,13 @@ void ChangeRun::takeUp(const store::OpenAct& open)
     m_sends = 1;
     m_isLeftOver = true;
     m_limit.start(limit());
-    say(QStringLiteral("Asking whether it was done: it was begun before, and cut short"), 0);
+    say(Text::tr("Asking whether it was done: it was begun before, and cut short"), 0);
     probe();
 }
 
 void ChangeRun::askGate()
 {
-    say(QStringLiteral("Asking every node for the cluster's state"), 0);
+    say(Text::tr("Asking every node for the cluster's state"), 0);
     deliver(m_environment.askGate(step()), this, [this](Result<std::optional<Error>> refusal) {
         if (m_progress.ended) {
             return;
@@ -189,10 +189,10 @@ void ChangeRun::send()
     if (m_sends == 0 && step().act && step().target.node) {
         m_before = m_environment.lastObservation(*step().target.node);
     }
-    const QString line = step().byHand          ? QStringLiteral("%1: to be done by hand; watching")
-                         : m_sends > 0          ? QStringLiteral("%1: sent again")
+    const QString line = step().byHand          ? Text::tr("%1: to be done by hand; watching")
+                         : m_sends > 0          ? Text::tr("%1: sent again")
                          : step().logsTitleOnly ? QStringLiteral("%1")
-                                                : QStringLiteral("%1: sent");
+                                                : Text::tr("%1: sent");
     const auto noted = keep().and_then([&] { return m_environment.note(line.arg(step().title)); });
     if (!noted) {
         finish(fail(noted.error()));
@@ -202,7 +202,7 @@ void ChangeRun::send()
         begin();
         return;
     }
-    say((step().byHand ? QStringLiteral("Looking at %1") : QStringLiteral("Sending to %1"))
+    say((step().byHand ? Text::tr("Looking at %1") : Text::tr("Sending to %1"))
             .arg(words().whom()),
         0);
     if (m_progress.ended) {
@@ -242,7 +242,7 @@ void ChangeRun::onSent(Result<OperationStatus> answer)
     const bool isOpen = step().act ? !step().byHand && !isRefusal(error)
                                    : m_sends < kSendsMax && (isNoAnswer(error) || isByGap(error));
     if (isOpen) {
-        say(QStringLiteral("No answer: %1").arg(error.message), 0);
+        say(Text::tr("No answer: %1").arg(error.message), 0);
         m_unanswered = error;
         m_again.start();
     } else {
@@ -285,9 +285,9 @@ void ChangeRun::onFollowed(const Result<OperationStatus>& answer)
     } else if (isNoAnswer(answer.error()) && isAct<act::Shutdown>(step())) {
         stepDone(succeeded(
             m_operation,
-            QStringLiteral("%1 accepted and does not answer any more").arg(words().whom())));
+            Text::tr("%1 accepted and does not answer any more").arg(words().whom())));
     } else {
-        say(QStringLiteral("Waiting for %1 to answer again").arg(words().whom()),
+        say(Text::tr("Waiting for %1 to answer again").arg(words().whom()),
             m_progress.progress);
         m_again.start();
     }
@@ -339,7 +339,7 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
         finish(fail(undoneError()));
     } else if (outcome == ProbeOutcome::Done) {
         stepDone(succeeded(m_operation,
-                           isOld ? QStringLiteral("It was already done, so it was not sent again")
+                           isOld ? Text::tr("It was already done, so it was not sent again")
                                  : QStringLiteral("Done")));
     } else if (!isNotDone || m_operation) {
         m_again.start();
@@ -353,15 +353,15 @@ void ChangeRun::onProbed(const Result<ProbeOutcome>& answer)
         finish(fail(*m_unanswered));
     } else {
         finish(fail(ErrorKind::Transport, QStringLiteral("not-sent"),
-                    QStringLiteral("%1 never received the request").arg(words().whom()),
-                    QStringLiteral("Check the route to the node and try again")));
+                    Text::tr("%1 never received the request").arg(words().whom()),
+                    Text::tr("Check the route to the node and try again")));
     }
 }
 
 void ChangeRun::stepDone(const OperationStatus& status)
 {
     m_limit.stop();
-    const QString line = QStringLiteral("%1: done").arg(step().title);
+    const QString line = Text::tr("%1: done").arg(step().title);
     const auto noted = step().logsTitleOnly ? Result<void>() : m_environment.note(line);
     if (!noted) {
         finish(fail(noted.error()));
@@ -395,12 +395,12 @@ void ChangeRun::beginAfresh()
 void ChangeRun::onLimit()
 {
     const bool isRollout = isAct<act::Redeploy>(step());
-    const QString message = isRollout ? QStringLiteral("%1 has made no progress for %2")
-                                      : QStringLiteral("%1 has not ended within its limit of %2");
+    const QString message = isRollout ? Text::tr("%1 has made no progress for %2")
+                                      : Text::tr("%1 has not ended within its limit of %2");
     finish(fail(ErrorKind::Timeout, QStringLiteral("limit-passed"),
                 message.arg(step().title, toDurationText(limit())),
-                QStringLiteral("Look at %1; it may still be at work")
-                    .arg(isRollout ? QStringLiteral("the workload") : words().whom())));
+                Text::tr("Look at %1; it may still be at work")
+                    .arg(isRollout ? Text::tr("the workload") : words().whom())));
 }
 
 Millis ChangeRun::limit() const { return scaled(step().limit, m_environment.speed); }
@@ -415,7 +415,7 @@ void ChangeRun::stop()
         finish(fail(words().stoppedError()));
     } else {
         m_stopWanted = true;
-        say(QStringLiteral("Ends after this step"), m_progress.progress);
+        say(Text::tr("Ends after this step"), m_progress.progress);
     }
 }
 

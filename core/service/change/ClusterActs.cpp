@@ -24,13 +24,13 @@ std::optional<Error> permissionRefusal(const platform::Capabilities& able, const
 {
     if (const auto found = able.forbidden.find(actName(act)); found != able.forbidden.end()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("not-permitted"), found->second,
-                         QStringLiteral("Ask the administrator of the cluster for these rights"));
+                         Text::tr("Ask the administrator of the cluster for these rights"));
     }
     if (!able.acts.empty() && !able.can(act) && !able.isByHand(act)) {
         return makeError(
             ErrorKind::Precondition, QStringLiteral("not-by-machine"),
-            QStringLiteral("\"%1\" cannot be done from here on this cluster").arg(actTitle(act)),
-            QStringLiteral("Do it on the node itself"));
+            Text::tr("\"%1\" cannot be done from here on this cluster").arg(actTitle(act)),
+            Text::tr("Do it on the node itself"));
     }
     return platform::leaseRefusal(able);
 }
@@ -106,14 +106,14 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
     preview.consequence = preview.byHand ? byHandConsequenceOf(nameOf(node), act, isCordoned(node))
                                          : consequenceOf(nameOf(node), act);
     if (able.definition && able.definition->actions.contains(actName(act))) {
-        preview.consequence = QStringLiteral("This runs on %1:").arg(nameOf(node)) + u'\n'
+        preview.consequence = Text::tr("This runs on %1:").arg(nameOf(node)) + u'\n'
                               + able.definition->actions.at(actName(act)).run.text + u'\n';
     }
     const auto open = std::ranges::find_if(m_cutShort, [&](const store::OpenAct& each) {
         return each.node == node && each.act == act;
     });
     if (open != m_cutShort.end()) {
-        preview.consequence += QStringLiteral(" It started at %1 and was not seen to finish: "
+        preview.consequence += Text::tr(" It started at %1 and was not seen to finish: "
                                               "Quorate first checks whether it was done.")
                                    .arg(toIso(open->at));
     } else if (const auto sent = isRepeatable(act)
@@ -121,7 +121,7 @@ ActPreview ClusterActs::preview(const NodeId& node, const Act& act) const
                                      : m_context.store.acts().lastSent(m_link.profile().id, node);
                sent && sent->act == act && m_context.clock->now() - sent->at < kSentLately) {
         preview.consequence +=
-            u' ' + QStringLiteral("The same was already sent at %1.").arg(toIso(sent->at));
+            u' ' + Text::tr("The same was already sent at %1.").arg(toIso(sent->at));
     }
     preview.needsTypedName =
         countsAsProduction(m_link.profile().file.environment) && infoOf(act).isDestructive;
@@ -138,26 +138,26 @@ QString ClusterActs::cureOfRun(const NodeId& node, const Act& act) const
     const bool isBack = std::holds_alternative<act::Resume>(act) && m_context.backByCancel
                         && m_context.backByCancel(m_link.profile().id) == node;
     if (!isBack) {
-        return QStringLiteral("Let it end, or cancel it first");
+        return Text::tr("Let it end, or cancel it first");
     }
     const quorum::Assessment& now = status()->assessment;
     return now.state == quorum::ClusterState::Lost && now.ready + 1 == now.majority
-               ? QStringLiteral("Cancel the run: that brings %1 back, and with it the majority")
+               ? Text::tr("Cancel the run: that brings %1 back, and with it the majority")
                      .arg(node.value)
-               : QStringLiteral("Cancel the run: that brings %1 back").arg(node.value);
+               : Text::tr("Cancel the run: that brings %1 back").arg(node.value);
 }
 
 std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Act& act) const
 {
     if (!isSingleAct(act)) {
         return makeError(ErrorKind::Validation, QStringLiteral("not-a-single-act"),
-                         QStringLiteral("\"%1\" is part of a procedure").arg(actTitle(act)),
-                         QStringLiteral("Make a plan and run it"));
+                         Text::tr("\"%1\" is part of a procedure").arg(actTitle(act)),
+                         Text::tr("Make a plan and run it"));
     }
     if (node.isEmpty() ? isOfNode(act) : !status()->snapshot->node(node)) {
         return makeError(ErrorKind::Validation, QStringLiteral("node-unknown"),
-                         QStringLiteral("This cluster has no node \"%1\"").arg(node.value),
-                         QStringLiteral("List the nodes to see their names"));
+                         Text::tr("This cluster has no node \"%1\"").arg(node.value),
+                         Text::tr("List the nodes to see their names"));
     }
     if (m_link.profile().readOnly) {
         return readOnlyError();
@@ -169,15 +169,15 @@ std::optional<Error> ClusterActs::refusalBeforehand(const NodeId& node, const Ac
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(m_link.profile().id)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         QStringLiteral("A run of this cluster has not ended"),
+                         Text::tr("A run of this cluster has not ended"),
                          cureOfRun(node, act));
     }
     if (takesVoterAway(act) && std::ranges::any_of(m_acts, [](const ChangeRun* other) {
             return other->step().leaving.has_value();
         })) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
-                         QStringLiteral("Another node is being taken out right now"),
-                         QStringLiteral("Wait until it is back"));
+                         Text::tr("Another node is being taken out right now"),
+                         Text::tr("Wait until it is back"));
     }
     return tlsRefusal(m_link.polls()->records());
 }
@@ -257,13 +257,13 @@ std::optional<Error> ClusterActs::changeRefusal(const Change& change) const
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(m_link.profile().id)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         QStringLiteral("A run of this cluster has not ended"),
-                         QStringLiteral("Let it end, or cancel it first"));
+                         Text::tr("A run of this cluster has not ended"),
+                         Text::tr("Let it end, or cancel it first"));
     }
     if (isAtWork()) {
         return makeError(ErrorKind::Precondition, QStringLiteral("act-active"),
-                         QStringLiteral("This cluster is being changed from here now"),
-                         QStringLiteral("Wait until that has ended"));
+                         Text::tr("This cluster is being changed from here now"),
+                         Text::tr("Wait until that has ended"));
     }
     if (m_link.knowsRights()) {
         if (auto refusal = platform::leaseRefusal(m_link.platform().capabilities())) {
@@ -448,7 +448,7 @@ void ClusterActs::settle(const store::OpenAct& open)
     auto done = m_context.store.acts().forgetAct(open.cluster, open.node).and_then([&] {
         return m_context.store.log().addActivity(
             m_context.actor(), open.cluster, QStringLiteral("act"),
-            QStringLiteral("%1: done, as was found when Quorate looked again")
+            Text::tr("%1: done, as was found when Quorate looked again")
                 .arg(titleOf(nameOf(open.node), open.act)));
     });
     if (!done) {

@@ -22,7 +22,7 @@ std::function<std::optional<Error>(const ClusterStatus&)> refusalOf(const Member
         }
         return makeError(
             ErrorKind::Precondition, QStringLiteral("members-refused"), refusal,
-            QStringLiteral("Fix that first, then start again: anything already done is skipped"));
+            Text::tr("Fix that first, then start again: anything already done is skipped"));
     };
 }
 
@@ -32,7 +32,7 @@ ChangeStep removeMemberStep(const MemberWish& wish, const QString& name, Cluster
     const NodeId id = *wish.leaving;
     const auto members = cluster.platform().offered<platform::Members>();
     ChangeStep step;
-    step.title = QStringLiteral("Remove %1 from the cluster").arg(name);
+    step.title = Text::tr("Remove %1 from the cluster").arg(name);
     step.request = members ? (*members)->removalRequests(id) : QString();
     step.refusal = refusalOf(wish);
     step.send = [id](platform::Platform& platform, const platform::IdempotencyKey& key,
@@ -47,7 +47,7 @@ ChangeStep joinStep(const quorum::Candidate& newcomer, ClusterService& cluster)
 {
     const auto members = cluster.platform().offered<platform::Members>();
     ChangeStep step;
-    step.title = QStringLiteral("Join %1 to the cluster").arg(newcomer.name);
+    step.title = Text::tr("Join %1 to the cluster").arg(newcomer.name);
     step.request = members ? (*members)->joinRequests(newcomer.id) : QString();
     step.refusal = refusalOf({.newcomer = newcomer});
     step.send = [id = newcomer.id](platform::Platform& platform,
@@ -86,13 +86,13 @@ Change changeMembers(const MemberWish& wish, ClusterService& cluster)
     QString name;
     if (wish.leaving) {
         name = memberName(status, *wish.leaving);
-        change.title = QStringLiteral("Remove %1").arg(name);
+        change.title = Text::tr("Remove %1").arg(name);
         change.steps.push_back(removeMemberStep(wish, name, cluster));
     }
     if (wish.newcomer) {
         change.title = wish.leaving
-                           ? QStringLiteral("Replace %1 with %2").arg(name, wish.newcomer->name)
-                           : QStringLiteral("Join %1").arg(wish.newcomer->name);
+                           ? Text::tr("Replace %1 with %2").arg(name, wish.newcomer->name)
+                           : Text::tr("Join %1").arg(wish.newcomer->name);
         change.steps.push_back(joinStep(*wish.newcomer, cluster));
     }
     return change;

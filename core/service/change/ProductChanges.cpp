@@ -48,7 +48,7 @@ quorum::GateRequest withoutProduct(const NodeId& node, const QString& verb, Mill
 ChangeStep activateStep(const NodeId& node, const QString& name, const QStringList& files)
 {
     ChangeStep step;
-    step.title = QStringLiteral("Install %1 on %2").arg(files.join(QStringLiteral(", ")), name);
+    step.title = Text::tr("Install %1 on %2").arg(files.join(QStringLiteral(", ")), name);
     step.request =
         QStringLiteral("POST /products (%1) → %2").arg(files.join(QStringLiteral(", ")), name);
     step.target.node = node;
@@ -127,13 +127,13 @@ ChangeStep trustStep(const product::Mend& mend)
 ChangeStep removeStep(const NodeProducts& node, const QString& file, const QString& keepIn)
 {
     ChangeStep step;
-    step.title = QStringLiteral("Remove %1 from %2").arg(file, node.name);
+    step.title = Text::tr("Remove %1 from %2").arg(file, node.name);
     step.request = QStringLiteral("DELETE /products/%1 → %2").arg(file, node.name);
     step.target.node = node.node;
     const auto found = std::ranges::find(node.activations, file, &Activation::file);
     if (found != node.activations.end() && !product::isObsolete(*found, node)) {
         step.leaving =
-            withoutProduct(node.node, QStringLiteral("has no %1").arg(found->title), Millis(0));
+            withoutProduct(node.node, Text::tr("has no %1").arg(found->title), Millis(0));
     }
     step.send = [id = node.node, file, keepIn](platform::Platform& platform,
                                                const platform::IdempotencyKey& key,
@@ -160,13 +160,13 @@ ChangeStep redeployStep(const product::ServiceId& service, const std::optional<N
                         const QString& name)
 {
     ChangeStep step;
-    step.title = node ? QStringLiteral("Redeploy %1 on %2").arg(service.name, name)
-                      : QStringLiteral("Redeploy %1").arg(service.text());
+    step.title = node ? Text::tr("Redeploy %1 on %2").arg(service.name, name)
+                      : Text::tr("Redeploy %1").arg(service.text());
     step.request = node ? QStringLiteral("POST /services/%1/redeploy → %2").arg(service.name, name)
-                        : QStringLiteral("redeploy → %1").arg(service.text());
+                        : Text::tr("redeploy → %1").arg(service.text());
     step.target.node = node;
     if (node) {
-        step.leaving = withoutProduct(*node, QStringLiteral("starts %1 anew").arg(service.name),
+        step.leaving = withoutProduct(*node, Text::tr("starts %1 anew").arg(service.name),
                                       kRedeployExpected);
     }
     step.send = [service, node](platform::Platform& platform, const platform::IdempotencyKey& key,
@@ -181,8 +181,8 @@ ChangeStep redeployStep(const product::ServiceId& service, const std::optional<N
 ChangeStep rolloutStep(const product::ServiceId& service)
 {
     ChangeStep step;
-    step.title = QStringLiteral("New instances of %1").arg(service.text());
-    step.request = QStringLiteral("then its new instances are watched until all are available");
+    step.title = Text::tr("New instances of %1").arg(service.text());
+    step.request = Text::tr("then its new instances are watched until all are available");
     step.send = [service](platform::Platform& platform, const platform::IdempotencyKey&,
                           const std::stop_token& stop) {
         return platform::askOffered<platform::Properties>(
@@ -217,10 +217,10 @@ void addRedeploys(Change& change, const product::ServiceId& service, const Clust
 QString redeployConsequence(const product::ServiceId& service)
 {
     return service.kind == QLatin1String("service")
-               ? QStringLiteral("%1 is restarted one node at a time. Anyone using it on that node "
+               ? Text::tr("%1 is restarted one node at a time. Anyone using it on that node "
                                 "is cut off and has to reconnect.")
                      .arg(service.name)
-               : QStringLiteral("Every instance of %1 is restarted, a few at a time, as the "
+               : Text::tr("Every instance of %1 is restarted, a few at a time, as the "
                                 "workload specifies. Its users may have to reconnect.")
                      .arg(service.text());
 }
@@ -280,10 +280,10 @@ Change installActivations(const product::ActivationChoice& choice, const Cluster
     for (const product::JudgedActivation& judged : choice.files) {
         files += judged.goesTo.empty() ? 0 : 1;
     }
-    change.title = files == 1 ? QStringLiteral("Install an activation file")
-                              : QStringLiteral("Install %1 activation files").arg(files);
+    change.title = files == 1 ? Text::tr("Install an activation file")
+                              : Text::tr("Install %1 activation files").arg(files);
     change.consequence =
-        QStringLiteral("Nobody is cut off. The products take a few minutes to respond after "
+        Text::tr("Nobody is cut off. The products take a few minutes to respond after "
                        "installation; browsers must reload the console.");
     for (const NodeRecord& node : status.snapshot->nodes) {
         std::vector<product::ActivationFile> wanted;
@@ -322,13 +322,13 @@ Change removeActivations(const std::vector<NodeProducts>& nodes, const QStringLi
         all.removeDuplicates();
         return all.join(QStringLiteral(", "));
     };
-    change.title = QStringLiteral("Remove %1 from %2").arg(listed(files), listed(names));
+    change.title = Text::tr("Remove %1 from %2").arg(listed(files), listed(names));
     change.consequence = stopped.isEmpty()
-                             ? QStringLiteral("The newer version stays, so nobody is cut off.")
-                             : QStringLiteral("%1 stops on %2. Its users there are cut off, and "
+                             ? Text::tr("The newer version stays, so nobody is cut off.")
+                             : Text::tr("%1 stops on %2. Its users there are cut off, and "
                                               "its settings there are deleted.")
                                    .arg(listed(stopped), listed(stoppedOn));
-    change.consequence += QStringLiteral(" A copy of the file is kept in %1.").arg(keepIn);
+    change.consequence += Text::tr(" A copy of the file is kept in %1.").arg(keepIn);
     change.destructive = !stopped.isEmpty();
     return change;
 }
@@ -337,8 +337,8 @@ Change mendParity(const product::Parity& parity, const std::vector<NodeProducts>
                   const QString& keepIn)
 {
     Change change;
-    change.title = QStringLiteral("Make the nodes alike");
-    change.consequence = QStringLiteral(
+    change.title = Text::tr("Make the nodes alike");
+    change.consequence = Text::tr(
         "Missing activation files are copied from other nodes, and obsolete ones are removed. "
         "Nobody is cut off; new products take a few minutes to respond. All nodes will trust what "
         "any one trusts: compare the fingerprints first.");
@@ -364,7 +364,7 @@ Change mendParity(const product::Parity& parity, const std::vector<NodeProducts>
 Change redeployService(const product::ServiceId& service, const ClusterStatus& status)
 {
     Change change;
-    change.title = QStringLiteral("Redeploy %1").arg(service.text());
+    change.title = Text::tr("Redeploy %1").arg(service.text());
     change.consequence = redeployConsequence(service);
     addRedeploys(change, service, status);
     return change;
@@ -375,11 +375,11 @@ Change changeProperties(const product::ServiceId& service, const product::Proper
                         const ClusterStatus& status)
 {
     Change change;
-    change.title = QStringLiteral("Change %1 of %2").arg(set.title, service.text());
+    change.title = Text::tr("Change %1 of %2").arg(set.title, service.text());
     change.consequence =
         redeploy || set.redeploysItself
             ? redeployConsequence(service)
-            : QStringLiteral("The service keeps the old values until it is redeployed.");
+            : Text::tr("The service keeps the old values until it is redeployed.");
     ChangeStep step;
     step.title = QStringLiteral("%1: %2").arg(
         change.title, product::diffText(changes).replace(QLatin1Char('\n'), QLatin1String("; ")));

@@ -37,7 +37,7 @@ Async<ReplicationStates> lookAtReplication(ClusterService& cluster)
             });
             out.resolve(isOther && !known.empty() ? Result<ReplicationStates>(fail(
                             ErrorKind::Validation, QStringLiteral("not-offered"),
-                            QStringLiteral("These servers do not replicate; they are one cluster")))
+                            Text::tr("These servers do not replicate; they are one cluster")))
                                                   : std::move(known));
         });
     return out.future();
@@ -55,19 +55,19 @@ Change changeReplication(const QString& title,
     });
     change.consequence =
         overwrites
-            ? QStringLiteral("The primary's settings of the Security tab overwrite those of the "
+            ? Text::tr("The primary's settings of the Security tab overwrite those of the "
                              "replicas. Certificates, Security Proxy, Secure Shell and "
                              "Credential Store are not replicated.")
-            : QStringLiteral("Nobody is cut off; changes on one server no longer reach the "
+            : Text::tr("Nobody is cut off; changes on one server no longer reach the "
                              "others.");
     change.destructive = overwrites;
     std::optional<Error> refusal;
     for (const product::ReplicationState& server : servers) {
         if (server.error) {
             refusal = makeError(ErrorKind::Precondition, QStringLiteral("replication-unknown"),
-                                QStringLiteral("How %1 replicates is not known: %2")
+                                Text::tr("How %1 replicates is not known: %2")
                                     .arg(server.name, server.error->message),
-                                QStringLiteral("Bring the server back first"));
+                                Text::tr("Bring the server back first"));
         }
     }
     for (const product::ReplicationStep& each : steps) {

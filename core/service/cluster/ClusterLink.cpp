@@ -126,18 +126,18 @@ std::optional<Error> ClusterLink::leaseMoveRefusal() const
     if (m_context.hasActiveRun && m_context.hasActiveRun(m_profile.id)) {
         return makeError(
             ErrorKind::Precondition, QStringLiteral("run-active"),
-            QStringLiteral("A run of this cluster has not ended, and its lease is kept in "
+            Text::tr("A run of this cluster has not ended, and its lease is kept in "
                            "the namespace \"%1\"")
                 .arg(present),
-            QStringLiteral("Let it end, or cancel it first"));
+            Text::tr("Let it end, or cancel it first"));
     }
     if (m_isAtWork()) {
         return makeError(
             ErrorKind::Precondition, QStringLiteral("act-active"),
-            QStringLiteral("An act on this cluster is under way, and its lease is kept in "
+            Text::tr("An act on this cluster is under way, and its lease is kept in "
                            "the namespace \"%1\"")
                 .arg(present),
-            QStringLiteral("Wait until it has ended"));
+            Text::tr("Wait until it has ended"));
     }
     return std::nullopt;
 }
@@ -203,7 +203,7 @@ Result<void> ClusterLink::setReadOnly(bool readOnly)
         m_profile.readOnly = readOnly;
         kept = m_context.store.log().addActivity(
             m_context.actor(), m_profile.id, QStringLiteral("setting"),
-            readOnly ? QStringLiteral("Read-only mode on") : QStringLiteral("Read-only mode off"));
+            readOnly ? Text::tr("Read-only mode on") : Text::tr("Read-only mode off"));
     }
     return kept;
 }
@@ -215,7 +215,7 @@ Result<void> ClusterLink::setEnvironment(Environment environment)
     if (kept && before != environment) {
         kept = m_context.store.log().addActivity(m_context.actor(), m_profile.id,
                                                  QStringLiteral("setting"),
-                                                 QStringLiteral("The environment is %1 (was %2)")
+                                                 Text::tr("The environment is %1 (was %2)")
                                                      .arg(toString(environment), toString(before)));
     }
     adoptSettings();
@@ -335,7 +335,7 @@ bool ClusterLink::adoptNodes(std::vector<ClusterFileNode> nodes)
     if (kept) {
         kept = m_context.store.log().addActivity(
             m_context.actor(), m_profile.id, QStringLiteral("connect"),
-            QStringLiteral("The cluster's nodes have changed: %1")
+            Text::tr("The cluster's nodes have changed: %1")
                 .arg(names.join(QStringLiteral(", "))));
     }
     if (!kept) { // the nodes will be rediscovered next time

@@ -285,7 +285,7 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
         if (kept) {
             kept = m_context.store.log().addActivity(
                 pin.acceptedBy, profile.id, QStringLiteral("trust"),
-                QStringLiteral("Accepted the certificate of %1: SHA-256 %2")
+                Text::tr("Accepted the certificate of %1: SHA-256 %2")
                     .arg(pin.hostPort, net::fingerprintText(pin.sha256)));
         }
         if (!kept) {
@@ -308,8 +308,8 @@ Result<void> ClusterRegistryImpl::keep(const ConnectFlow& flow, store::ClusterPr
     return m_context.store.log().addActivity(
         m_context.actor(), profile.id, QStringLiteral("connect"),
         profile.user.isEmpty()
-            ? QStringLiteral("Connected %1").arg(profile.file.name)
-            : QStringLiteral("Connected %1 as %2").arg(profile.file.name, profile.user));
+            ? Text::tr("Connected %1").arg(profile.file.name)
+            : Text::tr("Connected %1 as %2").arg(profile.file.name, profile.user));
 }
 
 std::optional<ClusterId> ClusterRegistryImpl::reuse(const ClusterFile& file, const QString& user,
@@ -338,8 +338,8 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(id)) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    QStringLiteral("A run of this cluster has not ended"),
-                    QStringLiteral("Let it end, or cancel it first"));
+                    Text::tr("A run of this cluster has not ended"),
+                    Text::tr("Let it end, or cancel it first"));
     }
     const store::ClusterProfile profile = *found;
     if (auto removed = m_context.store.clusters().removeProfile(id); !removed) {
@@ -374,7 +374,7 @@ Result<void> ClusterRegistryImpl::remove(const ClusterId& id)
     }
     auto noted =
         m_context.store.log().addActivity(m_context.actor(), id, QStringLiteral("connect"),
-                                          QStringLiteral("Removed %1").arg(profile.file.name));
+                                          Text::tr("Removed %1").arg(profile.file.name));
     Q_EMIT clustersChanged();
     return noted;
 }

@@ -310,8 +310,8 @@ Async<bool> ClusterServiceImpl::setLeaseNamespace(QString nameSpace)
     const auto check = platform::accessOf(m_link.profile().file.platform).checkLeaseNamespace;
     if (check == nullptr) {
         return ready<bool>(fail(ErrorKind::Validation, QStringLiteral("no-namespaces"),
-                                QStringLiteral("This cluster's lease has a fixed location"),
-                                QStringLiteral("There is nothing to choose")));
+                                Text::tr("This cluster's lease has a fixed location"),
+                                Text::tr("There is nothing to choose")));
     }
     if (auto checked = check(nameSpace); !checked) {
         return ready<bool>(fail(std::move(checked).error()));
@@ -339,17 +339,17 @@ Async<bool> ClusterServiceImpl::moveLease(const QString& nameSpace)
             // A user who may not read the lease there has never held it.
             if (!held && held.error().kind != ErrorKind::Forbidden) {
                 out.resolve(fail(held.error().withContext(
-                    QStringLiteral("who holds the lease in the namespace \"%1\" is not known")
+                    Text::tr("who holds the lease in the namespace \"%1\" is not known")
                         .arg(present))));
                 return;
             }
             if (held && *held) {
                 out.resolve(
                     fail(ErrorKind::Precondition, QStringLiteral("lease-held"),
-                         QStringLiteral("%1 holds the lease in the namespace \"%2\", and would not "
+                         Text::tr("%1 holds the lease in the namespace \"%2\", and would not "
                                         "be seen from another one")
                              .arg((*held)->owner, present),
-                         QStringLiteral("Wait until it is given back")));
+                         Text::tr("Wait until it is given back")));
                 return;
             }
             if (auto refusal = m_link.leaseMoveRefusal()) { // recheck: the read took time
@@ -361,7 +361,7 @@ Async<bool> ClusterServiceImpl::moveLease(const QString& nameSpace)
             if (kept) {
                 kept = m_context.store.log().addActivity(
                     m_context.actor(), m_link.profile().id, QStringLiteral("setting"),
-                    QStringLiteral("The maintenance lease is now kept in the namespace %1 (was %2)")
+                    Text::tr("The maintenance lease is now kept in the namespace %1 (was %2)")
                         .arg(nameSpace, present));
             }
             if (!kept) {

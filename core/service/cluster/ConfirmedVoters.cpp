@@ -59,14 +59,14 @@ Result<void> recordVoters(Context& context, const ClusterSnapshot& snapshot,
     const ClusterId& cluster = snapshot.identity.id;
     if (names.isEmpty()) {
         return keepVoters(context, cluster, QStringLiteral(""),
-                          QStringLiteral("Withdrew the confirmation of the voters"));
+                          Text::tr("Withdrew the confirmation of the voters"));
     }
     const VoterList assumed = assumedVoters(snapshot);
     if (assumed.names.isEmpty()) {
         return fail(ErrorKind::Precondition, QStringLiteral("nothing-to-confirm"),
-                    QStringLiteral("There is no list of voters to confirm: either the cluster "
+                    Text::tr("There is no list of voters to confirm: either the cluster "
                                    "reports its voters itself, or it is not responding normally"),
-                    QStringLiteral("Check the cluster's status"));
+                    Text::tr("Check the cluster's status"));
     }
     QStringList given = names;
     given.removeDuplicates();
@@ -74,16 +74,16 @@ Result<void> recordVoters(Context& context, const ClusterSnapshot& snapshot,
     const QString list = assumed.names.join(QStringLiteral(", "));
     if (given != assumed.names) {
         return fail(ErrorKind::Validation, QStringLiteral("other-voters"),
-                    QStringLiteral("The nodes marked as voters are %1, not %2")
+                    Text::tr("The nodes marked as voters are %1, not %2")
                         .arg(list, given.join(QStringLiteral(", "))),
-                    QStringLiteral("Name exactly these nodes. If etcd has other members, connect "
+                    Text::tr("Name exactly these nodes. If etcd has other members, connect "
                                    "with etcd's client certificate instead"));
     }
     const QString confirmed =
-        QStringLiteral("the voters were confirmed by %1 on %2, not read from etcd")
+        Text::tr("the voters were confirmed by %1 on %2, not read from etcd")
             .arg(context.actor(), toIso(context.clock->now()).left(10));
     return keepVoters(context, cluster, assumed.mark + QLatin1Char(' ') + confirmed,
-                      QStringLiteral("Confirmed that these are all the voters: %1").arg(list));
+                      Text::tr("Confirmed that these are all the voters: %1").arg(list));
 }
 
 Result<void> forgetVoters(Context& context, const ClusterId& cluster)
@@ -108,7 +108,7 @@ void applyConfirmedVoters(Context& context, const ClusterId& cluster, Observatio
     } else if (!kept.isEmpty() && seen.cluster.majority.value_or(false)) {
         // For good: a node that joins and is deleted again may leave its etcd member behind.
         const auto voided = keepVoters(context, cluster, QStringLiteral(""),
-                                       QStringLiteral("The confirmation of the voters is void, "
+                                       Text::tr("The confirmation of the voters is void, "
                                                       "because the control-plane nodes changed"));
         if (!voided) {
             log::failure(voided.error());

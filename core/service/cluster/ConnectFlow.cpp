@@ -58,7 +58,7 @@ Async<ConnectOutcome> ConnectFlow::start()
 {
     if (m_connected.file.nodes.empty()) {
         finish(fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                    QStringLiteral("The cluster file lists no nodes")));
+                    Text::tr("The cluster file lists no nodes")));
         return m_resolver.future();
     }
     begin();
@@ -180,8 +180,8 @@ void ConnectFlow::reachAll()
 {
     if (++m_rounds > kRoundsMax) {
         finish(fail(ErrorKind::Tls, QStringLiteral("certificate-unstable"),
-                    QStringLiteral("A node shows a different certificate on every request"),
-                    QStringLiteral("Check what stands between this computer and the node")));
+                    Text::tr("A node shows a different certificate on every request"),
+                    Text::tr("Check what stands between this computer and the node")));
         return;
     }
     const std::size_t count = m_connected.file.nodes.size();
@@ -237,7 +237,7 @@ void ConnectFlow::judgeCertificates()
         findAccount();
     } else {
         finish(fail(m_reached.front().error->withContext(
-            QStringLiteral("connecting to %1").arg(m_connected.file.name))));
+            Text::tr("connecting to %1").arg(m_connected.file.name))));
     }
 }
 
@@ -379,7 +379,7 @@ void ConnectFlow::lookUp()
             begin(); // the other nodes have their own certificates
         } else if (file) {
             finish(fail(ErrorKind::Protocol, QStringLiteral("no-members"),
-                        QStringLiteral("The node names no members of its cluster")));
+                        Text::tr("The node names no members of its cluster")));
         } else if (file.error().kind == ErrorKind::Unauthorized) {
             needPassword(file.error());
         } else {
@@ -393,8 +393,8 @@ void ConnectFlow::signIn()
     m_platform = m_context.makePlatform(platformRequest());
     if (!m_platform) {
         finish(fail(ErrorKind::Unauthorized, QStringLiteral("needs-access-data"),
-                    QStringLiteral("%1 does not allow password sign-in").arg(m_connected.file.name),
-                    QStringLiteral("Connect with its kubeconfig again")));
+                    Text::tr("%1 does not allow password sign-in").arg(m_connected.file.name),
+                    Text::tr("Connect with its kubeconfig again")));
         return;
     }
     m_connected.account.etcd = etcd();

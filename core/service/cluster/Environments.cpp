@@ -19,7 +19,7 @@ QString displayName(Environment environment)
     case Environment::Practice: return QStringLiteral("Practice");
     case Environment::Untagged: break;
     }
-    return QStringLiteral("Not said yet");
+    return Text::tr("Not said yet");
 }
 
 bool countsAsProduction(Environment environment)

@@ -67,8 +67,8 @@ Async<bool> keptInTime(Async<bool> written, QObject* context)
                            [out](Result<bool> result) { out.resolve(std::move(result)); });
     QTimer::singleShot(kPatience, context, [out] {
         out.resolve(fail(ErrorKind::Storage, QStringLiteral("keychain-slow"),
-                         QStringLiteral("The keychain has not answered yet"),
-                         QStringLiteral("Unless it does, the password is asked for again")));
+                         Text::tr("The keychain has not answered yet"),
+                         Text::tr("Unless it does, the password is asked for again")));
     });
     return out.future();
 }

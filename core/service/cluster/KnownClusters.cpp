@@ -140,10 +140,10 @@ Result<const ClusterProfile*> called(const std::vector<ClusterProfile>& known,
     }
     if (choices.size() > 1) {
         return fail(ErrorKind::Validation, QStringLiteral("several-clusters"),
-                    QStringLiteral("%1 clusters are called \"%2\": %3")
+                    Text::tr("%1 clusters are called \"%2\": %3")
                         .arg(choices.size())
                         .arg(reference, choices.join(QStringLiteral("; "))),
-                    QStringLiteral("Name the one that you mean by its id, the first word of each"));
+                    Text::tr("Name the one that you mean by its id, the first word of each"));
     }
     return only;
 }

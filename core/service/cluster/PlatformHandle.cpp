@@ -11,8 +11,8 @@ namespace {
 Error notSignedInError()
 {
     return makeError(ErrorKind::Unauthorized, QStringLiteral("password-needed"),
-                     QStringLiteral("Nobody is signed in to this cluster"),
-                     QStringLiteral("Sign in with the user and password of its nodes"));
+                     Text::tr("Nobody is signed in to this cluster"),
+                     Text::tr("Sign in with the user and password of its nodes"));
 }
 
 template <typename T>
@@ -90,8 +90,8 @@ Result<bool> PlatformHandle::compareCluster()
     if (!answers.isEmpty() && answers != m_clusterId) {
         m_refusal = makeError(
             ErrorKind::Tls, QStringLiteral("another-cluster"),
-            QStringLiteral("Another cluster answers where this one was"),
-            QStringLiteral(
+            Text::tr("Another cluster answers where this one was"),
+            Text::tr(
                 "Connect it again: it is kept alongside this one, with its own settings"));
     }
     return m_refusal ? Result<bool>(fail(*m_refusal)) : Result<bool>(true);

@@ -27,8 +27,8 @@ Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& f
         policy.authorities = QSslCertificate::fromData(file.caPem, QSsl::Pem);
         if (policy.authorities.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
-                        QStringLiteral("The CA of the cluster file cannot be read"),
-                        QStringLiteral("Give it as PEM text in the field \"ca\""));
+                        Text::tr("The CA of the cluster file cannot be read"),
+                        Text::tr("Give it as PEM text in the field \"ca\""));
         }
     }
     auto pins = store.clusters().pins();
@@ -44,8 +44,8 @@ Result<net::TrustPolicy> trustPolicyOf(store::Store& store, const ClusterFile& f
 Error readOnlyError()
 {
     return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
-                     QStringLiteral("This cluster is read-only here"),
-                     QStringLiteral("Switch read-only mode off first"));
+                     Text::tr("This cluster is read-only here"),
+                     Text::tr("Switch read-only mode off first"));
 }
 
 Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text)
@@ -62,9 +62,9 @@ Result<NodeId> nodeCalled(const ClusterSnapshot& snapshot, const QString& text)
     if (found.size() > 1) {
         return fail(
             ErrorKind::Validation, QStringLiteral("several-nodes"),
-            QStringLiteral("%1 nodes are called \"%2\": %3")
+            Text::tr("%1 nodes are called \"%2\": %3")
                 .arg(QString::number(found.size()), text, choices.join(QStringLiteral("; "))),
-            QStringLiteral("Name the one that you mean by its id"));
+            Text::tr("Name the one that you mean by its id"));
     }
     return found.empty() ? NodeId{text} : found.front();
 }
@@ -111,7 +111,7 @@ std::optional<Error> tlsRefusal(const std::vector<NodeRecord>& records)
             Error error = *record.error;
             error.kind = ErrorKind::Precondition;
             error.retryable = false;
-            return error.withContext(QStringLiteral("nothing was sent"));
+            return error.withContext(Text::tr("nothing was sent"));
         }
     }
     return std::nullopt;
@@ -126,7 +126,7 @@ QString silenceText(const ClusterStatus& status)
         }
     }
     return names.isEmpty() ? QString()
-                           : QStringLiteral("No answer from %1, so this list is incomplete")
+                           : Text::tr("No answer from %1, so this list is incomplete")
                                  .arg(names.join(QStringLiteral(", ")));
 }
 

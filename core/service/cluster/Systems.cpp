@@ -31,9 +31,9 @@ Result<systems::DefinitionPtr> readNamed(const QString& id, const QString& folde
     auto definition = systems::readDefinition(folder);
     if (definition && (*definition)->id != id) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-system"),
-                    QStringLiteral("%1/system.yaml: id: must be \"%2\", the name of its folder")
+                    Text::tr("%1/system.yaml: id: must be \"%2\", the name of its folder")
                         .arg(folder, id),
-                    QStringLiteral("Correct the file at this place"));
+                    Text::tr("Correct the file at this place"));
     }
     return definition;
 }
@@ -57,8 +57,8 @@ Result<QJsonObject> nodeOfHost(const QString& typed)
         || address.port() == 0) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-address"),
-            QStringLiteral("\"%1\" is not an SSH host").arg(withoutPassword(typed).left(80)),
-            QStringLiteral("Write it as host, user@host or host:port"));
+            Text::tr("\"%1\" is not an SSH host").arg(withoutPassword(typed).left(80)),
+            Text::tr("Write it as host, user@host or host:port"));
     }
     return QJsonObject{{QStringLiteral("id"), match.captured(2)},
                        {QStringLiteral("address"), address.toString(QUrl::FullyEncoded)}};
@@ -88,8 +88,8 @@ Result<QJsonArray> nodesOfHosts(const QStringList& hosts, const systems::Definit
         const QString name = node->value(QLatin1String("id")).toString();
         if (names.contains(name, Qt::CaseInsensitive)) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                        QStringLiteral("%1 is listed twice").arg(name),
-                        QStringLiteral("List each host once. Hosts that differ only by their port "
+                        Text::tr("%1 is listed twice").arg(name),
+                        Text::tr("List each host once. Hosts that differ only by their port "
                                        "need aliases in your SSH configuration"));
         }
         names.append(name);
@@ -97,8 +97,8 @@ Result<QJsonArray> nodesOfHosts(const QStringList& hosts, const systems::Definit
     }
     if (nodes.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                    QStringLiteral("No host is listed"),
-                    QStringLiteral("List every host of the cluster"));
+                    Text::tr("No host is listed"),
+                    Text::tr("List every host of the cluster"));
     }
     return nodes;
 }
@@ -114,8 +114,8 @@ Result<QByteArray> authoritiesIn(const QString& path)
     }
     if (text && pem.isEmpty() && !path.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-ca"),
-                    QStringLiteral("%1 contains no certificate").arg(path),
-                    QStringLiteral("Choose a PEM file with the certificate of the CA"));
+                    Text::tr("%1 contains no certificate").arg(path),
+                    Text::tr("Choose a PEM file with the certificate of the CA"));
     }
     return text.map([&pem](const QByteArray&) { return pem; });
 }
@@ -126,8 +126,8 @@ Result<void> checkSecrets(const systems::Definition& definition, const HostList&
         const auto setting = std::ranges::find(definition.settings, id, &systems::Setting::id);
         if (setting == definition.settings.end() || !setting->isSecret) {
             return fail(ErrorKind::Validation, QStringLiteral("setting-unknown"),
-                        QStringLiteral("The system %1 has no secret \"%2\"").arg(definition.id, id),
-                        QStringLiteral("Connect without it"));
+                        Text::tr("The system %1 has no secret \"%2\"").arg(definition.id, id),
+                        Text::tr("Connect without it"));
         }
     }
     return {};
@@ -138,7 +138,7 @@ Result<void> checkSecrets(const systems::Definition& definition, const HostList&
 QString standInNotice(const systems::Definition& definition)
 {
     return definition.isTestedOnStandIns
-               ? QStringLiteral("The definition of %1 was tested only against stand-ins, never "
+               ? Text::tr("The definition of %1 was tested only against stand-ins, never "
                                 "against the product itself.")
                      .arg(definition.title)
                : QString();
@@ -155,8 +155,8 @@ Result<ClusterFile> clusterOfHosts(const systems::Definition& definition, const 
     }
     if (!list.sshConfig.isEmpty() && !QFileInfo(list.sshConfig).isFile()) {
         return fail(ErrorKind::Validation, QStringLiteral("ssh-config"),
-                    QStringLiteral("The SSH configuration %1 does not exist").arg(list.sshConfig),
-                    QStringLiteral("Check the path"));
+                    Text::tr("The SSH configuration %1 does not exist").arg(list.sshConfig),
+                    Text::tr("Check the path"));
     }
     const auto authorities =
         checkSecrets(definition, list).and_then([&list] { return authoritiesIn(list.caFile); });
@@ -205,9 +205,9 @@ Result<systems::DefinitionPtr> Systems::find(const QString& id) const
         known.append(each);
     }
     return fail(ErrorKind::Validation, QStringLiteral("system-unknown"),
-                QStringLiteral("There is no system \"%1\"; the systems are %2")
+                Text::tr("There is no system \"%1\"; the systems are %2")
                     .arg(id, known.join(QStringLiteral(", "))),
-                QStringLiteral("Your own definition belongs in %1")
+                Text::tr("Your own definition belongs in %1")
                     .arg(m_context.home + QLatin1String("/systems/") + id));
 }
 
@@ -233,12 +233,12 @@ Result<void> Systems::checkAccepted(const systems::Definition& definition) const
     const bool isNew =
         m_context.store.setting(acceptanceKey(definition), {}).value_or(QString()).isEmpty();
     return fail(ErrorKind::Precondition, QStringLiteral("system-not-accepted"),
-                (isNew ? QStringLiteral(
+                (isNew ? Text::tr(
                      "The definition of %1 has not been accepted, so none of its commands were run")
-                       : QStringLiteral("The definition of %1 has changed since it was accepted, "
+                       : Text::tr("The definition of %1 has changed since it was accepted, "
                                         "so none of its commands were run"))
                     .arg(definition.id),
-                QStringLiteral("Review its commands and accept them"));
+                Text::tr("Review its commands and accept them"));
 }
 
 Result<void> Systems::accept(const systems::Definition& definition)
@@ -249,7 +249,7 @@ Result<void> Systems::accept(const systems::Definition& definition)
     const QString sha256 = hashOfDefinition(definition);
     return m_context.store.log()
         .addActivity(m_context.actor(), ClusterId{}, QStringLiteral("trust"),
-                     QStringLiteral("Accepted the system definition %1: SHA-256 %2")
+                     Text::tr("Accepted the system definition %1: SHA-256 %2")
                          .arg(definition.id, sha256))
         .and_then([&] { return m_context.store.setSetting(acceptanceKey(definition), sha256); });
 }

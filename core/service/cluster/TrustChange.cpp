@@ -17,12 +17,12 @@ void compare(TrustChange& out, const QByteArray& knownPem, const QByteArray& wan
     for (const QSslCertificate& one : wanted) {
         if (!known.contains(one)) {
             out.added.push_back(
-                {note(QStringLiteral("Accepted the %1: %2, SHA-256 %3"), one), role});
+                {note(Text::tr("Accepted the %1: %2, SHA-256 %3"), one), role});
         }
     }
     for (const QSslCertificate& one : known) {
         if (!wanted.contains(one)) {
-            (void)note(QStringLiteral("No longer the %1: %2, SHA-256 %3"), one);
+            (void)note(Text::tr("No longer the %1: %2, SHA-256 %3"), one);
         }
     }
 }
@@ -39,9 +39,9 @@ TrustChange adoptTrust(const ClusterFile& known, ClusterFile& file, TimePoint no
         file.publisherCertificate = known.publisherCertificate;
     }
     TrustChange out;
-    compare(out, known.caPem, file.caPem, QStringLiteral("authority of %1").arg(known.name), now);
+    compare(out, known.caPem, file.caPem, Text::tr("authority of %1").arg(known.name), now);
     compare(out, known.publisherCertificate, file.publisherCertificate,
-            QStringLiteral("publisher of packages for %1").arg(known.name), now);
+            Text::tr("publisher of packages for %1").arg(known.name), now);
     return out;
 }
 
@@ -49,13 +49,13 @@ Error trustChangeError(const TrustChange& change, const QString& clusterName)
 {
     QStringList parts;
     for (const TrustChange::Addition& one : change.added) {
-        parts.append(QStringLiteral("%1 as %2").arg(one.certificate.subject, one.role));
+        parts.append(Text::tr("%1 as %2").arg(one.certificate.subject, one.role));
     }
     return makeError(
         ErrorKind::Tls, QStringLiteral("trust-widened"),
-        QStringLiteral("%1 is known here, and this file changes who is trusted: %2")
+        Text::tr("%1 is known here, and this file changes who is trusted: %2")
             .arg(clusterName, parts.join(QStringLiteral("; "))),
-        QStringLiteral("Accept them only when whoever runs the cluster confirms the fingerprints"));
+        Text::tr("Accept them only when whoever runs the cluster confirms the fingerprints"));
 }
 
 } // namespace quorate::service

@@ -72,8 +72,8 @@ Result<procedure::Plan> planNow(const Context& context, const ProcedureLibrary& 
     const procedure::Procedure* found = library.find(request.procedure);
     if (!found) {
         return fail(ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
-                    QStringLiteral("There is no procedure \"%1\"").arg(request.procedure.value),
-                    QStringLiteral("List the procedures to see their names"));
+                    Text::tr("There is no procedure \"%1\"").arg(request.procedure.value),
+                    Text::tr("List the procedures to see their names"));
     }
     if (const auto shared = library.shared.find(request.procedure);
         shared != library.shared.end()) {

@@ -21,15 +21,15 @@ EvidenceKey withoutSigner(const Error& error)
 Error noKeychainError()
 {
     return makeError(ErrorKind::Storage, QStringLiteral("keychain-absent"),
-                     QStringLiteral("No keychain is in use, so there is no key that would last"),
-                     QStringLiteral("Start where a keychain is, and save the report again"));
+                     Text::tr("No keychain is in use, so there is no key that would last"),
+                     Text::tr("Start where a keychain is, and save the report again"));
 }
 
 EvidenceIdentity identityFrom(const Result<secret::SecretPtr>& found)
 {
     if (!found) {
         return {.reason = found.error().kind == ErrorKind::NotFound
-                              ? QStringLiteral("The key is made when the first report is saved")
+                              ? Text::tr("The key is made when the first report is saved")
                               : found.error().message};
     }
     const auto signer = report::makeSigner(**found);
@@ -92,8 +92,8 @@ public:
         }
         if (!QDir().mkpath(folder)) {
             return fail(ErrorKind::Storage, QStringLiteral("report-not-written"),
-                        QStringLiteral("Cannot make the folder %1").arg(folder),
-                        QStringLiteral("Choose another folder"));
+                        Text::tr("Cannot make the folder %1").arg(folder),
+                        Text::tr("Choose another folder"));
         }
         const QDir into(folder);
         const QStringList paths{into.filePath(QStringLiteral("report.html")),

@@ -24,8 +24,8 @@ Result<void> makePrivateFolder(const QString& path)
     }
     if (!QDir().mkpath(path) || !os::makePrivate(path)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-make-folder"),
-                    QStringLiteral("Cannot make the folder %1").arg(path),
-                    QStringLiteral("Choose another one, or check your rights"));
+                    Text::tr("Cannot make the folder %1").arg(path),
+                    Text::tr("Choose another one, or check your rights"));
     }
     return {};
 }
@@ -36,8 +36,8 @@ Result<void> RunAdmission::checkNoneActive(const ClusterId& cluster) const
 {
     if (const auto active = m_book.activeInStore(cluster)) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-active"),
-                    QStringLiteral("Run %1 of this cluster has not ended").arg(active->value),
-                    QStringLiteral("Resume it, or cancel it first"));
+                    Text::tr("Run %1 of this cluster has not ended").arg(active->value),
+                    Text::tr("Resume it, or cancel it first"));
     }
     return {};
 }
@@ -61,14 +61,14 @@ Result<void> RunAdmission::judgeRequest(const StartRequest& request)
             && std::ranges::find(accepted, warning.id) == accepted.end()) {
             return fail(
                 ErrorKind::Precondition, QStringLiteral("warnings-not-accepted"),
-                QStringLiteral("Warning %1 is not accepted: %2").arg(warning.id, warning.text),
-                QStringLiteral("Accept it by its name, or solve what it warns of"));
+                Text::tr("Warning %1 is not accepted: %2").arg(warning.id, warning.text),
+                Text::tr("Accept it by its name, or solve what it warns of"));
         }
     }
     if (plan.cutsUsersOff && !request.consented) {
         return fail(ErrorKind::Precondition, QStringLiteral("no-consent"),
-                    QStringLiteral("This plan cuts users off: %1").arg(plan.userImpact),
-                    QStringLiteral("Say that you agree to it"));
+                    Text::tr("This plan cuts users off: %1").arg(plan.userImpact),
+                    Text::tr("Say that you agree to it"));
     }
     return makePrivateFolder(plan.backupFolder);
 }
@@ -97,8 +97,8 @@ void RunAdmission::verifyPackage(const StartRequest& request, const Resolver<Run
                 } else if (package->sha256 != planned.sha256) {
                     out.resolve(fail(
                         ErrorKind::Precondition, QStringLiteral("package-changed"),
-                        QStringLiteral("%1 is not the file that was planned").arg(planned.path),
-                        QStringLiteral("Bring the planned file back, or make a new plan")));
+                        Text::tr("%1 is not the file that was planned").arg(planned.path),
+                        Text::tr("Bring the planned file back, or make a new plan")));
                 } else {
                     runChecks(request, *std::move(package), out);
                 }
@@ -149,7 +149,7 @@ void RunAdmission::runChecks(const StartRequest& request, std::optional<Package>
                     out.resolve(
                         fail(ErrorKind::Precondition, QStringLiteral("checks-failed"),
                              blocking.join(QStringLiteral("; ")),
-                             QStringLiteral("Solve that, then start again; nothing was sent")));
+                             Text::tr("Solve that, then start again; nothing was sent")));
                     return;
                 }
                 // After the checks, which explain a silent node better.

@@ -44,7 +44,7 @@ std::shared_ptr<const View> withRestored(const store::RunRow& row,
     auto shown = std::make_shared<View>(*view);
     run::closeObligations(*shown, *row.restoredAt);
     shown->sentence +=
-        QStringLiteral(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
+        Text::tr(". %1 says that the obligations were restored by hand").arg(row.restoredBy);
     return shown;
 }
 
@@ -85,8 +85,8 @@ run::RunPhase outcomeOf(run::RunPhase last)
 Error unknownRun(const RunId& id)
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                     QStringLiteral("There is no run \"%1\"").arg(id.value),
-                     QStringLiteral("List the runs to see their names"));
+                     Text::tr("There is no run \"%1\"").arg(id.value),
+                     Text::tr("List the runs to see their names"));
 }
 
 RunViewPtr shownView(const store::RunRow& row, const RunViewPtr& view)
@@ -158,7 +158,7 @@ void RunBook::endIfAbandoned(Entry& entry)
 
 Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drivenElsewhere) const
 {
-    const QString name = QStringLiteral("run %1").arg(row.id.value);
+    const QString name = Text::tr("run %1").arg(row.id.value);
     const auto plan = procedure::planFromYaml(row.planYaml, name);
     const auto records = m_journal.read(row.id);
     if (!plan || !records) {
@@ -170,9 +170,9 @@ Result<RunViewPtr> RunBook::viewFromJournal(const store::RunRow& row, bool drive
     }
     if (row.ended && run::toString(outcomeOf(state->phase)) != row.outcome) {
         return fail(ErrorKind::Storage, QStringLiteral("journal-broken"),
-                    QStringLiteral("The journal of run %1 does not show how the run ended")
+                    Text::tr("The journal of run %1 does not show how the run ended")
                         .arg(row.id.value),
-                    QStringLiteral("Restore the store from a backup"));
+                    Text::tr("Restore the store from a backup"));
     }
     const TimePoint now = m_context.clock->now();
     if (!run::isEnded(state->phase) && !drivenElsewhere) {
@@ -282,7 +282,7 @@ Result<void> RunBook::commandUnreadable(Entry& entry, run::RunCommand command)
         entry.stored = damagedSummary(m_context.store, entry.row, *entry.problem);
         done = m_context.store.log().addActivity(
             m_context.actor(), entry.row.cluster, QStringLiteral("run"),
-            QStringLiteral("Run %1 was given up: %2")
+            Text::tr("Run %1 was given up: %2")
                 .arg(entry.row.id.value, entry.problem->message));
         Q_EMIT m_service.runsChanged();
     }
@@ -314,8 +314,8 @@ Result<void> RunBook::confirmRestored(const RunId& id)
     }
     if (!entry->row.ended && !run::isEnded(entry->view->phase)) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-ended"),
-                    QStringLiteral("Run %1 has not ended").arg(id.value),
-                    QStringLiteral("Resume or cancel it: it undoes whatever it left open"));
+                    Text::tr("Run %1 has not ended").arg(id.value),
+                    Text::tr("Resume or cancel it: it undoes whatever it left open"));
     }
     const ClusterId cluster = entry->row.cluster;    // a copy: slots may trigger a reload
     if (auto known = readRestored(*entry); !known) { // another process may have confirmed it
@@ -325,7 +325,7 @@ Result<void> RunBook::confirmRestored(const RunId& id)
     const QStringList titles = entry && entry->view ? openTitles(*entry->view) : QStringList();
     if (titles.isEmpty()) {
         return fail(ErrorKind::Precondition, QStringLiteral("nothing-open"),
-                    QStringLiteral("Run %1 has left nothing open").arg(id.value));
+                    Text::tr("Run %1 has left nothing open").arg(id.value));
     }
     const QString actor = m_context.actor();
     if (auto kept = m_context.store.journal().setRestored(id, actor); !kept) {
@@ -333,7 +333,7 @@ Result<void> RunBook::confirmRestored(const RunId& id)
     }
     const auto noted = m_context.store.log().addActivity(
         actor, cluster, QStringLiteral("run"),
-        QStringLiteral("%1 says that what run %2 left open was restored by hand: %3")
+        Text::tr("%1 says that what run %2 left open was restored by hand: %3")
             .arg(actor, id.value, titles.join(QStringLiteral("; "))));
     const auto known = readRestored(*entry);
     return noted ? known : noted;
@@ -398,10 +398,10 @@ Async<QStringList> RunBook::exportReport(RunId id, QString folder, Pool& pool)
     }
     if (!m_context.reports) {
         return ready<QStringList>(fail(ErrorKind::Precondition, QStringLiteral("no-reports"),
-                                       QStringLiteral("This build writes no reports")));
+                                       Text::tr("This build writes no reports")));
     }
     auto plan =
-        procedure::planFromYaml(entry->row.planYaml, QStringLiteral("run %1").arg(id.value));
+        procedure::planFromYaml(entry->row.planYaml, Text::tr("run %1").arg(id.value));
     auto records = m_journal.read(id);
     if (!plan || !records) {
         return ready<QStringList>(fail(plan ? records.error() : plan.error()));
@@ -439,7 +439,7 @@ QString RunBook::reportHtml(const RunId& id) const
         return {};
     }
     auto plan =
-        procedure::planFromYaml(found->row.planYaml, QStringLiteral("run %1").arg(id.value));
+        procedure::planFromYaml(found->row.planYaml, Text::tr("run %1").arg(id.value));
     auto records = m_journal.read(id);
     if (!plan || !records) {
         return {};

@@ -14,10 +14,10 @@ namespace {
 QString staleness(const store::RunCommandRow& wish, qint64 wishesBefore)
 {
     if (wish.number <= wishesBefore) {
-        return QStringLiteral("it was sent to the run's previous coordinator");
+        return Text::tr("it was sent to the run's previous coordinator");
     }
     if (std::chrono::abs(wish.age) >= kTakenUpLimit) {
-        return QStringLiteral("it was requested %1 ago")
+        return Text::tr("it was requested %1 ago")
             .arg(toDurationText(std::chrono::abs(wish.age)));
     }
     return {};
@@ -49,10 +49,10 @@ QString obeyForwarded(Runner& runner, const store::RunCommandRow& wish, qint64 w
         return run::toString(each.command);
     });
     if (offer == view.offers.end()) {
-        return QStringLiteral("it was not possible then");
+        return Text::tr("it was not possible then");
     }
     if (run::answersStep(offer->command) && run::currentStepId(view) != wish.step) {
-        return QStringLiteral("the run was at another step by then");
+        return Text::tr("the run was at another step by then");
     }
     const auto value =
         name == wish.command ? std::nullopt : std::optional(wish.command.mid(name.size() + 1));

@@ -22,9 +22,9 @@ constexpr Millis kElsewhereInterval = Seconds(2); ///< same as the node poll int
 Error unreadableElsewhere(const RunId& id)
 {
     return makeError(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
-                     QStringLiteral("Run %1 cannot be read here, and another program is running it")
+                     Text::tr("Run %1 cannot be read here, and another program is running it")
                          .arg(id.value),
-                     QStringLiteral("Use that one, or end it first"));
+                     Text::tr("Use that one, or end it first"));
 }
 
 constexpr int kRunIdDigits =
@@ -42,17 +42,17 @@ QString doneText(run::RunCommand command, const std::optional<run::Attention>& a
 {
     if (command == run::RunCommand::SkipStep && answered
         && answered->code == QLatin1String("window-closed")) {
-        return QStringLiteral("continued outside the maintenance window");
+        return Text::tr("continued outside the maintenance window");
     }
     switch (command) {
     case run::RunCommand::Resume: return QStringLiteral("resumed");
-    case run::RunCommand::Pause: return QStringLiteral("asked to pause");
+    case run::RunCommand::Pause: return Text::tr("asked to pause");
     case run::RunCommand::Cancel: return QStringLiteral("cancelled");
-    case run::RunCommand::RetryStep: return QStringLiteral("the step is tried again");
-    case run::RunCommand::SkipStep: return QStringLiteral("the step was skipped");
-    case run::RunCommand::ConfirmDone: return QStringLiteral("the step was confirmed as done");
+    case run::RunCommand::RetryStep: return Text::tr("the step is tried again");
+    case run::RunCommand::SkipStep: return Text::tr("the step was skipped");
+    case run::RunCommand::ConfirmDone: return Text::tr("the step was confirmed as done");
     case run::RunCommand::ConfirmNotDone:
-        return QStringLiteral("the step was reported as not done");
+        return Text::tr("the step was reported as not done");
     }
     return {};
 }
@@ -70,7 +70,7 @@ Result<void> noteCommand(Context& context, const store::RunRow& row, const QStri
 {
     return context.store.log().addActivity(
         context.actor(), row.cluster, QStringLiteral("run"),
-        QStringLiteral("%1 (run %2): %3").arg(shortTitle(row.title), row.id.value, done));
+        Text::tr("%1 (run %2): %3").arg(shortTitle(row.title), row.id.value, done));
 }
 
 } // namespace
@@ -122,8 +122,8 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
     if (driven != m_driven.end()) {
         if (driven->second.leaving) {
             return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                        QStringLiteral("Run %1 is being released").arg(id.value),
-                        QStringLiteral("Ask again in a moment"));
+                        Text::tr("Run %1 is being released").arg(id.value),
+                        Text::tr("Ask again in a moment"));
         }
         const store::RunRow row = entry->row; // the command may end the run
         Runner& runner = *driven->second.runner;
@@ -134,7 +134,7 @@ Result<void> RunServiceImpl::give(const RunId& id, run::RunCommand command,
     }
     if (entry->row.ended) {
         return fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                    QStringLiteral("Run %1 has ended: %2").arg(id.value, entry->row.outcome));
+                    Text::tr("Run %1 has ended: %2").arg(id.value, entry->row.outcome));
     }
     if (m_book.isDrivenElsewhere(id)) {
         return entry->problem ? fail(unreadableElsewhere(id)) : askElsewhere(id, command, value);
@@ -163,7 +163,7 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
         // The cause must be easy to find after the run has ended; the journal has it anyway.
         static_cast<void>(m_context.store.log().addActivity(
             m_context.actor(), entry->row.cluster, QStringLiteral("run"),
-            QStringLiteral("%1 (run %2): %3")
+            Text::tr("%1 (run %2): %3")
                 .arg(shortTitle(entry->view->title), id.value, why->title)));
     }
     if (run::isEnded(entry->view->phase) && !endedBefore) {
@@ -174,7 +174,7 @@ void RunServiceImpl::onRunnerChanged(const RunId& id)
         if (kept) {
             kept = m_context.store.log().addActivity(
                 m_context.actor(), entry->row.cluster, QStringLiteral("run"),
-                QStringLiteral("%1 has ended (run %2). %3")
+                Text::tr("%1 has ended (run %2). %3")
                     .arg(shortTitle(entry->view->title), id.value, entry->view->sentence));
         }
         if (!kept) {
@@ -231,7 +231,7 @@ Result<RunId> RunServiceImpl::begin(const StartRequest& request, std::optional<P
     }
     auto noted = m_context.store.log().addActivity(
         row.startedBy, row.cluster, QStringLiteral("run"),
-        QStringLiteral("%1 was started (run %2)").arg(shortTitle(row.title), row.id.value));
+        Text::tr("%1 was started (run %2)").arg(shortTitle(row.title), row.id.value));
     if (!noted) {
         qWarning("%s", qUtf8Printable(describe(noted.error())));
     }
@@ -256,14 +256,14 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
     auto lock = m_book.lockOf(row.id);
     if (!lock->tryLock(0) && lock->error() != QLockFile::LockFailedError) {
         return fail(ErrorKind::Storage, QStringLiteral("run-not-locked"),
-                    QStringLiteral("Cannot write %1, which keeps other programs off the run")
+                    Text::tr("Cannot write %1, which keeps other programs off the run")
                         .arg(m_book.lockPath(row.id)),
-                    QStringLiteral("Make room on the disk, and check the rights of the folder"));
+                    Text::tr("Make room on the disk, and check the rights of the folder"));
     }
     if (!lock->isLocked()) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-driven-elsewhere"),
-                    QStringLiteral("Another program drives run %1").arg(row.id.value),
-                    QStringLiteral("Use that one, or end it first"));
+                    Text::tr("Another program drives run %1").arg(row.id.value),
+                    Text::tr("Use that one, or end it first"));
     }
     std::vector<NodeRecord> nodes;
     for (const NodeRecord& known : service->status()->snapshot->nodes) {
@@ -294,7 +294,7 @@ Result<RunServiceImpl::Driven*> RunServiceImpl::drive(const store::RunRow& row,
 Result<void> RunServiceImpl::takeOver(const store::RunRow& row, run::RunCommand command,
                                       const std::optional<QString>& value)
 {
-    auto plan = procedure::planFromYaml(row.planYaml, QStringLiteral("run %1").arg(row.id.value));
+    auto plan = procedure::planFromYaml(row.planYaml, Text::tr("run %1").arg(row.id.value));
     if (!plan) {
         return fail(std::move(plan).error());
     }
@@ -332,8 +332,8 @@ Result<void> RunServiceImpl::takeOverNow(const store::RunRow& row, const procedu
     if (taken && run::answersStep(command) && run::currentStepId(runner.view()) != step) {
         taken = fail(ErrorKind::Precondition,
                      QStringLiteral("other-step"), // another process has advanced the run
-                     QStringLiteral("Run %1 is at another step by now").arg(row.id.value),
-                     QStringLiteral("Look at the run again"));
+                     Text::tr("Run %1 is at another step by now").arg(row.id.value),
+                     Text::tr("Look at the run again"));
     }
     if (taken) {
         taken = runner.command(command, m_context.actor(), value);
@@ -374,7 +374,7 @@ Async<bool> RunServiceImpl::leave(RunId id)
         || !driven->second.runner->view().attention) {
         return ready<bool>(
             fail(ErrorKind::Precondition, QStringLiteral("not-waiting"),
-                 QStringLiteral("Run %1 is not waiting for a person here").arg(id.value)));
+                 Text::tr("Run %1 is not waiting for a person here").arg(id.value)));
     }
     driven->second.leaving = true;
     const Resolver<bool> out;
@@ -460,7 +460,7 @@ void RunServiceImpl::pauseIfReadOnly(const RunId& id)
     if (done) {
         done = m_context.store.log().addActivity(
             m_context.actor(), where, QStringLiteral("run"),
-            QStringLiteral("Run %1 pauses: its cluster is read-only now").arg(id.value));
+            Text::tr("Run %1 pauses: its cluster is read-only now").arg(id.value));
     }
     if (!done) {
         qWarning("%s", qUtf8Printable(describe(done.error())));
@@ -474,14 +474,14 @@ void RunServiceImpl::takeWish(const RunId& id, const store::RunCommandRow& wish)
     const QString refusal =
         driven != m_driven.end() && !driven->second.leaving
             ? obeyForwarded(*driven->second.runner, wish, driven->second.wishesBefore)
-            : QStringLiteral("the run was being released");
+            : Text::tr("the run was being released");
     const Entry* entry = m_book.entryOf(id);
     if (refusal.isEmpty() || !entry) {
         return;
     }
     const auto noted = m_context.store.log().addActivity(
         wish.actor, entry->row.cluster, QStringLiteral("run"),
-        QStringLiteral("Run %1: \"%2\", asked by %3, was not carried out: %4")
+        Text::tr("Run %1: \"%2\", asked by %3, was not carried out: %4")
             .arg(id.value, wish.command.section(u'=', 0, 0), wish.actor, refusal));
     if (!noted) {
         qWarning("%s", qUtf8Printable(describe(noted.error())));

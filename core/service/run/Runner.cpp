@@ -21,8 +21,8 @@ Error notOffered(run::RunCommand command)
 {
     return makeError(
         ErrorKind::Precondition, QStringLiteral("not-offered"),
-        QStringLiteral("\"%1\" is not possible now").arg(run::toString(command)),
-        QStringLiteral("Look at the run again: what is possible depends on where it stands"));
+        Text::tr("\"%1\" is not possible now").arg(run::toString(command)),
+        Text::tr("Look at the run again: what is possible depends on where it stands"));
 }
 
 } // namespace
@@ -30,7 +30,7 @@ Error notOffered(run::RunCommand command)
 QString leaseOwnerOf(const run::RunState& state, const QString& home)
 {
     const QString owner = run::leaseOwner(state);
-    return home.isEmpty() ? owner : QStringLiteral("%1, home %2").arg(owner, home);
+    return home.isEmpty() ? owner : Text::tr("%1, home %2").arg(owner, home);
 }
 
 Runner::Runner(Options options, procedure::Plan plan, RunId id, QObject* parent)
@@ -62,14 +62,14 @@ Result<void> Runner::start(const std::vector<QString>& acceptedWarnings, const Q
 {
     if (m_loaded || m_state.phase != run::RunPhase::Ready) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-started"),
-                    QStringLiteral("This run was started already"));
+                    Text::tr("This run was started already"));
     }
     m_loaded = true;
     m_driver = startedBy;
     if (!feed(run::event::Started{m_state.id, startedBy, acceptedWarnings, m_planHash})) {
         return fail(
             m_journalError.value_or(makeError(ErrorKind::Internal, QStringLiteral("not-started"),
-                                              QStringLiteral("The run did not start"))));
+                                              Text::tr("The run did not start"))));
     }
     return {};
 }
@@ -82,7 +82,7 @@ Result<void> Runner::load(run::ReplayCache* cache)
     }
     if (records->empty()) {
         return fail(ErrorKind::NotFound, QStringLiteral("no-journal"),
-                    QStringLiteral("Run %1 has no journal").arg(m_state.id.value));
+                    Text::tr("Run %1 has no journal").arg(m_state.id.value));
     }
     Result<run::RunState> state = cache ? cache->replay(m_plan, m_state.id, *records)
                                         : run::replay(m_plan, m_state.id, *records);
@@ -106,7 +106,7 @@ Result<void> Runner::resume(const QString& by)
     }
     if (run::isEnded(m_state.phase)) {
         return fail(ErrorKind::Precondition, QStringLiteral("run-ended"),
-                    QStringLiteral("This run has ended: %1").arg(run::toString(m_state.phase)));
+                    Text::tr("This run has ended: %1").arg(run::toString(m_state.phase)));
     }
     m_wish.reset();
     m_old = false;
@@ -114,7 +114,7 @@ Result<void> Runner::resume(const QString& by)
     if (!feed(run::event::Resumed{by})) {
         return fail(m_journalError.value_or(
             makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                      QStringLiteral("This run cannot be resumed"))));
+                      Text::tr("This run cannot be resumed"))));
     }
     return {};
 }
@@ -236,7 +236,7 @@ bool Runner::record(const run::Transition& transition)
         run::recordsFor(last, *transition.record, transition.effects);
     if (Result<void> written = m_journal.append(m_state.id, records); !written) {
         m_journalError = std::move(written).error().withContext(
-            QStringLiteral("the journal of run %1").arg(m_state.id.value));
+            Text::tr("the journal of run %1").arg(m_state.id.value));
         return false;
     }
     m_journalError.reset();

@@ -64,8 +64,8 @@ Async<Package> inspectOnPool(Pool& pool, const Context& context,
 Error unknownCluster(const ClusterId& id)
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("cluster-unknown"),
-                     QStringLiteral("There is no cluster \"%1\" here").arg(id.value),
-                     QStringLiteral("Connect it first"));
+                     Text::tr("There is no cluster \"%1\" here").arg(id.value),
+                     Text::tr("Connect it first"));
 }
 
 Async<Package> inspectPlanned(Pool& pool, Context& context, const ClusterRegistryImpl& registry,
@@ -94,8 +94,8 @@ void addProcedure(Result<procedure::Procedure> parsed, const QString& file,
     } else if (library.find(parsed->id)) {
         const Error& taken = library.errors.emplace_back(makeError(
             ErrorKind::Validation, QStringLiteral("procedure-id-taken"),
-            QStringLiteral("%1: the id \"%2\" is taken already").arg(file, parsed->id.value),
-            QStringLiteral("Give the copy an id of its own")));
+            Text::tr("%1: the id \"%2\" is taken already").arg(file, parsed->id.value),
+            Text::tr("Give the copy an id of its own")));
         library.shared.emplace(parsed->id, taken);
     } else {
         library.procedures.push_back(*std::move(parsed));
@@ -226,9 +226,9 @@ Async<Package> UpgradeServiceImpl::inspectFiles(const PackageRequest& request,
         || !request.version.isEmpty()) {
         return ready<Package>(fail(
             ErrorKind::Validation, QStringLiteral("package-needs-system"),
-            QStringLiteral("Several files, a checksum, a keyring and a package version apply only "
+            Text::tr("Several files, a checksum, a keyring and a package version apply only "
                            "to hosts over SSH"),
-            QStringLiteral("Choose a cluster of that kind, or give only the signed package file")));
+            Text::tr("Choose a cluster of that kind, or give only the signed package file")));
     }
     return inspectOnPool(m_pool, m_context, m_registry, request.paths.value(0), cluster,
                          std::move(progress), std::move(stop));
@@ -243,7 +243,7 @@ Async<std::vector<procedure::CheckResult>> UpgradeServiceImpl::check(PlanRequest
         return ready<Results>(
             fail(service ? makeError(
                      ErrorKind::NotFound, QStringLiteral("procedure-unknown"),
-                     QStringLiteral("There is no procedure \"%1\"").arg(request.procedure.value))
+                     Text::tr("There is no procedure \"%1\"").arg(request.procedure.value))
                          : service.error()));
     }
     return andThen((*service)->refresh(),
@@ -341,11 +341,11 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
         return ready<Staged>(fail(std::move(judged).error()));
     }
     const QString title =
-        QStringLiteral("Put %1 on %2 nodes").arg(package.id().value).arg(nodes.size());
+        Text::tr("Put %1 on %2 nodes").arg(package.id().value).arg(nodes.size());
     const QString sha = QString::fromLatin1(package.sha256.toHex());
     auto noted =
         m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),
-                                          QStringLiteral("%1: begun (SHA-256 %2)").arg(title, sha));
+                                          Text::tr("%1: begun (SHA-256 %2)").arg(title, sha));
     if (!noted) {
         return ready<Staged>(fail(std::move(noted).error()));
     }
@@ -355,8 +355,8 @@ Async<std::vector<StagedPackage>> UpgradeServiceImpl::stage(ClusterId cluster, P
             this, [this, out, cluster, title](Result<Staged> staged) {
                 auto ended = m_context.store.log().addActivity(
                     m_context.actor(), cluster, QStringLiteral("act"),
-                    staged ? title + QStringLiteral(": done")
-                           : QStringLiteral("%1: failed: %2").arg(title, staged.error().message));
+                    staged ? title + Text::tr(": done")
+                           : Text::tr("%1: failed: %2").arg(title, staged.error().message));
                 if (staged && !ended) {
                     staged = fail(std::move(ended).error());
                 }

@@ -101,10 +101,10 @@ private:
             return fail(
                 ErrorKind::Validation, QStringLiteral("package-version"),
                 pattern.isEmpty()
-                    ? QStringLiteral("The file name %1 contains no version").arg(file.name)
-                    : QStringLiteral("%1 is not named like a package of %2")
+                    ? Text::tr("The file name %1 contains no version").arg(file.name)
+                    : Text::tr("%1 is not named like a package of %2")
                           .arg(file.name, m_definition->title),
-                QStringLiteral(
+                Text::tr(
                     "Check that this is the right file. If it is, specify the package version"));
         }
         return Version::parseVendor(text).and_then([&](const Version&) {
@@ -120,11 +120,11 @@ private:
             return method;
         }
         if (!m_definition->package.verify.isEmpty()) {
-            return QStringLiteral("the vendor's check on each node");
+            return Text::tr("the vendor's check on each node");
         }
         return fail(ErrorKind::Validation, QStringLiteral("package-unverified"),
-                    QStringLiteral("%1 has not been verified").arg(checked.file.name),
-                    QStringLiteral(
+                    Text::tr("%1 has not been verified").arg(checked.file.name),
+                    Text::tr(
                         "Specify the SHA-256 that the vendor publishes, or put the signature "
                         "(.asc, .sig or .p7s) next to the file and specify the vendor's keyring"));
     }
@@ -141,8 +141,8 @@ Result<void> judgeAsPlanned(const CheckedFiles& files, const std::vector<VendorF
         return {};
     }
     return fail(ErrorKind::Precondition, QStringLiteral("package-changed"),
-                QStringLiteral("%1 is not the file that was planned").arg(changed->file.path),
-                QStringLiteral("Bring the planned file back, or make a new plan"));
+                Text::tr("%1 is not the file that was planned").arg(changed->file.path),
+                Text::tr("Bring the planned file back, or make a new plan"));
 }
 
 } // namespace

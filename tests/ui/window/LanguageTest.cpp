@@ -2,7 +2,7 @@
 #include "tests/ui/window/WindowFixture.h"
 
 #include "app/quorate/WindowHolder.h"
-#include "core/language/Languages.h"
+#include "core/translation/Languages.h"
 #include "tests/support/TempDir.h"
 #include "ui/upgrade/UpgradePane.h"
 #include "ui/upgrade/UpgradeWizard.h"

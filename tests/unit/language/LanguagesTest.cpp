@@ -2,7 +2,7 @@
 #include "tests/support/Test.h"
 
 #include "core/language/Catalogue.h"
-#include "core/language/Languages.h"
+#include "core/translation/Languages.h"
 #include "tests/tidy/WriteCatalogue.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/chart/LaneChart.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
 #include <QHelpEvent>
@@ -32,10 +32,10 @@ void LaneChart::setData(const LaneChartData& given)
 {
     LaneChartData data = given;
     for (Lane& lane : data.lanes) {
-        lane.title = shownText(lane.title);
+        lane.title = visibleText(lane.title);
         for (LaneSegment& segment : lane.segments) {
-            segment.label = shownText(segment.label);
-            segment.detail = shownLines(segment.detail);
+            segment.label = visibleText(segment.label);
+            segment.detail = visibleLines(segment.detail);
         }
     }
     if (data == m_view.data) {

@@ -2,7 +2,6 @@
 #include "ui/common/chart/QuorumRing.h"
 
 #include "core/base/VisibleText.h"
-#include "core/language/ShownText.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -39,7 +38,7 @@ void QuorumRing::setData(const RingData& given)
     RingData data = given;
     for (RingNode& node : data.nodes) {
         node.name = visibleText(node.name);
-        node.stateWord = shownText(node.stateWord);
+        node.stateWord = visibleText(node.stateWord);
     }
     if (data == m_data) {
         return;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/dialog/DialogParts.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/widget/Labels.h"
 #include "ui/common/widget/Notices.h"
 #include "ui/common/widget/PageScroll.h"
@@ -64,7 +64,7 @@ PlainDialog::PlainDialog(const Theme& theme, QWidget* parent, const QString& tit
     : QDialog(parent)
     , m_theme(theme)
 {
-    setWindowTitle(shownText(title));
+    setWindowTitle(visibleText(title));
     setMinimumWidth(theme.px(kWidth));
     auto* column = new QVBoxLayout(this);
     const int margin = theme.px(20);
@@ -97,7 +97,7 @@ PlainDialog::PlainDialog(const Theme& theme, QWidget* parent, const QString& tit
 
 void PlainDialog::addText(const QString& given, Tone tone)
 {
-    const QString text = shownLines(given);
+    const QString text = visibleLines(given);
     if (text.isEmpty()) {
         return;
     }
@@ -115,7 +115,7 @@ void PlainDialog::addDetails(const QString& given)
     if (given.isEmpty()) {
         return;
     }
-    const QString details = shownLines(given); // it may be pasted into a terminal
+    const QString details = visibleLines(given); // it may be pasted into a terminal
     auto* toggle = new QToolButton(this);
     toggle->setObjectName(QStringLiteral("detailsButton"));
     toggle->setText(tr("Details"));
@@ -204,7 +204,7 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
         notice->setNotice(glyphOf(question.quorumTone), question.quorumTone,
                           question.quorumSentence);
         dialog->addWidget(notice);
-        dialog->setAccessibleDescription(shownText(question.quorumSentence));
+        dialog->setAccessibleDescription(visibleText(question.quorumSentence));
     }
     dialog->addText(question.consequence);
     for (const Consent& consent : question.consents) {

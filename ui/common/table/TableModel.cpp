@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/table/TableModel.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 #include <algorithm>
 #include <numeric>
@@ -127,7 +127,7 @@ QVariant TableModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
     case Qt::ToolTipRole: {
         const QVariant value = cell(index.row(), index.column(), role);
-        return value.isValid() ? QVariant(shownLines(value.toString())) : value;
+        return value.isValid() ? QVariant(visibleLines(value.toString())) : value;
     }
     default: return cell(index.row(), index.column(), role);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/theme/ThemedWidget.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 #include <QAccessible>
 
@@ -30,7 +30,7 @@ void ThemedWidget::onThemeChanged()
 
 void setSpokenText(QWidget* widget, const QString& given, bool announce)
 {
-    const QString text = shownLines(given);
+    const QString text = visibleLines(given);
     if (widget->accessibleName() == text) {
         return;
     }

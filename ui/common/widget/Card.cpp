@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widget/Card.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/widget/Labels.h"
 
 #include <QEvent>
@@ -85,7 +85,7 @@ void Card::setTitle(const QString& title)
 {
     m_title->setText(title);
     m_header->setVisible(!title.isEmpty() || !caption().isEmpty());
-    setAccessibleName(shownText(title));
+    setAccessibleName(visibleText(title));
 }
 
 void Card::setCaption(const QString& caption)

@@ -74,7 +74,7 @@ ElidedLabel::ElidedLabel(const Theme& theme, const QString& text, QWidget* paren
 
 void ElidedLabel::setText(const QString& given)
 {
-    const QString text = shownText(given);
+    const QString text = visibleText(given);
     if (text == m_text) { // called every second; avoid laying out the whole window again
         return;
     }
@@ -130,7 +130,7 @@ StatusPill::StatusPill(const Theme& theme, QWidget* parent)
 
 void StatusPill::setStatus(Glyph glyph, const QString& given, Tone tone)
 {
-    const QString word = shownText(given);
+    const QString word = visibleText(given);
     const bool same = glyph == m_glyph && word == m_word && tone == m_tone;
     if (same) {
         return;
@@ -178,7 +178,7 @@ TagLabel::TagLabel(const Theme& theme, const QString& text, Tone tone, QWidget* 
 
 void TagLabel::setTag(const QString& given, Tone tone)
 {
-    const QString text = shownText(given);
+    const QString text = visibleText(given);
     if (text == m_text && tone == m_tone && isHidden() == text.isEmpty()) { // see ElidedLabel
         return;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widget/Lists.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/widget/Labels.h"
 
 #include <QGridLayout>
@@ -116,7 +116,7 @@ QWidget* AttentionList::makeRow(const AttentionItem& item)
         auto* link = new QPushButton(shownWord(item.action), owner);
         link->setProperty("kind", QStringLiteral("link"));
         link->setCursor(Qt::PointingHandCursor);
-        link->setAccessibleDescription(shownText(item.text));
+        link->setAccessibleDescription(visibleText(item.text));
         link->setObjectName(item.id + QStringLiteral("AttentionButton"));
         link->setFixedHeight(lineHeightOf(theme()));
         connect(link, &QPushButton::clicked, this,
@@ -145,7 +145,7 @@ EventList::EventList(const Theme& theme, QWidget* parent)
 void EventList::setItems(std::vector<EventItem> items)
 {
     for (EventItem& item : items) {
-        item.text = shownText(item.text);
+        item.text = visibleText(item.text);
     }
     if (items == m_items) {
         return;
@@ -254,7 +254,7 @@ void KeyValueList::showValue(size_t row)
     const KeyValueItem& item = m_items[row];
     m_values[row]->setText(item.value);
     m_values[row]->setAccessibleName(
-        QStringLiteral("%1: %2").arg(shownText(item.key), shownText(item.value)));
+        QStringLiteral("%1: %2").arg(visibleText(item.key), visibleText(item.value)));
 }
 
 void KeyValueList::rebuild()

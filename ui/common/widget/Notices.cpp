@@ -2,7 +2,7 @@
 #include "ui/common/widget/Notices.h"
 
 #include "core/base/Log.h"
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 #include "ui/common/ErrorText.h"
 #include "ui/common/Format.h"
 #include "ui/common/widget/Labels.h"
@@ -115,7 +115,7 @@ void NoticeBar::setError(const Error& error)
     if (m_label->text() != before) { // a pane may set the same error at every refresh
         log::failure(error);
     }
-    setToolTip(shownLines(text.details));
+    setToolTip(visibleLines(text.details));
 }
 
 QString NoticeBar::text() const { return m_label->text(); }

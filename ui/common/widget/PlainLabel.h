@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 #include <QLabel>
 
@@ -11,16 +11,16 @@ namespace quorate::ui {
 /// Otherwise "R&D" is shown as "RD".
 inline QString captionOf(const QString& text)
 {
-    return shownText(text).replace(QLatin1Char('&'), QLatin1String("&&"));
+    return visibleText(text).replace(QLatin1Char('&'), QLatin1String("&&"));
 }
 
 /// A QLabel that reveals control characters, which could otherwise affect the surrounding text.
 class PlainLabel : public QLabel {
 public:
     explicit PlainLabel(const QString& text, QWidget* parent = nullptr)
-        : QLabel(shownLines(text), parent)
+        : QLabel(visibleLines(text), parent)
     {}
-    void setText(const QString& text) { QLabel::setText(shownLines(text)); }
+    void setText(const QString& text) { QLabel::setText(visibleLines(text)); }
 };
 
 } // namespace quorate::ui

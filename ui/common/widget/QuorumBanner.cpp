@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/widget/QuorumBanner.h"
 
-#include "core/language/ShownText.h"
+#include "core/base/VisibleText.h"
 
 #include <QPaintEvent>
 #include <QPainter>
@@ -63,8 +63,8 @@ QuorumBanner::QuorumBanner(const Theme& theme, QWidget* parent)
 void QuorumBanner::setText(const QuorumBannerText& given)
 {
     QuorumBannerText text = given;
-    text.head = shownText(given.head);
-    text.rest = shownText(given.rest);
+    text.head = visibleText(given.head);
+    text.rest = visibleText(given.rest);
     if (text == m_text) {
         return;
     }

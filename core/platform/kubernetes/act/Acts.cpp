@@ -48,7 +48,7 @@ std::optional<act::Redeploy> redeployOf(const OperationId& id)
 Error noNodeError()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("no-node"),
-                     QStringLiteral("This act needs a node"));
+                     Text::tr("This act needs a node"));
 }
 
 KubeRequest mergePatch(const QString& path, const QJsonObject& body)
@@ -102,24 +102,24 @@ Result<QString> workloadPath(const act::Redeploy& redeploy)
     }
     return fail(
         ErrorKind::Validation, QStringLiteral("bad-kind"),
-        QStringLiteral("\"%1\" is not a workload that can be redeployed").arg(redeploy.kind),
-        QStringLiteral("Name a deployment, a statefulset or a daemonset"));
+        Text::tr("\"%1\" is not a workload that can be redeployed").arg(redeploy.kind),
+        Text::tr("Name a deployment, a statefulset or a daemonset"));
 }
 
 std::optional<Error> redeployRefusal(const WorkloadObject& workload)
 {
     if (workload.paused) {
         return makeError(ErrorKind::Conflict, QStringLiteral("workload-paused"),
-                         QStringLiteral("The %1 %2 is paused: it replaces no instance")
+                         Text::tr("The %1 %2 is paused: it replaces no instance")
                              .arg(workload.kind, workload.fullName()),
-                         QStringLiteral("Resume its rollout first"));
+                         Text::tr("Resume its rollout first"));
     }
     if (workload.onDelete) {
         return makeError(
             ErrorKind::Conflict, QStringLiteral("workload-on-delete"),
-            QStringLiteral("The %1 %2 replaces an instance only when somebody deletes it")
+            Text::tr("The %1 %2 replaces an instance only when somebody deletes it")
                 .arg(workload.kind, workload.fullName()),
-            QStringLiteral("Change its update strategy, or delete its instances one by one"));
+            Text::tr("Change its update strategy, or delete its instances one by one"));
     }
     return std::nullopt;
 }
@@ -159,8 +159,8 @@ Async<OperationId> Acts::perform(const ActTarget& target, const Act& act, const 
     if (!isCordon && !drained && !isByHand && !std::holds_alternative<act::Resume>(act)) {
         return ready<OperationId>(
             fail(ErrorKind::Validation, QStringLiteral("act-not-remote"),
-                 QStringLiteral("\"%1\" is not something that Kubernetes does").arg(actTitle(act)),
-                 QStringLiteral("Do it on the node itself")));
+                 Text::tr("\"%1\" is not something that Kubernetes does").arg(actTitle(act)),
+                 Text::tr("Do it on the node itself")));
     }
     if (!target.node) {
         return ready<OperationId>(fail(noNodeError()));
@@ -168,8 +168,8 @@ Async<OperationId> Acts::perform(const ActTarget& target, const Act& act, const 
     if (target.node->value == kManagedNode) {
         return ready<OperationId>(
             fail(ErrorKind::Precondition, QStringLiteral("managed-control-plane"),
-                 QStringLiteral("The cluster's provider runs the control plane"),
-                 QStringLiteral("Use the provider's console to change it")));
+                 Text::tr("The cluster's provider runs the control plane"),
+                 Text::tr("Use the provider's console to change it")));
     }
     if (isByHand) {
         return watchByHand(*target.node, isReboot, id, std::move(stop));
@@ -205,8 +205,8 @@ Async<OperationId> Acts::cordon(const NodeId& node, bool cordoned, OperationId i
                        status.state = OperationStatus::State::Succeeded;
                        status.progress = 1;
                        status.message = cordoned
-                                            ? QStringLiteral("%1 takes no new work").arg(node.value)
-                                            : QStringLiteral("%1 takes work again").arg(node.value);
+                                            ? Text::tr("%1 takes no new work").arg(node.value)
+                                            : Text::tr("%1 takes work again").arg(node.value);
                        return id;
                    });
 }
@@ -314,7 +314,7 @@ Async<OperationStatus> Acts::follow(const OperationId& operation, std::stop_toke
     if (!redeployed) {
         return ready<OperationStatus>(
             fail(ErrorKind::NotFound, QStringLiteral("operation-unknown"),
-                 QStringLiteral("Nothing is known of the operation %1").arg(operation.value)));
+                 Text::tr("Nothing is known of the operation %1").arg(operation.value)));
     }
     return andThen(workload(*redeployed, std::move(stop)),
                    [operation](const WorkloadObject& now) -> Result<OperationStatus> {
@@ -333,7 +333,7 @@ Async<OperationStatus> Acts::follow(const OperationId& operation, std::stop_toke
                            status.error =
                                makeError(ErrorKind::Server, QStringLiteral("rollout-failed"),
                                          QStringLiteral("%1: %2").arg(now.fullName(), rollout.text),
-                                         QStringLiteral("Look at the events of its pods"));
+                                         Text::tr("Look at the events of its pods"));
                            break;
                        }
                        return status;

@@ -25,10 +25,10 @@ ByHandWatch::ByHandWatch(QString node, bool isReboot, QString bootId, ByHandTime
 
 QString ByHandWatch::request() const
 {
-    return m_isReboot ? QStringLiteral("Reboot %1 yourself now (its console, IPMI, ssh). Quorate "
+    return m_isReboot ? Text::tr("Reboot %1 yourself now (its console, IPMI, ssh). Quorate "
                                        "is watching: waiting for it to go down")
                             .arg(m_node)
-                      : QStringLiteral("Shut %1 down yourself now (its console, IPMI, ssh). "
+                      : Text::tr("Shut %1 down yourself now (its console, IPMI, ssh). "
                                        "Quorate is watching: waiting for it to go down")
                             .arg(m_node);
 }
@@ -49,7 +49,7 @@ void ByHandWatch::look(const NodeGlimpse& seen, TimePoint now)
     m_needsBootIds = false;
     if (!seen.told) {
         m_heardAt = now;
-        m_text = QStringLiteral("No API server can tell how %1 is: waiting for one that can")
+        m_text = Text::tr("No API server can tell how %1 is: waiting for one that can")
                      .arg(m_node);
     } else {
         if (seen.renewedAt && seen.renewedAt != m_renewedAt) {
@@ -63,7 +63,7 @@ void ByHandWatch::look(const NodeGlimpse& seen, TimePoint now)
         } else {
             m_text =
                 seen.own == Own::Silent
-                    ? QStringLiteral(
+                    ? Text::tr(
                           "The API server of %1 is not answering; its kubelet is not overdue yet")
                           .arg(m_node)
                     : request();
@@ -91,24 +91,24 @@ bool ByHandWatch::isGone(const NodeGlimpse& seen, TimePoint now) const
 QString ByHandWatch::whyGone(const NodeGlimpse& seen) const
 {
     if (!seen.node) {
-        return QStringLiteral("the cluster does not list it any more");
+        return Text::tr("the cluster does not list it any more");
     }
     return seen.own == Own::None
-               ? QStringLiteral("its kubelet is silent")
-               : QStringLiteral("its API server does not answer, its kubelet is silent");
+               ? Text::tr("its kubelet is silent")
+               : Text::tr("its API server does not answer, its kubelet is silent");
 }
 
 void ByHandWatch::noteGone(const NodeGlimpse& seen, TimePoint now)
 {
     if (!m_isReboot) {
-        end(QStringLiteral("%1 is off: %2").arg(m_node, whyGone(seen)));
+        end(Text::tr("%1 is off: %2").arg(m_node, whyGone(seen)));
         return;
     }
     m_since = m_gone ? m_since : now;
     m_gone = true;
     m_renewedBefore = m_renewedAt;
     m_goneText =
-        QStringLiteral("%1 is gone (%2): waiting until it is back").arg(m_node, whyGone(seen));
+        Text::tr("%1 is gone (%2): waiting until it is back").arg(m_node, whyGone(seen));
     m_text = m_goneText;
 }
 
@@ -125,17 +125,17 @@ void ByHandWatch::lookBack(const NodeGlimpse& seen)
         return;
     }
     if (!isReady(*seen.node)) {
-        m_text = QStringLiteral("%1 was restarted: waiting until it is Ready").arg(m_node);
+        m_text = Text::tr("%1 was restarted: waiting until it is Ready").arg(m_node);
     } else if (seen.own == Own::Silent || seen.own == Own::Ill) {
-        m_text = QStringLiteral("%1 is up: waiting until its API server is ready").arg(m_node);
+        m_text = Text::tr("%1 is up: waiting until its API server is ready").arg(m_node);
     } else if (isOther) {
-        end(QStringLiteral("%1 was restarted and is Ready").arg(m_node));
+        end(Text::tr("%1 was restarted and is Ready").arg(m_node));
     } else if (seen.bootIdShared || bootId.isEmpty() || m_bootId.isEmpty()) {
-        end(QStringLiteral("%1 was gone and is Ready again (its boot id is inconclusive)")
+        end(Text::tr("%1 was gone and is Ready again (its boot id is inconclusive)")
                 .arg(m_node));
     } else {
         m_needsBootIds = true;
-        m_text = QStringLiteral("%1 is back with the same boot id: it lost contact but did not "
+        m_text = Text::tr("%1 is back with the same boot id: it lost contact but did not "
                                 "restart. Reboot it now, or stop waiting")
                      .arg(m_node);
     }
@@ -157,14 +157,14 @@ void ByHandWatch::checkLimit(TimePoint now)
     m_error =
         m_gone ? makeError(
             ErrorKind::Timeout, QStringLiteral("not-back"),
-            QStringLiteral("%1 is not back %2 after going down. Last: %3")
+            Text::tr("%1 is not back %2 after going down. Last: %3")
                 .arg(m_node, toDurationText(limit), m_text),
-            QStringLiteral("Look at its console. Nothing has to be undone; the cluster shows it "
+            Text::tr("Look at its console. Nothing has to be undone; the cluster shows it "
                            "as soon as it is back"))
                : makeError(ErrorKind::Timeout, QStringLiteral("not-gone"),
-                           QStringLiteral("%1 did not go down within %2. Last: %3")
+                           Text::tr("%1 did not go down within %2. Last: %3")
                                .arg(m_node, toDurationText(limit), m_text),
-                           QStringLiteral("Nothing was sent, so there is nothing to undo: start "
+                           Text::tr("Nothing was sent, so there is nothing to undo: start "
                                           "again when you are at the machine"));
     m_text = m_error->message;
 }

@@ -13,7 +13,7 @@ QString someOf(const QStringList& names)
     if (names.size() <= kShown) {
         return names.join(QStringLiteral(", "));
     }
-    return QStringLiteral("%1 and %2 more")
+    return Text::tr("%1 and %2 more")
         .arg(names.mid(0, kShown).join(QStringLiteral(", ")))
         .arg(names.size() - kShown);
 }
@@ -47,17 +47,17 @@ std::optional<Error> DrainPlan::refusal(const QString& node) const
     }
     QStringList parts;
     if (!unmanaged.isEmpty()) {
-        parts.append(QStringLiteral("nothing recreates %1 elsewhere").arg(someOf(unmanaged)));
+        parts.append(Text::tr("nothing recreates %1 elsewhere").arg(someOf(unmanaged)));
     }
     if (!localData.isEmpty()) {
-        parts.append(QStringLiteral("%1 would lose data that is kept on the node only")
+        parts.append(Text::tr("%1 would lose data that is kept on the node only")
                          .arg(someOf(localData)));
     }
     Error error = makeError(
         ErrorKind::Conflict, QStringLiteral("consent-needed"),
-        QStringLiteral("%1 cannot be drained without your consent: %2")
+        Text::tr("%1 cannot be drained without your consent: %2")
             .arg(node, parts.join(QStringLiteral("; "))),
-        QStringLiteral("Drain it again and consent to losing them, or move them away first"));
+        Text::tr("Drain it again and consent to losing them, or move them away first"));
     return error;
 }
 
@@ -108,7 +108,7 @@ bool isNamespaceGoing(const KubeStatus& answer)
 QString reasonOf(const PodObject& pod, const KubeStatus& answer)
 {
     return isNamespaceGoing(answer)
-               ? QStringLiteral("the namespace %1 is being deleted").arg(pod.meta.nameSpace)
+               ? Text::tr("the namespace %1 is being deleted").arg(pod.meta.nameSpace)
                : answer.message;
 }
 

@@ -25,7 +25,7 @@ QString budgetsPath(const QString& version)
 /// Pods are terminated by their node's kubelet.
 QString silentKubelet()
 {
-    return QStringLiteral("the cluster has not heard from its kubelet, which has to end the pods");
+    return Text::tr("the cluster has not heard from its kubelet, which has to end the pods");
 }
 
 /// Whether the error is permanent, so that retrying is pointless.
@@ -71,7 +71,7 @@ void Drainer::start()
 {
     m_startedAt = m_servers.options().clock->now();
     m_awakeSince = m_servers.options().clock->awakeSince();
-    m_status.message = QStringLiteral("looking at the pods of %1").arg(m_node.value);
+    m_status.message = Text::tr("looking at the pods of %1").arg(m_node.value);
     look();
 }
 
@@ -85,9 +85,9 @@ void Drainer::cancel()
 {
     if (!isOver()) {
         fail(makeError(ErrorKind::Conflict, QStringLiteral("drain-abandoned"),
-                       QStringLiteral("%1 was uncordoned before it was empty: it takes work again")
+                       Text::tr("%1 was uncordoned before it was empty: it takes work again")
                            .arg(m_node.value),
-                       QStringLiteral("Find out who did it; then drain it again")));
+                       Text::tr("Find out who did it; then drain it again")));
     }
 }
 
@@ -95,8 +95,8 @@ void Drainer::stopByCaller()
 {
     if (!isOver()) {
         fail(makeError(ErrorKind::Cancelled, QStringLiteral("drain-stopped"),
-                       QStringLiteral("The drain of %1 was stopped").arg(m_node.value),
-                       QStringLiteral("Pods that have moved stay where they are, and %1 takes no "
+                       Text::tr("The drain of %1 was stopped").arg(m_node.value),
+                       Text::tr("Pods that have moved stay where they are, and %1 takes no "
                                       "new work until it is resumed")
                            .arg(m_node.value)));
     }
@@ -289,7 +289,7 @@ void Drainer::report(const DrainPlan& plan)
     const auto all = m_seen.size();
     const auto gone = all - here.size();
     m_status.progress = all == 0 ? 0 : double(gone) / double(all);
-    QStringList parts{QStringLiteral("%1 of %2 pods have gone").arg(gone).arg(all)};
+    QStringList parts{Text::tr("%1 of %2 pods have gone").arg(gone).arg(all)};
     QStringList reasons;
     if (m_isKubeletSilent) {
         reasons.append(silentKubelet());
@@ -297,8 +297,8 @@ void Drainer::report(const DrainPlan& plan)
     }
     for (const auto& [reason, pods] : waitingByReason()) {
         reasons.append(reason);
-        parts.append(pods.size() == 1 ? QStringLiteral("%1 waits (%2)").arg(pods.front(), reason)
-                                      : QStringLiteral("%1 and %2 more wait (%3)")
+        parts.append(pods.size() == 1 ? Text::tr("%1 waits (%2)").arg(pods.front(), reason)
+                                      : Text::tr("%1 and %2 more wait (%3)")
                                             .arg(pods.front())
                                             .arg(pods.size() - 1)
                                             .arg(reason));
@@ -334,21 +334,21 @@ bool Drainer::isLate() const
 Error Drainer::lateError() const
 {
     const char* code = "drain-late";
-    QString cure = QStringLiteral("See why the pods do not end; then drain it again");
+    QString cure = Text::tr("See why the pods do not end; then drain it again");
     if (m_isKubeletSilent) {
         code = "kubelet-silent";
-        cure = QStringLiteral("Start the kubelet of %1; then drain it again").arg(m_node.value);
+        cure = Text::tr("Start the kubelet of %1; then drain it again").arg(m_node.value);
     } else if (std::ranges::any_of(m_waiting, [](const auto& e) { return e.second.blocked; })) {
         code = "disruption-budget";
         cure =
-            QStringLiteral("Bring more instances up elsewhere, or change the budget; then drain it "
+            Text::tr("Bring more instances up elsewhere, or change the budget; then drain it "
                            "again");
     } else if (!m_status.heldUpBy.isEmpty()) {
         code = "drain-held-up";
-        cure = QStringLiteral("Fix what is blocking the pods; then drain it again");
+        cure = Text::tr("Fix what is blocking the pods; then drain it again");
     }
     return makeError(ErrorKind::Timeout, QString::fromLatin1(code),
-                     QStringLiteral("%1 is not empty after %2: %3")
+                     Text::tr("%1 is not empty after %2: %3")
                          .arg(m_node.value,
                               toDurationText(m_servers.options().clock->now() - m_startedAt),
                               m_status.message),
@@ -357,7 +357,7 @@ Error Drainer::lateError() const
 
 void Drainer::failCordoned(Error error)
 {
-    error.message += QStringLiteral("; %1 stays cordoned").arg(m_node.value);
+    error.message += Text::tr("; %1 stays cordoned").arg(m_node.value);
     fail(std::move(error));
 }
 
@@ -378,8 +378,8 @@ void Drainer::succeed()
     const QString gone = QString::number(m_seen.size());
     m_status.message =
         m_cameBack.isEmpty()
-            ? QStringLiteral("%1 is empty: %2 pods have gone").arg(m_node.value, gone)
-            : QStringLiteral("%1 is drained: %2 pods have gone, but these replacements ignore the "
+            ? Text::tr("%1 is empty: %2 pods have gone").arg(m_node.value, gone)
+            : Text::tr("%1 is drained: %2 pods have gone, but these replacements ignore the "
                              "cordon and run there again: %3")
                   .arg(m_node.value, gone, m_cameBack.join(QStringLiteral(", ")));
 }

@@ -74,7 +74,7 @@ void addOwn(const KubeCredential& credential, std::vector<CertificateSite>& site
         return;
     }
     CertificateSite site;
-    site.place.role = QStringLiteral("client certificate");
+    site.place.role = Text::tr("client certificate");
     site.place.endpoint = QStringLiteral("kubeconfig");
     site.place.isPublic = false;
     for (const QSslCertificate& certificate : credential.identity.chain) {
@@ -96,8 +96,8 @@ Error explained(const KubeAnswer& answer)
         return kubeError(statusFrom(answer), answer.endpoint);
     }
     return makeError(ErrorKind::Conflict, QStringLiteral("pair-changed"),
-                     QStringLiteral("Somebody else has changed this secret since it was read"),
-                     QStringLiteral("Look at what is there now, and begin again"));
+                     Text::tr("Somebody else has changed this secret since it was read"),
+                     Text::tr("Look at what is there now, and begin again"));
 }
 
 [[nodiscard]] Result<TlsSecret> secretFrom(KubeAnswer answer)
@@ -113,7 +113,7 @@ CertificatePair pairOf(const Meta& meta, const std::map<QString, IngressUse>& us
     if (const auto found = uses.find(pair.id); found != uses.end()) {
         pair.usedBy = found->second.usedBy;
         for (const QString& host : found->second.hosts) {
-            pair.names.push_back({.name = host, .who = QStringLiteral("users of %1").arg(host)});
+            pair.names.push_back({.name = host, .who = Text::tr("users of %1").arg(host)});
             if (!host.startsWith(QLatin1Char('*'))) {
                 pair.sites.push_back(ingressSite(host, found->second));
             }
@@ -142,7 +142,7 @@ std::map<QString, IngressUse> ingressUses(const QJsonArray& ingresses)
                 continue; // the controller's own certificate
             }
             IngressUse& use = uses[meta.nameSpace + QLatin1Char('/') + secret];
-            use.usedBy.append(QStringLiteral("ingress %1/%2").arg(meta.nameSpace, meta.name));
+            use.usedBy.append(Text::tr("ingress %1/%2").arg(meta.nameSpace, meta.name));
             for (const QJsonValue host : listOf(tls.toObject(), "hosts")) {
                 if (!use.hosts.contains(host.toString())) {
                     use.hosts.append(host.toString());
@@ -300,7 +300,7 @@ Async<QStringList> KubeCertificates::rehearseExchange(CertificateExchange exchan
                     }
                     QStringList all = lines;
                     if (tried->chainPem != exchange.chainPem) {
-                        all.append(QStringLiteral(
+                        all.append(Text::tr(
                             "The cluster itself would change the certificate that is "
                             "sent to it (an admission webhook)"));
                     }

@@ -55,8 +55,8 @@ Async<EtcdView> lookAt(const std::vector<EtcdClient*>& etcds, const std::stop_to
 Error noLeader()
 {
     return makeError(ErrorKind::Precondition, QStringLiteral("no-quorum"),
-                     QStringLiteral("No member of etcd that knows a leader answers"),
-                     QStringLiteral("Bring a majority of its members back first"));
+                     Text::tr("No member of etcd that knows a leader answers"),
+                     Text::tr("Bring a majority of its members back first"));
 }
 
 const QString kPromotion = QStringLiteral("etcd-promotion/"); ///< followed by the node id
@@ -67,8 +67,8 @@ OperationStatus promotion(const NodeId& node, bool votes)
     status.id = OperationId{kPromotion + node.value};
     status.state = votes ? OperationStatus::State::Succeeded : OperationStatus::State::Running;
     status.progress = votes ? 1 : 0;
-    status.message = votes ? QStringLiteral("%1 votes").arg(node.value)
-                           : QStringLiteral("%1 is getting the cluster's data").arg(node.value);
+    status.message = votes ? Text::tr("%1 votes").arg(node.value)
+                           : Text::tr("%1 is getting the cluster's data").arg(node.value);
     return status;
 }
 
@@ -76,9 +76,9 @@ Error noEtcdAccess()
 {
     return makeError(
         ErrorKind::Precondition, QStringLiteral("etcd-certificate-needed"),
-        QStringLiteral(
+        Text::tr(
             "Without etcd's client certificate, the impact of a membership change is unknown"),
-        QStringLiteral("Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca"));
+        Text::tr("Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca"));
 }
 
 bool isCalled(const EtcdMember& member, const NodeId& name)
@@ -94,8 +94,8 @@ Async<bool> removeAndVerify(EtcdClient* etcd, const QString& id, const std::stop
             return true;
         }
         return fail(ErrorKind::Server, QStringLiteral("removal-unconfirmed"),
-                    QStringLiteral("Etcd has not confirmed that the member is gone"),
-                    QStringLiteral("Look at the members of etcd, and try again"));
+                    Text::tr("Etcd has not confirmed that the member is gone"),
+                    Text::tr("Look at the members of etcd, and try again"));
     };
     return andThen(etcd->removeMember(id, kEtcdChangeMax, stop),
                    [client = QPointer(etcd), stop, verify](bool) {
@@ -142,10 +142,10 @@ Result<NodeId> etcdNameOf(const NodeId& node, const std::vector<NodeObject>& nod
         return node;
     }
     return fail(ErrorKind::Precondition, QStringLiteral("member-unmatched"),
-                QStringLiteral("It is not clear which etcd member belongs to %1. It may be one of "
+                Text::tr("It is not clear which etcd member belongs to %1. It may be one of "
                                "these: %2")
                     .arg(node.value, unmatched.join(QStringLiteral(", "))),
-                QStringLiteral(
+                Text::tr(
                     "Check etcd's member list, then give the member's name instead of the node's"));
 }
 
@@ -169,12 +169,12 @@ EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
     } else if (well < majority) {
         out.refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("majority-lost"),
-            QStringLiteral("Without %1 only %2 of %3 etcd members are healthy, and %4 are needed")
+            Text::tr("Without %1 only %2 of %3 etcd members are healthy, and %4 are needed")
                 .arg(node.value)
                 .arg(well)
                 .arg(staying)
                 .arg(majority),
-            QStringLiteral("Bring another member back first"));
+            Text::tr("Bring another member back first"));
     }
     return out;
 }
@@ -200,19 +200,19 @@ EtcdPromotion decideEtcdPromotion(const std::vector<EtcdMember>& members,
     } else if (out.memberId.isEmpty()) {
         out.refusal = makeError(
             ErrorKind::NotFound, QStringLiteral("member-unknown"),
-            QStringLiteral("Etcd knows no member called %1").arg(node.value),
-            QStringLiteral("Run the join command of the tool that made the cluster on it first"));
+            Text::tr("Etcd knows no member called %1").arg(node.value),
+            Text::tr("Run the join command of the tool that made the cluster on it first"));
     } else if (!out.votes && well < majority) {
         out.refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("majority-at-stake"),
-            QStringLiteral("Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 "
+            Text::tr("Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 "
                            "are needed if it fails right away")
                 .arg(well)
                 .arg(voters)
                 .arg(node.value)
                 .arg(voters + 1)
                 .arg(majority),
-            QStringLiteral("Bring the others back, or remove those that are lost, first"));
+            Text::tr("Bring the others back, or remove those that are lost, first"));
     }
     return out;
 }
@@ -255,7 +255,7 @@ Async<std::vector<quorum::Candidate>> KubeMembers::candidates(std::stop_token st
 
 QString KubeMembers::howToBringOne() const
 {
-    return QStringLiteral(
+    return Text::tr(
         "Run the join command of the tool that made the cluster on the new machine. With kubeadm, "
         "run first on a member \"kubeadm init phase upload-certs --upload-certs\", which prints a "
         "key, and \"kubeadm token create --print-join-command\"; then on the new machine what that "

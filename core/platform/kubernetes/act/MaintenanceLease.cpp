@@ -21,10 +21,10 @@ Error heldError(const Lease& lease, TimePoint now)
 {
     return makeError(
         ErrorKind::Conflict, QStringLiteral("lease-held"),
-        QStringLiteral("%1 has coordinated this cluster for %2%3")
+        Text::tr("%1 has coordinated this cluster for %2%3")
             .arg(lease.owner, toDurationText(now - lease.acquiredAt),
                  lease.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(lease.note)),
-        QStringLiteral("Ask the owner, or wait: unless it is renewed the lease ends in %1")
+        Text::tr("Ask the owner, or wait: unless it is renewed the lease ends in %1")
             .arg(toDurationText(lease.expiresAt - now)));
 }
 
@@ -32,8 +32,8 @@ Error lostError(const QString& owner)
 {
     return makeError(
         ErrorKind::Conflict, QStringLiteral("lease-lost"),
-        QStringLiteral("%1 does not hold the lease of this cluster any more").arg(owner),
-        QStringLiteral("Take it again before anything else is changed"));
+        Text::tr("%1 does not hold the lease of this cluster any more").arg(owner),
+        Text::tr("Take it again before anything else is changed"));
 }
 
 } // namespace
@@ -124,9 +124,9 @@ Error MaintenanceLease::refused(const KubeAnswer& answer) const
     if (answer.status == 404) { // a 404 for reading the lease itself is handled earlier
         return makeError(
             ErrorKind::Precondition, QStringLiteral("lease-namespace-absent"),
-            QStringLiteral("There is no namespace \"%1\" to keep the maintenance lease in")
+            Text::tr("There is no namespace \"%1\" to keep the maintenance lease in")
                 .arg(nameSpace),
-            QStringLiteral("Create it, or choose another one: quoratectl cluster "
+            Text::tr("Create it, or choose another one: quoratectl cluster "
                            "lease-namespace NAME"));
     }
     return kubeError(status, answer.endpoint);
@@ -184,8 +184,8 @@ Async<Lease> MaintenanceLease::write(const Found& found, const QString& note, st
                         return fail(heldError(*winner.lease, self->now()));
                     }
                     return fail(ErrorKind::Conflict, QStringLiteral("lease-contended"),
-                                QStringLiteral("Somebody else changed the lease just now"),
-                                QStringLiteral("Try again"));
+                                Text::tr("Somebody else changed the lease just now"),
+                                Text::tr("Try again"));
                 });
             }
             if (!answer.isOk()) {

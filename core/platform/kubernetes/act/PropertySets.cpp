@@ -33,7 +33,7 @@ std::vector<product::PropertySet> environmentSets(const QJsonObject& workload)
         const QString name = textOf(container, "name");
         product::PropertySet set;
         set.id = QLatin1String(kEnvironmentPrefix) + name;
-        set.title = QStringLiteral("Environment of container %1").arg(name);
+        set.title = Text::tr("Environment of container %1").arg(name);
         set.tag = metaOf(workload).resourceVersion;
         set.redeploysItself = true;
         for (const QJsonValue& variable : listOf(container, "env")) {
@@ -74,7 +74,7 @@ product::PropertySet configMapSet(const QJsonObject& configMap)
     const Meta meta = metaOf(configMap);
     product::PropertySet set;
     set.id = QLatin1String(kConfigMapPrefix) + meta.name;
-    set.title = QStringLiteral("ConfigMap %1/%2").arg(meta.nameSpace, meta.name);
+    set.title = Text::tr("ConfigMap %1/%2").arg(meta.nameSpace, meta.name);
     set.tag = meta.resourceVersion;
     const QJsonObject data = objectOf(configMap, "data");
     for (auto each = data.begin(); each != data.end(); ++each) {

@@ -61,9 +61,9 @@ Result<TlsSecret> takeTlsSecret(QByteArray& body)
         objectOf(*object, "data").value(QLatin1String("tls.crt")).toString().toLatin1());
     if (key.isEmpty() || out.chainPem.isEmpty() || out.name.isEmpty()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-secret"),
-                    QStringLiteral("The secret %1/%2 holds no certificate with its key")
+                    Text::tr("The secret %1/%2 holds no certificate with its key")
                         .arg(out.nameSpace, out.name),
-                    QStringLiteral("Choose one of the type kubernetes.io/tls"));
+                    Text::tr("Choose one of the type kubernetes.io/tls"));
     }
     out.keyPem = std::make_shared<const Secret>(std::move(key));
     return out;

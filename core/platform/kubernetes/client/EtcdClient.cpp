@@ -51,9 +51,9 @@ Error explained(const Error& error)
     }
     Error out =
         makeError(ErrorKind::Tls, QStringLiteral("etcd-refuses-certificate"),
-                  refused ? QStringLiteral("it does not accept the client certificate")
-                          : QStringLiteral("it hung up after the client certificate was shown"),
-                  QStringLiteral("Give one that the authority of etcd has signed"));
+                  refused ? Text::tr("it does not accept the client certificate")
+                          : Text::tr("it hung up after the client certificate was shown"),
+                  Text::tr("Give one that the authority of etcd has signed"));
     out.endpoint = error.endpoint;
     return out;
 }
@@ -65,8 +65,8 @@ Result<bool> decodePromotion(const GrpcReply& reply)
         return reply.code == GrpcReply::Ok;
     }
     return fail(ErrorKind::Server, QStringLiteral("promotion-refused"),
-                QStringLiteral("Etcd does not let it vote: %1").arg(reply.reason),
-                QStringLiteral("Look at the members of etcd, and try again"));
+                Text::tr("Etcd does not let it vote: %1").arg(reply.reason),
+                Text::tr("Look at the members of etcd, and try again"));
 }
 
 Result<bool> decodeRemoval(const GrpcReply& reply)
@@ -75,8 +75,8 @@ Result<bool> decodeRemoval(const GrpcReply& reply)
         return true;
     }
     Error error = makeError(ErrorKind::Server, QStringLiteral("removal-refused"),
-                            QStringLiteral("Etcd did not remove the member: %1").arg(reply.reason),
-                            QStringLiteral("Look at the members of etcd, and try again"));
+                            Text::tr("Etcd did not remove the member: %1").arg(reply.reason),
+                            Text::tr("Look at the members of etcd, and try again"));
     error.retryable = reply.code == GrpcReply::Unavailable;
     return fail(std::move(error));
 }
@@ -178,7 +178,7 @@ void EtcdClient::part(Round& round)
     if (!answers.health && !answers.status && !answers.members) {
         answers.trouble =
             round.error.value_or(makeError(ErrorKind::Protocol, QStringLiteral("bad-etcd-answer"),
-                                           QStringLiteral("it refuses every request")));
+                                           Text::tr("it refuses every request")));
     }
     round.out.resolve(std::move(answers));
 }

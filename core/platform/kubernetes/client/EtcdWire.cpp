@@ -31,8 +31,8 @@ constexpr std::uint32_t bytesField(std::uint32_t number)
 Error badEtcdAnswer(const QString& what)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("bad-etcd-answer"),
-                     QStringLiteral("The answer of etcd cannot be read: %1").arg(what),
-                     QStringLiteral("Check that the address is one of etcd's client addresses"));
+                     Text::tr("The answer of etcd cannot be read: %1").arg(what),
+                     Text::tr("Check that the address is one of etcd's client addresses"));
 }
 
 QString textField(pbf_reader& in)
@@ -105,7 +105,7 @@ Result<GrpcReply> grpcReply(const net::HttpResponse& response)
     bool hasCode = false;
     GrpcReply reply{.code = response.header("grpc-status").toInt(&hasCode)};
     if (!hasCode) {
-        return fail(badEtcdAnswer(QStringLiteral("it is not a gRPC response")));
+        return fail(badEtcdAnswer(Text::tr("it is not a gRPC response")));
     }
     if (reply.code != GrpcReply::Ok) {
         reply.reason = visibleText(
@@ -114,7 +114,7 @@ Result<GrpcReply> grpcReply(const net::HttpResponse& response)
     }
     reply.message = response.body.mid(kFrameHead);
     if (grpcFrame(reply.message) != response.body) {
-        return fail(badEtcdAnswer(QStringLiteral("it is incomplete")));
+        return fail(badEtcdAnswer(Text::tr("it is incomplete")));
     }
     return reply;
 }
@@ -141,14 +141,14 @@ Result<std::vector<EtcdMember>> decodeMembers(const QByteArray& message)
         while (in.next(2, protozero::pbf_wire_type::length_delimited)) {
             members.push_back(memberIn(in.get_message()));
             if (members.back().id.isEmpty()) {
-                return fail(badEtcdAnswer(QStringLiteral("a member has no id")));
+                return fail(badEtcdAnswer(Text::tr("a member has no id")));
             }
         }
     } catch (const protozero::exception&) {
-        return fail(badEtcdAnswer(QStringLiteral("it is incomplete")));
+        return fail(badEtcdAnswer(Text::tr("it is incomplete")));
     }
     if (members.empty()) {
-        return fail(badEtcdAnswer(QStringLiteral("it lists no members")));
+        return fail(badEtcdAnswer(Text::tr("it lists no members")));
     }
     return members;
 }
@@ -158,11 +158,11 @@ Result<EtcdStatus> decodeEtcdStatus(const QByteArray& message)
     try {
         EtcdStatus status = statusIn(fieldsOf(message));
         if (status.memberId.isEmpty() || status.version.isEmpty()) {
-            return fail(badEtcdAnswer(QStringLiteral("it does not say which member it is")));
+            return fail(badEtcdAnswer(Text::tr("it does not say which member it is")));
         }
         return status;
     } catch (const protozero::exception&) {
-        return fail(badEtcdAnswer(QStringLiteral("it is incomplete")));
+        return fail(badEtcdAnswer(Text::tr("it is incomplete")));
     }
 }
 

@@ -310,7 +310,7 @@ Error KubeClient::explained(const KubeAnswer& answer) const
     const QDateTime end = m_shown.isNull() ? QDateTime() : m_shown.expiryDate();
     if (answer.status == 401 && end.isValid()
         && TimePoint(Millis(end.toMSecsSinceEpoch())) < m_options.clock->now()) {
-        error.cure = QStringLiteral("The client certificate expired on %1; renew it in the "
+        error.cure = Text::tr("The client certificate expired on %1; renew it in the "
                                     "kubeconfig")
                          .arg(end.toUTC().toString(Qt::ISODate));
     }
@@ -386,9 +386,9 @@ Result<QNetworkProxy> proxyFrom(const QUrl& url)
     return fail(
         ErrorKind::Validation, QStringLiteral("proxy-unsupported"),
         !url.isValid() || url.host().isEmpty()
-            ? QStringLiteral("The proxy-url is not an address")
-            : QStringLiteral("A proxy reached by %1 is not supported").arg(url.scheme().left(20)),
-        QStringLiteral("Name the proxy as http://host:port, https://host:port or "
+            ? Text::tr("The proxy-url is not an address")
+            : Text::tr("A proxy reached by %1 is not supported").arg(url.scheme().left(20)),
+        Text::tr("Name the proxy as http://host:port, https://host:port or "
                        "socks5://host:port"));
 }
 

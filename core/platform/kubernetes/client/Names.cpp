@@ -25,8 +25,8 @@ Result<void> checkNamespaceName(const QString& name)
     }
     return fail(
         ErrorKind::Validation, QStringLiteral("bad-namespace"),
-        QStringLiteral("\"%1\" cannot be the name of a namespace").arg(name.left(80)),
-        QStringLiteral("A name has 1 to %1 lower-case letters, digits and hyphens, and begins "
+        Text::tr("\"%1\" cannot be the name of a namespace").arg(name.left(80)),
+        Text::tr("A name has 1 to %1 lower-case letters, digits and hyphens, and begins "
                        "and ends with a letter or digit (RFC 1123 label)")
             .arg(kNamespaceMax));
 }

@@ -24,8 +24,8 @@ constexpr char kFormat[] = "quorate-etcd/1"; ///< line 1; then each PEM on its o
 Error badSeal()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("bad-etcd-seal"),
-                     QStringLiteral("What the keychain holds for etcd cannot be read"),
-                     QStringLiteral("Give etcd's certificate, key and authority once more"));
+                     Text::tr("What the keychain holds for etcd cannot be read"),
+                     Text::tr("Give etcd's certificate, key and authority once more"));
 }
 
 } // namespace
@@ -33,9 +33,9 @@ Error badSeal()
 Result<EtcdPems> readEtcdPems(const QString& certificate, const QString& key,
                               const QString& authority)
 {
-    auto certificatePem = readPem(certificate, QStringLiteral("Etcd's client certificate"));
-    auto keyPem = readPem(key, QStringLiteral("The key of etcd's client certificate"));
-    auto authorityPem = readPem(authority, QStringLiteral("The authority of etcd"));
+    auto certificatePem = readPem(certificate, Text::tr("Etcd's client certificate"));
+    auto keyPem = readPem(key, Text::tr("The key of etcd's client certificate"));
+    auto authorityPem = readPem(authority, Text::tr("The authority of etcd"));
     for (const auto* one : {&certificatePem, &keyPem, &authorityPem}) {
         if (!*one) {
             return fail(one->error());
@@ -55,8 +55,8 @@ Result<EtcdAccess> etcdAccess(const EtcdPems& pems)
     access.trust.authorities = QSslCertificate::fromData(pems.authority->reveal(), QSsl::Pem);
     if (access.trust.authorities.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-etcd-authority"),
-                    QStringLiteral("The authority of etcd holds no certificate in PEM form"),
-                    QStringLiteral("With kubeadm it is /etc/kubernetes/pki/etcd/ca.crt"));
+                    Text::tr("The authority of etcd holds no certificate in PEM form"),
+                    Text::tr("With kubeadm it is /etc/kubernetes/pki/etcd/ca.crt"));
     }
     return access;
 }

@@ -78,8 +78,8 @@ QString findProgram(const ExecSpec& spec, const QProcessEnvironment& environment
 [[nodiscard]] Error answerError(const QString& what)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("exec-plugin-answer"),
-                     QStringLiteral("What the credential plug-in printed cannot be used: ") + what,
-                     QStringLiteral("Run it in a terminal and look at what it prints; update it"));
+                     Text::tr("What the credential plug-in printed cannot be used: ") + what,
+                     Text::tr("Run it in a terminal and look at what it prints; update it"));
 }
 
 SecretPtr secretOf(const QJsonObject& status, const char* key)
@@ -101,24 +101,24 @@ QString ExecCommand::text() const
         words.append(quoted(argument));
     }
     const QString line = words.join(QLatin1Char(' '));
-    return file == program ? line : QStringLiteral("%1 (a link to %2)").arg(line, file);
+    return file == program ? line : Text::tr("%1 (a link to %2)").arg(line, file);
 }
 
 Result<ExecCommand> describeExec(const ExecSpec& spec, const QProcessEnvironment& environment)
 {
     if (spec.interactiveMode == QLatin1String("Always")) {
         return fail(ErrorKind::Validation, QStringLiteral("exec-plugin-interactive"),
-                    QStringLiteral("The credential plug-in %1 needs a terminal to ask in")
+                    Text::tr("The credential plug-in %1 needs a terminal to ask in")
                         .arg(spec.command),
-                    QStringLiteral("Sign in with it in a terminal first, and set its "
+                    Text::tr("Sign in with it in a terminal first, and set its "
                                    "interactiveMode to IfAvailable"));
     }
     const QString found = findProgram(spec, environment);
     if (found.isEmpty()) {
         return fail(ErrorKind::NotFound, QStringLiteral("exec-plugin-absent"),
-                    QStringLiteral("The credential plug-in %1 is not there, or may not be run")
+                    Text::tr("The credential plug-in %1 is not there, or may not be run")
                         .arg(spec.command.left(200)),
-                    spec.installHint.isEmpty() ? QStringLiteral("Install it, or correct its path")
+                    spec.installHint.isEmpty() ? Text::tr("Install it, or correct its path")
                                                : spec.installHint.left(kErrorTextMax).simplified());
     }
     ExecCommand out;
@@ -162,15 +162,15 @@ Result<ExecResult> readExecCredential(const QByteArray& output, const QString& a
 {
     const auto object = parseJsonObject(output);
     if (!object) { // the parser's error could only give a position, not quote the text
-        return fail(answerError(QStringLiteral("it is not one JSON object")));
+        return fail(answerError(Text::tr("it is not one JSON object")));
     }
     const QString kind = object->value(QStringLiteral("kind")).toString();
     const QString version = object->value(QStringLiteral("apiVersion")).toString();
     if (kind != QLatin1String("ExecCredential")) {
-        return fail(answerError(QStringLiteral("it is not an ExecCredential")));
+        return fail(answerError(Text::tr("it is not an ExecCredential")));
     }
     if (version != apiVersion) {
-        return fail(answerError(QStringLiteral("its apiVersion is \"%1\", the kubeconfig says %2")
+        return fail(answerError(Text::tr("its apiVersion is \"%1\", the kubeconfig says %2")
                                     .arg(version.left(80), apiVersion)));
     }
     const QJsonObject status = object->value(QStringLiteral("status")).toObject();
@@ -179,20 +179,20 @@ Result<ExecResult> readExecCredential(const QByteArray& output, const QString& a
     out.certificatePem = secretOf(status, "clientCertificateData");
     out.keyPem = secretOf(status, "clientKeyData");
     if (!out.token && !out.certificatePem) {
-        return fail(answerError(QStringLiteral("it holds no token and no certificate")));
+        return fail(answerError(Text::tr("it holds no token and no certificate")));
     }
     if (out.token && net::hasControls(out.token->reveal())) {
         return fail(answerError(
-            QStringLiteral("its token has a line break or another control character in it")));
+            Text::tr("its token has a line break or another control character in it")));
     }
     if (bool(out.certificatePem) != bool(out.keyPem)) {
-        return fail(answerError(QStringLiteral("the certificate or its key is missing")));
+        return fail(answerError(Text::tr("the certificate or its key is missing")));
     }
     if (const QJsonValue end = status.value(QStringLiteral("expirationTimestamp"));
         !end.isUndefined() && !end.isNull()) {
         const auto time = fromIso(end.toString());
         if (!time) {
-            return fail(answerError(QStringLiteral("its expirationTimestamp is not a time")));
+            return fail(answerError(Text::tr("its expirationTimestamp is not a time")));
         }
         out.expiresAt = *time;
     }

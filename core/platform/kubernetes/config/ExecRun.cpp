@@ -54,11 +54,11 @@ public:
         QTimer::singleShot(m_limits.total, this, [this] {
             end(makeError(
                 ErrorKind::Timeout, QStringLiteral("exec-plugin-timeout"),
-                QStringLiteral("The credential plug-in %1 did not answer within %2 s%3")
+                Text::tr("The credential plug-in %1 did not answer within %2 s%3")
                     .arg(m_spec.command)
                     .arg(double(m_limits.total.count()) / 1000.0)
                     .arg(complaint()),
-                QStringLiteral("Run it in a terminal: it may wait for somebody to sign in")));
+                Text::tr("Run it in a terminal: it may wait for somebody to sign in")));
         });
         m_process.start(m_command.program, m_command.arguments);
         return future;
@@ -70,9 +70,9 @@ private:
         m_output += m_process.readAllStandardOutput();
         if (m_output.size() > m_limits.outputBytesMax) {
             end(makeError(ErrorKind::Protocol, QStringLiteral("exec-plugin-answer"),
-                          QStringLiteral("The credential plug-in printed more than %1 bytes")
+                          Text::tr("The credential plug-in printed more than %1 bytes")
                               .arg(m_limits.outputBytesMax),
-                          QStringLiteral("Run it in a terminal and look at what it prints")));
+                          Text::tr("Run it in a terminal and look at what it prints")));
         }
     }
 
@@ -89,9 +89,9 @@ private:
     {
         if (error == QProcess::FailedToStart) { // no `finished` signal will follow
             resolve(fail(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-failed"),
-                         QStringLiteral("The credential plug-in %1 cannot be started: %2")
+                         Text::tr("The credential plug-in %1 cannot be started: %2")
                              .arg(m_command.program, m_process.errorString().left(200)),
-                         QStringLiteral("Check that it is a program for this machine")));
+                         Text::tr("Check that it is a program for this machine")));
             deleteLater();
         }
     }
@@ -102,12 +102,12 @@ private:
         onErrors();
         if (status != QProcess::NormalExit || code != 0) {
             const QString how = status == QProcess::NormalExit
-                                    ? QStringLiteral("ended with code %1").arg(code)
+                                    ? Text::tr("ended with code %1").arg(code)
                                     : QStringLiteral("crashed");
             resolve(fail(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-failed"),
-                         QStringLiteral("The credential plug-in %1 %2%3")
+                         Text::tr("The credential plug-in %1 %2%3")
                              .arg(m_spec.command, how, complaint()),
-                         QStringLiteral("Run it in a terminal; sign in with it if it says so")));
+                         Text::tr("Run it in a terminal; sign in with it if it says so")));
         } else {
             resolve(readExecCredential(m_output, m_spec.apiVersion));
         }

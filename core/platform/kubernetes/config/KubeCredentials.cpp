@@ -47,9 +47,9 @@ net::HttpHeaders headersOf(const Impersonation& as)
 Error refusedError(const ExecCommand& command)
 {
     return makeError(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-refused"),
-                     QStringLiteral("The credential plug-in may not be run: %1")
+                     Text::tr("The credential plug-in may not be run: %1")
                          .arg(command.text().left(kCommandShown)),
-                     QStringLiteral("Connect again and allow it, or use other credentials"));
+                     Text::tr("Connect again and allow it, or use other credentials"));
 }
 
 } // namespace
@@ -168,14 +168,14 @@ Result<void> KubeCredentials::readToken()
         Material file;
         file.path = user.tokenFile;
         file.place = user.place;
-        const auto bytes = file.bytes(QStringLiteral("user %1: tokenFile").arg(user.name));
+        const auto bytes = file.bytes(Text::tr("user %1: tokenFile").arg(user.name));
         if (bytes) {
             token = std::make_shared<const Secret>((*bytes)->reveal().trimmed());
             if (net::hasControls(token->reveal())) {
                 return fail(kubeconfigError(
                     {user.tokenFile, 0, 0},
-                    QStringLiteral("the token has a line break or another control character in it"),
-                    QStringLiteral("Put only the token in the file, on one line")));
+                    Text::tr("the token has a line break or another control character in it"),
+                    Text::tr("Put only the token in the file, on one line")));
             }
         } else if (!token) {
             Error error = bytes.error();
@@ -197,8 +197,8 @@ Result<void> KubeCredentials::readCertificate()
         return {};
     }
     const auto certificate =
-        user.certificate.bytes(QStringLiteral("user %1: client-certificate").arg(user.name));
-    const auto key = user.key.bytes(QStringLiteral("user %1: client-key").arg(user.name));
+        user.certificate.bytes(Text::tr("user %1: client-certificate").arg(user.name));
+    const auto key = user.key.bytes(Text::tr("user %1: client-key").arg(user.name));
     if (!certificate || !key) {
         return fail(certificate ? key.error() : certificate.error());
     }
@@ -253,7 +253,7 @@ void KubeCredentials::run(const ExecCommand& command)
     m_slow->setSingleShot(true);
     const auto said = std::make_shared<QString>();
     const auto tell = [this, command, said] {
-        const QString waiting = QStringLiteral("Waiting for %1, which signs in; it has %2 s")
+        const QString waiting = Text::tr("Waiting for %1, which signs in; it has %2 s")
                                     .arg(command.text().left(kCommandShown))
                                     .arg(m_options.limits.total.count() / 1000);
         if (m_options.onSlow) { // what it says comes first, because a status line may be cut short

@@ -72,7 +72,7 @@ Result<SecretPtr> Material::bytes(const QString& what) const
     if (!bytes) {
         return fail(kubeconfigError(
             place, QStringLiteral("%1: %2").arg(what, bytes.error().message),
-            QStringLiteral("Put the file there, or correct its name in the kubeconfig")));
+            Text::tr("Put the file there, or correct its name in the kubeconfig")));
     }
     return std::make_shared<const Secret>(*std::move(bytes));
 }
@@ -83,29 +83,29 @@ Result<net::ClientIdentity> readClientIdentity(const Secret& certificatePem, con
     out.chain = QSslCertificate::fromData(certificatePem.reveal(), QSsl::Pem);
     if (out.chain.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-client-certificate"),
-                    QStringLiteral("The client certificate holds no certificate in PEM form"),
-                    QStringLiteral("It begins with -----BEGIN CERTIFICATE-----"));
+                    Text::tr("The client certificate holds no certificate in PEM form"),
+                    Text::tr("It begins with -----BEGIN CERTIFICATE-----"));
     }
     const KeyPtr key = readKey(keyPem);
     if (!key) {
         const bool locked = keyPem.reveal().contains("ENCRYPTED");
         return fail(ErrorKind::Validation, QStringLiteral("bad-client-key"),
-                    locked ? QStringLiteral("The private key is encrypted, which clients of "
+                    locked ? Text::tr("The private key is encrypted, which clients of "
                                             "Kubernetes do not accept")
-                           : QStringLiteral("The client key holds no private key in PEM form"),
-                    locked ? QStringLiteral("Write it decrypted (openssl pkey)")
-                           : QStringLiteral("It is PKCS#1, PKCS#8 or SEC1, and begins with "
+                           : Text::tr("The client key holds no private key in PEM form"),
+                    locked ? Text::tr("Write it decrypted (openssl pkey)")
+                           : Text::tr("It is PKCS#1, PKCS#8 or SEC1, and begins with "
                                             "-----BEGIN …PRIVATE KEY-----"));
     }
     if (!fits(certificatePem.reveal(), key.get())) {
         return fail(ErrorKind::Validation, QStringLiteral("client-key-mismatch"),
-                    QStringLiteral("The private key does not belong to the client certificate"),
-                    QStringLiteral("Take both from the same place"));
+                    Text::tr("The private key does not belong to the client certificate"),
+                    Text::tr("Take both from the same place"));
     }
     if (!isForTls(key.get())) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-client-key"),
-                    QStringLiteral("The private key is neither RSA, EC nor Ed25519"),
-                    QStringLiteral("Have a client certificate made with a key of one of these"));
+                    Text::tr("The private key is neither RSA, EC nor Ed25519"),
+                    Text::tr("Have a client certificate made with a key of one of these"));
     }
     out.key = std::make_shared<const Secret>(keyPem.clone());
     return out;

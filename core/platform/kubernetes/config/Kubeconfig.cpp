@@ -96,7 +96,7 @@ Result<Kubeconfig> Kubeconfig::parse(const QByteArray& text, const QString& file
     if (text.trimmed().isEmpty()) { // clients treat it as a configuration without contexts
         Kubeconfig out;
         out.m_fileNames = fileName;
-        out.m_notes.append(QStringLiteral("%1 is empty").arg(fileName));
+        out.m_notes.append(Text::tr("%1 is empty").arg(fileName));
         return out;
     }
     procedure::yaml::Limits limits;
@@ -131,10 +131,10 @@ Result<Kubeconfig> Kubeconfig::loadList(const QStringList& files)
 {
     if (files.size() > KubeconfigLimits::kFilesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("kubeconfig-list"),
-                    QStringLiteral("The list has %1 kubeconfig files; at most %2 are read")
+                    Text::tr("The list has %1 kubeconfig files; at most %2 are read")
                         .arg(files.size())
                         .arg(KubeconfigLimits::kFilesMax),
-                    QStringLiteral("Shorten the list in KUBECONFIG"));
+                    Text::tr("Shorten the list in KUBECONFIG"));
     }
     Kubeconfig out;
     QStringList seen;
@@ -144,7 +144,7 @@ Result<Kubeconfig> Kubeconfig::loadList(const QStringList& files)
         }
         seen.append(name);
         if (!QFileInfo::exists(name)) {
-            out.m_notes.append(QStringLiteral("%1 does not exist and was left out").arg(name));
+            out.m_notes.append(Text::tr("%1 does not exist and was left out").arg(name));
             continue;
         }
         const auto read = load(name);
@@ -187,29 +187,29 @@ Result<ResolvedContext> Kubeconfig::resolve(const QString& name) const
     const QString wanted = name.isEmpty() ? m_currentContext : name;
     if (wanted.isEmpty()) {
         return fail(kubeconfigError(
-            file, QStringLiteral("it names no current context"),
-            QStringLiteral("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
+            file, Text::tr("it names no current context"),
+            Text::tr("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
     }
     const KubeContext* context = find(m_contexts, wanted);
     if (context == nullptr) {
         return fail(kubeconfigError(
-            file, QStringLiteral("there is no context \"%1\"").arg(wanted.left(60)),
-            QStringLiteral("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
+            file, Text::tr("there is no context \"%1\"").arg(wanted.left(60)),
+            Text::tr("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
     }
     const KubeCluster* cluster = find(m_clusters, context->cluster);
     if (cluster == nullptr) {
         return fail(kubeconfigError(context->clusterPlace,
-                                    QStringLiteral("context %1: there is no cluster \"%2\"")
+                                    Text::tr("context %1: there is no cluster \"%2\"")
                                         .arg(context->name, context->cluster.left(60)),
-                                    QStringLiteral("Name one of: %1").arg(namesOf(m_clusters))));
+                                    Text::tr("Name one of: %1").arg(namesOf(m_clusters))));
     }
     static const KubeUser nobody;
     const KubeUser* user = context->user.isEmpty() ? &nobody : find(m_users, context->user);
     if (user == nullptr) {
         return fail(kubeconfigError(context->userPlace,
-                                    QStringLiteral("context %1: there is no user \"%2\"")
+                                    Text::tr("context %1: there is no user \"%2\"")
                                         .arg(context->name, context->user.left(60)),
-                                    QStringLiteral("Name one of: %1").arg(namesOf(m_users))));
+                                    Text::tr("Name one of: %1").arg(namesOf(m_users))));
     }
     return resolveContext(*context, *cluster, *user);
 }

@@ -20,9 +20,9 @@ QString kindWord(Kind kind)
 {
     switch (kind) {
     case Kind::Null: return QStringLiteral("nothing");
-    case Kind::Scalar: return QStringLiteral("a text");
-    case Kind::Sequence: return QStringLiteral("a list (- …)");
-    case Kind::Map: return QStringLiteral("a map (name: value)");
+    case Kind::Scalar: return Text::tr("a text");
+    case Kind::Sequence: return Text::tr("a list (- …)");
+    case Kind::Map: return Text::tr("a map (name: value)");
     }
     return {};
 }
@@ -110,13 +110,13 @@ void KubeconfigReader::readHead(const Node& root)
     const QString kind = text(root, QStringLiteral("kind"), {});
     if (!kind.isEmpty() && kind != QLatin1String("Config")) {
         reject(*root.find(QStringLiteral("kind")), QStringLiteral("kind"),
-               QStringLiteral("this is a \"%1\", not a kubeconfig").arg(kind.left(60)),
-               QStringLiteral("Choose a file of kind Config"));
+               Text::tr("this is a \"%1\", not a kubeconfig").arg(kind.left(60)),
+               Text::tr("Choose a file of kind Config"));
     }
     const QString version = text(root, QStringLiteral("apiVersion"), {});
     if (!version.isEmpty() && version != QLatin1String("v1")) {
         reject(*root.find(QStringLiteral("apiVersion")), QStringLiteral("apiVersion"),
-               QStringLiteral("\"%1\" is not known; it must be v1").arg(version.left(60)));
+               Text::tr("\"%1\" is not known; it must be v1").arg(version.left(60)));
     }
     m_out.m_currentContext = text(root, QStringLiteral("current-context"), {});
     m_out.m_fileNames = m_fileName;
@@ -139,7 +139,7 @@ void KubeconfigReader::readNamed(const Node& root, const QString& list, const QS
     for (const Node& item : items->items) {
         const QString path = QStringLiteral("%1[%2]").arg(list).arg(&item - items->items.data());
         if (item.kind != Kind::Map) {
-            reject(item, path, QStringLiteral("must be ") + kindWord(Kind::Map));
+            reject(item, path, Text::tr("must be ") + kindWord(Kind::Map));
             continue;
         }
         const QString name = text(item, QStringLiteral("name"), path);
@@ -147,8 +147,8 @@ void KubeconfigReader::readNamed(const Node& root, const QString& list, const QS
             reject(item, dotted(path, QStringLiteral("name")), QStringLiteral("missing"));
         } else if (names.contains(name)) {
             reject(*item.find(QStringLiteral("name")), dotted(path, QStringLiteral("name")),
-                   QStringLiteral("\"%1\" is there twice").arg(name.left(60)),
-                   QStringLiteral("Rename or remove one of them"));
+                   Text::tr("\"%1\" is there twice").arg(name.left(60)),
+                   Text::tr("Rename or remove one of them"));
         }
         names.append(name);
         static const Node nothing;
@@ -226,7 +226,7 @@ const Node* KubeconfigReader::field(const Node& map, const QString& key, Kind ki
         return nullptr;
     }
     if (value->kind != kind) {
-        reject(*value, dotted(path, key), QStringLiteral("must be ") + kindWord(kind));
+        reject(*value, dotted(path, key), Text::tr("must be ") + kindWord(kind));
         return nullptr;
     }
     return value;
@@ -247,7 +247,7 @@ bool KubeconfigReader::flag(const Node& map, const QString& key, const QString& 
     const auto truth = truthOf(*value);
     if (!truth) {
         reject(*value, dotted(path, key),
-               QStringLiteral("must be true or false, without quotation marks"));
+               Text::tr("must be true or false, without quotation marks"));
     }
     return truth.value_or(false);
 }
@@ -259,7 +259,7 @@ QStringList KubeconfigReader::texts(const Node& map, const QString& key, const Q
     for (const Node& item : list != nullptr ? list->items : std::vector<Node>()) {
         if (item.kind != Kind::Scalar) {
             reject(item, QStringLiteral("%1[%2]").arg(dotted(path, key)).arg(out.size()),
-                   QStringLiteral("must be a text"));
+                   Text::tr("must be a text"));
         }
         out.append(item.text);
     }
@@ -273,7 +273,7 @@ QStringList KubeconfigReader::noteUnknown(const Node& map, const QStringList& kn
     for (const auto& entry : map.entries) {
         if (!known.contains(entry.key) && m_out.m_notes.size() < kNotesMax) {
             const Place place{m_fileName, entry.line, entry.column};
-            noted.append(QStringLiteral("%1: the field %2 is not known and not used")
+            noted.append(Text::tr("%1: the field %2 is not known and not used")
                              .arg(place.text(), dotted(path, entry.key.left(60))));
             m_out.m_notes.append(noted.back());
         }
@@ -375,13 +375,13 @@ void KubeconfigReader::readEnvironment(const Node& exec, ExecSpec& spec, const Q
     for (const Node& item : list->items) {
         const QString here = QStringLiteral("%1.env[%2]").arg(path).arg(&item - list->items.data());
         if (item.kind != Kind::Map) {
-            reject(item, here, QStringLiteral("must be a map (name: value)"));
+            reject(item, here, Text::tr("must be a map (name: value)"));
             continue;
         }
         const QString name = text(item, QStringLiteral("name"), here);
         if (name.isEmpty() || name.contains(QLatin1Char('=')) || name.contains(QChar(0))) {
             reject(item, here + QStringLiteral(".name"),
-                   QStringLiteral("must be the name of a variable"));
+                   Text::tr("must be the name of a variable"));
         }
         SecretPtr content = secretText(item, QStringLiteral("value"), here);
         spec.environment.emplace_back(name, content ? std::move(content)
@@ -424,8 +424,8 @@ SecretPtr KubeconfigReader::secretData(const Node& map, const QString& key, cons
     auto decoded = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
     wipeBytes(base64);
     if (decoded.decodingStatus != QByteArray::Base64DecodingStatus::Ok) {
-        reject(*value, path + QLatin1Char('.') + key, QStringLiteral("is not base64"),
-               QStringLiteral("Encode the PEM file again (base64 -w0 FILE), or name the file with "
+        reject(*value, path + QLatin1Char('.') + key, Text::tr("is not base64"),
+               Text::tr("Encode the PEM file again (base64 -w0 FILE), or name the file with "
                               "the field without -data"));
         return nullptr;
     }

@@ -49,7 +49,7 @@ private:
     [[nodiscard]] Place placeOf(const Node& node) const;
     [[nodiscard]] QString absolute(const QString& path) const;
     void reject(const Node& at, const QString& path, const QString& what,
-                const QString& cure = QStringLiteral("Correct the file at this place"));
+                const QString& cure = Text::tr("Correct the file at this place"));
 
     QString m_fileName;
     QString m_folder;

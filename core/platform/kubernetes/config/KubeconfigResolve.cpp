@@ -11,26 +11,26 @@ namespace {
 {
     const auto refuse = [&](const QString& what, const QString& cure) {
         return fail(kubeconfigError(
-            cluster.serverPlace, QStringLiteral("cluster %1: %2").arg(cluster.name, what), cure));
+            cluster.serverPlace, Text::tr("cluster %1: %2").arg(cluster.name, what), cure));
     };
-    const QString example = QStringLiteral("Write it as https://host:port");
+    const QString example = Text::tr("Write it as https://host:port");
     if (cluster.server.isEmpty()) {
-        return refuse(QStringLiteral("it has no server"), example);
+        return refuse(Text::tr("it has no server"), example);
     }
     const bool hasScheme = cluster.server.contains(QStringLiteral("://"));
     QUrl url(hasScheme ? cluster.server : QStringLiteral("https://") + cluster.server,
              QUrl::StrictMode);
     if (!url.isValid() || url.host().isEmpty()) {
-        return refuse(QStringLiteral("its server is not an address"), example);
+        return refuse(Text::tr("its server is not an address"), example);
     }
     if (url.scheme() != QLatin1String("https")) {
         return refuse(
-            QStringLiteral("its server is reached by %1, not by https").arg(url.scheme().left(20)),
-            QStringLiteral("Use the cluster's https address: what is read without TLS "
+            Text::tr("its server is reached by %1, not by https").arg(url.scheme().left(20)),
+            Text::tr("Use the cluster's https address: what is read without TLS "
                            "cannot be relied on"));
     }
     if (!url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment()) {
-        return refuse(QStringLiteral("its server has more than a host, a port and a path"),
+        return refuse(Text::tr("its server has more than a host, a port and a path"),
                       example);
     }
     QString path = url.path();
@@ -66,7 +66,7 @@ QString spoiltByControls(const KubeUser& user)
            : isSpoilt(user.password)       ? QStringLiteral("password")
            : anySpoilt({user.userName})    ? QStringLiteral("username")
            : anySpoilt({as.user, as.uid})  ? QStringLiteral("as")
-           : anySpoilt(as.groups) || extra ? QStringLiteral("as-groups or as-user-extra")
+           : anySpoilt(as.groups) || extra ? Text::tr("as-groups or as-user-extra")
                                            : QString();
 }
 
@@ -106,13 +106,13 @@ private:
                                           const QString& cure) const
     {
         return fail(
-            kubeconfigError(place, QStringLiteral("user %1: %2").arg(m_user.name, what), cure));
+            kubeconfigError(place, Text::tr("user %1: %2").arg(m_user.name, what), cure));
     }
 
     void warnOfBoth(const Material& material, const QString& field)
     {
         if (material.data && !material.path.isEmpty()) {
-            m_out.warnings.append(QStringLiteral("%1: %2 and %2-data are both there; the data is "
+            m_out.warnings.append(Text::tr("%1: %2 and %2-data are both there; the data is "
                                                  "used")
                                       .arg(material.place.text(), field));
         }
@@ -127,7 +127,7 @@ private:
         m_out.server = *server;
         if (isGateway(m_out.server)) {
             m_out.warnings.append(
-                QStringLiteral("%1 is a gateway in front of the cluster. Of several control-plane "
+                Text::tr("%1 is a gateway in front of the cluster. Of several control-plane "
                                "nodes it cannot tell which has a working etcd; for that, use a "
                                "kubeconfig that names the cluster's own API server")
                     .arg(m_out.server.toString()));
@@ -137,8 +137,8 @@ private:
         if (named.host().isEmpty() != m_cluster.tlsServerName.isEmpty()) {
             return fail(kubeconfigError(
                 m_cluster.place,
-                QStringLiteral("cluster %1: its tls-server-name is not a host").arg(m_cluster.name),
-                QStringLiteral("Write the name that the server's certificate has")));
+                Text::tr("cluster %1: its tls-server-name is not a host").arg(m_cluster.name),
+                Text::tr("Write the name that the server's certificate has")));
         }
         if (m_cluster.proxy.isEmpty()) {
             return {};
@@ -146,7 +146,7 @@ private:
         m_out.proxy = QUrl(m_cluster.proxy, QUrl::StrictMode);
         if (const auto proxy = proxyFrom(m_out.proxy); !proxy) {
             return fail(placed(proxy.error(), m_cluster.proxyPlace,
-                               QStringLiteral("cluster %1").arg(m_cluster.name)));
+                               Text::tr("cluster %1").arg(m_cluster.name)));
         }
         return {};
     }
@@ -159,17 +159,17 @@ private:
         if (material.isEmpty()) {
             m_out.trust.pinNeeded = m_cluster.skipTlsVerify;
             if (m_cluster.skipTlsVerify) {
-                m_out.warnings.append(QStringLiteral(
+                m_out.warnings.append(Text::tr(
                     "The kubeconfig asks to verify nothing (insecure-skip-tls-verify); the "
                     "server's certificate must be looked at and accepted once"));
             }
             return {};
         }
-        const QString owner = QStringLiteral("cluster %1: %2").arg(m_cluster.name, field);
+        const QString owner = Text::tr("cluster %1: %2").arg(m_cluster.name, field);
         if (m_cluster.skipTlsVerify) {
             return fail(kubeconfigError(
-                material.place, owner + QStringLiteral(": it contradicts insecure-skip-tls-verify"),
-                QStringLiteral("Remove insecure-skip-tls-verify")));
+                material.place, owner + Text::tr(": it contradicts insecure-skip-tls-verify"),
+                Text::tr("Remove insecure-skip-tls-verify")));
         }
         const auto pem = material.bytes(owner);
         if (!pem) {
@@ -178,8 +178,8 @@ private:
         m_out.trust.authorities = QSslCertificate::fromData((*pem)->reveal(), QSsl::Pem);
         if (m_out.trust.authorities.isEmpty()) {
             return fail(kubeconfigError(
-                material.place, owner + QStringLiteral(": it holds no certificate in PEM form"),
-                QStringLiteral("It begins with -----BEGIN CERTIFICATE-----")));
+                material.place, owner + Text::tr(": it holds no certificate in PEM form"),
+                Text::tr("It begins with -----BEGIN CERTIFICATE-----")));
         }
         m_out.execCluster.authorityPem = (*pem)->reveal();
         return {};
@@ -190,37 +190,37 @@ private:
         if (m_user.authProvider == QLatin1String("oidc")) {
             if (!m_user.token) {
                 return refuseUser(m_user.place,
-                                  QStringLiteral("the auth-provider \"oidc\" has no id-token yet"),
-                                  QStringLiteral("Run any kubectl command, which fetches one"));
+                                  Text::tr("the auth-provider \"oidc\" has no id-token yet"),
+                                  Text::tr("Run any kubectl command, which fetches one"));
             }
             // A refresh token may be valid only once, so using it here would sign kubectl out.
-            m_out.warnings.append(QStringLiteral(
+            m_out.warnings.append(Text::tr(
                 "Quorate does not refresh the OIDC id-token. When it expires, run any kubectl "
                 "command and connect again, or use an exec plug-in such as kubelogin"));
         } else if (!m_user.authProvider.isEmpty()) {
             return refuseUser(m_user.place,
-                              QStringLiteral("the auth-provider \"%1\" is of a kind that clients "
+                              Text::tr("the auth-provider \"%1\" is of a kind that clients "
                                              "no longer support")
                                   .arg(m_user.authProvider.left(60)),
-                              QStringLiteral("Use the exec plug-in of your provider instead, such "
+                              Text::tr("Use the exec plug-in of your provider instead, such "
                                              "as gke-gcloud-auth-plugin or kubelogin"));
         }
         if (const QString spoilt = spoiltByControls(m_user); !spoilt.isEmpty()) {
             return refuseUser(m_user.place,
-                              QStringLiteral("its %1 has a line break or another control character "
+                              Text::tr("its %1 has a line break or another control character "
                                              "in it")
                                   .arg(spoilt),
-                              QStringLiteral("Write it on one line; after a | YAML keeps the line "
+                              Text::tr("Write it on one line; after a | YAML keeps the line "
                                              "break"));
         }
         const bool basic = !m_user.userName.isEmpty() || m_user.password;
         if (m_user.token && basic) {
             return refuseUser(m_user.place,
-                              QStringLiteral("it has a token and a password; which one is meant?"),
-                              QStringLiteral("Remove one of them"));
+                              Text::tr("it has a token and a password; which one is meant?"),
+                              Text::tr("Remove one of them"));
         }
         if (m_user.token && !m_user.tokenFile.isEmpty()) {
-            m_out.warnings.append(QStringLiteral("%1: user %2 has token and tokenFile; the file is "
+            m_out.warnings.append(Text::tr("%1: user %2 has token and tokenFile; the file is "
                                                  "used as long as it can be read")
                                       .arg(m_user.place.text(), m_user.name));
         }
@@ -228,7 +228,7 @@ private:
             Material file;
             file.path = m_user.tokenFile;
             file.place = m_user.place;
-            const auto read = file.bytes(QStringLiteral("user %1: tokenFile").arg(m_user.name));
+            const auto read = file.bytes(Text::tr("user %1: tokenFile").arg(m_user.name));
             return read ? Result<void>() : fail(read.error());
         }
         return {};
@@ -243,15 +243,15 @@ private:
         warnOfBoth(m_user.key, QStringLiteral("client-key"));
         if (m_user.key.isEmpty()) {
             return refuseUser(m_user.certificate.place,
-                              QStringLiteral("it has a client-certificate but no client-key"),
-                              QStringLiteral("Add client-key or client-key-data"));
+                              Text::tr("it has a client-certificate but no client-key"),
+                              Text::tr("Add client-key or client-key-data"));
         }
-        const QString owner = QStringLiteral("user %1").arg(m_user.name);
-        const auto pem = m_user.certificate.bytes(owner + QStringLiteral(": client-certificate"));
+        const QString owner = Text::tr("user %1").arg(m_user.name);
+        const auto pem = m_user.certificate.bytes(owner + Text::tr(": client-certificate"));
         if (!pem) {
             return fail(pem.error());
         }
-        const auto key = m_user.key.bytes(owner + QStringLiteral(": client-key"));
+        const auto key = m_user.key.bytes(owner + Text::tr(": client-key"));
         if (!key) {
             return fail(key.error());
         }
@@ -269,37 +269,37 @@ private:
             return {};
         }
         const ExecSpec& exec = *m_user.exec;
-        const QString versions = QStringLiteral("client.authentication.k8s.io/v1 or "
+        const QString versions = Text::tr("client.authentication.k8s.io/v1 or "
                                                 "client.authentication.k8s.io/v1beta1");
         const QString& mode = exec.interactiveMode;
         if (exec.command.isEmpty()) {
-            return refuseUser(exec.place, QStringLiteral("its exec plug-in has no command"),
-                              QStringLiteral("Name the program in exec.command"));
+            return refuseUser(exec.place, Text::tr("its exec plug-in has no command"),
+                              Text::tr("Name the program in exec.command"));
         }
         if (exec.apiVersion != QLatin1String("client.authentication.k8s.io/v1")
             && exec.apiVersion != QLatin1String("client.authentication.k8s.io/v1beta1")) {
             return refuseUser(exec.place,
                               exec.apiVersion.isEmpty()
-                                  ? QStringLiteral("its exec plug-in has no apiVersion")
-                                  : QStringLiteral("the apiVersion \"%1\" of its exec plug-in is "
+                                  ? Text::tr("its exec plug-in has no apiVersion")
+                                  : Text::tr("the apiVersion \"%1\" of its exec plug-in is "
                                                    "not supported")
                                         .arg(exec.apiVersion.left(80)),
-                              QStringLiteral("Set exec.apiVersion to %1, as the plug-in's version "
+                              Text::tr("Set exec.apiVersion to %1, as the plug-in's version "
                                              "offers")
                                   .arg(versions));
         }
         if (mode.isEmpty() && exec.apiVersion.endsWith(QLatin1String("/v1"))) {
-            return refuseUser(exec.place, QStringLiteral("its exec plug-in has no interactiveMode"),
-                              QStringLiteral("Set exec.interactiveMode to Never or IfAvailable"));
+            return refuseUser(exec.place, Text::tr("its exec plug-in has no interactiveMode"),
+                              Text::tr("Set exec.interactiveMode to Never or IfAvailable"));
         }
         if (!QStringList({QString(), QStringLiteral("Never"), QStringLiteral("IfAvailable"),
                           QStringLiteral("Always")})
                  .contains(mode)) {
             return refuseUser(exec.place,
-                              QStringLiteral("the interactiveMode \"%1\" of its exec plug-in is "
+                              Text::tr("the interactiveMode \"%1\" of its exec plug-in is "
                                              "not known")
                                   .arg(mode.left(60)),
-                              QStringLiteral("It may be Never, IfAvailable or Always"));
+                              Text::tr("It may be Never, IfAvailable or Always"));
         }
         return {};
     }
@@ -309,8 +309,8 @@ private:
         const Impersonation& as = m_user.impersonation;
         if (as.user.isEmpty() && (!as.uid.isEmpty() || !as.groups.isEmpty() || !as.extra.empty())) {
             return refuseUser(m_user.place,
-                              QStringLiteral("as-uid, as-groups and as-user-extra need a user"),
-                              QStringLiteral("Add the field as"));
+                              Text::tr("as-uid, as-groups and as-user-extra need a user"),
+                              Text::tr("Add the field as"));
         }
         return {};
     }

@@ -48,7 +48,7 @@ Result<Access> decodeAccess(const QJsonObject& object)
     const QJsonObject status = objectOf(object, "status");
     if (!status.value(QLatin1String("allowed")).isBool()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-access-review"),
-                    QStringLiteral("The API server does not say what this user may do"));
+                    Text::tr("The API server does not say what this user may do"));
     }
     Access access;
     access.allowed = truthOf(status, "allowed");

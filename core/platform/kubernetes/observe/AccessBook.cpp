@@ -25,10 +25,10 @@ Capabilities AccessBook::capabilities() const
         for (const Right& right : ability.rights) {
             const auto answer = m_answers.find(right.text());
             if (answer == m_answers.end()) {
-                missing.append(QStringLiteral("it is not known yet whether this user may %1")
+                missing.append(Text::tr("it is not known yet whether this user may %1")
                                    .arg(right.text()));
             } else if (!answer->second.allowed) {
-                missing.append(QStringLiteral("this user may not %1%2")
+                missing.append(Text::tr("this user may not %1%2")
                                    .arg(right.text(), answer->second.reason.isEmpty()
                                                           ? QString()
                                                           : QStringLiteral(" (%1)").arg(
@@ -39,7 +39,7 @@ Capabilities AccessBook::capabilities() const
             out.byHand.insert(ability.name);
         }
         if (!missing.isEmpty()) {
-            out.forbidden[ability.name] = QStringLiteral("The cluster's rules forbid it: ")
+            out.forbidden[ability.name] = Text::tr("The cluster's rules forbid it: ")
                                           + missing.join(QStringLiteral("; "));
         } else if (ability.name == QLatin1String("lease")) {
             out.lease = true;

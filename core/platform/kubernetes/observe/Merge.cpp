@@ -36,14 +36,14 @@ std::vector<Condition> conditionsOf(const NodeObject& node)
     std::vector<Condition> out;
     switch (node.kubelet()) {
     case Kubelet::Unreported:
-        warn(out, "kubelet-unknown", QStringLiteral("its kubelet has not reported yet"));
+        warn(out, "kubelet-unknown", Text::tr("its kubelet has not reported yet"));
         break;
     case Kubelet::Silent:
-        warn(out, "kubelet-silent", QStringLiteral("the cluster has not heard from its kubelet"));
+        warn(out, "kubelet-silent", Text::tr("the cluster has not heard from its kubelet"));
         break;
     case Kubelet::NotReady:
         warn(out, "kubelet-not-ready",
-             because(QStringLiteral("its kubelet is not ready"), node.condition("Ready")->message));
+             because(Text::tr("its kubelet is not ready"), node.condition("Ready")->message));
         break;
     case Kubelet::Ready: break;
     }
@@ -56,11 +56,11 @@ std::vector<Condition> conditionsOf(const NodeObject& node)
     const NodeCondition* voter = node.condition("EtcdIsVoter");
     if (voter != nullptr && voter->status == std::optional(false)) { // a learner, or unhealthy
         warn(out, "etcd-no-voter",
-             because(QStringLiteral("it has no vote in etcd"), voter->message));
+             because(Text::tr("it has no vote in etcd"), voter->message));
     }
     if (node.unschedulable) {
         out.push_back(Condition{QStringLiteral("cordoned"), Severity::Info,
-                                QStringLiteral("it takes no new work (cordoned)")});
+                                Text::tr("it takes no new work (cordoned)")});
     }
     return out;
 }
@@ -197,7 +197,7 @@ private:
         out.majority = majority();
         if (!m_answers.votersKnown) {
             out.proofMissing =
-                QStringLiteral("etcd's client certificate or a confirmed list of voters");
+                Text::tr("etcd's client certificate or a confirmed list of voters");
         }
         out.members.reserve(nodes().size());
         for (const NodePtr& node : nodes()) {
@@ -267,14 +267,14 @@ private:
             out.voter = true; // matches the assessment, which then counts the nodes it is given
             out.conditions.push_back(
                 Condition{QStringLiteral("nodes-not-listed"), Severity::Info,
-                          QStringLiteral("it cannot list the nodes: those that serve the API are "
+                          Text::tr("it cannot list the nodes: those that serve the API are "
                                          "counted as voters")});
         } else {
             warn(out.conditions, "node-absent",
-                 QStringLiteral("the API server does not list its own node"));
+                 Text::tr("the API server does not list its own node"));
         }
         if (m_read == QuorumRead::Slow) {
-            warn(out.conditions, "slow", QStringLiteral("its API server is slow to respond"));
+            warn(out.conditions, "slow", Text::tr("its API server is slow to respond"));
         }
         if (m_answers.nodes && !m_answers.remembered) {
             out.facts[kVotersMark] = votersMark(nodes(), view.members);
@@ -282,7 +282,7 @@ private:
         if (m_roles.votersAssumed) {
             out.conditions.push_back(
                 Condition{QStringLiteral("voters-assumed"), Severity::Info,
-                          QStringLiteral("nothing says which nodes hold etcd: those that serve "
+                          Text::tr("nothing says which nodes hold etcd: those that serve "
                                          "the API are counted as its voters")});
         }
         addEtcd(out);
@@ -296,25 +296,25 @@ private:
         out.state = NodeState::Ready;
         if (m_read == QuorumRead::StoreDown) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-down", QStringLiteral("its etcd does not answer"));
+            warn(out.conditions, "etcd-down", Text::tr("its etcd does not answer"));
         } else if (view.majority == std::optional(false)) {
             out.state = NodeState::NotReady;
             warn(out.conditions, "etcd-no-majority",
-                 QStringLiteral("its etcd has no contact with a majority"));
+                 Text::tr("its etcd has no contact with a majority"));
         } else if (!judgeEtcd(out)) {
             return; // judgeEtcd has set the state
         } else if (!view.majority && readyz && readyz->etcd() == std::optional(false)) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-check", QStringLiteral("its check of etcd fails"));
+            warn(out.conditions, "etcd-check", Text::tr("its check of etcd fails"));
         } else if (readyz && !readyz->ok) {
             judgeReadyz(out, *readyz, view);
         } else if (!view.majority && !readyz) {
             out.state = NodeState::Unrecognised;
-            out.stateText = QStringLiteral("readyz does not answer");
+            out.stateText = Text::tr("readyz does not answer");
         }
         if (m_answers.livez && !m_answers.livez->ok && out.state == NodeState::Ready) {
             warn(out.conditions, "livez",
-                 because(QStringLiteral("its livez fails"),
+                 because(Text::tr("its livez fails"),
                          m_answers.livez->failed().join(QStringLiteral(", "))));
         }
         if (out.stateText.isEmpty()) {
@@ -328,7 +328,7 @@ private:
     {
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-no-leader", QStringLiteral("its own etcd knows no leader"));
+            warn(out.conditions, "etcd-no-leader", Text::tr("its own etcd knows no leader"));
         } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok
                    && (!m_answers.etcd || m_answers.etcd->errors.isEmpty())) {
             out.state = NodeState::NotReady; // an alarm fails its reads too, but it still votes
@@ -336,7 +336,7 @@ private:
                    && (m_answers.etcdTrouble->kind == ErrorKind::Transport
                        || m_answers.etcdTrouble->kind == ErrorKind::Timeout)) {
             out.state = NodeState::Unrecognised;
-            out.stateText = QStringLiteral("etcd is silent");
+            out.stateText = Text::tr("etcd is silent");
             return false;
         }
         if (out.state != NodeState::Ready) {
@@ -365,8 +365,8 @@ private:
         }
         out.state = readyz.isStarting() ? NodeState::Starting : NodeState::NotReady;
         const QString text = readyz.isShuttingDown()
-                                 ? QStringLiteral("its API server is shutting down")
-                                 : QStringLiteral("its readyz fails");
+                                 ? Text::tr("its API server is shutting down")
+                                 : Text::tr("its readyz fails");
         warn(out.conditions, "readyz", because(text, failed.join(QStringLiteral(", "))));
     }
 
@@ -375,7 +375,7 @@ private:
         if (m_answers.etcdHealth && !m_answers.etcdHealth->ok) {
             warn(
                 out.conditions, "etcd-health",
-                because(QStringLiteral("etcd calls itself unhealthy"), m_answers.etcdHealth->text));
+                because(Text::tr("etcd calls itself unhealthy"), m_answers.etcdHealth->text));
         }
         if (m_answers.etcdTrouble && !isApiOnly()) {
             // The API server reports whether etcd works, but only we can report a problem with our
@@ -383,7 +383,7 @@ private:
             const bool ours = m_answers.etcdTrouble->kind == ErrorKind::Tls;
             out.conditions.push_back(Condition{
                 QStringLiteral("etcd-not-asked"), ours ? Severity::Warning : Severity::Info,
-                because(QStringLiteral("its etcd could not be asked directly"),
+                because(Text::tr("its etcd could not be asked directly"),
                         m_answers.etcdTrouble->message)});
         }
         if (!m_answers.etcd) {
@@ -394,7 +394,7 @@ private:
         for (const QString& alarm : m_answers.etcd->errors) {
             out.conditions.push_back(
                 Condition{QStringLiteral("etcd-alarm"), Severity::Error, // etcd rejects writes
-                          because(QStringLiteral("etcd raises an alarm"), alarm)});
+                          because(Text::tr("etcd raises an alarm"), alarm)});
         }
     }
 
@@ -454,7 +454,7 @@ Observation merge(const ServerAnswers& answers) { return Merger(answers).observa
 Error noNodeList(const QString& server)
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("no-node-list"),
-                     QStringLiteral("%1 has not listed the nodes yet").arg(server));
+                     Text::tr("%1 has not listed the nodes yet").arg(server));
 }
 
 Result<Observation> mergeWorker(const ServerAnswers& answers, const QString& worker)
@@ -466,8 +466,8 @@ Result<Observation> mergeWorker(const ServerAnswers& answers, const QString& wor
     const NodeObject* node = merger.find(worker);
     if (node == nullptr) {
         return fail(ErrorKind::NotFound, QStringLiteral("unknown-node"),
-                    QStringLiteral("The cluster has no node \"%1\"").arg(worker),
-                    QStringLiteral("Check the name; nodes can be removed at any time"));
+                    Text::tr("The cluster has no node \"%1\"").arg(worker),
+                    Text::tr("Check the name; nodes can be removed at any time"));
     }
     const PeerView seen = merger.peer(*node);
     Observation out;

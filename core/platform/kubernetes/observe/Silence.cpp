@@ -27,7 +27,7 @@ bool saysMore(const Error& later, const Error& before)
 
 QString cureBehind(const QString& balancer, const QUrl& own)
 {
-    return QStringLiteral(
+    return Text::tr(
                "The kubeconfig names %1, which is no node's own address (a load balancer?). Only "
                "the node's "
                "own API server can tell of its etcd: let this computer reach %2 port %3 directly")

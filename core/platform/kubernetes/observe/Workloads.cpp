@@ -40,7 +40,7 @@ Result<T> named(T object, const char* what)
     if (object.meta.name.isEmpty()) {
         return fail(
             ErrorKind::Protocol, QStringLiteral("bad-object"),
-            QStringLiteral("The API server lists %1 without a name").arg(QLatin1String(what)));
+            Text::tr("The API server lists %1 without a name").arg(QLatin1String(what)));
     }
     return object;
 }
@@ -146,8 +146,8 @@ Result<WorkloadObject> decodeWorkload(const QString& kind, const QJsonObject& ob
     if (kind != QLatin1String("deployment") && kind != QLatin1String("statefulset")
         && kind != QLatin1String("daemonset")) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-kind"),
-                    QStringLiteral("\"%1\" is not a workload that can be redeployed").arg(kind),
-                    QStringLiteral("Name a deployment, a statefulset or a daemonset"));
+                    Text::tr("\"%1\" is not a workload that can be redeployed").arg(kind),
+                    Text::tr("Name a deployment, a statefulset or a daemonset"));
     }
     WorkloadObject workload;
     workload.kind = kind;
@@ -182,32 +182,32 @@ Rollout rolloutOf(const WorkloadObject& w)
     if (w.progressReason == QLatin1String("ProgressDeadlineExceeded")
         && w.observedGeneration >= w.meta.generation) {
         return {Rollout::State::Failed, 0,
-                QStringLiteral("it has made no progress within its own limit (%1 of %2 new "
+                Text::tr("it has made no progress within its own limit (%1 of %2 new "
                                "instances are available)")
                     .arg(w.available)
                     .arg(w.wanted)};
     }
     if (w.observedGeneration < w.meta.generation) {
-        return running(0, w.wanted, QStringLiteral("the cluster has not taken note of it yet"));
+        return running(0, w.wanted, Text::tr("the cluster has not taken note of it yet"));
     }
     // A StatefulSet changes its instances from the highest number down to its partition.
     const int toUpdate = std::max(w.wanted - w.partition, 0);
     if (w.updated < toUpdate) {
         return running(w.updated, toUpdate,
-                       QStringLiteral("%1 of %2 instances are new").arg(w.updated).arg(toUpdate));
+                       Text::tr("%1 of %2 instances are new").arg(w.updated).arg(toUpdate));
     }
     if (w.kind == QLatin1String("deployment") && w.current > w.updated) {
         return running(w.updated, w.current,
-                       QStringLiteral("%1 old instances terminating").arg(w.current - w.updated));
+                       Text::tr("%1 old instances terminating").arg(w.current - w.updated));
     }
     const int up = w.kind == QLatin1String("statefulset") ? w.ready : w.available;
     if (up < w.wanted) {
         return running(
             up, w.wanted,
-            QStringLiteral("%1 of %2 new instances are available").arg(up).arg(w.wanted));
+            Text::tr("%1 of %2 new instances are available").arg(up).arg(w.wanted));
     }
     return {Rollout::State::Done, 1,
-            QStringLiteral("all %1 instances are new and available").arg(w.wanted)};
+            Text::tr("all %1 instances are new and available").arg(w.wanted)};
 }
 
 bool DisruptionBudget::covers(const PodObject& pod) const
@@ -225,7 +225,7 @@ QString DisruptionBudget::fullName() const { return pathName(meta); }
 
 QString DisruptionBudget::text() const
 {
-    return QStringLiteral("budget %1: %2 of %3 must stay healthy, %4 are")
+    return Text::tr("budget %1: %2 of %3 must stay healthy, %4 are")
         .arg(fullName())
         .arg(wantedHealthy)
         .arg(expected)
