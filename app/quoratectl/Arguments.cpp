@@ -130,25 +130,25 @@ const std::vector<OptionSpec>& commonOptions()
     static const std::vector<OptionSpec> list = [] {
         std::vector<OptionSpec> all{
             {"--cluster", "FILE|ID|NAME",
-             "the cluster: a cluster file, or one that was connected before"},
+             Text::tr("the cluster: a cluster file, or one that was connected before")},
             {"--home", "DIR",
-             "folder for store, backups and your own procedures (default: the user's data folder)"},
-            {"--json", "", "print JSON (docs/guide/command-line.md)"},
-            {"--no-color", "", "no colours, also on a terminal"},
-            {"--verbose", "", "log more detail, and copy the log to standard error"},
-            {"--help", "", "show help"},
-            {"--user", "NAME", "who signs in to the nodes"},
+             Text::tr("folder for store, backups and your own procedures (default: the user's data folder)")},
+            {"--json", "", Text::tr("print JSON (docs/guide/command-line.md)")},
+            {"--no-color", "", Text::tr("no colours, also on a terminal")},
+            {"--verbose", "", Text::tr("log more detail, and copy the log to standard error")},
+            {"--help", "", Text::tr("show help")},
+            {"--user", "NAME", Text::tr("who signs in to the nodes")},
             {"--password-stdin", "",
-             "read the password from standard input, up to its first line end"},
+             Text::tr("read the password from standard input, up to its first line end")},
             {"--accept-certificate", "SHA256",
-             "trust this certificate from now on (may be repeated)"},
+             Text::tr("trust this certificate from now on (may be repeated)")},
             {"--lease-namespace", "NAME",
-             "where the maintenance lease is kept (default: the context's namespace, or as it "
-             "was)"},
+             Text::tr("where the maintenance lease is kept (default: the context's namespace, or as it "
+             "was)")},
             {"--secret", "ID=FILE",
-             "read a secret setting of the system definition from this file (may be repeated)"},
+             Text::tr("read a secret setting of the system definition from this file (may be repeated)")},
             {"--accept-system", "",
-             "show the commands of a new or changed system definition, and accept them"},
+             Text::tr("show the commands of a new or changed system definition, and accept them")},
         };
         for (const platform::Registration& each : platform::accessRegistrations()) {
             for (const platform::Option& option : each.options) {

@@ -11,7 +11,7 @@
 namespace quorate::ctl {
 
 /// An error for an invalid command line (exit code 2). The default cure points to the help.
-Error usage(const QString& message, const QString& cure = {});
+Error usage(const Text& message, const Text& cure = {});
 
 class Arguments;
 
@@ -21,12 +21,12 @@ enum class Value { Input, OutputFile }; ///< an output file must not overwrite a
 struct OptionSpec {
     const char* name = "";  ///< "--days"
     const char* value = ""; ///< the value's name in the help; empty: a switch
-    const char* help = "";
+    Text help{};
     Value kind = Value::Input;
 };
 
-inline constexpr OptionSpec kOutputOption{
-    "-o", "FILE", "write it to this file; \"-\" is standard output", Value::OutputFile};
+inline const OptionSpec kOutputOption{
+    "-o", "FILE", Text::tr("write it to this file; \"-\" is standard output"), Value::OutputFile};
 
 using Handler = std::function<int(const Arguments&)>; ///< returns the exit code
 
@@ -35,7 +35,7 @@ enum class Home { Used, Unused }; ///< without a home, a command writes no log f
 struct CommandSpec {
     const char* words = "";            ///< "node drain"
     const char* positionals = "";      ///< "NODE"; "KIND NAME"; in brackets if optional
-    const char* help = "";             ///< one sentence
+    Text help{};             ///< one sentence
     std::vector<OptionSpec> options{}; ///< besides the common ones
     Handler run{};
     Home home = Home::Used;

@@ -55,7 +55,7 @@ public:
     std::vector<JsonReader> objects(const char* key);
     void absorb(const JsonReader& child);
     /// Marks field `key` as invalid. For the caller's own checks (enums, ranges).
-    void reject(const char* key, const QString& expected);
+    void reject(const char* key, const Text& expected);
 
     [[nodiscard]] bool has(const char* key) const;
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; }
@@ -70,9 +70,9 @@ public:
 
 private:
     QString pathOf(const char* key) const;
-    QJsonValue required(const char* key, QJsonValue::Type type, const QString& expected);
+    QJsonValue required(const char* key, QJsonValue::Type type, const Text& expected);
     std::optional<QJsonValue> optionalValue(const char* key, QJsonValue::Type type,
-                                            const QString& expected);
+                                            const Text& expected);
 
     QJsonObject m_object;
     QString m_path;

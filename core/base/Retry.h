@@ -64,7 +64,7 @@ private:
         if (result || !result.error().retryable || m_stop.stop_requested()) {
             m_out.resolve(std::move(result));
         } else if (m_attempt >= m_policy.attemptsMax) {
-            const QString after = Text::tr("after %1 attempts").arg(m_attempt);
+            const Text after = Text::tr("after %n attempts", "after %n attempt", m_attempt);
             m_out.resolve(fail(m_attempt > 1 ? result.error().withContext(after) : result.error()));
         } else {
             m_scheduler(retryDelay(m_policy, m_attempt),

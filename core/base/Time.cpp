@@ -24,8 +24,8 @@ Result<TimePoint> fromIso(const QString& text)
     const QDateTime at = QDateTime::fromString(text, Qt::ISODateWithMs);
     if (!at.isValid() || !form.match(text).hasMatch()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-time"),
-                    Text::tr("\"%1\" is not an ISO 8601 time").arg(text.left(40)),
-                    Text::tr("Write it with its zone, for example 2026-11-21T10:04:05Z"));
+                    QStringLiteral("\"%1\" is not an ISO 8601 time").arg(text.left(40)),
+                    QStringLiteral("Write it with its zone, for example 2026-11-21T10:04:05Z"));
     }
     return TimePoint(Millis(at.toUTC().toMSecsSinceEpoch()));
 }
@@ -35,18 +35,18 @@ QString toDurationText(Millis duration)
     using std::chrono::floor;
     const auto seconds = floor<Seconds>(std::max(duration, Millis(0))).count();
     if (seconds < 120) {
-        return Text::tr("%1 s").arg(seconds);
+        return QStringLiteral("%1 s").arg(seconds);
     }
     if (seconds < 7200) {
-        return Text::tr("%1 min").arg(seconds / 60);
+        return QStringLiteral("%1 min").arg(seconds / 60);
     }
     if (seconds < 48 * 3600) {
         const auto minutes = seconds / 60 % 60;
-        return Text::tr("%1 h %2 min")
+        return QStringLiteral("%1 h %2 min")
             .arg(seconds / 3600)
             .arg(minutes, 2, 10, QLatin1Char('0'));
     }
-    return Text::tr("%1 d").arg(seconds / 86400);
+    return QStringLiteral("%1 d").arg(seconds / 86400);
 }
 
 } // namespace quorate

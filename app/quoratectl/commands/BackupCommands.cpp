@@ -117,23 +117,23 @@ void pruneBackups(Session& session)
 
 Commands backupCommands()
 {
-    constexpr OptionSpec backupFolderOption{"--backup-folder", "DIR",
-                                            "where backups are downloaded to"};
+    const OptionSpec backupFolderOption{"--backup-folder", "DIR",
+                                            Text::tr("where backups are downloaded to")};
     return {
         {"backup list",
          "",
-         "List backups: on which node, how old, and which are local",
+         Text::tr("List backups: on which node, how old, and which are local"),
          {backupFolderOption},
          inSession(listBackups)},
         {"backup take",
          "[NODE]",
-         "Take a backup and bring it and its key here",
+         Text::tr("Take a backup and bring it and its key here"),
          {backupFolderOption, kYesOption},
          inSession(takeBackup)},
         {"backup prune",
          "",
-         "Remove old backups from the nodes; copies here stay",
-         {{"--keep", "N", "how many backups stay on each node (default 3)"},
+         Text::tr("Remove old backups from the nodes; copies here stay"),
+         {{"--keep", "N", Text::tr("how many backups stay on each node (default 3)")},
           backupFolderOption,
           kYesOption,
           kConfirmOption},

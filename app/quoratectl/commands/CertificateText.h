@@ -11,13 +11,13 @@
 /// Certificate formatting for the `cert …` commands.
 namespace quorate::ctl {
 
-inline constexpr OptionSpec kDaysOption{"--days", "N",
-                                        "exit with 1 if a certificate expires within N days"};
-inline constexpr OptionSpec kForOption{"--for", "CLUSTER", "the same as --cluster"};
-inline constexpr OptionSpec kPairOption{
-    "--pair", "NAME", "which of its certificates, where there are several: NAMESPACE/SECRET"};
-inline constexpr OptionSpec kKeyPasswordOption{
-    "--key-password", "FILE", "the first line opens the key; only its owner may read it"};
+inline const OptionSpec kDaysOption{"--days", "N",
+                                        Text::tr("exit with 1 if a certificate expires within N days")};
+inline const OptionSpec kForOption{"--for", "CLUSTER", Text::tr("the same as --cluster")};
+inline const OptionSpec kPairOption{
+    "--pair", "NAME", Text::tr("which of its certificates, where there are several: NAMESPACE/SECRET")};
+inline const OptionSpec kKeyPasswordOption{
+    "--key-password", "FILE", Text::tr("the first line opens the key; only its owner may read it")};
 
 [[nodiscard]] QString dayText(TimePoint time); ///< "2026-12-31"
 [[nodiscard]] QJsonObject certificateJson(const certificate::Certificate& certificate,

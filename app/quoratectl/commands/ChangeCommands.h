@@ -6,11 +6,11 @@
 /// What the commands that change a cluster have in common.
 namespace quorate::ctl {
 
-inline constexpr OptionSpec kYesOption{"--yes", "", "do it without asking"};
-inline constexpr OptionSpec kConfirmOption{
-    "--confirm", "NAME", "the node's or cluster's name, for destructive acts on production"};
-inline constexpr OptionSpec kDryRunOption{"--dry-run", "",
-                                          "have the cluster check it; save nothing"};
+inline const OptionSpec kYesOption{"--yes", "", Text::tr("do it without asking")};
+inline const OptionSpec kConfirmOption{
+    "--confirm", "NAME", Text::tr("the node's or cluster's name, for destructive acts on production")};
+inline const OptionSpec kDryRunOption{"--dry-run", "",
+                                          Text::tr("have the cluster check it; save nothing")};
 
 /// Previews the change, asks for confirmation unless --yes is given, runs it and ends the session.
 void carryOut(Session& session, service::ClusterService& cluster, const service::Change& change);

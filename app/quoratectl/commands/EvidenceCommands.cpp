@@ -77,7 +77,7 @@ Commands evidenceCommands()
     return {
         {"verify",
          "EVIDENCE",
-         "Check the evidence of a run, without a network",
+         Text::tr("Check the evidence of a run, without a network"),
          {},
          inSession(verifyEvidence)},
     };

@@ -290,22 +290,22 @@ void restoreCertificate(Session& session)
 
 Commands exchangeCommands()
 {
-    constexpr OptionSpec keepPairOption{
-        "--keep-pair", "DIR", "keep the current pair there for rollback, not in the keychain"};
+    const OptionSpec keepPairOption{
+        "--keep-pair", "DIR", Text::tr("keep the current pair there for rollback, not in the keychain")};
     return {
         {"cert check",
          "FILE...",
-         "Rehearse a certificate for a cluster: names, endpoints, who would stop trusting it",
+         Text::tr("Rehearse a certificate for a cluster: names, endpoints, who would stop trusting it"),
          {kForOption, kPairOption, kKeyPasswordOption},
          inSession(checkCertificate)},
         {"cert apply",
          "FILE...",
-         "Give a cluster this certificate, and watch until every endpoint serves it",
+         Text::tr("Give a cluster this certificate, and watch until every endpoint serves it"),
          {kForOption, kPairOption, kKeyPasswordOption, keepPairOption, kYesOption},
          inSession(applyCertificate)},
         {"cert restore",
          "",
-         "Go back to the certificate before the last one",
+         Text::tr("Go back to the certificate before the last one"),
          {kForOption, kPairOption, keepPairOption, kYesOption},
          inSession(restoreCertificate)},
     };

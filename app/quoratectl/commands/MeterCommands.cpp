@@ -261,28 +261,28 @@ Handler onUsage(Result<int> (*handle)(const Arguments&, UsageStore&, const meter
 
 Commands meterCommands()
 {
-    constexpr OptionSpec zoneOption{
+    const OptionSpec zoneOption{
         "--zone", "NAME",
-        "for days, weeks and times without a zone: Europe/Berlin (default: the system's)"};
-    constexpr OptionSpec databaseOption{
-        "--database", "URL", "usage data that a team shares: postgresql://user@host/database"};
-    constexpr OptionSpec withinOption{
-        "--within", "MINUTES", "not a true denial if the user got in this soon (default 10)"};
-    constexpr OptionSpec licencesOption{"--licences", "N",
-                                        "how many there are; of report: what if there were N"};
-    constexpr OptionSpec fromOption{"--from", "TIME",
-                                    "what was in use from then on: 2024-03-01, 2024-03-01T18:00"};
-    constexpr OptionSpec csvOption{"--csv", "", "print CSV"};
-    constexpr OptionSpec pdfOption{"--pdf", "", "write a PDF, to standard output or with -o"};
+        Text::tr("for days, weeks and times without a zone: Europe/Berlin (default: the system's)")};
+    const OptionSpec databaseOption{
+        "--database", "URL", Text::tr("usage data that a team shares: postgresql://user@host/database")};
+    const OptionSpec withinOption{
+        "--within", "MINUTES", Text::tr("not a true denial if the user got in this soon (default 10)")};
+    const OptionSpec licencesOption{"--licences", "N",
+                                        Text::tr("how many there are; of report: what if there were N")};
+    const OptionSpec fromOption{"--from", "TIME",
+                                    Text::tr("what was in use from then on: 2024-03-01, 2024-03-01T18:00")};
+    const OptionSpec csvOption{"--csv", "", Text::tr("print CSV")};
+    const OptionSpec pdfOption{"--pdf", "", Text::tr("write a PDF, to standard output or with -o")};
     const auto reporting = [&](std::vector<OptionSpec> own) {
         own.insert(
             own.end(),
-            {{"--by", "WHAT", "hour, day, week or month; of sessions: what to sum them by"},
+            {{"--by", "WHAT", Text::tr("hour, day, week or month; of sessions: what to sum them by")},
              fromOption,
-             {"--to", "TIME", "and before then; a day counts as a whole"},
-             {"--where", "FIELD=VALUE", "only these: product=CAD, user=anna … (may be repeated)"},
+             {"--to", "TIME", Text::tr("and before then; a day counts as a whole")},
+             {"--where", "FIELD=VALUE", Text::tr("only these: product=CAD, user=anna … (may be repeated)")},
              zoneOption,
-             {"--pseudonyms", "", "show no names of users, machines and addresses"},
+             {"--pseudonyms", "", Text::tr("show no names of users, machines and addresses")},
              databaseOption,
              csvOption,
              pdfOption,
@@ -292,34 +292,34 @@ Commands meterCommands()
     return {
         {"meter import",
          "FILE",
-         "Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output",
+         Text::tr("Import usage data: CSV, TSV, XLSX, a FlexNet log or lmstat output"),
          {zoneOption,
-          {"--dates", "ORDER", "of dates like 01/02/2024: dmy, mdy or ymd"},
-          {"--date", "DAY", "of the first line of a licence log that names no date"},
+          {"--dates", "ORDER", Text::tr("of dates like 01/02/2024: dmy, mdy or ymd")},
+          {"--date", "DAY", Text::tr("of the first line of a licence log that names no date")},
           {"--column", "WHAT=COLUMN",
-           "which column has what: start=Begin, user=Who, or an attribute of your own (may be "
-           "repeated)"},
-          {"--encoding", "NAME", "of a file that does not show it: windows-1251"},
+           Text::tr("which column has what: start=Begin, user=Who, or an attribute of your own (may be "
+           "repeated)")},
+          {"--encoding", "NAME", Text::tr("of a file that does not show it: windows-1251")},
           databaseOption},
          inZone(import)},
-        {"meter sessions", "", "List sessions, or sum them up with --by",
-         reporting({{"--open", "", "only sessions that have not ended"}}), onUsage(reportUsage)},
-        {"meter peaks", "", "Show the most that was in use at once", reporting({}),
+        {"meter sessions", "", Text::tr("List sessions, or sum them up with --by"),
+         reporting({{"--open", "", Text::tr("only sessions that have not ended")}}), onUsage(reportUsage)},
+        {"meter peaks", "", Text::tr("Show the most that was in use at once"), reporting({}),
          onUsage(reportUsage)},
-        {"meter hosts", "", "Show which hosts were used, by how many and for how long",
+        {"meter hosts", "", Text::tr("Show which hosts were used, by how many and for how long"),
          reporting({}), onUsage(reportUsage)},
-        {"meter denials", "", "Show who was refused, and who did not get in",
+        {"meter denials", "", Text::tr("Show who was refused, and who did not get in"),
          reporting({withinOption}), onUsage(reportUsage)},
-        {"meter report", "", "Write peaks, use, denials and a forecast",
+        {"meter report", "", Text::tr("Write peaks, use, denials and a forecast"),
          reporting({withinOption, licencesOption}), onUsage(reportUsage)},
         {"meter keep",
          "[DAYS]",
-         "Set how many days individual sessions are kept; older ones become sums",
+         Text::tr("Set how many days individual sessions are kept; older ones become sums"),
          {kYesOption, zoneOption, databaseOption},
          onUsage(keep)},
         {"meter pools",
          "[POOL]",
-         "Show or set how many licences pools have",
+         Text::tr("Show or set how many licences pools have"),
          {licencesOption, fromOption, zoneOption, databaseOption, csvOption, pdfOption,
           kOutputOption},
          onUsage(pools)},

@@ -165,15 +165,15 @@ Commands packageCommands()
     return {
         {"package inspect",
          "FILE...",
-         "Verify a package and show what it is",
+         Text::tr("Verify a package and show what it is"),
          {kSha256Option, kKeyringOption, kPackageVersionOption},
          inSession(inspectPackage)},
         {"package stage",
          "FILE...",
-         "Put a package on every node",
+         Text::tr("Put a package on every node"),
          {kSha256Option, kKeyringOption, kPackageVersionOption},
          inSession(stagePackage)},
-        {"package list", "", "List the packages on the nodes", {}, inSession(listPackages)},
+        {"package list", "", Text::tr("List the packages on the nodes"), {}, inSession(listPackages)},
     };
 }
 

@@ -5,14 +5,14 @@
 
 namespace quorate::ctl {
 
-inline constexpr OptionSpec kSha256Option{
-    "--sha256", "HEX", "the checksum that the vendor publishes (one for each file)"};
-inline constexpr OptionSpec kKeyringOption{
-    "--keyring", "FILE", "the vendor's PGP key or certificate, for a detached signature"};
-inline constexpr OptionSpec kPackageVersionOption{
-    "--package-version", "VERSION", "the package's version, if its file name does not tell it"};
-inline constexpr OptionSpec kPackageOption{"--package", "FILE",
-                                           "the package file (may be repeated)"};
+inline const OptionSpec kSha256Option{
+    "--sha256", "HEX", Text::tr("the checksum that the vendor publishes (one for each file)")};
+inline const OptionSpec kKeyringOption{
+    "--keyring", "FILE", Text::tr("the vendor's PGP key or certificate, for a detached signature")};
+inline const OptionSpec kPackageVersionOption{
+    "--package-version", "VERSION", Text::tr("the package's version, if its file name does not tell it")};
+inline const OptionSpec kPackageOption{"--package", "FILE",
+                                           Text::tr("the package file (may be repeated)")};
 
 /// Verifies `paths` with the session's --sha256, --keyring and --package-version.
 [[nodiscard]] Async<Package> inspectGiven(Session& session, const QStringList& paths,

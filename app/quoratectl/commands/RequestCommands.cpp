@@ -197,21 +197,21 @@ Commands requestCommands()
     return {
         {"cert request",
          "[NAME...]",
-         "Make a key and a signing request (NAME.csr) for these names, or for those that a cluster "
-         "needs",
+         Text::tr("Make a key and a signing request (NAME.csr) for these names, or for those that a cluster "
+         "needs"),
          {kForOption,
           kPairOption,
-          {"--key", "KIND", "ec (default), ec-p384, rsa, rsa-3072 or rsa-4096"},
-          {"--key-file", "FILE", "write the key there, encrypted, not into the keychain"},
+          {"--key", "KIND", Text::tr("ec (default), ec-p384, rsa, rsa-3072 or rsa-4096")},
+          {"--key-file", "FILE", Text::tr("write the key there, encrypted, not into the keychain")},
           kKeyPasswordOption,
-          {"--organisation", "NAME", "the requester, in the authority's format"},
+          {"--organisation", "NAME", Text::tr("the requester, in the authority's format")},
           kOutputOption},
          inSession(requestCertificate)},
         {"cert requests",
          "",
-         "List the requests that were made here, or forget one with its key",
+         Text::tr("List the requests that were made here, or forget one with its key"),
          {{"--forget", "NAME|SHA256",
-           "the request with this name or key prefix, and its key in the keychain"}},
+           Text::tr("the request with this name or key prefix, and its key in the keychain")}},
          inSession(listRequests)},
     };
 }

@@ -210,10 +210,10 @@ Commands statusCommands()
     return {
         {"status",
          "",
-         "Show the quorum and every node; the exit code is the state",
-         {{"--watch", "", "keep showing changes until interrupted"}},
+         Text::tr("Show the quorum and every node; the exit code is the state"),
+         {{"--watch", "", Text::tr("keep showing changes until interrupted")}},
          inSession(showStatus)},
-        {"nodes", "", "List the nodes", {}, inSession(listNodes)},
+        {"nodes", "", Text::tr("List the nodes"), {}, inSession(listNodes)},
     };
 }
 

@@ -40,8 +40,8 @@ Commands supportCommands()
     return {
         {"support-bundle",
          "",
-         "Write logs, versions and redacted settings to a ZIP file",
-         {{"-o", "FILE", "the ZIP file (default: quorate-support-DATE-TIME.zip)",
+         Text::tr("Write logs, versions and redacted settings to a ZIP file"),
+         {{"-o", "FILE", Text::tr("the ZIP file (default: quorate-support-DATE-TIME.zip)"),
            Value::OutputFile}},
          saveSupportBundle},
     };

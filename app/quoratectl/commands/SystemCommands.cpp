@@ -394,24 +394,24 @@ Result<void> acceptKnownSystem(Session& session)
 Commands systemCommands()
 {
     return {
-        {"system list", "", "List the system definitions", {}, inSession(listSystems)},
+        {"system list", "", Text::tr("List the system definitions"), {}, inSession(listSystems)},
         {"system new",
          "ID",
-         "Create a system definition of your own",
-         {{"--copy", "ID", "start from a copy of this system instead of the template"}},
+         Text::tr("Create a system definition of your own"),
+         {{"--copy", "ID", Text::tr("start from a copy of this system instead of the template")}},
          inSession(newSystem)},
         {"system check",
          "DIR",
-         "Validate a system definition and its procedures",
+         Text::tr("Validate a system definition and its procedures"),
          {},
          inSession(checkSystem)},
         {"system try",
          "DIR HOST",
-         "Poll one host, and show the raw answers, the result of jq and the verdict",
+         Text::tr("Poll one host, and show the raw answers, the result of jq and the verdict"),
          {kSshConfigOption,
           kSettingOption,
           kHostsCaOption,
-          {"--repeat", "N", "poll N more times, and print the median time"}},
+          {"--repeat", "N", Text::tr("poll N more times, and print the median time")}},
          inSession(trySystem)},
     };
 }

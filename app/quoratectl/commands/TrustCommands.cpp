@@ -187,12 +187,12 @@ Commands trustCommands()
     return {
         {"cert trust",
          "HOST...",
-         "Show which servers trust each other's certificates, and which pairs are missing",
+         Text::tr("Show which servers trust each other's certificates, and which pairs are missing"),
          {{"--trusted", "HOST=PATH",
-           "file or folder with what that server trusts (may be repeated)"},
+           Text::tr("file or folder with what that server trusts (may be repeated)")},
           {"--save", "DIR",
-           "write each server's certificate there as HOST.crt; other files stay unless you say "
-           "--yes"},
+           Text::tr("write each server's certificate there as HOST.crt; other files stay unless you say "
+           "--yes")},
           kDaysOption,
           kYesOption},
          inEventLoop(startTrustCommand),

@@ -80,11 +80,11 @@ Commands upgradeCommands()
     return {
         {"upgrade",
          "",
-         "Carry out a plan",
-         {{"--plan", "FILE", "the plan"},
+         Text::tr("Carry out a plan"),
+         {{"--plan", "FILE", Text::tr("the plan")},
           kPackageOption,
           kYesOption,
-          {"--accept", "WARNING-ID", "continue despite this warning (may be repeated)"},
+          {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},
           kReportOption},
          inSession(startUpgrade)},
     };

@@ -92,8 +92,8 @@ Commands voterCommands()
 {
     return {{"cluster voters",
              "[NODE...]",
-             "Show who votes, or confirm that these nodes are all the voters",
-             {{"--withdraw", "", "withdraw the confirmation"}},
+             Text::tr("Show who votes, or confirm that these nodes are all the voters"),
+             {{"--withdraw", "", Text::tr("withdraw the confirmation")}},
              inSession(clusterVoters)}};
 }
 

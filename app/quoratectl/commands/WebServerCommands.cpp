@@ -82,7 +82,7 @@ Commands webServerCommands()
     return {
         {"service front",
          "[URL|none]",
-         "Put the cluster behind a web server, or show which one is in use",
+         Text::tr("Put the cluster behind a web server, or show which one is in use"),
          {kDryRunOption, kYesOption},
          inSession(setWebServer)},
     };

@@ -13,11 +13,18 @@
 
 namespace quorate::ui {
 
+/// Facts that are easier to compare in rows than in sentences. Cells wrap.
+struct DialogTable {
+    QStringList head{};
+    std::vector<QStringList> rows{};
+};
+
 struct Message {
     Tone tone = Tone::Plain;
     QString title{};
     QString text{};
     QString details{}; ///< collapsed; can be copied
+    DialogTable table{}; ///< below the text
 };
 
 /// A side effect of a change that the user must allow with a separate check box.
@@ -42,6 +49,8 @@ struct Confirmation {
     /// Polled every second while the dialog is open. Returns the current sentence and the reason
     /// the change is no longer possible (empty if it still is).
     std::function<std::pair<QString, QString>()> now{};
+    QStringList risks{}; ///< what can be lost or disrupted; set apart above everything else
+    DialogTable table{}; ///< what changes, below the consequence
 };
 
 struct FileQuestion {
@@ -63,7 +72,9 @@ struct TextQuestion {
 struct Choice {
     QString title{};
     QString text{};
-    QStringList options{}; ///< the buttons, most harmless first; Cancel is added
+    QStringList options{}; ///< most harmless first; Cancel is added
+    /// If set, the options are a list and this is its button. Otherwise each option is a button.
+    QString action{};
 };
 
 /// Everything a controller can ask the user. Answers arrive later by callback, never through a
@@ -91,6 +102,9 @@ public:
     }
     /// `answer` receives the option's index, or −1 if cancelled.
     virtual void choose(const Choice& question, std::function<void(int option)> answer) = 0;
+    /// A list with check boxes and "Select all". `answer` receives the indices; empty: cancelled.
+    virtual void chooseSeveral(const Choice& question,
+                               std::function<void(QList<int> options)> answer) = 0;
     /// Null string: cancelled.
     virtual void askText(const TextQuestion& question,
                          std::function<void(QString text)> answer) = 0;
