@@ -19,7 +19,7 @@ struct Prompt {
 
     Kind kind = Kind::Password;
     QString host{};
-    QString text{};       ///< comes from ssh or from the server, so it is untrusted
+    Text text{};          ///< comes from ssh or from the server, so it is untrusted
     bool isRetry = false; ///< the previous answer was rejected
 };
 

@@ -6,15 +6,14 @@
 namespace quorate::platform {
 
 /// Forbidden "lease-not-permitted": the lease cannot be written in this namespace.
-[[nodiscard]] inline Error leaseNotPermitted(const QString& nameSpace, const QString& why)
+[[nodiscard]] inline Error leaseNotPermitted(const QString& nameSpace, const Text& why)
 {
-    return makeError(
-        ErrorKind::Forbidden, QStringLiteral("lease-not-permitted"),
-        Text::tr("The maintenance lease cannot be written in the namespace \"%1\": %2")
-            .arg(nameSpace, why),
-        Text::tr("Grant this user the rights to get, create and update leases there, or "
-                       "choose another namespace (the same on every console): quoratectl cluster "
-                       "lease-namespace NAME, or in the window when you reconnect"));
+    return makeError(ErrorKind::Forbidden, QStringLiteral("lease-not-permitted"),
+                     Text::tr("The maintenance lease cannot be written in the namespace \"%1\": %2")
+                         .arg(nameSpace, why),
+                     Text::tr("Grant this user permission to get, create and update leases in that "
+                              "namespace, or choose another namespace for the lease when you "
+                              "reconnect. All operators must use the same one"));
 }
 
 /// Why this user may not hold the lease; nullopt if allowed, or if the platform has no lease. No

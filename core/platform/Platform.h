@@ -30,7 +30,7 @@ struct Capabilities {
     bool lease = false;     ///< it can hold the coordinator lease on the cluster itself
     bool staging = false;   ///< packages can be put on nodes ahead of time
     /// Supported but not permitted here: act name or "lease" → reason. For disabled actions.
-    std::map<QString, QString> forbidden{};
+    std::map<QString, Text> forbidden{};
     QString leaseNamespace{}; ///< where the lease is kept; empty if there is no choice
     /// The cluster's own identifier, independent of how it is reached: on Kubernetes, the UID of
     /// the kube-system namespace. Empty if there is none or we may not read it.
@@ -166,7 +166,7 @@ protected:
     [[nodiscard]] static Result<void*> notOffered()
     {
         return fail(ErrorKind::Validation, QStringLiteral("not-offered"),
-                    Text::tr("This kind of cluster does not offer that"));
+                    Text::tr("This cluster type does not support this feature"));
     }
 };
 

@@ -40,8 +40,8 @@ struct ReachRequest {
 struct Option {
     const char* name = "";  ///< "--etcd-key"
     const char* value = ""; ///< the argument's name in the help; empty: a switch
-    const char* help = "";
-    const char* label = "";    ///< label of its file field in the GUI; empty: no field
+    Text help{};
+    Text label{};              ///< label of its file field in the GUI; empty: no field
     bool namesCluster = false; ///< can replace a cluster file
 };
 using Given = QHash<QString, QStringList>; ///< options with their values, as on a command line
@@ -57,10 +57,10 @@ struct Entry {
 
 /// Access data is untrusted, so the user must approve anything it runs or reads on this computer.
 struct Question {
-    QString title{};   ///< "To sign in, this kubeconfig runs a program. Is it the right one?"
+    Text title{};      ///< "This kubeconfig runs a program to sign in. Do you trust it?"
     QString subject{}; ///< the program with its arguments, or files, one per line
-    QString hint{};
-    QString yes{};    ///< "Let it run"
+    Text hint{};
+    Text yes{};       ///< "Run program"
     Given approval{}; ///< options to pass to `open` after approval
     Error refusal{};  ///< for the command line; names the option that approves
 };
@@ -72,15 +72,15 @@ struct Opening {
     QString user{};
     std::shared_ptr<Secret> password{}; ///< the access data, sealed for the keychain
     std::shared_ptr<Secret> etcd{};     ///< as in PlatformRequest
-    QStringList warnings{};             ///< full sentences, shown to the user
+    TextList warnings{};                ///< full sentences, shown to the user
 };
 
 /// GUI text for a file of access data.
 struct AccessTexts {
-    const char* source = "";   ///< "A kubeconfig opens a Kubernetes cluster, for reading first."
-    const char* which = "";    ///< "Which context of the kubeconfig?"
-    const char* more = "";     ///< "Etcd (optional)": heading above the labelled options
-    const char* moreHint = ""; ///< below them
+    Text source{};   ///< says what such a file opens
+    Text which{};    ///< asks which of its entries to use
+    Text more{};     ///< "etcd (optional)": heading above the labelled options
+    Text moreHint{}; ///< below them
 };
 
 /// A platform's entry points for the rest of the program. Facts common to all its clusters are in
@@ -114,8 +114,8 @@ struct Registration {
 /// What the program provides to platforms.
 struct Surroundings {
     std::shared_ptr<const Clock> clock{};
-    QObject* root = nullptr;                               ///< parent of their objects
-    std::function<void(const QString& what)> sayWaiting{}; ///< reports a wait on something external
+    QObject* root = nullptr;                            ///< parent of their objects
+    std::function<void(const Text& what)> sayWaiting{}; ///< reports a wait on something external
     Prompter prompter{};
 };
 std::vector<Registration> registrations(const Surroundings& around);

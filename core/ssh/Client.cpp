@@ -52,7 +52,7 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
         end(-1, makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
                           Text::tr("%1 did not respond within %2")
                               .arg(m_login.host, toDurationText(m_timer.intervalAsDuration())),
-                          Text::tr("Check the host and the route to it")));
+                          Text::tr("Check the host and the network connection to it")));
     });
     connect(&m_process, &QProcess::readyReadStandardOutput, this, &Client::read);
     connect(&m_process, &QProcess::readyReadStandardError, this, [this] {
@@ -62,13 +62,13 @@ Client::Client(Login login, Prompts& prompts, QObject* parent)
     const auto onError = [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart) {
             end(-1, makeError(ErrorKind::Validation, QStringLiteral("no-ssh"),
-                              Text::tr("The program ssh cannot be started"),
+                              Text::tr("Quorate cannot start the ssh program"),
                               Text::tr("Install the OpenSSH client")));
         }
     };
     connect(&m_process, &QProcess::errorOccurred, this, onError, Qt::QueuedConnection);
-    m_process.setProcessEnvironment(
-        prompts.attach(this, [this](const Prompt& prompt) { return ask(prompt, {prompt.text}); }));
+    m_process.setProcessEnvironment(prompts.attach(
+        this, [this](const Prompt& prompt) { return ask(prompt, {prompt.text.english()}); }));
     os::giveOwnSession(m_process);
 }
 
@@ -145,7 +145,7 @@ void Client::handshake()
             continue;
         }
         const QString key = QLatin1String("sudo\n") + m_login.cluster;
-        const Prompt prompt{.text = Text::tr("Password for sudo on %1:").arg(m_login.host)};
+        const Prompt prompt{.text = Text::tr("sudo password for %1:").arg(m_login.host)};
         deliver(ask(prompt, {key + m_login.host, key}), this,
                 [this](const Result<SecretPtr>& password) {
                     // A second line would reach the root shell.

@@ -20,7 +20,7 @@ struct Login {
     /// A new connection may be impossible, so this one survives slow commands and a silent network.
     bool isHeld = false;
     int fallbackPort = -1; ///< of a second server, for when `port` cannot be reached
-    QString advice{};      ///< what to do if neither can
+    Text advice{};         ///< what to do if neither can
 
     /// Options and destination for the ssh program.
     [[nodiscard]] QStringList arguments() const;

@@ -28,7 +28,7 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
     if (wasConnected) {
         return makeError(ErrorKind::Transport, QStringLiteral("ssh-lost"),
                          Text::tr("The SSH connection to %1 was lost").arg(host),
-                         Text::tr("Check the host and the route to it"));
+                         Text::tr("Check the host and the network connection to it"));
     }
     if (has(R"(IDENTIFICATION\sHAS\sCHANGED|REVOKED\sHOST\sKEY)")) {
         const QString key =
@@ -37,42 +37,42 @@ Error diagnose(const QString& host, const QString& messages, bool wasConnected)
             QRegularExpression(QStringLiteral("Offending\\s\\S+\\skey\\sin\\s([^\\r\\n]+)"))
                 .match(messages)
                 .captured(1);
-        return makeError(
-            ErrorKind::Tls, QStringLiteral("host-key-changed"),
-            Text::tr("The host key of %1 has changed; it is now %2").arg(host, key),
-            Text::tr("Compare it with the key on the host's own console. Only if they match, "
-                           "remove the old entry (%1)")
-                .arg(visibleText(place)));
+        return makeError(ErrorKind::Tls, QStringLiteral("host-key-changed"),
+                         Text::tr("The host key of %1 has changed to %2").arg(host, key),
+                         Text::tr("Compare it with the key shown on the host's console. Remove the "
+                                  "old entry (%1) only if they match")
+                             .arg(visibleText(place)));
     }
     if (has(R"(Host\skey\sverification\sfailed)")) {
         return makeError(ErrorKind::Tls, QStringLiteral("host-key-unknown"),
                          Text::tr("The host key of %1 is not trusted").arg(host),
-                         Text::tr("Verify its fingerprint, and add it to your known hosts"));
+                         Text::tr("Verify its fingerprint and add it to your known_hosts file"));
     }
     if (has(R"(Permission\sdenied\s\(|Too\smany\sauthentication\sfailures)")) {
         return makeError(
             ErrorKind::Unauthorized, QStringLiteral("ssh-denied"),
             Text::tr("%1 denied the SSH login: %2").arg(host, last),
-            Text::tr("Check the user name and the key; logging in with ssh must work"));
+            Text::tr("Check the user name and key, and make sure that you can log in with ssh"));
     }
     if (has(R"(Could\snot\sresolve\shostname)")) {
         return makeError(
             ErrorKind::Transport, QStringLiteral("ssh-unknown-host"),
             Text::tr("Cannot connect to %1: %2").arg(host, last),
-            Text::tr("Check the host name and the route; logging in with ssh must work"));
+            Text::tr(
+                "Check the host name and the network, and make sure that you can log in with ssh"));
     }
     if (has(R"(configuration\soptions|Can't\sopen\suser\sconfig|Bad\sowner\sor\spermissions)")) {
         return makeError(
             ErrorKind::Validation, QStringLiteral("ssh-config"),
-            Text::tr("ssh cannot use its configuration: %1").arg(lastLines(messages, 2)),
-            Text::tr("Correct that file"));
+            Text::tr("The SSH configuration cannot be used: %1").arg(lastLines(messages, 2)),
+            Text::tr("Correct the configuration file"));
     }
     return makeError(
         ErrorKind::Transport, QStringLiteral("ssh-unreachable"),
-        last.isEmpty()
-            ? Text::tr("%1 closed the connection without starting a shell").arg(host)
-            : Text::tr("Cannot connect to %1: %2").arg(host, last),
-        Text::tr("Check the host name and the route; logging in with ssh must work"));
+        last.isEmpty() ? Text::tr("%1 closed the connection without starting a shell").arg(host)
+                       : Text::tr("Cannot connect to %1: %2").arg(host, last),
+        Text::tr(
+            "Check the host name and the network, and make sure that you can log in with ssh"));
 }
 
 Error diagnoseSudo(const QString& host, const QString& messages)
@@ -81,7 +81,7 @@ Error diagnoseSudo(const QString& host, const QString& messages)
         ErrorKind::Unauthorized, QStringLiteral("sudo-denied"),
         Text::tr("sudo failed on %1: %2").arg(host, lastLines(messages)),
         messages.contains(QLatin1String("tty"))
-            ? Text::tr("Turn off requiretty for this user in sudoers, or log in as root")
+            ? Text::tr("Disable requiretty for this user in sudoers, or log in as root")
             : Text::tr("Allow this user to run sh with sudo, or log in as root"));
 }
 

@@ -49,7 +49,7 @@ void Shell::giveUpWaiting()
         makeError(ErrorKind::Timeout, QStringLiteral("no-answer"),
                   Text::tr("%1 did not respond within %2")
                       .arg(m_login.host, toDurationText(m_patience.intervalAsDuration())),
-                  Text::tr("Check the host and the route to it"));
+                  Text::tr("Check the host and the network connection to it"));
     m_stall = error;
     const std::deque<Request> overdue = m_queue;
     m_queue.resize(1);
@@ -105,7 +105,7 @@ void Shell::receive(const QByteArray& bytes)
     m_received += bytes;
     if (m_received.size() > kOutputBytesMax) {
         lose(makeError(ErrorKind::Protocol, QStringLiteral("output-too-long"),
-                       Text::tr("A command on %1 printed too much").arg(m_login.host),
+                       Text::tr("A command on %1 produced too much output").arg(m_login.host),
                        Text::tr("Limit its output in the system definition")));
         return;
     }

@@ -160,8 +160,8 @@ private:
     [[nodiscard]] Result<QString> keep()
     {
         if (m_sha256 != QString::fromLatin1(m_hash.result().toHex())) {
-            const QString why = m_sha256.isEmpty() ? lastLines(QString::fromUtf8(m_text))
-                                                   : Text::tr("its SHA-256 is different");
+            const Text why = m_sha256.isEmpty() ? lastLines(QString::fromUtf8(m_text))
+                                                : Text::tr("the SHA-256 checksum does not match");
             return fail(ErrorKind::Server, QStringLiteral("download-failed"),
                         Text::tr("The download failed: %1").arg(why),
                         Text::tr("Check the file on the host, then try again"));

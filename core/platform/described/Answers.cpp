@@ -21,7 +21,7 @@ Answer answerOf(const QByteArray& section, const QByteArray& marker)
 {
     const qsizetype end = section.lastIndexOf('\n' + marker + '=');
     if (end < 0) {
-        return {.error = Text::tr("The output is longer than 1 MiB")};
+        return {.error = Text::tr("The output exceeds 1 MiB")};
     }
     const int status = section.mid(end + marker.size() + 2).toInt();
     return {.ok = status == 0, .status = status, .text = section.left(end)};
@@ -55,12 +55,11 @@ void readStaged(const QByteArray& lines, HostFacts& facts)
     }
 }
 
-Error badOutput(const QString& why)
+Error badOutput(const Text& why)
 {
-    return makeError(
-        ErrorKind::Protocol, QStringLiteral("bad-observation"),
-        Text::tr("The output of the jq program is not valid: %1").arg(why),
-        Text::tr("Test the definition against this host to see the raw answers"));
+    return makeError(ErrorKind::Protocol, QStringLiteral("bad-observation"),
+                     Text::tr("The output of the jq program is not valid: %1").arg(why),
+                     Text::tr("Test the definition against this host to see the raw responses"));
 }
 
 /// Removes nulls, and turns numeric ids into text.
@@ -75,7 +74,7 @@ Result<void> normalise(QJsonObject& output)
               .split(u',');
     for (const QString& key : output.keys()) {
         if (!known.contains(key)) {
-            return fail(badOutput(Text::tr("\"%1\" is not a field; the fields are %2")
+            return fail(badOutput(Text::tr("\"%1\" is not a known field. The fields are %2")
                                       .arg(sentence(key), known.join(QStringLiteral(", ")))));
         }
         if (output.value(key).isNull()) {
@@ -113,7 +112,7 @@ void readFacts(JsonReader& in, NodeSelf& self)
     const QJsonObject facts = in.optionalObject("facts").value_or(QJsonObject());
     for (auto it = facts.begin(); it != facts.end(); ++it) {
         if (it->isArray() || it->isObject() || facts.size() > kListMax) {
-            in.reject("facts", Text::tr("at most %1 flags, numbers or texts").arg(kListMax));
+            in.reject("facts", Text::tr("at most %1 booleans, numbers or strings").arg(kListMax));
         } else if (!it->isNull()) {
             self.facts[sentence(it.key())] = sentence(it->toVariant().toString());
         }
@@ -161,7 +160,7 @@ QJsonObject Answer::toJson() const
     return {{QStringLiteral("ok"), ok},
             {QStringLiteral("status"), status ? QJsonValue(*status) : QJsonValue()},
             {QStringLiteral("text"), QString::fromUtf8(text)},
-            {QStringLiteral("error"), error},
+            {QStringLiteral("error"), error.english()},
             {QStringLiteral("json"), systems::losslessJson(text)}};
 }
 
@@ -189,7 +188,8 @@ PollOutput parsePoll(const QByteArray& output, const QByteArray& marker)
         } else if (name == QLatin1String(".staged")) {
             readStaged(body, poll.facts);
         } else if (name.endsWith(QLatin1String(".error"))) {
-            poll.answers[name.section(u'.', 0, 0)].error += QString::fromUtf8(body);
+            Text& error = poll.answers[name.section(u'.', 0, 0)].error;
+            error = Text::join({error, QString::fromUtf8(body)}, "");
         } else {
             poll.answers[name] = answerOf(body, marker);
         }
@@ -230,9 +230,7 @@ Result<Observation> observationFrom(QJsonObject output, const HostFacts& facts, 
     observation.cluster.voters = in.optionalInteger("voters");
     if (const qint64 voters = observation.cluster.voters.value_or(1);
         voters < 1 || voters > ClusterFile::kNodesMax) {
-        in.reject(
-            "voters",
-            Text::tr("1 to %1, or null if it is not known").arg(ClusterFile::kNodesMax));
+        in.reject("voters", Text::tr("1 to %1, or null if unknown").arg(ClusterFile::kNodesMax));
     }
     if (in.error()) {
         return fail(badOutput(in.error()->message));

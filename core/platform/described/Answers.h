@@ -13,11 +13,11 @@ struct Answer {
     bool ok = false;
     std::optional<int> status{}; ///< exit status or HTTP status; nullopt: no response
     QByteArray text{};
-    QString error{};
+    Text error{};
     // Only of requests.
-    QString failure{};                ///< which one has failed, and how
+    Text failure{};                   ///< which one has failed, and how
     std::optional<QString> printed{}; ///< replaces `text` as an action's output
-    QString saved{};                  ///< describes the downloads
+    Text saved{};                     ///< describes the downloads
 
     /// As the jq program receives it.
     [[nodiscard]] QJsonObject toJson() const;

@@ -208,7 +208,7 @@ private:
             return fail(
                 ErrorKind::Validation, QStringLiteral("not-offered"),
                 Text::tr("The system definition has no action \"%1\"").arg(actName(act)),
-                Text::tr("Add it to the definition, or do it on the node"));
+                Text::tr("Add the action to the definition, or perform it manually on the node"));
         }
         const QJsonObject fields = toJson(act);
         Variables variables = m_hosts.variables(node);

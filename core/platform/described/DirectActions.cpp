@@ -16,7 +16,7 @@ constexpr Millis kCheckPause = Seconds(1);
 QString printed(const Answer& answer)
 {
     return answer.printed
-        .value_or(QString::fromUtf8(answer.text.right(kOutputKeptBytes)) + answer.error)
+        .value_or(QString::fromUtf8(answer.text.right(kOutputKeptBytes)) + answer.error.english())
         .right(kOutputKeptBytes);
 }
 
@@ -24,7 +24,7 @@ OperationStatus unanswered(const Error& error, const QString& output)
 {
     return failedAction(
         "job-lost",
-        Text::tr("There was no response, and no check proves that it was done: %1")
+        Text::tr("There was no response, and no check confirms that the action completed: %1")
             .arg(error.message),
         output);
 }
@@ -63,9 +63,9 @@ void DirectActions::onResponse(Work work, const Result<Answer>& answer)
 {
     OperationStatus& status = m_statuses[work.key];
     status.output = answer ? printed(*answer) : QString();
-    status.message = answer ? answer->saved : QString();
+    status.message = answer ? answer->saved : Text();
     if (answer && !answer->ok) {
-        const QString exited =
+        const Text exited =
             Text::tr("The command exited with status %1").arg(answer->status.value_or(0));
         status = failedAction("command-failed",
                               answer->failure.isEmpty() ? exited : answer->failure, status.output);
@@ -94,10 +94,10 @@ void DirectActions::check(const Work& work)
                 } else if (m_hosts.now() < work.checkUntil) {
                     QTimer::singleShot(kCheckPause, &m_hosts, [this, work] { check(work); });
                 } else {
-                    const QString output = (status.output + u'\n'
-                                            + (answer ? printed(*answer) + u'\n' + answer->failure
-                                                      : answer.error().message))
-                                               .right(kOutputKeptBytes);
+                    const Text why = answer ? Text::join({printed(*answer), answer->failure}, "\n")
+                                            : answer.error().message;
+                    const QString output =
+                        (status.output + u'\n' + why.english()).right(kOutputKeptBytes);
                     status = work.silence ? unanswered(*work.silence, output)
                                           : failedCheck(work.command, output);
                 }
@@ -108,7 +108,7 @@ Result<OperationStatus> DirectActions::status(const QString& key) const
 {
     if (!m_statuses.contains(key)) {
         return fail(ErrorKind::NotFound, QStringLiteral("no-job"),
-                    Text::tr("The node has no such job"));
+                    Text::tr("The node has no record of this job"));
     }
     return m_statuses.at(key);
 }
@@ -126,10 +126,11 @@ Async<ProbeOutcome> DirectActions::probe(const NodeId& node, const act::Command&
         m_statuses[key] =
             isProven
                 ? OperationStatus{.state = OperationStatus::State::Succeeded,
-                                  .message = Text::tr("its check passes")}
+                                  .message = Text::tr("Confirmed by the action's check")}
                 : failedAction(
                     "job-lost",
-                    Text::tr("Quorate was interrupted, and no check proves that it was done"),
+                    Text::tr(
+                        "Quorate was interrupted, and no check confirms that the action completed"),
                     {});
         return outcomeOf(m_statuses[key]);
     };

@@ -42,9 +42,10 @@ void receivePart(const HeldDownload& work)
             } else if (work.file->sha256() == work.sha256) {
                 work.out.resolve(work.file->commit().map([&work] { return work.sha256; }));
             } else {
-                work.out.resolve(fail(ErrorKind::Protocol, QStringLiteral("download-failed"),
-                                      Text::tr("The SHA-256 of %1 differs after the download")
-                                          .arg(work.file->path())));
+                work.out.resolve(
+                    fail(ErrorKind::Protocol, QStringLiteral("download-failed"),
+                         Text::tr("The SHA-256 checksum of the downloaded file %1 does not match")
+                             .arg(work.file->path())));
             }
         });
 }

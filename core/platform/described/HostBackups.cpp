@@ -23,7 +23,7 @@ Result<QByteArray> backupPath(const QString& id)
 {
     if (id.startsWith(u'.') || id.isEmpty() || id != plainName(id)) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-backup-id"),
-                    Text::tr("\"%1\" is not the name of a backup").arg(id));
+                    Text::tr("\"%1\" is not a valid backup name").arg(id));
     }
     return shellQuote(QLatin1String("backups/") + id);
 }
@@ -167,7 +167,7 @@ Async<bool> HostBackups::removeBackup(NodeId node, QString id, IdempotencyKey, s
                    [node, id](const ssh::Output& output) -> Result<bool> {
                        if (output.status != 0) {
                            return fail(ErrorKind::Server, QStringLiteral("backup-not-removed"),
-                                       Text::tr("%1 cannot be removed from %2: %3")
+                                       Text::tr("Cannot delete %1 from %2: %3")
                                            .arg(id, node.value,
                                                 ssh::lastLines(QString::fromUtf8(output.text))));
                        }

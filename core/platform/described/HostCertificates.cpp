@@ -11,8 +11,8 @@ namespace quorate::platform::described {
 Error HostCertificates::notReplaceable()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("not-offered"),
-                     Text::tr("Quorate cannot replace the certificates of hosts over SSH"),
-                     Text::tr("Replace them on the nodes"));
+                     Text::tr("Quorate cannot replace certificates on this system"),
+                     Text::tr("Replace them manually on the nodes"));
 }
 
 std::vector<CertificateSite> HostCertificates::sitesOf(const ClusterFileNode& node,
@@ -34,8 +34,8 @@ std::vector<CertificateSite> HostCertificates::sitesOf(const ClusterFileNode& no
             continue; // an empty setting turns an endpoint off
         }
         endpoint->host.replace(placeholder, address);
-        const QString role = Text::tr("%1, port %2")
-                                 .arg(m_hosts.definition()->title, QString::number(endpoint->port));
+        const Text role = Text::tr("%1, port %2")
+                              .arg(m_hosts.definition()->title, QString::number(endpoint->port));
         sites.push_back({.place = {.role = role, .isPublic = false}, .endpoint = *endpoint});
     }
     return sites;
@@ -89,31 +89,34 @@ Async<std::vector<CertificatePair>> HostCertificates::certificatePairs(std::stop
                 site.place.isShared = true;
                 // We do not know whether users connect by the nodes' own names.
                 pair.names.push_back({.name = host,
-                                      .who = Text::tr("users who open %1 directly").arg(host),
+                                      .who = Text::tr("users who connect to %1 directly").arg(host),
                                       .isRequired = false});
             }
             Variables variables = m_hosts.variables(m_hosts.file().nodes.front().id);
             variables[QStringLiteral("address")] =
                 served.empty() ? QString() : served.front().endpoint.host;
-            for (const QString& step : definition->certificateSteps) {
-                pair.steps.append(filled(step, variables));
+            for (Text step : definition->certificateSteps) {
+                for (const auto& [name, value] : variables) {
+                    step = step.with(name, value);
+                }
+                pair.steps.append(step);
             }
             return Pairs{pair};
         });
 }
 
-Async<QStringList> HostCertificates::rehearseExchange(CertificateExchange, std::stop_token)
+Async<TextList> HostCertificates::rehearseExchange(CertificateExchange, std::stop_token)
 {
     if (m_hosts.definition()->replaceCertificate.isEmpty()) {
-        return ready<QStringList>(fail(notReplaceable()));
+        return ready<TextList>(fail(notReplaceable()));
     }
-    return ready<QStringList>(QStringList{
+    return ready<TextList>(TextList{
         Text::tr(
-            "The certificate is sent to one node after another. The nodes offer no dry run"),
+            "The certificate is sent to one node at a time. The nodes do not support a dry run"),
+        Text::tr("The current key cannot be read from the nodes. Keep your own copy in case you "
+                 "need to roll back"),
         Text::tr(
-            "The current key cannot be read from the nodes, so keep your own copy to roll back"),
-        Text::tr("If the current certificate is pinned, connect again afterwards to accept "
-                       "the new one")});
+            "If the current certificate is pinned, reconnect afterwards to accept the new one")});
 }
 
 Async<bool> HostCertificates::replaceOn(const NodeId& node, const CertificateExchange& exchange,

@@ -23,8 +23,8 @@ public:
     {
         return ready<std::shared_ptr<const Secret>>(nullptr);
     }
-    [[nodiscard]] Async<QStringList> rehearseExchange(CertificateExchange exchange,
-                                                      std::stop_token stop) override;
+    [[nodiscard]] Async<TextList> rehearseExchange(CertificateExchange exchange,
+                                                   std::stop_token stop) override;
     [[nodiscard]] Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
                                        std::stop_token stop) override;
 

@@ -10,12 +10,11 @@ namespace {
 
 Error heldBy(const Lease& lease, TimePoint now)
 {
-    return makeError(
-        ErrorKind::Conflict, QStringLiteral("lease-held"),
-        Text::tr("%1 has held the maintenance lease for %2 (%3)")
-            .arg(lease.owner, toDurationText(now - lease.acquiredAt), lease.note),
-        Text::tr("Wait until it is released. Unless it is renewed, it expires in %1")
-            .arg(toDurationText(lease.expiresAt - now)));
+    return makeError(ErrorKind::Conflict, QStringLiteral("lease-held"),
+                     Text::tr("%1 has held the maintenance lease for %2 (%3)")
+                         .arg(lease.owner, toDurationText(now - lease.acquiredAt), lease.note),
+                     Text::tr("Wait until it is released. It expires in %1 unless it is renewed")
+                         .arg(toDurationText(lease.expiresAt - now)));
 }
 
 } // namespace
@@ -45,7 +44,7 @@ std::optional<Error> HostLeases::refusalIn(const QByteArray& output) const
     if (output.startsWith("expired")) {
         return makeError(
             ErrorKind::Conflict, QStringLiteral("lease-expired"),
-            Text::tr("The maintenance lease had expired on the node, so nothing was started"),
+            Text::tr("The maintenance lease expired on the node, so nothing was started"),
             Text::tr("Try again"));
     }
     const auto lease = leaseIn(output);
@@ -77,9 +76,9 @@ Async<std::optional<Lease>> HostLeases::onEveryNode(const QByteArray& script)
                     ? results.front().error()
                     : makeError(
                         ErrorKind::Storage, QStringLiteral("lease-unwritable"),
-                        Text::tr("No node can store the maintenance lease: %1")
+                        Text::tr("The maintenance lease cannot be saved on any node: %1")
                             .arg(ssh::lastLines(QString::fromUtf8(results.front()->text))),
-                        Text::tr("Check the free space and the permissions on the nodes")));
+                        Text::tr("Check the free disk space and the permissions on the nodes")));
         });
 }
 

@@ -36,9 +36,9 @@ Result<std::vector<T>> itemsOf(const QJsonObject& list, Read read)
         in.absorb(item);
     }
     if (in.error()) {
-        return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
-                    Text::tr("The output of the jq program is not valid: %1")
-                        .arg(in.error()->message));
+        return fail(
+            ErrorKind::Protocol, QStringLiteral("bad-list"),
+            Text::tr("The output of the jq program is not valid: %1").arg(in.error()->message));
     }
     return items;
 }
@@ -89,7 +89,7 @@ Async<QJsonObject> HostLists::ask(const NodeId& node, const systems::Query& quer
         [](const QJsonValue& items) -> Result<QJsonObject> {
             if (!items.isArray()) {
                 return fail(ErrorKind::Protocol, QStringLiteral("bad-list"),
-                            Text::tr("The jq program did not produce a list"));
+                            Text::tr("The jq program did not return a list"));
             }
             return QJsonObject{{QStringLiteral("items"), items}};
         });
@@ -128,7 +128,7 @@ Async<product::LicenceList> HostLists::licences()
                 } else if (all.problems.size() + 1 == std::ssize(lists)) {
                     return fail(read.error());
                 } else {
-                    all.problems.append(Text::tr("The licences of %1 cannot be read: %2")
+                    all.problems.append(Text::tr("Cannot read the licences on %1: %2")
                                             .arg(node, read.error().message));
                 }
             }
@@ -171,9 +171,10 @@ Async<UsageNews> HostLists::newsSince(QString cursor, std::stop_token stop)
                 if (session.since > now + kClockSkewMax) {
                     return fail(
                         ErrorKind::Validation, QStringLiteral("session-in-future"),
-                        Text::tr("A session starts in the future, so no usage was recorded"),
-                        Text::tr("Check the appliance's clock, or connect the cluster again "
-                                       "with the right time zone"));
+                        Text::tr(
+                            "A session has a start time in the future, so no usage was recorded"),
+                        Text::tr("Check the appliance's clock, or reconnect the cluster with the "
+                                 "correct time zone"));
                 }
                 metering::Session row{.start = session.since.time_since_epoch().count(),
                                       .end = metering::kNever};

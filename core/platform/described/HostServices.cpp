@@ -116,8 +116,8 @@ Error HostServices::noRedeploy()
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("not-offered"),
-        Text::tr("Services on hosts over SSH are restarted by a procedure, not redeployed"),
-        Text::tr("Run the system's rolling restart"));
+        Text::tr("Services on this system cannot be redeployed. They are restarted by a procedure"),
+        Text::tr("Run the system's rolling restart procedure"));
 }
 
 Async<Inventory> HostServices::inventory(std::stop_token)
@@ -147,19 +147,19 @@ Async<LogLines> HostServices::readLog(const NodeId& node, const QString& service
     variables[QStringLiteral("seconds")] =
         QString::number(std::chrono::ceil<Seconds>(last).count());
     const QString& command = m_hosts.definition()->logs;
-    return andThen(
-        m_hosts.execute(node, {m_hosts.hasShell() ? boundedLog(command) : command}, variables,
-                        kRequestTimeout, stop),
-        [node, now = m_hosts.now()](const Answer& answer) -> Result<LogLines> {
-            if (!answer.ok) {
-                return fail(ErrorKind::Server, QStringLiteral("logs-failed"),
-                            Text::tr("The log cannot be read on %1: %2")
-                                .arg(node.value,
-                                     ssh::lastLines(QString::fromUtf8(answer.text) + answer.error)),
-                            Text::tr("Check the logs command of the system definition"));
-            }
-            return logLinesFrom(answer.text, node.value, now);
-        });
+    return andThen(m_hosts.execute(node, {m_hosts.hasShell() ? boundedLog(command) : command},
+                                   variables, kRequestTimeout, stop),
+                   [node, now = m_hosts.now()](const Answer& answer) -> Result<LogLines> {
+                       if (!answer.ok) {
+                           return fail(
+                               ErrorKind::Server, QStringLiteral("logs-failed"),
+                               Text::tr("Cannot read the log on %1: %2")
+                                   .arg(node.value, ssh::lastLines(QString::fromUtf8(answer.text)
+                                                                   + answer.error.english())),
+                               Text::tr("Check the logs command in the system definition"));
+                       }
+                       return logLinesFrom(answer.text, node.value, now);
+                   });
 }
 
 Async<LogLines> HostServices::nodeLog(NodeId node, Millis last, std::stop_token stop)

@@ -39,7 +39,7 @@ public:
     {
         return ready<product::PropertySet>(
             fail(ErrorKind::Validation, QStringLiteral("not-offered"),
-                 Text::tr("The services of this cluster have no properties")));
+                 Text::tr("Services in this cluster have no properties")));
     }
     [[nodiscard]] Async<OperationStatus> redeploy(product::ServiceId, std::optional<NodeId>,
                                                   IdempotencyKey, std::stop_token) override

@@ -100,8 +100,8 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
     const auto found = std::ranges::find(file().nodes, node, &ClusterFileNode::id);
     if (found == file().nodes.end()) {
         return fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
-                    Text::tr("This cluster has no node \"%1\"").arg(node.value),
-                    Text::tr("List the nodes to see their names"));
+                    Text::tr("This cluster has no node named \"%1\"").arg(node.value),
+                    Text::tr("Check the name against the node list"));
     }
     // QUrl makes a host name lower case, but the aliases of an SSH configuration are
     // case-sensitive.
@@ -117,7 +117,7 @@ Result<ssh::Login> Hosts::login(const NodeId& node) const
                       .cluster = file().sshConfig + file().nodes.front().address.toString(),
                       .isHeld = m_definition->hold.has_value(),
                       .fallbackPort = portOf(hold.fallbackPort, m_variables),
-                      .advice = hold.advice.trimmed()};
+                      .advice = hold.advice};
 }
 
 Result<ssh::Transfer> Hosts::transfer(const NodeId& node, std::stop_token stop)
@@ -191,13 +191,12 @@ Async<Answer> Hosts::runOverFallback(const NodeId& node, const act::Command& gat
     constexpr int kSshPort = 22;
     if (second->fallbackPort < 0
         || second->fallbackPort == (second->port > 0 ? second->port : kSshPort)) {
-        return ready<Answer>(
-            fail(ErrorKind::Validation, QStringLiteral("no-fallback-port"),
-                 Text::tr("No second SSH port is set for %1").arg(node.value),
-                 Text::tr("Connect the cluster again with that setting")));
+        return ready<Answer>(fail(ErrorKind::Validation, QStringLiteral("no-fallback-port"),
+                                  Text::tr("No fallback SSH port is set for %1").arg(node.value),
+                                  Text::tr("Reconnect the cluster and set the fallback port")));
     }
     second->port = std::exchange(second->fallbackPort, -1);
-    second->advice.clear();
+    second->advice = {};
     auto* shell =
         new ssh::Shell(*second, nodeScript(), m_connections.prompts(), m_connections.clock(), this);
     return then<Answer>(withLog(node, {gate.check.text},

@@ -37,26 +37,25 @@ Error startError(const NodeId& node, const QString& said)
 {
     if (said.startsWith(QLatin1String("busy "))) {
         return makeError(ErrorKind::Conflict, QStringLiteral("busy"),
-                         Text::tr("Another job is still running on %1, in %2")
+                         Text::tr("Another job is still running on %1 (%2)")
                              .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
-                         Text::tr("Wait until it has ended, then try again"));
+                         Text::tr("Wait until it has finished, then try again"));
     }
     if (said.startsWith(QLatin1String("full "))) {
-        return makeError(
-            ErrorKind::Storage, QStringLiteral("job-unwritable"),
-            Text::tr("Nothing was started, because the disk that holds %2 on %1 is full")
-                .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
-            Text::tr("Free some space on the node, then try again"));
+        return makeError(ErrorKind::Storage, QStringLiteral("job-unwritable"),
+                         Text::tr("The disk containing %2 on %1 is full, so nothing was started")
+                             .arg(node.value, ssh::lastLines(said.section(u' ', 1))),
+                         Text::tr("Free up disk space on the node, then try again"));
     }
     if (said.startsWith(QLatin1String("unwritable "))) {
         return makeError(ErrorKind::Storage, QStringLiteral("job-unwritable"),
-                         Text::tr("Nothing was started, because the job cannot be recorded "
-                                        "on %1; its disk may be full: %2")
+                         Text::tr("The job cannot be recorded on %1, so nothing was started. The "
+                                  "disk may be full: %2")
                              .arg(node.value, ssh::lastLines(said.section(u' ', 1), 3)),
-                         Text::tr("Free some space on the node, then try again"));
+                         Text::tr("Free up disk space on the node, then try again"));
     }
     return makeError(ErrorKind::Server, QStringLiteral("job-not-started"),
-                     Text::tr("The job was not seen to start on %1: %2")
+                     Text::tr("Quorate cannot confirm that the job started on %1: %2")
                          .arg(node.value, ssh::lastLines(said)));
 }
 
@@ -68,7 +67,7 @@ QString plainName(QString text)
     return text.replace(other, QStringLiteral("-"));
 }
 
-OperationStatus failedAction(const char* code, const QString& message, const QString& output)
+OperationStatus failedAction(const char* code, const Text& message, const QString& output)
 {
     // Package managers end with a summary, long after the line that names the cause.
     static const QRegularExpression causeLine(
@@ -80,8 +79,7 @@ OperationStatus failedAction(const char* code, const QString& message, const QSt
     if (!last.contains(cause)) {
         last.prepend(cause + QStringLiteral(" … "));
     }
-    const QString text =
-        last.isEmpty() ? message : Text::tr("%1. Its last output: %2").arg(message, last);
+    const Text text = last.isEmpty() ? message : Text::tr("%1. Last output: %2").arg(message, last);
     return {.state = State::Failed,
             .message = text,
             .error = makeError(ErrorKind::Server, QLatin1String(code), text),
@@ -90,10 +88,9 @@ OperationStatus failedAction(const char* code, const QString& message, const QSt
 
 OperationStatus failedCheck(const act::Command& command, const QString& output)
 {
-    const QString message =
-        command.run.isEmpty()
-            ? Text::tr("The check did not pass within %1")
-            : Text::tr("The action ran, but its check did not pass within %1");
+    const Text message = command.run.isEmpty()
+                             ? Text::tr("The check did not pass within %1")
+                             : Text::tr("The action ran, but its check did not pass within %1");
     return failedAction("check-failed", message.arg(toDurationText(Seconds(command.checkSeconds))),
                         output);
 }
@@ -113,11 +110,11 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
     const QString text = QString::fromUtf8(report);
     const QRegularExpressionMatch head = form.match(text);
     if (!head.hasMatch()) {
-        return report == "none\n" ? fail(ErrorKind::NotFound, QStringLiteral("no-job"),
-                                         Text::tr("The node has no such job"))
-                                  : fail(ErrorKind::Protocol, QStringLiteral("bad-job-status"),
-                                         Text::tr("The job's status cannot be read: %1")
-                                             .arg(ssh::lastLines(text)));
+        return report == "none\n"
+                   ? fail(ErrorKind::NotFound, QStringLiteral("no-job"),
+                          Text::tr("The node has no record of this job"))
+                   : fail(ErrorKind::Protocol, QStringLiteral("bad-job-status"),
+                          Text::tr("Cannot read the job status: %1").arg(ssh::lastLines(text)));
     }
     const bool hasRebooted = head.captured(1) == QLatin1String("rebooted");
     const QString result = head.captured(3);
@@ -128,9 +125,9 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
         && (hasNoResult || result == QLatin1String("0") || result.toInt() > kKilledBySignal)) {
         return hasRebooted ? OperationStatus{.state = State::Succeeded,
                                              .progress = 1,
-                                             .message = Text::tr("the host has rebooted"),
+                                             .message = Text::tr("The host has rebooted"),
                                              .output = output}
-                           : OperationStatus{.message = Text::tr("the host to reboot"),
+                           : OperationStatus{.message = Text::tr("Waiting for the host to reboot"),
                                              .output = output};
     }
     if (result == QLatin1String("0")) {
@@ -140,23 +137,22 @@ Result<OperationStatus> jobStatusFrom(const QByteArray& report, const act::Comma
         return OperationStatus{.output = output};
     }
     if (hasNoResult) {
-        return failedAction(
-            "job-lost",
-            hasRebooted ? Text::tr("The host restarted before the job had recorded a result")
-                        : Text::tr("The job was killed before it had recorded a result"),
-            output);
+        return failedAction("job-lost",
+                            hasRebooted
+                                ? Text::tr("The host restarted before the job recorded a result")
+                                : Text::tr("The job was terminated before it recorded a result"),
+                            output);
     }
     if (result == QLatin1String("package")) {
         return failedAction("package-changed",
-                            Text::tr("Nothing was run, because the package on the node is "
-                                           "damaged or missing and must be staged again"),
+                            Text::tr("The package on the node is damaged or missing, so nothing "
+                                     "was run. Stage it again"),
                             output);
     }
     return result == QLatin1String("check")
                ? failedCheck(command, output)
                : failedAction("command-failed",
-                              Text::tr("The command exited with status %1").arg(result),
-                              output);
+                              Text::tr("The command exited with status %1").arg(result), output);
 }
 
 Async<OperationId> Jobs::start(const NodeId& node, const act::Command& command, const QString& key,
@@ -221,7 +217,7 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
     }
     const std::optional<Result<QString>>& download = m_downloads.at(key);
     if (!download) {
-        return {.message = Text::tr("the download of the backup"), .output = status.output};
+        return {.message = Text::tr("Downloading the backup"), .output = status.output};
     }
     if (!*download) {
         return {.state = State::Failed,
@@ -229,7 +225,7 @@ OperationStatus Jobs::withDownload(OperationStatus status, const NodeId& node,
                 .error = download->error(),
                 .output = status.output};
     }
-    status.message = Text::tr("downloaded to %1, SHA-256 %2").arg(path, **download);
+    status.message = Text::tr("Downloaded to %1 (SHA-256 %2)").arg(path, **download);
     return status;
 }
 

@@ -11,7 +11,7 @@ inline constexpr qsizetype kOutputKeptBytes = 32LL * 1024; ///< of each action, 
 [[nodiscard]] QString plainName(QString text);
 
 /// The states of an action, for Jobs and DirectActions.
-[[nodiscard]] OperationStatus failedAction(const char* code, const QString& message,
+[[nodiscard]] OperationStatus failedAction(const char* code, const Text& message,
                                            const QString& output);
 [[nodiscard]] OperationStatus failedCheck(const act::Command& command, const QString& output);
 [[nodiscard]] ProbeOutcome outcomeOf(const OperationStatus& status);

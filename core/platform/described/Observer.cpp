@@ -8,42 +8,41 @@ namespace quorate::platform::described {
 namespace {
 
 /// Why the platform's word about a node does not make this host ready; empty if it does.
-QString whyNotReady(const Observation& seen, const HostFacts& facts)
+Text whyNotReady(const Observation& seen, const HostFacts& facts)
 {
     const NodeSelf& self = seen.self;
     if (self.state != NodeState::Ready) {
         const auto cause = std::ranges::max_element(self.conditions, {}, &Condition::severity);
-        return cause == self.conditions.end()
-                   ? Text::tr("The node's state is %1").arg(self.stateText)
-                   : cause->text;
+        return cause == self.conditions.end() ? Text::tr("The node state is %1").arg(self.stateText)
+                                              : cause->text;
     }
     // Names repeat across clusters, but boot IDs do not.
     if (!facts.bootId.isEmpty() && self.bootId != facts.bootId) {
         return Text::tr("The node has not reported to its cluster since the host booted, or "
-                              "the kubeconfig belongs to another cluster");
+                        "the kubeconfig belongs to another cluster");
     }
     if (const PeerView* view = seen.viewOf(seen.node);
         view != nullptr && view->state != PeerState::Ready) {
         return Text::tr("The cluster lists the node as %1").arg(view->stateText);
     }
-    return self.voter ? QString() : Text::tr("The node is not a voter");
+    return self.voter ? Text() : Text::tr("The node is not a voter");
 }
 
 QJsonObject outputFor(const Observation& seen, const HostFacts& facts)
 {
-    const QString reason = whyNotReady(seen, facts);
+    const Text reason = whyNotReady(seen, facts);
     QJsonArray warnings;
     QJsonArray errors;
     for (const Condition& condition : seen.self.conditions) {
         if (condition.severity == Severity::Error) {
-            errors.append(condition.text);
+            errors.append(condition.text.english());
         } else if (condition.severity == Severity::Warning && condition.text != reason) {
-            warnings.append(condition.text);
+            warnings.append(condition.text.english());
         }
     }
     const qint64 voters = std::ranges::count(seen.cluster.members, true, &PeerView::voter);
     return {{QStringLiteral("ready"), reason.isEmpty()},
-            {QStringLiteral("reason"), reason},
+            {QStringLiteral("reason"), reason.english()},
             {QStringLiteral("version"),
              seen.self.version.isNull() ? QJsonValue() : seen.self.version.toString()},
             {QStringLiteral("leader"), seen.self.leader},
@@ -67,6 +66,14 @@ QJsonObject withDetails(QJsonObject output, const Observation& seen)
 }
 
 } // namespace
+
+void Observer::restoreTexts(Observation& observation)
+{
+    const TextList& originals = m_texts[observation.node];
+    for (Condition& condition : observation.self.conditions) {
+        condition.text = originals.value(originals.indexOf(condition.text), condition.text);
+    }
+}
 
 bool Observer::isInUse() const
 {
@@ -99,13 +106,14 @@ Result<PlatformRequest> Observer::openAccess() const
             ErrorKind::Validation, QStringLiteral("kubeconfig-needed"),
             Text::tr(
                 "The setting \"kubeconfig\" must be the absolute path of a file on this computer"),
-            Text::tr("Connect the cluster again with that setting"));
+            Text::tr("Reconnect the cluster and correct this setting"));
     }
     // Only the options that name files. A setting cannot approve anything.
     Given given;
     for (const Option& option : access.options) {
         const QString name = QString::fromLatin1(option.name);
-        if (const QString value = setting(name.mid(2)); *option.label != '\0' && !value.isEmpty()) {
+        if (const QString value = setting(name.mid(2));
+            !option.label.isEmpty() && !value.isEmpty()) {
             given[name] = QStringList{value};
         }
     }
@@ -113,7 +121,7 @@ Result<PlatformRequest> Observer::openAccess() const
         .and_then([](const Opening& opening) -> Result<PlatformRequest> {
             if (opening.question) {
                 Error refusal = opening.question->refusal;
-                refusal.cure = Text::tr("Use a kubeconfig that contains its credentials");
+                refusal.cure = Text::tr("Use a kubeconfig with embedded credentials");
                 return fail(std::move(refusal));
             }
             return PlatformRequest{.file = opening.file,
@@ -169,13 +177,19 @@ Async<QJsonObject> Observer::askPlatform(const NodeId& node, const HostFacts& fa
     if (found == m_nodes.end()) {
         return ready<QJsonObject>(
             fail(ErrorKind::Validation, QStringLiteral("node-unknown"),
-                 Text::tr("The cluster of the kubeconfig has no control-plane node named %1")
+                 Text::tr("The cluster in the kubeconfig has no control-plane node named %1")
                      .arg(node.value),
-                 Text::tr("List only control-plane hosts, by their node names")));
+                 Text::tr("List only control-plane hosts, and use their node names")));
     }
     return m_hosts.then<QJsonObject>(
         m_platform->observe(found->id, {}),
-        [this, facts](const Result<Observation>& seen) -> Result<QJsonObject> {
+        [this, node, facts](const Result<Observation>& seen) -> Result<QJsonObject> {
+            TextList& texts = m_texts[node];
+            texts = {seen ? whyNotReady(*seen, facts) : seen.error().message};
+            if (seen) {
+                std::ranges::transform(seen->self.conditions, std::back_inserter(texts),
+                                       &Condition::text);
+            }
             if (seen && !m_hosts.definition()->jq.isEmpty()) {
                 return withDetails(outputFor(*seen, facts), *seen);
             }
@@ -187,7 +201,7 @@ Async<QJsonObject> Observer::askPlatform(const NodeId& node, const HostFacts& fa
             if (seen.error().kind == ErrorKind::Transport
                 || seen.error().kind == ErrorKind::Timeout) {
                 return QJsonObject{{QStringLiteral("ready"), false},
-                                   {QStringLiteral("reason"), seen.error().message}};
+                                   {QStringLiteral("reason"), seen.error().message.english()}};
             }
             return fail(seen.error());
         });

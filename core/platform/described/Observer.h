@@ -21,7 +21,9 @@ public:
     [[nodiscard]] bool isInUse() const;
     [[nodiscard]] Async<Inventory> inventory();
     /// ClusterView::proofMissing of the latest answer.
-    [[nodiscard]] const QString& proofMissing() const { return m_proofMissing; }
+    [[nodiscard]] const Text& proofMissing() const { return m_proofMissing; }
+    /// Makes the conditions that passed through JSON in English translatable again.
+    void restoreTexts(Observation& observation);
 
 private:
     [[nodiscard]] Result<PlatformRequest> openAccess() const;
@@ -33,7 +35,8 @@ private:
     std::optional<Async<bool>> m_signIn;
     std::unique_ptr<Platform> m_platform;
     std::vector<ClusterFileNode> m_nodes;
-    QString m_proofMissing;
+    Text m_proofMissing;
+    std::map<NodeId, TextList> m_texts; ///< in the latest answer about each node
 };
 
 } // namespace quorate::platform::described

@@ -10,8 +10,9 @@ namespace {
 
 Error notBase64(const QString& path)
 {
-    return makeError(ErrorKind::Validation, QStringLiteral("not-base64"),
-                     Text::tr("The download for %1 is not complete base64 text").arg(path));
+    return makeError(
+        ErrorKind::Validation, QStringLiteral("not-base64"),
+        Text::tr("The download for %1 is incomplete or is not valid base64").arg(path));
 }
 
 } // namespace
@@ -32,7 +33,7 @@ Error PartFile::unwritable() const
 {
     return makeError(ErrorKind::Storage, QStringLiteral("cannot-write"),
                      Text::tr("Cannot write %1: %2").arg(m_path, m_file.errorString()),
-                     Text::tr("Check the free space and the permissions of that folder"));
+                     Text::tr("Check the free disk space and the folder's permissions"));
 }
 
 Result<void> PartFile::append(const QByteArray& bytes)

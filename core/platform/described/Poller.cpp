@@ -128,7 +128,7 @@ Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
 {
     QJsonObject answers;
     bool hasResponded = m_hosts.keepsShell() || poll.answers.empty();
-    QString silence;
+    Text silence;
     for (const auto& [name, answer] : poll.answers) {
         answers[name] = answer.toJson();
         hasResponded = hasResponded || answer.status.has_value();
@@ -143,7 +143,7 @@ Async<QJsonObject> Poller::inputFor(const NodeId& node, const PollOutput& poll)
                        // down.
                        if (!hasResponded && !observed.contains(QLatin1String("member"))) {
                            return fail(ErrorKind::Transport, QStringLiteral("no-answer"), silence,
-                                       Text::tr("Check the host and the route to it"));
+                                       Text::tr("Check the host and the network connection to it"));
                        }
                        if (!observed.isEmpty()) {
                            answers[name] = observed;
@@ -176,6 +176,7 @@ Async<Trial> Poller::trial(NodeId node)
                     if (trial.observation) {
                         trial.observation->observedAt = at;
                         trial.observation->cluster.proofMissing = m_observer.proofMissing();
+                        m_observer.restoreTexts(*trial.observation);
                     }
                     return trial;
                 });

@@ -160,7 +160,7 @@ private:
         m_answer = page;
         m_pagesBytes += page.text.size();
         if (++m_pages > kPagesMax || m_pagesBytes > kPagesBytesMax) {
-            reject(Text::tr("The list has more than %1 pages or 16 MiB").arg(kPagesMax));
+            reject(Text::tr("The list exceeds %1 pages or 16 MiB").arg(kPagesMax));
             return;
         }
         evaluate(request().pageItems, [this, node](const QJsonValue& items) {
@@ -199,11 +199,11 @@ private:
                      if (isTrue(verdict)) {
                          keep(request().set.begin());
                      } else if (!repeats) {
-                         reject(Text::tr("The answer is not the expected one"));
+                         reject(Text::tr("The response is not as expected"));
                      } else if (m_hosts.now() < m_deadline) {
                          QTimer::singleShot(kUntilPause, this, &Sequence::attempt);
                      } else {
-                         reject(Text::tr("The expected answer did not come within %1")
+                         reject(Text::tr("The expected response did not arrive within %1")
                                     .arg(toDurationText(request().timeout)));
                      }
                  });
@@ -215,14 +215,14 @@ private:
         if (entry != request().set.end()) {
             evaluate(entry->second, [this, entry](const QJsonValue& value) {
                 if (value.isNull()) {
-                    reject(Text::tr("The answer has no value for \"%1\"").arg(entry->first));
+                    reject(Text::tr("The response has no value for \"%1\"").arg(entry->first));
                     return;
                 }
                 m_call.variables[entry->first] = textOfValue(value);
                 keep(std::next(entry));
             });
         } else if (!request().save.isEmpty() && m_files.back()->size() == 0) {
-            reject(Text::tr("The download of %1 is empty").arg(request().save));
+            reject(Text::tr("The downloaded file %1 is empty").arg(request().save));
         } else if (!request().print.isEmpty()) {
             evaluate(request().print, [this](const QJsonValue& value) {
                 m_printed.append(value.isNull() ? QString() : textOfValue(value));
@@ -234,14 +234,14 @@ private:
     }
 
     /// With no reason, the status is the reason.
-    void reject(const QString& reason)
+    void reject(const Text& reason)
     {
         const QString what =
             request().isPoll ? QStringLiteral("poll") : request().method + u' ' + request().url;
         m_answer.failure = reason.isEmpty()
                                ? Text::tr("The request %1 failed with HTTP status %2")
                                      .arg(what, QString::number(m_answer.status.value_or(0)))
-                               : QStringLiteral("%1 (%2)").arg(reason, what);
+                               : Text::layout("%1 (%2)").arg(reason, what);
         m_answer.error = m_answer.error.isEmpty() ? reason : m_answer.error;
         // A 2xx body may hold keys, so it stays out of the evidence.
         m_answer.printed = m_answer.ok ? m_printed.join(u'\n') : QString::fromUtf8(m_answer.text);
@@ -251,20 +251,20 @@ private:
 
     void succeed()
     {
-        QStringList saved;
+        TextList saved;
         for (const auto& file : m_files) {
             if (const auto named = file->commit(); !named) {
                 finish(fail(named.error()));
                 return;
             }
             saved.append(
-                Text::tr("downloaded to %1, SHA-256 %2").arg(file->path(), file->sha256()));
+                Text::tr("Downloaded to %1 (SHA-256 %2)").arg(file->path(), file->sha256()));
         }
         const bool showsBody = m_requests.size() == 1 && !m_requests.front().isRelative();
         if (!showsBody || !m_printed.isEmpty()) {
             m_answer.printed = m_printed.join(u'\n');
         }
-        m_answer.saved = saved.join(QStringLiteral("; "));
+        m_answer.saved = Text::join(saved, "; ");
         m_answer.ok = true;
         finish(m_answer);
     }

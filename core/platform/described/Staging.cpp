@@ -93,12 +93,13 @@ private:
             finish(fail(
                 ErrorKind::Conflict, QStringLiteral("package-refused"),
                 Text::tr("The package was not staged on %1: %2")
-                    .arg(m_progress.node.value, said.isEmpty() ? Text::tr(
-                                                    "it failed the check of the system definition")
-                                                               : said),
+                    .arg(m_progress.node.value,
+                         said.isEmpty()
+                             ? Text::tr("it failed the package check in the system definition")
+                             : said),
                 Text::tr(
-                    "If a dependency is missing, add its file to the package. Otherwise check the "
-                    "file and the free space on the node. Then stage the package again")));
+                    "If a dependency is missing, add its file to the package. Otherwise, check the "
+                    "file and the free disk space on the node. Then stage the package again")));
         } else if (m_index + 1 < m_package.files.size()) {
             m_bytesBefore += m_package.files[m_index++].sizeBytes;
             sendFile();
@@ -163,7 +164,7 @@ Async<std::vector<StagedPackage>> stageFiles(Hosts& hosts, const Package& packag
         return ready<Staged>(
             fail(ErrorKind::Validation, QStringLiteral("not-offered"),
                  Text::tr("Packages cannot be uploaded to the nodes of this system"),
-                 Text::tr("Copy the file to the nodes with the vendor's own tools")));
+                 Text::tr("Copy the file to the nodes with the vendor's tools")));
     }
     std::vector<Async<StagedPackage>> uploads;
     uploads.reserve(nodes.size());

@@ -75,8 +75,7 @@ Result<QString> bareCommand(const QString& command, const Variables& variables)
     if (!refused.isEmpty()) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-value"),
-            Text::tr("The value of \"%1\" cannot be sent to a host without a shell")
-                .arg(refused),
+            Text::tr("The value of \"%1\" cannot be sent to a host without a shell").arg(refused),
             Text::tr("Use only letters, digits and simple punctuation, without spaces"));
     }
     return text;
@@ -128,13 +127,13 @@ Result<net::HttpRequest> httpRequest(const systems::Request& request, const Vari
     if (!first.isValid() || first.host().isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
                     Text::tr("\"%1\" is not a valid URL").arg(shown),
-                    Text::tr("Check the cluster's settings and the system definition"));
+                    Text::tr("Check the cluster settings and the system definition"));
     }
     const int usualPort = first.scheme() == QLatin1String("https") ? 443 : 80;
     if (built.url.scheme() != first.scheme() || built.url.host() != first.host()
         || built.url.port(usualPort) != first.port(usualPort)) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-url"),
-                    Text::tr("The next page of %1 is on another server").arg(shown));
+                    Text::tr("The next page of %1 is on a different server").arg(shown));
     }
     return built;
 }

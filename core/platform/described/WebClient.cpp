@@ -37,8 +37,8 @@ Async<QUrl> WebClient::origin(const NodeId& node)
         url.setHost(address);
         if (port < 0 || !url.isValid()) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-url"),
-                        Text::tr("The HTTPS port of %1 is not a port number").arg(node.value),
-                        Text::tr("Check the cluster's settings and the system definition"));
+                        Text::tr("The HTTPS port of %1 is not a valid port number").arg(node.value),
+                        Text::tr("Check the cluster settings and the system definition"));
         }
         url.setPort(port);
         return url;
@@ -91,7 +91,7 @@ Async<ssh::SecretPtr> WebClient::secret(const systems::Setting& setting)
         out.resolve(value);
     };
     // A prompt without a host is Quorate's own.
-    const Prompt prompt{.text = QStringLiteral("%1 (%2):").arg(setting.title, setting.id)};
+    const Prompt prompt{.text = Text::layout("%1 (%2):").arg(setting.title, setting.id)};
     deliver(m_request.findSecret ? m_request.findSecret(setting.id)
                                  : ready<ssh::SecretPtr>(ssh::SecretPtr()),
             this, [this, keep, prompt](const Result<ssh::SecretPtr>& found) {
@@ -202,7 +202,7 @@ Async<WebClient::Grant> WebClient::grantFor(const NodeId& node)
     if (m_request.user.isEmpty()) {
         return ready<Grant>(fail(ErrorKind::Precondition, QStringLiteral("no-account"),
                                  Text::tr("The cluster was connected without an API account"),
-                                 Text::tr("Connect it again with one")));
+                                 Text::tr("Reconnect the cluster with an API account")));
     }
     Session& session = m_sessions[node];
     const Grant& held = session.grant;
@@ -224,7 +224,7 @@ void WebClient::signInNext()
         m_queue.pop_front();
         ++m_signingIn;
         const Prompt prompt{.host = node.value,
-                            .text = Text::tr("Password of %1:").arg(m_request.user)};
+                            .text = Text::tr("Password for %1:").arg(m_request.user)};
         auto password = m_refusal            ? ready<ssh::SecretPtr>(fail(*m_refusal))
                         : m_request.password ? ready<ssh::SecretPtr>(m_request.password)
                                              : ask(prompt);
@@ -269,9 +269,9 @@ Async<WebClient::Grant> WebClient::grantFrom(const NodeId& node, const Answer& r
     if (status == kUnauthorized || status == kForbidden) {
         return ready<Grant>(
             fail(ErrorKind::Unauthorized, QStringLiteral("sign-in-refused"),
-                 Text::tr("%1 refused the sign-in of %2").arg(node.value, m_request.user),
-                 Text::tr("Check the account, then connect again. Until then, the password "
-                                "is not sent again")));
+                 Text::tr("%1 denied the sign-in for %2").arg(node.value, m_request.user),
+                 Text::tr("Check the account, then reconnect. Quorate will not send the password "
+                          "again until you do")));
     }
     if (!response.ok) {
         return ready<Grant>(Grant{.response = response});
@@ -286,11 +286,10 @@ Async<WebClient::Grant> WebClient::grantFrom(const NodeId& node, const Answer& r
             const QJsonValue found = result.value_or(QJsonValue());
             Grant grant{.token = found[0].toString()};
             if (grant.token.isEmpty()) {
-                return fail(
-                    ErrorKind::Unauthorized, QStringLiteral("no-token"),
-                    Text::tr("%1 answered the sign-in without a token").arg(node.value),
-                    Text::tr("Use an account without a second factor, and check the "
-                                   "sign-in of the system definition"));
+                return fail(ErrorKind::Unauthorized, QStringLiteral("no-token"),
+                            Text::tr("%1 did not return a token at sign-in").arg(node.value),
+                            Text::tr("Use an account without a second factor, and check the "
+                                     "sign-in request in the system definition"));
             }
             if (const double seconds = found[1].toDouble(); seconds > 0) {
                 const Millis life(qint64(std::min(seconds, kLifetimeSecondsMax) * 1000));

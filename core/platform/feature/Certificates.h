@@ -28,7 +28,7 @@ struct CertificatePair {
     bool keepsFormer = false;  ///< the cluster keeps the previous pair and can restore it
     QByteArray formerSha256{}; ///< fingerprint of the previous certificate
     std::vector<CertificateSite> sites{}; ///< the sites that serve it
-    QStringList steps{}; ///< how a person installs it, if the id is "by-hand"; may be empty
+    TextList steps{}; ///< how a person installs it, if the id is "by-hand"; may be empty
 };
 
 struct CertificateExchange {
@@ -53,8 +53,8 @@ public:
                                                                         std::stop_token stop) = 0;
     /// A dry run on the cluster. Conflict "pair-changed" if `version` is out of date. Returns one
     /// line per difference, with fingerprints instead of keys.
-    [[nodiscard]] virtual Async<QStringList> rehearseExchange(CertificateExchange exchange,
-                                                              std::stop_token stop) = 0;
+    [[nodiscard]] virtual Async<TextList> rehearseExchange(CertificateExchange exchange,
+                                                           std::stop_token stop) = 0;
     /// Finishes when the cluster has the pair; the sites take longer to serve it. Errors as above.
     [[nodiscard]] virtual Async<bool> exchange(CertificateExchange exchange, IdempotencyKey key,
                                                std::stop_token stop) = 0;

@@ -16,13 +16,13 @@ public:
     [[nodiscard]] virtual Async<std::vector<quorum::Candidate>>
     candidates(std::stop_token stop) = 0;
     /// Instructions for making a new machine a candidate; empty if that is automatic.
-    [[nodiscard]] virtual QString howToBringOne() const { return {}; }
+    [[nodiscard]] virtual Text howToBringOne() const { return {}; }
     /// A preview of the requests that `join` sends.
-    [[nodiscard]] virtual QString joinRequests(const NodeId& newcomer) const = 0;
+    [[nodiscard]] virtual Text joinRequests(const NodeId& newcomer) const = 0;
     [[nodiscard]] virtual Async<OperationStatus> join(NodeId newcomer, IdempotencyKey key,
                                                       std::stop_token stop) = 0;
     /// A preview of the requests that `removeMember` sends.
-    [[nodiscard]] virtual QString removalRequests(const NodeId& member) const = 0;
+    [[nodiscard]] virtual Text removalRequests(const NodeId& member) const = 0;
     /// Also works for a lost node.
     [[nodiscard]] virtual Async<OperationStatus> removeMember(NodeId member, IdempotencyKey key,
                                                               std::stop_token stop) = 0;

@@ -59,12 +59,11 @@ Async<KubernetesCluster> askVersion(const AskingPtr& asking, std::stop_token sto
                        auto out = clusterFrom(asking->nodes, asking->apiServers, asking->port,
                                               asking->server, asking->version);
                        if (out.nodes.empty()) {
-                           return fail(
-                               ErrorKind::Validation, QStringLiteral("no-control-plane"),
-                               Text::tr("The cluster does not tell which of its nodes serve "
-                                              "the API (a hosted control plane?)"),
-                               Text::tr("Ask for the right to read the Endpoints "
-                                              "\"kubernetes\" in the namespace default"));
+                           return fail(ErrorKind::Validation, QStringLiteral("no-control-plane"),
+                                       Text::tr("Quorate cannot determine which nodes serve the "
+                                                "API. The control plane may be hosted"),
+                                       Text::tr("Ask for permission to read the Endpoints object "
+                                                "\"kubernetes\" in the default namespace"));
                        }
                        return out;
                    });
@@ -91,19 +90,18 @@ Async<KubernetesCluster> askEndpoints(const AskingPtr& asking, std::stop_token s
 /// Whether listing the nodes failed because etcd is unavailable.
 bool isWithoutEtcd(const Error& error)
 {
-    return error.httpStatus > 0 && isWithoutEtcd(quorumReadOf(error.httpStatus, error.message));
+    return error.httpStatus > 0
+           && isWithoutEtcd(quorumReadOf(error.httpStatus, error.message.english()));
 }
 
 Error noMajority(const AskingPtr& asking)
 {
     return makeError(
         ErrorKind::Server, QStringLiteral("no-majority"),
-        Text::tr(
-            "%1 answers, but its etcd has no contact with a majority, so that it cannot list the "
-            "nodes of its cluster")
+        Text::tr("%1 responds but cannot list the nodes, because its etcd has lost quorum")
             .arg(asking->server.host()),
-        Text::tr("Bring its control-plane nodes back first (power, network, etcd). A "
-                       "previously connected cluster is shown even without them"));
+        Text::tr("Recover the control-plane nodes first (power, network, etcd). This is only "
+                 "required to connect a cluster for the first time"));
 }
 
 Async<KubeListEnd> listNodes(const AskingPtr& asking, std::stop_token stop)
@@ -194,15 +192,15 @@ Result<Observation> secondHand(Observation seen)
 
 Result<Observation> asManaged(Observation seen)
 {
-    seen.self.name = Text::tr("control plane");
+    seen.self.name = QStringLiteral("control plane");
     seen.self.voter = true;
     seen.self.facts.clear();
     std::erase_if(seen.self.conditions, [](const Condition& condition) {
         return condition.id == QLatin1String("node-absent");
     });
-    seen.self.conditions.push_back({kManagedControlPlane, Severity::Info,
-                                    Text::tr("it is run by the cluster's provider")});
-    seen.cluster.proofMissing.clear();
+    seen.self.conditions.push_back(
+        {kManagedControlPlane, Severity::Info, Text::tr("Managed by the cluster's provider")});
+    seen.cluster.proofMissing = {};
     const bool isReady = seen.self.state == NodeState::Ready;
     seen.cluster.members.insert(seen.cluster.members.begin(),
                                 {.id = seen.node,
@@ -287,20 +285,19 @@ KubernetesCluster clusterFrom(const std::vector<NodePtr>& nodes, const QStringLi
     if (roles.controlPlane().isEmpty()) {
         const bool managed = out.nodes.empty() && isManaged(apiServers, server, version);
         out.nodes.assign(managed ? 1 : 0,
-                         {NodeId{kManagedNode}, Text::tr("control plane"), server});
+                         {NodeId{kManagedNode}, QStringLiteral("control plane"), server});
         return out;
     }
     std::ranges::sort(out.nodes, {}, &ClusterFileNode::id);
     if (!isNamed && !out.nodes.empty()) {
         out.notes.append(
-            Text::tr("The kubeconfig names %1, which is no node's own address "
-                           "(a load balancer?): each node's API server is asked at its "
-                           "internal address")
+            Text::tr("The kubeconfig points to %1, which is not a node address and may be a load "
+                     "balancer. Quorate polls each node's API server at its internal address")
                 .arg(server.host()));
     }
     if (roles.votersAssumed) {
-        out.notes.append(Text::tr("Nothing says which nodes hold etcd: those that serve the "
-                                        "API are counted as its voters"));
+        out.notes.append(Text::tr(
+            "The etcd members are unknown, so the nodes that serve the API are counted as voters"));
     }
     return out;
 }

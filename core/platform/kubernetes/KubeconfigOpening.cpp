@@ -33,14 +33,14 @@ struct EtcdFiles {
 Error withFile(Error error, const EtcdFiles& files)
 {
     if (error.code == QLatin1String("client-key-mismatch")) {
-        error.message = Text::tr("The private key %1 does not belong to the certificate %2")
+        error.message = Text::tr("The private key %1 does not match the certificate %2")
                             .arg(files.key, files.certificate);
         return error;
     }
     const QString& file = error.code == QLatin1String("bad-client-key")       ? files.key
                           : error.code == QLatin1String("bad-etcd-authority") ? files.authority
                                                                               : files.certificate;
-    error.message = QStringLiteral("%1: %2").arg(file, error.message);
+    error.message = Text::layout("%1: %2").arg(file, error.message);
     return error;
 }
 
@@ -67,10 +67,12 @@ Error withFile(Error error, const EtcdFiles& files)
             continue;
         }
         if (!liesIn(by.absolutePath(), file.path)) {
-            return fail(ErrorKind::Precondition, QStringLiteral("file-elsewhere"),
-                        Text::tr("%1 wants to read a file in another folder: %2")
-                            .arg(file.kubeconfig, file.path),
-                        Text::tr("If the kubeconfig is your own, name it in KUBECONFIG"));
+            return fail(
+                ErrorKind::Precondition, QStringLiteral("file-elsewhere"),
+                Text::tr("%1 refers to a file outside its folder: %2")
+                    .arg(file.kubeconfig, file.path),
+                Text::tr(
+                    "If you trust this kubeconfig, add it to the KUBECONFIG environment variable"));
         }
         if (!approved.contains(file.path.toUtf8())) {
             out.append(file.path);
@@ -87,11 +89,10 @@ Error withFile(Error error, const EtcdFiles& files)
         return std::shared_ptr<Secret>();
     }
     if (files.certificate.isEmpty() || files.key.isEmpty() || files.authority.isEmpty()) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("etcd-incomplete"),
-            Text::tr(
-                "Querying etcd needs all three: a certificate, its key and etcd's authority"),
-            Text::tr("Name all three files, or none"));
+        return fail(ErrorKind::Validation, QStringLiteral("etcd-incomplete"),
+                    Text::tr("Access to etcd requires a client certificate, its private key and "
+                             "the etcd CA certificate"),
+                    Text::tr("Specify all three files, or none"));
     }
     const auto pems = readEtcdPems(files.certificate, files.key, files.authority);
     if (!pems) {
@@ -130,37 +131,34 @@ QString lastOf(const Given& given, const char* option)
 Question aboutFiles(const QStringList& files)
 {
     return {
-        .title =
-            Text::tr("This kubeconfig reads files on this computer. Are they meant for it?"),
+        .title = Text::tr("This kubeconfig reads files on this computer. Allow it?"),
         .subject = files.join(QLatin1Char('\n')),
-        .hint =
-            Text::tr("What they hold may be sent to the server that the kubeconfig names."),
-        .yes = Text::tr("Let them be read"),
+        .hint = Text::tr("Their contents may be sent to the server named in the kubeconfig."),
+        .yes = Text::tr("Allow file access"),
         .approval = {{QString::fromLatin1(kAcceptFile), files}},
         .refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("file-not-accepted"),
             Text::tr("This kubeconfig reads files on this computer and may send their "
-                           "contents to its server: %1")
+                     "contents to its server: %1")
                 .arg(files.join(QStringLiteral(", "))),
-            Text::tr("If they are meant for it, repeat with --accept-file FILE for each"))};
+            Text::tr("To allow this, repeat the command with --accept-file FILE for each file"))};
 }
 
 Question aboutPlugin(const KubeconfigRequest& request)
 {
     return {
-        .title = Text::tr("To sign in, this kubeconfig runs a program. Is it the right one?"),
+        .title = Text::tr("This kubeconfig runs a program to sign in. Do you trust it?"),
         .subject = request.pluginCommand,
         .hint = Text::tr(
-            "It runs with your permissions on this computer, now and whenever its credentials "
-            "expire. You will be asked again if the program or its arguments change."),
-        .yes = Text::tr("Let it run"),
+            "The program runs on this computer with your permissions, now and whenever its "
+            "credentials expire. You will be asked again if the program or its arguments change."),
+        .yes = Text::tr("Run program"),
         .approval = {{QString::fromLatin1(kAllowPlugin),
                       {QString::fromLatin1(request.pluginKey.toHex())}}},
-        .refusal =
-            makeError(ErrorKind::Precondition, QStringLiteral("plugin-not-allowed"),
-                      Text::tr("To sign in, this kubeconfig runs a program: %1")
-                          .arg(request.pluginCommand),
-                      Text::tr("If that is what it should do, repeat with --allow-plugin"))};
+        .refusal = makeError(
+            ErrorKind::Precondition, QStringLiteral("plugin-not-allowed"),
+            Text::tr("This kubeconfig runs a program to sign in: %1").arg(request.pluginCommand),
+            Text::tr("If you trust the program, repeat the command with --allow-plugin"))};
 }
 
 /// The command-line switch approves any plug-in; a window approves only the one it showed.
@@ -191,7 +189,7 @@ Result<Opening> openAccess(const QString& file, const QString& entry, const Give
         const bool isTyped =
             file.isEmpty() && etcd.error().code == QLatin1String("etcd-incomplete");
         return isTyped ? fail(ErrorKind::Validation, QStringLiteral("usage"), etcd.error().message,
-                              Text::tr("Give --etcd-cert, --etcd-key and --etcd-ca together"))
+                              Text::tr("Use --etcd-cert, --etcd-key and --etcd-ca together"))
                        : fail(std::move(etcd).error());
     }
     const auto request =
@@ -268,36 +266,38 @@ Result<KubeconfigRequest> readKubeconfig(const QStringList& files, const QString
 
 void describeAccess(Registration& out)
 {
-    out.texts = {.source = "A kubeconfig opens a Kubernetes cluster, read-only at first.",
-                 .which = "Which context of the kubeconfig?",
-                 .more = "Etcd (optional)",
-                 .moreHint = "With these, each node's etcd is asked directly for its members, "
-                             "learners and leader. They are stored in this system's keychain."};
+    out.texts = {
+        .source = Text::tr("A kubeconfig connects a Kubernetes cluster, initially read-only."),
+        .which = Text::tr("Which kubeconfig context do you want to use?"),
+        .more = Text::tr("etcd access (optional)"),
+        .moreHint =
+            Text::tr("With these files, Quorate reads the members, learners and leader directly "
+                     "from each node's etcd. They are stored in this computer's keychain.")};
     out.options = {
         {.name = kFile,
          .value = "FILE",
-         .help = "a Kubernetes cluster by its kubeconfig (several files as in KUBECONFIG)",
+         .help = Text::tr("kubeconfig of a Kubernetes cluster (or a list, as in KUBECONFIG)"),
          .namesCluster = true},
         {.name = kContext,
          .value = "NAME",
-         .help = "the context of the kubeconfig (default: its current one)",
+         .help = Text::tr("kubeconfig context (default: the current context)"),
          .namesCluster = true},
-        {.name = kAllowPlugin, .help = "let the kubeconfig run the program that it signs in with"},
+        {.name = kAllowPlugin, .help = Text::tr("allow the kubeconfig to run its sign-in program")},
         {.name = kAcceptFile,
          .value = "FILE",
-         .help = "let the kubeconfig read this file next to it (may be repeated)"},
+         .help = Text::tr("allow the kubeconfig to read this file in its folder (may be repeated)")},
         {.name = "--etcd-cert",
          .value = "FILE",
-         .help = "client certificate to query etcd directly; needs the next two",
-         .label = "Client certificate"},
+         .help = Text::tr("etcd client certificate; requires --etcd-key and --etcd-ca"),
+         .label = Text::tr("Client certificate")},
         {.name = "--etcd-key",
          .value = "FILE",
-         .help = "its private key; goes into the keychain",
-         .label = "Its key"},
+         .help = Text::tr("private key of the etcd client certificate; stored in the keychain"),
+         .label = Text::tr("Private key")},
         {.name = "--etcd-ca",
          .value = "FILE",
-         .help = "authority of etcd's servers",
-         .label = "Authority of etcd"},
+         .help = Text::tr("CA certificate of the etcd servers"),
+         .label = Text::tr("etcd CA certificate")},
     };
     out.entriesOf = entriesOf;
     out.open = openAccess;

@@ -12,7 +12,7 @@ struct KubeconfigRequest {
     ClusterFile file{};
     QString user{};
     std::shared_ptr<Secret> sealed{}; ///< see KubeSeal.h
-    QStringList warnings{};           ///< whole sentences, for the person who connects
+    TextList warnings{};              ///< whole sentences, for the person who connects
     /// The command line of a credential plug-in that needs approval first. Empty if there is no
     /// plug-in or it is already in `approved`.
     QString pluginCommand{};

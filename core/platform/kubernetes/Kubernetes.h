@@ -63,7 +63,7 @@ struct KubernetesCluster {
     QString version;
     kubernetes::Distribution distribution = kubernetes::Distribution::Other;
     int workers = 0;
-    QStringList notes; ///< whole sentences: "The kubeconfig names a load balancer: …"
+    TextList notes; ///< whole sentences
 };
 /// Ignores `options.nodes`. Without etcd quorum the server may still have an old node list cached;
 /// `certain` fails instead of using it.

@@ -89,8 +89,8 @@ public:
     {
         return ready<std::vector<StagedPackage>>(
             fail(ErrorKind::Validation, QStringLiteral("no-staging"),
-                 Text::tr("Kubernetes takes no packages"),
-                 Text::tr("Put it on the nodes by hand")));
+                 Text::tr("Packages cannot be staged through the Kubernetes API"),
+                 Text::tr("Copy the package to the nodes manually")));
     }
 
     [[nodiscard]] Result<void*> findOffered(std::type_index type) override

@@ -23,8 +23,8 @@ constexpr Millis kFetchMax{5000}; ///< connect timeout from docs/limits.md
 {
     if (!sealed) {
         return fail(ErrorKind::Unauthorized, QStringLiteral("kubeconfig-needed"),
-                    Text::tr("This cluster's credentials are not stored here"),
-                    Text::tr("Connect it once more with its kubeconfig file"));
+                    Text::tr("The credentials for this cluster are not stored on this computer"),
+                    Text::tr("Reconnect the cluster with its kubeconfig"));
     }
     return openSealed(*sealed);
 }

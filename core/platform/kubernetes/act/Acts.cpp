@@ -48,7 +48,7 @@ std::optional<act::Redeploy> redeployOf(const OperationId& id)
 Error noNodeError()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("no-node"),
-                     Text::tr("This act needs a node"));
+                     Text::tr("This action requires a node"));
 }
 
 KubeRequest mergePatch(const QString& path, const QJsonObject& body)
@@ -100,26 +100,25 @@ Result<QString> workloadPath(const act::Redeploy& redeploy)
                    + kubePath({redeploy.nameSpace, QString::fromLatin1(plural), redeploy.name});
         }
     }
-    return fail(
-        ErrorKind::Validation, QStringLiteral("bad-kind"),
-        Text::tr("\"%1\" is not a workload that can be redeployed").arg(redeploy.kind),
-        Text::tr("Name a deployment, a statefulset or a daemonset"));
+    return fail(ErrorKind::Validation, QStringLiteral("bad-kind"),
+                Text::tr("Workloads of kind \"%1\" cannot be redeployed").arg(redeploy.kind),
+                Text::tr("Specify a deployment, statefulset or daemonset"));
 }
 
 std::optional<Error> redeployRefusal(const WorkloadObject& workload)
 {
     if (workload.paused) {
         return makeError(ErrorKind::Conflict, QStringLiteral("workload-paused"),
-                         Text::tr("The %1 %2 is paused: it replaces no instance")
-                             .arg(workload.kind, workload.fullName()),
+                         Text::tr("%1 is paused, so its instances would not be replaced")
+                             .arg(workload.kind + u' ' + workload.fullName()),
                          Text::tr("Resume its rollout first"));
     }
     if (workload.onDelete) {
         return makeError(
             ErrorKind::Conflict, QStringLiteral("workload-on-delete"),
-            Text::tr("The %1 %2 replaces an instance only when somebody deletes it")
-                .arg(workload.kind, workload.fullName()),
-            Text::tr("Change its update strategy, or delete its instances one by one"));
+            Text::tr("%1 replaces instances only when they are deleted")
+                .arg(workload.kind + u' ' + workload.fullName()),
+            Text::tr("Change its update strategy, or delete its instances one at a time"));
     }
     return std::nullopt;
 }
@@ -159,8 +158,9 @@ Async<OperationId> Acts::perform(const ActTarget& target, const Act& act, const 
     if (!isCordon && !drained && !isByHand && !std::holds_alternative<act::Resume>(act)) {
         return ready<OperationId>(
             fail(ErrorKind::Validation, QStringLiteral("act-not-remote"),
-                 Text::tr("\"%1\" is not something that Kubernetes does").arg(actTitle(act)),
-                 Text::tr("Do it on the node itself")));
+                 Text::tr("The action \"%1\" is not available through the Kubernetes API")
+                     .arg(actTitle(act)),
+                 Text::tr("Perform it manually on the node")));
     }
     if (!target.node) {
         return ready<OperationId>(fail(noNodeError()));
@@ -168,7 +168,7 @@ Async<OperationId> Acts::perform(const ActTarget& target, const Act& act, const 
     if (target.node->value == kManagedNode) {
         return ready<OperationId>(
             fail(ErrorKind::Precondition, QStringLiteral("managed-control-plane"),
-                 Text::tr("The cluster's provider runs the control plane"),
+                 Text::tr("The control plane is managed by the cluster's provider"),
                  Text::tr("Use the provider's console to change it")));
     }
     if (isByHand) {
@@ -204,9 +204,10 @@ Async<OperationId> Acts::cordon(const NodeId& node, bool cordoned, OperationId i
                        status.id = id;
                        status.state = OperationStatus::State::Succeeded;
                        status.progress = 1;
-                       status.message = cordoned
-                                            ? Text::tr("%1 takes no new work").arg(node.value)
-                                            : Text::tr("%1 takes work again").arg(node.value);
+                       status.message =
+                           cordoned
+                               ? Text::tr("%1 is cordoned and accepts no new pods").arg(node.value)
+                               : Text::tr("%1 accepts new pods again").arg(node.value);
                        return id;
                    });
 }
@@ -314,7 +315,7 @@ Async<OperationStatus> Acts::follow(const OperationId& operation, std::stop_toke
     if (!redeployed) {
         return ready<OperationStatus>(
             fail(ErrorKind::NotFound, QStringLiteral("operation-unknown"),
-                 Text::tr("Nothing is known of the operation %1").arg(operation.value)));
+                 Text::tr("Quorate has no record of operation %1").arg(operation.value)));
     }
     return andThen(workload(*redeployed, std::move(stop)),
                    [operation](const WorkloadObject& now) -> Result<OperationStatus> {
@@ -332,8 +333,8 @@ Async<OperationStatus> Acts::follow(const OperationId& operation, std::stop_toke
                            status.state = OperationStatus::State::Failed;
                            status.error =
                                makeError(ErrorKind::Server, QStringLiteral("rollout-failed"),
-                                         QStringLiteral("%1: %2").arg(now.fullName(), rollout.text),
-                                         Text::tr("Look at the events of its pods"));
+                                         Text::layout("%1: %2").arg(now.fullName(), rollout.text),
+                                         Text::tr("Check the events of its pods"));
                            break;
                        }
                        return status;

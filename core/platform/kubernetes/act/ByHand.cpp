@@ -23,13 +23,13 @@ ByHandWatch::ByHandWatch(QString node, bool isReboot, QString bootId, ByHandTime
     , m_text(request())
 {}
 
-QString ByHandWatch::request() const
+Text ByHandWatch::request() const
 {
-    return m_isReboot ? Text::tr("Reboot %1 yourself now (its console, IPMI, ssh). Quorate "
-                                       "is watching: waiting for it to go down")
+    return m_isReboot ? Text::tr("Reboot %1 manually now (console, IPMI or SSH). Quorate is "
+                                 "waiting for it to go down")
                             .arg(m_node)
-                      : Text::tr("Shut %1 down yourself now (its console, IPMI, ssh). "
-                                       "Quorate is watching: waiting for it to go down")
+                      : Text::tr("Shut down %1 manually now (console, IPMI or SSH). Quorate is "
+                                 "waiting for it to go down")
                             .arg(m_node);
 }
 
@@ -49,8 +49,7 @@ void ByHandWatch::look(const NodeGlimpse& seen, TimePoint now)
     m_needsBootIds = false;
     if (!seen.told) {
         m_heardAt = now;
-        m_text = Text::tr("No API server can tell how %1 is: waiting for one that can")
-                     .arg(m_node);
+        m_text = Text::tr("Waiting for an API server that can report the state of %1").arg(m_node);
     } else {
         if (seen.renewedAt && seen.renewedAt != m_renewedAt) {
             m_renewedAt = seen.renewedAt;
@@ -61,12 +60,11 @@ void ByHandWatch::look(const NodeGlimpse& seen, TimePoint now)
         } else if (m_gone) {
             m_text = m_goneText;
         } else {
-            m_text =
-                seen.own == Own::Silent
-                    ? Text::tr(
-                          "The API server of %1 is not answering; its kubelet is not overdue yet")
-                          .arg(m_node)
-                    : request();
+            m_text = seen.own == Own::Silent
+                         ? Text::tr("The API server on %1 is not responding, but its kubelet "
+                                    "heartbeat is not overdue yet")
+                               .arg(m_node)
+                         : request();
         }
         if (m_isReboot) {
             lookBack(seen);
@@ -88,27 +86,26 @@ bool ByHandWatch::isGone(const NodeGlimpse& seen, TimePoint now) const
     return isMissed(*seen.node) || silence >= (isWorker ? m_times.graceAfter : m_times.lateAfter);
 }
 
-QString ByHandWatch::whyGone(const NodeGlimpse& seen) const
+Text ByHandWatch::whyGone(const NodeGlimpse& seen) const
 {
     if (!seen.node) {
-        return Text::tr("the cluster does not list it any more");
+        return Text::tr("the cluster no longer lists it");
     }
     return seen.own == Own::None
-               ? Text::tr("its kubelet is silent")
-               : Text::tr("its API server does not answer, its kubelet is silent");
+               ? Text::tr("its kubelet has stopped reporting")
+               : Text::tr("its API server is not responding and its kubelet has stopped reporting");
 }
 
 void ByHandWatch::noteGone(const NodeGlimpse& seen, TimePoint now)
 {
     if (!m_isReboot) {
-        end(Text::tr("%1 is off: %2").arg(m_node, whyGone(seen)));
+        end(Text::tr("%1 is down: %2").arg(m_node, whyGone(seen)));
         return;
     }
     m_since = m_gone ? m_since : now;
     m_gone = true;
     m_renewedBefore = m_renewedAt;
-    m_goneText =
-        Text::tr("%1 is gone (%2): waiting until it is back").arg(m_node, whyGone(seen));
+    m_goneText = Text::tr("%1 is down: %2. Waiting for it to restart").arg(m_node, whyGone(seen));
     m_text = m_goneText;
 }
 
@@ -125,23 +122,23 @@ void ByHandWatch::lookBack(const NodeGlimpse& seen)
         return;
     }
     if (!isReady(*seen.node)) {
-        m_text = Text::tr("%1 was restarted: waiting until it is Ready").arg(m_node);
+        m_text = Text::tr("%1 has restarted. Waiting for it to become Ready").arg(m_node);
     } else if (seen.own == Own::Silent || seen.own == Own::Ill) {
-        m_text = Text::tr("%1 is up: waiting until its API server is ready").arg(m_node);
+        m_text = Text::tr("%1 is up. Waiting for its API server to become ready").arg(m_node);
     } else if (isOther) {
-        end(Text::tr("%1 was restarted and is Ready").arg(m_node));
+        end(Text::tr("%1 has restarted and is Ready").arg(m_node));
     } else if (seen.bootIdShared || bootId.isEmpty() || m_bootId.isEmpty()) {
-        end(Text::tr("%1 was gone and is Ready again (its boot id is inconclusive)")
+        end(Text::tr("%1 was down and is Ready again. Its boot ID cannot confirm the restart")
                 .arg(m_node));
     } else {
         m_needsBootIds = true;
-        m_text = Text::tr("%1 is back with the same boot id: it lost contact but did not "
-                                "restart. Reboot it now, or stop waiting")
+        m_text = Text::tr("%1 has the same boot ID as before, so it lost contact but did not "
+                          "restart. Reboot it now, or stop waiting")
                      .arg(m_node);
     }
 }
 
-void ByHandWatch::end(const QString& text)
+void ByHandWatch::end(const Text& text)
 {
     m_state = OperationStatus::State::Succeeded;
     m_text = text;
@@ -155,17 +152,16 @@ void ByHandWatch::checkLimit(TimePoint now)
     }
     m_state = OperationStatus::State::Failed;
     m_error =
-        m_gone ? makeError(
-            ErrorKind::Timeout, QStringLiteral("not-back"),
-            Text::tr("%1 is not back %2 after going down. Last: %3")
-                .arg(m_node, toDurationText(limit), m_text),
-            Text::tr("Look at its console. Nothing has to be undone; the cluster shows it "
-                           "as soon as it is back"))
-               : makeError(ErrorKind::Timeout, QStringLiteral("not-gone"),
-                           Text::tr("%1 did not go down within %2. Last: %3")
+        m_gone ? makeError(ErrorKind::Timeout, QStringLiteral("not-back"),
+                           Text::tr("%1 did not recover within %2 of going down. Last status: %3")
                                .arg(m_node, toDurationText(limit), m_text),
-                           Text::tr("Nothing was sent, so there is nothing to undo: start "
-                                          "again when you are at the machine"));
+                           Text::tr("Check the node's console. No cleanup is needed, and the node "
+                                    "will reappear as soon as it recovers"))
+               : makeError(
+                   ErrorKind::Timeout, QStringLiteral("not-gone"),
+                   Text::tr("%1 did not go down within %2. Last status: %3")
+                       .arg(m_node, toDurationText(limit), m_text),
+                   Text::tr("No changes were made. Try again when you have access to the machine"));
     m_text = m_error->message;
 }
 

@@ -44,7 +44,7 @@ public:
     void look(const NodeGlimpse& seen, TimePoint now);
     [[nodiscard]] OperationStatus::State state() const { return m_state; }
     /// Text for the user; changes only when something has happened.
-    [[nodiscard]] const QString& text() const { return m_text; }
+    [[nodiscard]] const Text& text() const { return m_text; }
     [[nodiscard]] const std::optional<Error>& error() const { return m_error; } ///< set when failed
     [[nodiscard]] double progress() const;
     /// The node is back with its old boot id; the caller should check whether others share it.
@@ -52,12 +52,12 @@ public:
 
 private:
     [[nodiscard]] bool isGone(const NodeGlimpse& seen, TimePoint now) const;
-    [[nodiscard]] QString whyGone(const NodeGlimpse& seen) const;
+    [[nodiscard]] Text whyGone(const NodeGlimpse& seen) const;
     void noteGone(const NodeGlimpse& seen, TimePoint now);
     void lookBack(const NodeGlimpse& seen);
-    void end(const QString& text);
+    void end(const Text& text);
     void checkLimit(TimePoint now);
-    [[nodiscard]] QString request() const;
+    [[nodiscard]] Text request() const;
 
     QString m_node;
     bool m_isReboot;
@@ -68,8 +68,8 @@ private:
     std::optional<TimePoint> m_renewedAt;
     std::optional<TimePoint> m_renewedBefore; ///< the last renewal before the node went away
     OperationStatus::State m_state = OperationStatus::State::Running;
-    QString m_text;
-    QString m_goneText;
+    Text m_text;
+    Text m_goneText;
     std::optional<Error> m_error;
     bool m_gone = false;
     bool m_needsBootIds = false;

@@ -7,7 +7,7 @@ namespace quorate::platform::kubernetes {
 namespace {
 
 /// "a/b, c/d and 3 more".
-QString someOf(const QStringList& names)
+Text someOf(const QStringList& names)
 {
     constexpr qsizetype kShown = 5; // our own choice: readable at a glance
     if (names.size() <= kShown) {
@@ -45,20 +45,20 @@ std::optional<Error> DrainPlan::refusal(const QString& node) const
     if (unmanaged.isEmpty() && localData.isEmpty()) {
         return std::nullopt;
     }
-    QStringList parts;
+    TextList parts{Text::tr("Draining %1 requires your consent").arg(node)};
     if (!unmanaged.isEmpty()) {
-        parts.append(Text::tr("nothing recreates %1 elsewhere").arg(someOf(unmanaged)));
+        parts.append(Text::tr("These pods have no controller and will not be recreated: %1",
+                              "This pod has no controller and will not be recreated: %1",
+                              unmanaged.size())
+                         .arg(someOf(unmanaged)));
     }
     if (!localData.isEmpty()) {
-        parts.append(Text::tr("%1 would lose data that is kept on the node only")
+        parts.append(Text::tr("These pods will lose their local data: %1",
+                              "This pod will lose its local data: %1", localData.size())
                          .arg(someOf(localData)));
     }
-    Error error = makeError(
-        ErrorKind::Conflict, QStringLiteral("consent-needed"),
-        Text::tr("%1 cannot be drained without your consent: %2")
-            .arg(node, parts.join(QStringLiteral("; "))),
-        Text::tr("Drain it again and consent to losing them, or move them away first"));
-    return error;
+    return makeError(ErrorKind::Conflict, QStringLiteral("consent-needed"), Text::join(parts, ". "),
+                     Text::tr("Move the pods first, or drain the node again and accept the loss"));
 }
 
 QString podsOf(const QString& node) { return QStringLiteral("spec.nodeName=") + node; }
@@ -105,10 +105,10 @@ bool isNamespaceGoing(const KubeStatus& answer)
 
 } // namespace
 
-QString reasonOf(const PodObject& pod, const KubeStatus& answer)
+Text reasonOf(const PodObject& pod, const KubeStatus& answer)
 {
     return isNamespaceGoing(answer)
-               ? Text::tr("the namespace %1 is being deleted").arg(pod.meta.nameSpace)
+               ? Text::tr("Namespace %1 is being deleted").arg(pod.meta.nameSpace)
                : answer.message;
 }
 
@@ -150,10 +150,10 @@ QJsonObject evictionBody(const PodObject& pod, const QString& groupVersion, cons
             {QStringLiteral("deleteOptions"), options}};
 }
 
-QStringList blockers(const PodObject& pod, const std::vector<DisruptionBudget>& budgets)
+TextList blockers(const PodObject& pod, const std::vector<DisruptionBudget>& budgets)
 {
-    QStringList all;
-    QStringList exhausted;
+    TextList all;
+    TextList exhausted;
     for (const DisruptionBudget& budget : budgets) {
         if (budget.covers(pod)) {
             all.append(budget.text());

@@ -42,9 +42,9 @@ enum class EvictionOutcome {
     Refused,  ///< permanent failure: forbidden, several budgets, invalid
 };
 EvictionOutcome outcomeOf(int status, const KubeStatus& answer);
-/// Tells the user why a pod has to wait: "the namespace ci-2 is being deleted", or the server's
+/// Tells the user why a pod has to wait: "Namespace ci-2 is being deleted", or the server's
 /// message.
-QString reasonOf(const PodObject& pod, const KubeStatus& answer);
+Text reasonOf(const PodObject& pod, const KubeStatus& answer);
 
 /// The Eviction (policy/v1 or v1beta1) for a pod. It is bound to the pod's uid, so it cannot evict
 /// a successor with the same name.
@@ -52,6 +52,6 @@ QJsonObject evictionBody(const PodObject& pod, const QString& groupVersion,
                          const act::Drain& drain);
 
 /// The exhausted budgets that cover the pod; if none is exhausted, all that cover it.
-QStringList blockers(const PodObject& pod, const std::vector<DisruptionBudget>& budgets);
+TextList blockers(const PodObject& pod, const std::vector<DisruptionBudget>& budgets);
 
 } // namespace quorate::platform::kubernetes

@@ -23,9 +23,9 @@ QString budgetsPath(const QString& version)
 }
 
 /// Pods are terminated by their node's kubelet.
-QString silentKubelet()
+Text silentKubelet()
 {
-    return Text::tr("the cluster has not heard from its kubelet, which has to end the pods");
+    return Text::tr("The kubelet has stopped reporting, and only it can terminate the pods");
 }
 
 /// Whether the error is permanent, so that retrying is pointless.
@@ -71,7 +71,7 @@ void Drainer::start()
 {
     m_startedAt = m_servers.options().clock->now();
     m_awakeSince = m_servers.options().clock->awakeSince();
-    m_status.message = Text::tr("looking at the pods of %1").arg(m_node.value);
+    m_status.message = Text::tr("Listing the pods on %1").arg(m_node.value);
     look();
 }
 
@@ -84,10 +84,11 @@ bool Drainer::isLeftBehind() const
 void Drainer::cancel()
 {
     if (!isOver()) {
-        fail(makeError(ErrorKind::Conflict, QStringLiteral("drain-abandoned"),
-                       Text::tr("%1 was uncordoned before it was empty: it takes work again")
-                           .arg(m_node.value),
-                       Text::tr("Find out who did it; then drain it again")));
+        fail(makeError(
+            ErrorKind::Conflict, QStringLiteral("drain-abandoned"),
+            Text::tr("%1 was uncordoned before the drain finished and accepts new pods again")
+                .arg(m_node.value),
+            Text::tr("Find out who uncordoned it, then drain it again")));
     }
 }
 
@@ -96,8 +97,8 @@ void Drainer::stopByCaller()
     if (!isOver()) {
         fail(makeError(ErrorKind::Cancelled, QStringLiteral("drain-stopped"),
                        Text::tr("The drain of %1 was stopped").arg(m_node.value),
-                       Text::tr("Pods that have moved stay where they are, and %1 takes no "
-                                      "new work until it is resumed")
+                       Text::tr("Evicted pods do not move back. %1 accepts no new pods until you "
+                                "return it to service")
                            .arg(m_node.value)));
     }
 }
@@ -289,37 +290,40 @@ void Drainer::report(const DrainPlan& plan)
     const auto all = m_seen.size();
     const auto gone = all - here.size();
     m_status.progress = all == 0 ? 0 : double(gone) / double(all);
-    QStringList parts{Text::tr("%1 of %2 pods have gone").arg(gone).arg(all)};
-    QStringList reasons;
+    TextList parts{Text::tr("%1 of %n pods evicted", "%1 of %n pod evicted", all).arg(gone)};
+    TextList reasons;
     if (m_isKubeletSilent) {
         reasons.append(silentKubelet());
         parts.append(silentKubelet());
     }
-    for (const auto& [reason, pods] : waitingByReason()) {
+    for (const auto& [key, waiting] : waitingByReason()) {
+        const auto& [reason, pods] = waiting;
         reasons.append(reason);
-        parts.append(pods.size() == 1 ? Text::tr("%1 waits (%2)").arg(pods.front(), reason)
-                                      : Text::tr("%1 and %2 more wait (%3)")
-                                            .arg(pods.front())
-                                            .arg(pods.size() - 1)
-                                            .arg(reason));
+        parts.append((pods.size() == 1
+                          ? Text::tr("%1 is waiting: %2")
+                          : Text::tr("%1 and %n other pods are waiting: %2",
+                                     "%1 and %n other pod are waiting: %2", pods.size() - 1))
+                         .arg(pods.front(), reason));
     }
     for (const PodObject& pod : plan.leaving) {
-        parts.append(pod.fullName() + QStringLiteral(" ends"));
+        parts.append(Text::tr("%1 is terminating").arg(pod.fullName()));
     }
     constexpr qsizetype kParts = 6; // what fits a status line
-    m_status.message = parts.mid(0, kParts).join(QStringLiteral("; "));
+    m_status.message = Text::join(parts.mid(0, kParts), ". ");
     constexpr qsizetype kReasons = 3; // readable at a glance
-    m_status.heldUpBy = reasons.mid(0, kReasons).join(QStringLiteral("; "));
+    m_status.heldUpBy = Text::join(reasons.mid(0, kReasons), ". ");
 }
 
-std::map<QString, QStringList> Drainer::waitingByReason() const
+std::map<QString, std::pair<Text, QStringList>> Drainer::waitingByReason() const
 {
-    std::map<QString, QStringList> pods;
+    std::map<QString, std::pair<Text, QStringList>> pods;
     for (const auto& [uid, waiting] : m_waiting) {
-        const QStringList why = waiting.blocked ? blockers(waiting.pod, m_budgets) : QStringList();
-        const QString reason = why.isEmpty() ? waiting.text : why.join(QStringLiteral("; "));
+        const TextList why = waiting.blocked ? blockers(waiting.pod, m_budgets) : TextList();
+        const Text reason = why.isEmpty() ? waiting.text : Text::join(why, ". ");
         if (!reason.isEmpty()) {
-            pods[reason].append(waiting.pod.fullName());
+            auto& group = pods[reason.english()];
+            group.first = reason;
+            group.second.append(waiting.pod.fullName());
         }
     }
     return pods;
@@ -334,21 +338,20 @@ bool Drainer::isLate() const
 Error Drainer::lateError() const
 {
     const char* code = "drain-late";
-    QString cure = Text::tr("See why the pods do not end; then drain it again");
+    Text cure = Text::tr("Find out why the pods do not terminate, then drain the node again");
     if (m_isKubeletSilent) {
         code = "kubelet-silent";
-        cure = Text::tr("Start the kubelet of %1; then drain it again").arg(m_node.value);
+        cure = Text::tr("Start the kubelet on %1, then drain the node again").arg(m_node.value);
     } else if (std::ranges::any_of(m_waiting, [](const auto& e) { return e.second.blocked; })) {
         code = "disruption-budget";
-        cure =
-            Text::tr("Bring more instances up elsewhere, or change the budget; then drain it "
-                           "again");
+        cure = Text::tr("Start more instances on other nodes or change the disruption budget, then "
+                        "drain the node again");
     } else if (!m_status.heldUpBy.isEmpty()) {
         code = "drain-held-up";
-        cure = Text::tr("Fix what is blocking the pods; then drain it again");
+        cure = Text::tr("Fix what is blocking the pods, then drain the node again");
     }
     return makeError(ErrorKind::Timeout, QString::fromLatin1(code),
-                     Text::tr("%1 is not empty after %2: %3")
+                     Text::tr("%1 was not drained after %2: %3")
                          .arg(m_node.value,
                               toDurationText(m_servers.options().clock->now() - m_startedAt),
                               m_status.message),
@@ -357,7 +360,8 @@ Error Drainer::lateError() const
 
 void Drainer::failCordoned(Error error)
 {
-    error.message += Text::tr("; %1 stays cordoned").arg(m_node.value);
+    error.message =
+        Text::join({error.message, Text::tr("%1 remains cordoned").arg(m_node.value)}, ". ");
     fail(std::move(error));
 }
 
@@ -373,15 +377,20 @@ void Drainer::fail(Error error)
 void Drainer::succeed()
 {
     m_status.state = OperationStatus::State::Succeeded;
-    m_status.heldUpBy.clear();
+    m_status.heldUpBy = {};
     m_status.progress = 1;
-    const QString gone = QString::number(m_seen.size());
     m_status.message =
-        m_cameBack.isEmpty()
-            ? Text::tr("%1 is empty: %2 pods have gone").arg(m_node.value, gone)
-            : Text::tr("%1 is drained: %2 pods have gone, but these replacements ignore the "
-                             "cordon and run there again: %3")
-                  .arg(m_node.value, gone, m_cameBack.join(QStringLiteral(", ")));
+        Text::tr("%1 is drained: %n pods evicted", "%1 is drained: %n pod evicted", m_seen.size())
+            .arg(m_node.value);
+    if (!m_cameBack.isEmpty()) {
+        m_status.message = Text::join(
+            {m_status.message,
+             Text::tr("These replacement pods ignore the cordon and run on the node again: %1",
+                      "This replacement pod ignores the cordon and runs on the node again: %1",
+                      m_cameBack.size())
+                 .arg(m_cameBack.join(QStringLiteral(", ")))},
+            ". ");
+    }
 }
 
 } // namespace quorate::platform::kubernetes

@@ -55,14 +55,15 @@ private:
     void succeed();
     [[nodiscard]] bool isOver() const { return m_status.state != OperationStatus::State::Running; }
     [[nodiscard]] bool isLate() const;
-    [[nodiscard]] std::map<QString, QStringList> waitingByReason() const;
+    /// Each reason with the pods that it holds up, by the English reason.
+    [[nodiscard]] std::map<QString, std::pair<Text, QStringList>> waitingByReason() const;
     [[nodiscard]] Error lateError() const;
 
     struct Waiting {
         PodObject pod;
         TimePoint notBefore{};
         bool blocked = false; ///< by a disruption budget
-        QString text;         ///< why the pod waits; empty: not known to be waiting
+        Text text;            ///< why the pod waits; empty: not known to be waiting
     };
 
     Servers& m_servers;

@@ -13,11 +13,11 @@ constexpr int kKubeletPort = 10250;
 constexpr int kEtcdPort = 2379;
 const QString kIngresses = QStringLiteral("/apis/networking.k8s.io/v1/ingresses");
 
-CertificateSite siteOf(const QString& host, int port, const char* role, bool isPublic)
+CertificateSite siteOf(const QString& host, int port, const Text& role, bool isPublic)
 {
     CertificateSite site;
     site.endpoint = {host, port, net::Opening::None};
-    site.place.role = QLatin1String(role);
+    site.place.role = role;
     site.place.isPublic = isPublic;
     return site;
 }
@@ -25,14 +25,14 @@ CertificateSite siteOf(const QString& host, int port, const char* role, bool isP
 /// Kubelets and etcd are usually behind a firewall and have their own authorities.
 CertificateSite innerSite(const QString& host, int port, const char* role)
 {
-    CertificateSite site = siteOf(host, port, role, false);
+    CertificateSite site = siteOf(host, port, QString::fromLatin1(role), false);
     site.mayBeShut = true;
     return site;
 }
 
 CertificateSite ingressSite(const QString& host, const IngressUse& use)
 {
-    CertificateSite site = siteOf(host, 443, "ingress", true);
+    CertificateSite site = siteOf(host, 443, Text::tr("ingress"), true);
     const auto found = use.addresses.find(host);
     site.address = found == use.addresses.end() ? QString() : found->second;
     site.mayBeShut = true;
@@ -45,7 +45,7 @@ std::vector<CertificateSite> controlPlane(const KubernetesOptions& options)
     for (const ClusterFileNode& node : options.nodes) {
         if (!isEtcdOnly(node.address)) {
             sites.push_back(
-                siteOf(node.address.host(), node.address.port(443), "API server", true));
+                siteOf(node.address.host(), node.address.port(443), Text::tr("API server"), true));
         }
         if (!isGateway(node.address) && node.id.value != kManagedNode) {
             sites.push_back(innerSite(node.address.host(), kEtcdPort, "etcd"));
@@ -53,7 +53,7 @@ std::vector<CertificateSite> controlPlane(const KubernetesOptions& options)
     }
     if (!namesANode(options) && options.server.isValid()) {
         sites.push_back(
-            siteOf(options.server.host(), options.server.port(443), "API server", true));
+            siteOf(options.server.host(), options.server.port(443), Text::tr("API server"), true));
     }
     return sites;
 }
@@ -96,8 +96,8 @@ Error explained(const KubeAnswer& answer)
         return kubeError(statusFrom(answer), answer.endpoint);
     }
     return makeError(ErrorKind::Conflict, QStringLiteral("pair-changed"),
-                     Text::tr("Somebody else has changed this secret since it was read"),
-                     Text::tr("Look at what is there now, and begin again"));
+                     Text::tr("This secret has changed since Quorate read it"),
+                     Text::tr("Review its current contents, then start again"));
 }
 
 [[nodiscard]] Result<TlsSecret> secretFrom(KubeAnswer answer)
@@ -142,7 +142,7 @@ std::map<QString, IngressUse> ingressUses(const QJsonArray& ingresses)
                 continue; // the controller's own certificate
             }
             IngressUse& use = uses[meta.nameSpace + QLatin1Char('/') + secret];
-            use.usedBy.append(Text::tr("ingress %1/%2").arg(meta.nameSpace, meta.name));
+            use.usedBy.append(QStringLiteral("ingress %1/%2").arg(meta.nameSpace, meta.name));
             for (const QJsonValue host : listOf(tls.toObject(), "hosts")) {
                 if (!use.hosts.contains(host.toString())) {
                     use.hosts.append(host.toString());
@@ -173,16 +173,16 @@ Async<std::vector<CertificateSite>> KubeCertificates::certificateSites(std::stop
     const auto credential = m_servers.options().credentials->current(stop);
     all(std::move(lists))
         .then([out, sites, credential](const std::vector<Result<QJsonArray>>& answers) {
-            const auto addGap = [&sites](const QString& what, const Error& error) {
-                sites->push_back({.place = {.endpoint = what, .unlisted = error.message}});
+            const auto addGap = [&sites](const Text& what, const Error& error) {
+                sites->push_back({.place = certificate::describedPlace(what, error.message)});
             };
             if (answers[0]) {
                 addKubelets(*answers[0], *sites);
             } else {
-                addGap(QStringLiteral("kubelets"), answers[0].error());
+                addGap(Text::tr("kubelets"), answers[0].error());
             }
             if (!answers[1] && answers[1].error().kind != ErrorKind::NotFound) {
-                addGap(QStringLiteral("ingresses"), answers[1].error());
+                addGap(Text::tr("ingresses"), answers[1].error());
             }
             for (const auto& [secret, use] : ingressUses(answers[1] ? *answers[1] : QJsonArray())) {
                 for (const QString& host : use.hosts) {
@@ -279,30 +279,29 @@ Async<KubeAnswer> KubeCertificates::patch(const CertificateExchange& exchange, b
     return out.future();
 }
 
-Async<QStringList> KubeCertificates::rehearseExchange(CertificateExchange exchange,
-                                                      std::stop_token stop)
+Async<TextList> KubeCertificates::rehearseExchange(CertificateExchange exchange,
+                                                   std::stop_token stop)
 {
     const QPointer<KubeCertificates> self(this);
     return andThen(
         m_servers.get(secretPath(exchange.id), {}, stop),
-        [self, exchange, stop](KubeAnswer present) -> Async<QStringList> {
+        [self, exchange, stop](KubeAnswer present) -> Async<TextList> {
             const auto now = secretFrom(std::move(present));
             if (!now || !self) {
-                return ready<QStringList>(fail(now ? cancelledError() : now.error()));
+                return ready<TextList>(fail(now ? cancelledError() : now.error()));
             }
             return andThen(
                 self->patch(exchange, true, stop),
                 [exchange, lines = certificate::differences(now->chainPem, exchange.chainPem)](
-                    KubeAnswer answer) -> Result<QStringList> {
+                    KubeAnswer answer) -> Result<TextList> {
                     const auto tried = secretFrom(std::move(answer));
                     if (!tried) {
                         return fail(tried.error());
                     }
-                    QStringList all = lines;
+                    TextList all = lines;
                     if (tried->chainPem != exchange.chainPem) {
-                        all.append(Text::tr(
-                            "The cluster itself would change the certificate that is "
-                            "sent to it (an admission webhook)"));
+                        all.append(Text::tr("The cluster would modify the submitted certificate "
+                                            "(admission webhook)"));
                     }
                     return all;
                 });

@@ -55,8 +55,8 @@ Async<EtcdView> lookAt(const std::vector<EtcdClient*>& etcds, const std::stop_to
 Error noLeader()
 {
     return makeError(ErrorKind::Precondition, QStringLiteral("no-quorum"),
-                     Text::tr("No member of etcd that knows a leader answers"),
-                     Text::tr("Bring a majority of its members back first"));
+                     Text::tr("No responding etcd member has a leader"),
+                     Text::tr("Restore etcd quorum first"));
 }
 
 const QString kPromotion = QStringLiteral("etcd-promotion/"); ///< followed by the node id
@@ -67,8 +67,8 @@ OperationStatus promotion(const NodeId& node, bool votes)
     status.id = OperationId{kPromotion + node.value};
     status.state = votes ? OperationStatus::State::Succeeded : OperationStatus::State::Running;
     status.progress = votes ? 1 : 0;
-    status.message = votes ? Text::tr("%1 votes").arg(node.value)
-                           : Text::tr("%1 is getting the cluster's data").arg(node.value);
+    status.message = votes ? Text::tr("%1 is now a voter").arg(node.value)
+                           : Text::tr("%1 is catching up with the cluster's data").arg(node.value);
     return status;
 }
 
@@ -76,9 +76,9 @@ Error noEtcdAccess()
 {
     return makeError(
         ErrorKind::Precondition, QStringLiteral("etcd-certificate-needed"),
-        Text::tr(
-            "Without etcd's client certificate, the impact of a membership change is unknown"),
-        Text::tr("Connect the cluster once more with --etcd-cert, --etcd-key and --etcd-ca"));
+        Text::tr("Quorate cannot assess a membership change without an etcd client certificate"),
+        Text::tr("Reconnect the cluster with an etcd client certificate, its private key and the "
+                 "etcd CA certificate"));
 }
 
 bool isCalled(const EtcdMember& member, const NodeId& name)
@@ -94,8 +94,8 @@ Async<bool> removeAndVerify(EtcdClient* etcd, const QString& id, const std::stop
             return true;
         }
         return fail(ErrorKind::Server, QStringLiteral("removal-unconfirmed"),
-                    Text::tr("Etcd has not confirmed that the member is gone"),
-                    Text::tr("Look at the members of etcd, and try again"));
+                    Text::tr("etcd has not confirmed that the member was removed"),
+                    Text::tr("Check the etcd member list, then try again"));
     };
     return andThen(etcd->removeMember(id, kEtcdChangeMax, stop),
                    [client = QPointer(etcd), stop, verify](bool) {
@@ -141,12 +141,12 @@ Result<NodeId> etcdNameOf(const NodeId& node, const std::vector<NodeObject>& nod
     if (unmatched.isEmpty()) {
         return node;
     }
-    return fail(ErrorKind::Precondition, QStringLiteral("member-unmatched"),
-                Text::tr("It is not clear which etcd member belongs to %1. It may be one of "
-                               "these: %2")
-                    .arg(node.value, unmatched.join(QStringLiteral(", "))),
-                Text::tr(
-                    "Check etcd's member list, then give the member's name instead of the node's"));
+    return fail(
+        ErrorKind::Precondition, QStringLiteral("member-unmatched"),
+        Text::tr("Quorate cannot determine which etcd member belongs to %1. Possible members: %2")
+            .arg(node.value, unmatched.join(QStringLiteral(", "))),
+        Text::tr(
+            "Check the etcd member list, then specify the member name instead of the node name"));
 }
 
 EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
@@ -169,12 +169,12 @@ EtcdRemoval decideEtcdRemoval(const std::vector<EtcdMember>& members,
     } else if (well < majority) {
         out.refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("majority-lost"),
-            Text::tr("Without %1 only %2 of %3 etcd members are healthy, and %4 are needed")
+            Text::tr("Removing %1 would lose etcd quorum (healthy members: %2 of %3, required: %4)")
                 .arg(node.value)
                 .arg(well)
                 .arg(staying)
                 .arg(majority),
-            Text::tr("Bring another member back first"));
+            Text::tr("Recover another member first"));
     }
     return out;
 }
@@ -200,19 +200,19 @@ EtcdPromotion decideEtcdPromotion(const std::vector<EtcdMember>& members,
     } else if (out.memberId.isEmpty()) {
         out.refusal = makeError(
             ErrorKind::NotFound, QStringLiteral("member-unknown"),
-            Text::tr("Etcd knows no member called %1").arg(node.value),
-            Text::tr("Run the join command of the tool that made the cluster on it first"));
+            Text::tr("etcd has no member named %1").arg(node.value),
+            Text::tr("First run the join command of your cluster's installer on that node"));
     } else if (!out.votes && well < majority) {
         out.refusal = makeError(
             ErrorKind::Precondition, QStringLiteral("majority-at-stake"),
-            Text::tr("Only %1 of %2 etcd members are healthy. With %3 there are %4, and %5 "
-                           "are needed if it fails right away")
+            Text::tr("etcd would lose quorum if %3 failed right after joining (healthy members: %1 "
+                     "of %2, required afterwards: %5 of %4)")
                 .arg(well)
                 .arg(voters)
                 .arg(node.value)
                 .arg(voters + 1)
                 .arg(majority),
-            Text::tr("Bring the others back, or remove those that are lost, first"));
+            Text::tr("First recover the other members, or remove those that are permanently lost"));
     }
     return out;
 }
@@ -253,17 +253,18 @@ Async<std::vector<quorum::Candidate>> KubeMembers::candidates(std::stop_token st
     });
 }
 
-QString KubeMembers::howToBringOne() const
+Text KubeMembers::howToBringOne() const
 {
     return Text::tr(
-        "Run the join command of the tool that made the cluster on the new machine. With kubeadm, "
-        "run first on a member \"kubeadm init phase upload-certs --upload-certs\", which prints a "
-        "key, and \"kubeadm token create --print-join-command\"; then on the new machine what that "
-        "prints, with \"--control-plane --certificate-key KEY\". It follows etcd without a vote "
-        "until it has all data. If it stays so, it is listed here, and joining it lets it vote.");
+        "Run the join command of your cluster's installer on the new machine. With kubeadm, first "
+        "run \"kubeadm init phase upload-certs --upload-certs\" (which prints a key) and \"kubeadm "
+        "token create --print-join-command\" on an existing member. Then run the printed command "
+        "on the new machine, adding \"--control-plane --certificate-key KEY\". The node is an etcd "
+        "learner until it has caught up. If it remains a learner, it is listed here and you can "
+        "join it to make it a voter.");
 }
 
-QString KubeMembers::joinRequests(const NodeId& newcomer) const
+Text KubeMembers::joinRequests(const NodeId& newcomer) const
 {
     return QStringLiteral("etcd: member promote %1").arg(newcomer.value);
 }
@@ -352,7 +353,7 @@ Async<bool> KubeMembers::removeFromEtcd(const NodeId& node, const std::stop_toke
     });
 }
 
-QString KubeMembers::removalRequests(const NodeId& member) const
+Text KubeMembers::removalRequests(const NodeId& member) const
 {
     return QStringLiteral("etcd: member remove %1\nDELETE /api/v1/nodes/%1").arg(member.value);
 }

@@ -47,8 +47,8 @@ class KubeMembers final : public QObject, public Members {
 public:
     explicit KubeMembers(Servers& servers, QObject* parent = nullptr);
     [[nodiscard]] Async<std::vector<quorum::Candidate>> candidates(std::stop_token stop) override;
-    [[nodiscard]] QString howToBringOne() const override;
-    [[nodiscard]] QString joinRequests(const NodeId& newcomer) const override;
+    [[nodiscard]] Text howToBringOne() const override;
+    [[nodiscard]] Text joinRequests(const NodeId& newcomer) const override;
     /// Returns an operation, which `promote` continues.
     [[nodiscard]] Async<OperationStatus> join(NodeId newcomer, IdempotencyKey key,
                                               std::stop_token stop) override;
@@ -56,7 +56,7 @@ public:
     [[nodiscard]] static std::optional<NodeId> promotedBy(const OperationId& operation);
     /// Retries the promotion. The status is Running until the learner has caught up and votes.
     [[nodiscard]] Async<OperationStatus> promote(const NodeId& newcomer, std::stop_token stop);
-    [[nodiscard]] QString removalRequests(const NodeId& member) const override;
+    [[nodiscard]] Text removalRequests(const NodeId& member) const override;
     [[nodiscard]] Async<OperationStatus> removeMember(NodeId member, IdempotencyKey key,
                                                       std::stop_token stop) override;
 

@@ -137,8 +137,8 @@ Async<product::PropertySet> sendChange(Servers& servers, const product::ServiceI
         [read, title = set.title](const KubeAnswer& answer) -> Result<product::PropertySet> {
             if (answer.status == 409) { // the resourceVersion has changed
                 return fail(ErrorKind::Conflict, QStringLiteral("changed-meanwhile"),
-                            Text::tr("Somebody else has changed %1 meanwhile").arg(title),
-                            Text::tr("Read it again and look at the change"));
+                            Text::tr("\"%1\" has changed since Quorate read it").arg(title),
+                            Text::tr("Reload it and review the change"));
             }
             if (!answer.isOk()) {
                 return fail(kubeError(statusFrom(answer), answer.endpoint));

@@ -21,19 +21,18 @@ Error heldError(const Lease& lease, TimePoint now)
 {
     return makeError(
         ErrorKind::Conflict, QStringLiteral("lease-held"),
-        Text::tr("%1 has coordinated this cluster for %2%3")
-            .arg(lease.owner, toDurationText(now - lease.acquiredAt),
-                 lease.note.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(lease.note)),
-        Text::tr("Ask the owner, or wait: unless it is renewed the lease ends in %1")
+        (lease.note.isEmpty() ? Text::tr("%1 has held the maintenance lease for %2")
+                              : Text::tr("%1 has held the maintenance lease for %2 (%3)"))
+            .arg(lease.owner, toDurationText(now - lease.acquiredAt), lease.note),
+        Text::tr("Contact the holder or wait. The lease expires in %1 unless it is renewed")
             .arg(toDurationText(lease.expiresAt - now)));
 }
 
 Error lostError(const QString& owner)
 {
-    return makeError(
-        ErrorKind::Conflict, QStringLiteral("lease-lost"),
-        Text::tr("%1 does not hold the lease of this cluster any more").arg(owner),
-        Text::tr("Take it again before anything else is changed"));
+    return makeError(ErrorKind::Conflict, QStringLiteral("lease-lost"),
+                     Text::tr("%1 no longer holds the maintenance lease").arg(owner),
+                     Text::tr("Acquire the lease again before making further changes"));
 }
 
 } // namespace
@@ -124,10 +123,9 @@ Error MaintenanceLease::refused(const KubeAnswer& answer) const
     if (answer.status == 404) { // a 404 for reading the lease itself is handled earlier
         return makeError(
             ErrorKind::Precondition, QStringLiteral("lease-namespace-absent"),
-            Text::tr("There is no namespace \"%1\" to keep the maintenance lease in")
+            Text::tr("The namespace \"%1\" for the maintenance lease does not exist")
                 .arg(nameSpace),
-            Text::tr("Create it, or choose another one: quoratectl cluster "
-                           "lease-namespace NAME"));
+            Text::tr("Create the namespace, or choose another one when you reconnect"));
     }
     return kubeError(status, answer.endpoint);
 }
@@ -183,9 +181,11 @@ Async<Lease> MaintenanceLease::write(const Found& found, const QString& note, st
                     if (self && winner.lease && !winner.lease->ours) {
                         return fail(heldError(*winner.lease, self->now()));
                     }
-                    return fail(ErrorKind::Conflict, QStringLiteral("lease-contended"),
-                                Text::tr("Somebody else changed the lease just now"),
-                                Text::tr("Try again"));
+                    return fail(
+                        ErrorKind::Conflict, QStringLiteral("lease-contended"),
+                        Text::tr(
+                            "The maintenance lease was changed by another client at the same time"),
+                        Text::tr("Try again"));
                 });
             }
             if (!answer.isOk()) {

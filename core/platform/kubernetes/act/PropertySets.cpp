@@ -74,7 +74,7 @@ product::PropertySet configMapSet(const QJsonObject& configMap)
     const Meta meta = metaOf(configMap);
     product::PropertySet set;
     set.id = QLatin1String(kConfigMapPrefix) + meta.name;
-    set.title = Text::tr("ConfigMap %1/%2").arg(meta.nameSpace, meta.name);
+    set.title = Text::layout("ConfigMap %1/%2").arg(meta.nameSpace, meta.name);
     set.tag = meta.resourceVersion;
     const QJsonObject data = objectOf(configMap, "data");
     for (auto each = data.begin(); each != data.end(); ++each) {

@@ -60,10 +60,11 @@ Result<TlsSecret> takeTlsSecret(QByteArray& body)
     out.chainPem = QByteArray::fromBase64(
         objectOf(*object, "data").value(QLatin1String("tls.crt")).toString().toLatin1());
     if (key.isEmpty() || out.chainPem.isEmpty() || out.name.isEmpty()) {
-        return fail(ErrorKind::Protocol, QStringLiteral("bad-secret"),
-                    Text::tr("The secret %1/%2 holds no certificate with its key")
-                        .arg(out.nameSpace, out.name),
-                    Text::tr("Choose one of the type kubernetes.io/tls"));
+        return fail(
+            ErrorKind::Protocol, QStringLiteral("bad-secret"),
+            Text::tr("The secret %1/%2 does not contain both a certificate and a private key")
+                .arg(out.nameSpace, out.name),
+            Text::tr("Choose a secret of type kubernetes.io/tls"));
     }
     out.keyPem = std::make_shared<const Secret>(std::move(key));
     return out;

@@ -49,11 +49,11 @@ Error explained(const Error& error)
     if (!refused && !hungUp) {
         return error;
     }
-    Error out =
-        makeError(ErrorKind::Tls, QStringLiteral("etcd-refuses-certificate"),
-                  refused ? Text::tr("it does not accept the client certificate")
-                          : Text::tr("it hung up after the client certificate was shown"),
-                  Text::tr("Give one that the authority of etcd has signed"));
+    Error out = makeError(
+        ErrorKind::Tls, QStringLiteral("etcd-refuses-certificate"),
+        refused ? Text::tr("etcd rejected the client certificate")
+                : Text::tr("etcd closed the connection after the client certificate was sent"),
+        Text::tr("Use a client certificate signed by the etcd CA"));
     out.endpoint = error.endpoint;
     return out;
 }
@@ -65,8 +65,8 @@ Result<bool> decodePromotion(const GrpcReply& reply)
         return reply.code == GrpcReply::Ok;
     }
     return fail(ErrorKind::Server, QStringLiteral("promotion-refused"),
-                Text::tr("Etcd does not let it vote: %1").arg(reply.reason),
-                Text::tr("Look at the members of etcd, and try again"));
+                Text::tr("etcd did not promote the member to voter: %1").arg(reply.reason),
+                Text::tr("Check the etcd member list, then try again"));
 }
 
 Result<bool> decodeRemoval(const GrpcReply& reply)
@@ -75,8 +75,8 @@ Result<bool> decodeRemoval(const GrpcReply& reply)
         return true;
     }
     Error error = makeError(ErrorKind::Server, QStringLiteral("removal-refused"),
-                            Text::tr("Etcd did not remove the member: %1").arg(reply.reason),
-                            Text::tr("Look at the members of etcd, and try again"));
+                            Text::tr("etcd did not remove the member: %1").arg(reply.reason),
+                            Text::tr("Check the etcd member list, then try again"));
     error.retryable = reply.code == GrpcReply::Unavailable;
     return fail(std::move(error));
 }
@@ -178,7 +178,7 @@ void EtcdClient::part(Round& round)
     if (!answers.health && !answers.status && !answers.members) {
         answers.trouble =
             round.error.value_or(makeError(ErrorKind::Protocol, QStringLiteral("bad-etcd-answer"),
-                                           Text::tr("it refuses every request")));
+                                           Text::tr("etcd rejects all requests")));
     }
     round.out.resolve(std::move(answers));
 }

@@ -28,11 +28,11 @@ constexpr std::uint32_t bytesField(std::uint32_t number)
     return protozero::tag_and_type(number, protozero::pbf_wire_type::length_delimited);
 }
 
-Error badEtcdAnswer(const QString& what)
+Error badEtcdAnswer(const Text& what)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("bad-etcd-answer"),
-                     Text::tr("The answer of etcd cannot be read: %1").arg(what),
-                     Text::tr("Check that the address is one of etcd's client addresses"));
+                     Text::tr("The response from etcd is not valid: %1").arg(what),
+                     Text::tr("Check that the address is an etcd client address"));
 }
 
 QString textField(pbf_reader& in)
@@ -141,7 +141,7 @@ Result<std::vector<EtcdMember>> decodeMembers(const QByteArray& message)
         while (in.next(2, protozero::pbf_wire_type::length_delimited)) {
             members.push_back(memberIn(in.get_message()));
             if (members.back().id.isEmpty()) {
-                return fail(badEtcdAnswer(Text::tr("a member has no id")));
+                return fail(badEtcdAnswer(Text::tr("a member has no ID")));
             }
         }
     } catch (const protozero::exception&) {
@@ -158,7 +158,7 @@ Result<EtcdStatus> decodeEtcdStatus(const QByteArray& message)
     try {
         EtcdStatus status = statusIn(fieldsOf(message));
         if (status.memberId.isEmpty() || status.version.isEmpty()) {
-            return fail(badEtcdAnswer(Text::tr("it does not say which member it is")));
+            return fail(badEtcdAnswer(Text::tr("it does not identify the member")));
         }
         return status;
     } catch (const protozero::exception&) {

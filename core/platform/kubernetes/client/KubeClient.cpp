@@ -310,8 +310,7 @@ Error KubeClient::explained(const KubeAnswer& answer) const
     const QDateTime end = m_shown.isNull() ? QDateTime() : m_shown.expiryDate();
     if (answer.status == 401 && end.isValid()
         && TimePoint(Millis(end.toMSecsSinceEpoch())) < m_options.clock->now()) {
-        error.cure = Text::tr("The client certificate expired on %1; renew it in the "
-                                    "kubeconfig")
+        error.cure = Text::tr("The client certificate expired on %1. Renew it in the kubeconfig")
                          .arg(end.toUTC().toString(Qt::ISODate));
     }
     return error.withContext(m_options.label);
@@ -386,10 +385,9 @@ Result<QNetworkProxy> proxyFrom(const QUrl& url)
     return fail(
         ErrorKind::Validation, QStringLiteral("proxy-unsupported"),
         !url.isValid() || url.host().isEmpty()
-            ? Text::tr("The proxy-url is not an address")
-            : Text::tr("A proxy reached by %1 is not supported").arg(url.scheme().left(20)),
-        Text::tr("Name the proxy as http://host:port, https://host:port or "
-                       "socks5://host:port"));
+            ? Text::tr("proxy-url is not a valid address")
+            : Text::tr("The proxy scheme \"%1\" is not supported").arg(url.scheme().left(20)),
+        Text::tr("Specify the proxy as http://host:port, https://host:port or socks5://host:port"));
 }
 
 } // namespace quorate::platform::kubernetes

@@ -196,7 +196,7 @@ Result<void> ListCursor::take(const QJsonObject& page)
     const bool isEndless = (!m_next.isEmpty() && m_next == before) || ++m_pages > kPagesMax;
     if (isEndless || more > m_itemsMax - m_end.items) {
         return fail(ErrorKind::Protocol, QStringLiteral("answer-too-large"),
-                    Text::tr("The list has more than %1 objects, or no end").arg(m_itemsMax));
+                    Text::tr("The list has more than %1 objects or does not end").arg(m_itemsMax));
     }
     m_end.items += static_cast<int>(more);
     return {};

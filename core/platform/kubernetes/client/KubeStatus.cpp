@@ -61,16 +61,16 @@ bool isAboutRights(const QString& message)
     return message.isEmpty() || message.contains(QLatin1String(" cannot "));
 }
 
-QString cureOf(const KubeStatus& status)
+Text cureOf(const KubeStatus& status)
 {
     if (status.code == 403 && !isAboutRights(status.message)) {
-        return Text::tr("Fix what it reports, then try again");
+        return Text::tr("Fix the reported problem, then try again");
     }
     switch (status.code) {
     case 401: return Text::tr("Sign in again, or renew the credentials in the kubeconfig");
-    case 403: return Text::tr("Ask the cluster's administrator for this right (RBAC)");
-    case 409: return Text::tr("Look at the object again and repeat the change");
-    case 410: return Text::tr("List again");
+    case 403: return Text::tr("Ask the cluster administrator for this permission (RBAC)");
+    case 409: return Text::tr("Reload the object and repeat the change");
+    case 410: return Text::tr("Refresh the list");
     case 429: return Text::tr("Wait and try again");
     case 503: return Text::tr("Wait until the API server is ready");
     default: return {};
@@ -139,7 +139,7 @@ Error kubeError(const KubeStatus& status, const QString& endpoint)
     Error error = makeError(
         kindOf(status.code), word.isEmpty() ? QStringLiteral("http-%1").arg(status.code) : word,
         status.message.isEmpty()
-            ? Text::tr("The API server answered with status %1").arg(status.code)
+            ? Text::tr("The API server responded with status %1").arg(status.code)
             : status.message,
         cureOf(status));
     error.httpStatus = status.code;

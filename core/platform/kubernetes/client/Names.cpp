@@ -23,12 +23,11 @@ Result<void> checkNamespaceName(const QString& name)
     if (fits) {
         return {};
     }
-    return fail(
-        ErrorKind::Validation, QStringLiteral("bad-namespace"),
-        Text::tr("\"%1\" cannot be the name of a namespace").arg(name.left(80)),
-        Text::tr("A name has 1 to %1 lower-case letters, digits and hyphens, and begins "
-                       "and ends with a letter or digit (RFC 1123 label)")
-            .arg(kNamespaceMax));
+    return fail(ErrorKind::Validation, QStringLiteral("bad-namespace"),
+                Text::tr("\"%1\" is not a valid namespace name").arg(name.left(80)),
+                Text::tr("Use 1 to %1 lower-case letters, digits and hyphens, starting and ending "
+                         "with a letter or digit (RFC 1123 label)")
+                    .arg(kNamespaceMax));
 }
 
 } // namespace quorate::platform::kubernetes

@@ -21,7 +21,7 @@ Result<std::vector<WatchLine>> decodeWatchLines(const QByteArrayList& texts, boo
         const QJsonValue value = object->value(QStringLiteral("object"));
         if (type.isEmpty() || !value.isObject()) {
             return fail(ErrorKind::Protocol, QStringLiteral("unreadable-answer"),
-                        Text::tr("A line of the watch is not a change"));
+                        Text::tr("The API server sent an invalid watch event"));
         }
         out.push_back({type.toLatin1(), value.toObject()});
     }
@@ -43,7 +43,7 @@ Result<void> WatchLines::add(const QByteArray& part)
     m_part += part.mid(from);
     if (m_part.size() > kLineMax || m_bytes > kPendingMax) {
         return fail(ErrorKind::Protocol, QStringLiteral("answer-too-large"),
-                    Text::tr("The changes are too long, or arrive too fast, to process"));
+                    Text::tr("Watch events are too large or arrive too fast to process"));
     }
     return {};
 }

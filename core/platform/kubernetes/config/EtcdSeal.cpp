@@ -11,12 +11,12 @@ namespace {
 
 constexpr char kFormat[] = "quorate-etcd/1"; ///< line 1; then each PEM on its own line, in base64
 
-[[nodiscard]] Result<SecretPtr> readPem(const QString& path, const QString& what)
+[[nodiscard]] Result<SecretPtr> readPem(const QString& path, const Text& what)
 {
     auto pem = readPlainFile(path, KubeconfigLimits::kMaterialBytesMax);
     if (!pem) {
         return fail(ErrorKind::Validation, QStringLiteral("etcd-file"),
-                    QStringLiteral("%1: %2").arg(what, pem.error().message), pem.error().cure);
+                    Text::layout("%1: %2").arg(what, pem.error().message), pem.error().cure);
     }
     return std::make_shared<const Secret>(*std::move(pem));
 }
@@ -24,8 +24,9 @@ constexpr char kFormat[] = "quorate-etcd/1"; ///< line 1; then each PEM on its o
 Error badSeal()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("bad-etcd-seal"),
-                     Text::tr("What the keychain holds for etcd cannot be read"),
-                     Text::tr("Give etcd's certificate, key and authority once more"));
+                     Text::tr("The etcd credentials in the keychain cannot be read"),
+                     Text::tr("Reconnect the cluster with an etcd client certificate, its private "
+                              "key and the etcd CA certificate"));
 }
 
 } // namespace
@@ -33,9 +34,9 @@ Error badSeal()
 Result<EtcdPems> readEtcdPems(const QString& certificate, const QString& key,
                               const QString& authority)
 {
-    auto certificatePem = readPem(certificate, Text::tr("Etcd's client certificate"));
-    auto keyPem = readPem(key, Text::tr("The key of etcd's client certificate"));
-    auto authorityPem = readPem(authority, Text::tr("The authority of etcd"));
+    auto certificatePem = readPem(certificate, Text::tr("etcd client certificate"));
+    auto keyPem = readPem(key, Text::tr("etcd private key"));
+    auto authorityPem = readPem(authority, Text::tr("etcd CA certificate"));
     for (const auto* one : {&certificatePem, &keyPem, &authorityPem}) {
         if (!*one) {
             return fail(one->error());
@@ -55,8 +56,8 @@ Result<EtcdAccess> etcdAccess(const EtcdPems& pems)
     access.trust.authorities = QSslCertificate::fromData(pems.authority->reveal(), QSsl::Pem);
     if (access.trust.authorities.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-etcd-authority"),
-                    Text::tr("The authority of etcd holds no certificate in PEM form"),
-                    Text::tr("With kubeadm it is /etc/kubernetes/pki/etcd/ca.crt"));
+                    Text::tr("The etcd CA file contains no certificate in PEM format"),
+                    Text::tr("With kubeadm, use /etc/kubernetes/pki/etcd/ca.crt"));
     }
     return access;
 }

@@ -75,11 +75,12 @@ QString findProgram(const ExecSpec& spec, const QProcessEnvironment& environment
     return folders.isEmpty() ? QString() : QStandardPaths::findExecutable(spec.command, folders);
 }
 
-[[nodiscard]] Error answerError(const QString& what)
+[[nodiscard]] Error answerError(const Text& what)
 {
-    return makeError(ErrorKind::Protocol, QStringLiteral("exec-plugin-answer"),
-                     Text::tr("What the credential plug-in printed cannot be used: ") + what,
-                     Text::tr("Run it in a terminal and look at what it prints; update it"));
+    return makeError(
+        ErrorKind::Protocol, QStringLiteral("exec-plugin-answer"),
+        Text::tr("The output of the credential plug-in is not valid: %1").arg(what),
+        Text::tr("Run the plug-in in a terminal to check its output, and update it if necessary"));
 }
 
 SecretPtr secretOf(const QJsonObject& status, const char* key)
@@ -101,22 +102,21 @@ QString ExecCommand::text() const
         words.append(quoted(argument));
     }
     const QString line = words.join(QLatin1Char(' '));
-    return file == program ? line : Text::tr("%1 (a link to %2)").arg(line, file);
+    return file == program ? line : QStringLiteral("%1 (%2 → %3)").arg(line, program, file);
 }
 
 Result<ExecCommand> describeExec(const ExecSpec& spec, const QProcessEnvironment& environment)
 {
     if (spec.interactiveMode == QLatin1String("Always")) {
         return fail(ErrorKind::Validation, QStringLiteral("exec-plugin-interactive"),
-                    Text::tr("The credential plug-in %1 needs a terminal to ask in")
-                        .arg(spec.command),
-                    Text::tr("Sign in with it in a terminal first, and set its "
-                                   "interactiveMode to IfAvailable"));
+                    Text::tr("The credential plug-in %1 requires a terminal").arg(spec.command),
+                    Text::tr("Sign in with the plug-in in a terminal first, and set its "
+                             "interactiveMode to IfAvailable"));
     }
     const QString found = findProgram(spec, environment);
     if (found.isEmpty()) {
         return fail(ErrorKind::NotFound, QStringLiteral("exec-plugin-absent"),
-                    Text::tr("The credential plug-in %1 is not there, or may not be run")
+                    Text::tr("The credential plug-in %1 was not found or is not executable")
                         .arg(spec.command.left(200)),
                     spec.installHint.isEmpty() ? Text::tr("Install it, or correct its path")
                                                : spec.installHint.left(kErrorTextMax).simplified());
@@ -162,7 +162,7 @@ Result<ExecResult> readExecCredential(const QByteArray& output, const QString& a
 {
     const auto object = parseJsonObject(output);
     if (!object) { // the parser's error could only give a position, not quote the text
-        return fail(answerError(Text::tr("it is not one JSON object")));
+        return fail(answerError(Text::tr("it is not a single JSON object")));
     }
     const QString kind = object->value(QStringLiteral("kind")).toString();
     const QString version = object->value(QStringLiteral("apiVersion")).toString();
@@ -170,8 +170,9 @@ Result<ExecResult> readExecCredential(const QByteArray& output, const QString& a
         return fail(answerError(Text::tr("it is not an ExecCredential")));
     }
     if (version != apiVersion) {
-        return fail(answerError(Text::tr("its apiVersion is \"%1\", the kubeconfig says %2")
-                                    .arg(version.left(80), apiVersion)));
+        return fail(
+            answerError(Text::tr("its apiVersion is \"%1\", but the kubeconfig specifies %2")
+                            .arg(version.left(80), apiVersion)));
     }
     const QJsonObject status = object->value(QStringLiteral("status")).toObject();
     ExecResult out;
@@ -179,11 +180,11 @@ Result<ExecResult> readExecCredential(const QByteArray& output, const QString& a
     out.certificatePem = secretOf(status, "clientCertificateData");
     out.keyPem = secretOf(status, "clientKeyData");
     if (!out.token && !out.certificatePem) {
-        return fail(answerError(Text::tr("it holds no token and no certificate")));
+        return fail(answerError(Text::tr("it contains neither a token nor a certificate")));
     }
     if (out.token && net::hasControls(out.token->reveal())) {
-        return fail(answerError(
-            Text::tr("its token has a line break or another control character in it")));
+        return fail(
+            answerError(Text::tr("the token contains a line break or another control character")));
     }
     if (bool(out.certificatePem) != bool(out.keyPem)) {
         return fail(answerError(Text::tr("the certificate or its key is missing")));
@@ -192,7 +193,7 @@ Result<ExecResult> readExecCredential(const QByteArray& output, const QString& a
         !end.isUndefined() && !end.isNull()) {
         const auto time = fromIso(end.toString());
         if (!time) {
-            return fail(answerError(Text::tr("its expirationTimestamp is not a time")));
+            return fail(answerError(Text::tr("its expirationTimestamp is not a valid time")));
         }
         out.expiresAt = *time;
     }

@@ -54,11 +54,11 @@ public:
         QTimer::singleShot(m_limits.total, this, [this] {
             end(makeError(
                 ErrorKind::Timeout, QStringLiteral("exec-plugin-timeout"),
-                Text::tr("The credential plug-in %1 did not answer within %2 s%3")
-                    .arg(m_spec.command)
-                    .arg(double(m_limits.total.count()) / 1000.0)
-                    .arg(complaint()),
-                Text::tr("Run it in a terminal: it may wait for somebody to sign in")));
+                withOutput(Text::tr("The credential plug-in %1 did not respond within %2 s")
+                               .arg(m_spec.command,
+                                    QString::number(
+                                        std::chrono::duration<double>(m_limits.total).count()))),
+                Text::tr("Run the plug-in in a terminal. It may be waiting for you to sign in")));
         });
         m_process.start(m_command.program, m_command.arguments);
         return future;
@@ -70,9 +70,9 @@ private:
         m_output += m_process.readAllStandardOutput();
         if (m_output.size() > m_limits.outputBytesMax) {
             end(makeError(ErrorKind::Protocol, QStringLiteral("exec-plugin-answer"),
-                          Text::tr("The credential plug-in printed more than %1 bytes")
+                          Text::tr("The output of the credential plug-in exceeds %1 bytes")
                               .arg(m_limits.outputBytesMax),
-                          Text::tr("Run it in a terminal and look at what it prints")));
+                          Text::tr("Run the plug-in in a terminal to check its output")));
         }
     }
 
@@ -91,7 +91,7 @@ private:
             resolve(fail(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-failed"),
                          Text::tr("The credential plug-in %1 cannot be started: %2")
                              .arg(m_command.program, m_process.errorString().left(200)),
-                         Text::tr("Check that it is a program for this machine")));
+                         Text::tr("Check that the program can run on this computer")));
             deleteLater();
         }
     }
@@ -101,13 +101,14 @@ private:
         onOutput();
         onErrors();
         if (status != QProcess::NormalExit || code != 0) {
-            const QString how = status == QProcess::NormalExit
-                                    ? Text::tr("ended with code %1").arg(code)
-                                    : QStringLiteral("crashed");
+            const Text how =
+                status == QProcess::NormalExit
+                    ? Text::tr("The credential plug-in %1 exited with code %2")
+                          .arg(m_spec.command, code)
+                    : Text::tr("The credential plug-in %1 crashed").arg(m_spec.command);
             resolve(fail(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-failed"),
-                         Text::tr("The credential plug-in %1 %2%3")
-                             .arg(m_spec.command, how, complaint()),
-                         Text::tr("Run it in a terminal; sign in with it if it says so")));
+                         withOutput(how),
+                         Text::tr("Run the plug-in in a terminal and sign in if prompted")));
         } else {
             resolve(readExecCredential(m_output, m_spec.apiVersion));
         }
@@ -123,10 +124,9 @@ private:
         return maskedText(m_errors, secrets);
     }
 
-    [[nodiscard]] QString complaint() const
+    [[nodiscard]] Text withOutput(const Text& message) const
     {
-        const QString text = said();
-        return text.isEmpty() ? text : QStringLiteral(": ") + text;
+        return Text::join({message, said()}, ": ");
     }
 
     /// Kills the process and resolves with the error; `finished` follows.

@@ -47,9 +47,9 @@ net::HttpHeaders headersOf(const Impersonation& as)
 Error refusedError(const ExecCommand& command)
 {
     return makeError(ErrorKind::Unauthorized, QStringLiteral("exec-plugin-refused"),
-                     Text::tr("The credential plug-in may not be run: %1")
+                     Text::tr("The credential plug-in is not allowed to run: %1")
                          .arg(command.text().left(kCommandShown)),
-                     Text::tr("Connect again and allow it, or use other credentials"));
+                     Text::tr("Reconnect and allow it, or use different credentials"));
 }
 
 } // namespace
@@ -174,8 +174,8 @@ Result<void> KubeCredentials::readToken()
             if (net::hasControls(token->reveal())) {
                 return fail(kubeconfigError(
                     {user.tokenFile, 0, 0},
-                    Text::tr("the token has a line break or another control character in it"),
-                    Text::tr("Put only the token in the file, on one line")));
+                    Text::tr("the token contains a line break or another control character"),
+                    Text::tr("The file must contain only the token, on one line")));
             }
         } else if (!token) {
             Error error = bytes.error();
@@ -253,12 +253,12 @@ void KubeCredentials::run(const ExecCommand& command)
     m_slow->setSingleShot(true);
     const auto said = std::make_shared<QString>();
     const auto tell = [this, command, said] {
-        const QString waiting = Text::tr("Waiting for %1, which signs in; it has %2 s")
-                                    .arg(command.text().left(kCommandShown))
-                                    .arg(m_options.limits.total.count() / 1000);
+        const Text waiting = Text::tr("Waiting up to %2 s for %1 to sign in")
+                                 .arg(command.text().left(kCommandShown))
+                                 .arg(m_options.limits.total.count() / 1000);
         if (m_options.onSlow) { // what it says comes first, because a status line may be cut short
             m_options.onSlow(said->isEmpty() ? waiting
-                                             : QStringLiteral("%1 (%2)").arg(*said, waiting));
+                                             : Text::layout("%1 (%2)").arg(*said, waiting));
         }
     };
     m_slow->callOnTimeout(this, tell);

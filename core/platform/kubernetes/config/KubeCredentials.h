@@ -42,7 +42,7 @@ public:
         std::shared_ptr<const Clock> clock;
         /// Called when a plug-in takes longer than `slowAfter`, with a text that names the plug-in
         /// and its timeout. Called with an empty text when the wait is over.
-        std::function<void(const QString& what)> onSlow;
+        std::function<void(const Text& what)> onSlow;
         Millis slowAfter{2000}; ///< after this long, say what we are waiting for
     };
     explicit KubeCredentials(Options options, QObject* parent = nullptr);

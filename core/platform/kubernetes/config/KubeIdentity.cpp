@@ -57,22 +57,22 @@ QString Place::text() const
     return line == 0 ? file : QStringLiteral("%1:%2:%3").arg(file).arg(line).arg(column);
 }
 
-Error kubeconfigError(const Place& place, const QString& what, const QString& cure)
+Error kubeconfigError(const Place& place, const Text& what, const Text& cure)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("bad-kubeconfig"),
-                     QStringLiteral("%1: %2").arg(place.text(), what), cure);
+                     Text::layout("%1: %2").arg(place.text(), what), cure);
 }
 
-Result<SecretPtr> Material::bytes(const QString& what) const
+Result<SecretPtr> Material::bytes(const Text& what) const
 {
     if (data) {
         return data;
     }
     auto bytes = readPlainFile(path, KubeconfigLimits::kMaterialBytesMax);
     if (!bytes) {
-        return fail(kubeconfigError(
-            place, QStringLiteral("%1: %2").arg(what, bytes.error().message),
-            Text::tr("Put the file there, or correct its name in the kubeconfig")));
+        return fail(
+            kubeconfigError(place, Text::layout("%1: %2").arg(what, bytes.error().message),
+                            Text::tr("Provide the file, or correct its path in the kubeconfig")));
     }
     return std::make_shared<const Secret>(*std::move(bytes));
 }
@@ -83,29 +83,29 @@ Result<net::ClientIdentity> readClientIdentity(const Secret& certificatePem, con
     out.chain = QSslCertificate::fromData(certificatePem.reveal(), QSsl::Pem);
     if (out.chain.isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-client-certificate"),
-                    Text::tr("The client certificate holds no certificate in PEM form"),
-                    Text::tr("It begins with -----BEGIN CERTIFICATE-----"));
+                    Text::tr("The client certificate is not in PEM format"),
+                    Text::tr("Use a file that starts with -----BEGIN CERTIFICATE-----"));
     }
     const KeyPtr key = readKey(keyPem);
     if (!key) {
         const bool locked = keyPem.reveal().contains("ENCRYPTED");
         return fail(ErrorKind::Validation, QStringLiteral("bad-client-key"),
-                    locked ? Text::tr("The private key is encrypted, which clients of "
-                                            "Kubernetes do not accept")
-                           : Text::tr("The client key holds no private key in PEM form"),
-                    locked ? Text::tr("Write it decrypted (openssl pkey)")
-                           : Text::tr("It is PKCS#1, PKCS#8 or SEC1, and begins with "
-                                            "-----BEGIN …PRIVATE KEY-----"));
+                    locked ? Text::tr(
+                        "The private key is encrypted, which Kubernetes clients do not support")
+                           : Text::tr("The client key is not a private key in PEM format"),
+                    locked ? Text::tr("Decrypt the key, for example with openssl pkey")
+                           : Text::tr("Use a PKCS#1, PKCS#8 or SEC1 key that starts with "
+                                      "-----BEGIN …PRIVATE KEY-----"));
     }
     if (!fits(certificatePem.reveal(), key.get())) {
         return fail(ErrorKind::Validation, QStringLiteral("client-key-mismatch"),
-                    Text::tr("The private key does not belong to the client certificate"),
-                    Text::tr("Take both from the same place"));
+                    Text::tr("The private key does not match the client certificate"),
+                    Text::tr("Use the key that was created for this certificate"));
     }
     if (!isForTls(key.get())) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-client-key"),
-                    Text::tr("The private key is neither RSA, EC nor Ed25519"),
-                    Text::tr("Have a client certificate made with a key of one of these"));
+                    Text::tr("The private key is not an RSA, EC or Ed25519 key"),
+                    Text::tr("Use a client certificate with one of these key types"));
     }
     out.key = std::make_shared<const Secret>(keyPem.clone());
     return out;

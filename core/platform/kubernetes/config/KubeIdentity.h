@@ -25,7 +25,7 @@ struct Place {
     [[nodiscard]] QString text() const;
 };
 /// Validation error "FILE:LINE:COLUMN: WHAT" with its cure; code "bad-kubeconfig".
-Error kubeconfigError(const Place& place, const QString& what, const QString& cure);
+Error kubeconfigError(const Place& place, const Text& what, const Text& cure);
 
 /// Bytes embedded in the kubeconfig, or stored in a file that it names (`path` is absolute). `data`
 /// takes precedence.
@@ -35,7 +35,7 @@ struct Material {
     Place place;
     [[nodiscard]] bool isEmpty() const { return !data && path.isEmpty(); }
     /// Returns the bytes. Reads at most KubeconfigLimits::kMaterialBytesMax from the file.
-    [[nodiscard]] Result<SecretPtr> bytes(const QString& what) const;
+    [[nodiscard]] Result<SecretPtr> bytes(const Text& what) const;
 };
 
 /// A credential plug-in: a program that prints an ExecCredential.
@@ -82,7 +82,7 @@ struct KubeUser {
     std::optional<ExecSpec> exec;
     QString authProvider; ///< only "oidc" is accepted; its id-token is in `token`
     Impersonation impersonation;
-    QStringList notes; ///< about ignored fields
+    TextList notes; ///< about ignored fields
 };
 
 /// Reads a certificate chain and its private key (PEM; RSA, EC or Ed25519; PKCS#1, PKCS#8 or SEC1)

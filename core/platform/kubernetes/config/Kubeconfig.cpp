@@ -75,7 +75,7 @@ const Named* find(const std::vector<Named>& list, const QString& name)
 }
 
 template <typename Named>
-QString namesOf(const std::vector<Named>& list)
+Text namesOf(const std::vector<Named>& list)
 {
     constexpr std::size_t kShown = 8;
     QStringList names;
@@ -86,7 +86,7 @@ QString namesOf(const std::vector<Named>& list)
         }
         names.append(entry.name);
     }
-    return names.isEmpty() ? QStringLiteral("none") : names.join(QStringLiteral(", "));
+    return names.isEmpty() ? Text::tr("none") : names.join(QStringLiteral(", "));
 }
 
 } // namespace
@@ -131,7 +131,7 @@ Result<Kubeconfig> Kubeconfig::loadList(const QStringList& files)
 {
     if (files.size() > KubeconfigLimits::kFilesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("kubeconfig-list"),
-                    Text::tr("The list has %1 kubeconfig files; at most %2 are read")
+                    Text::tr("The list has %1 kubeconfig files, but the limit is %2")
                         .arg(files.size())
                         .arg(KubeconfigLimits::kFilesMax),
                     Text::tr("Shorten the list in KUBECONFIG"));
@@ -144,7 +144,7 @@ Result<Kubeconfig> Kubeconfig::loadList(const QStringList& files)
         }
         seen.append(name);
         if (!QFileInfo::exists(name)) {
-            out.m_notes.append(Text::tr("%1 does not exist and was left out").arg(name));
+            out.m_notes.append(Text::tr("%1 does not exist and was skipped").arg(name));
             continue;
         }
         const auto read = load(name);
@@ -186,30 +186,29 @@ Result<ResolvedContext> Kubeconfig::resolve(const QString& name) const
     const Place file{m_fileNames.isEmpty() ? QStringLiteral("kubeconfig") : m_fileNames, 0, 0};
     const QString wanted = name.isEmpty() ? m_currentContext : name;
     if (wanted.isEmpty()) {
-        return fail(kubeconfigError(
-            file, Text::tr("it names no current context"),
-            Text::tr("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
+        return fail(kubeconfigError(file, Text::tr("no current context is set"),
+                                    Text::tr("Available contexts: %1").arg(namesOf(m_contexts))));
     }
     const KubeContext* context = find(m_contexts, wanted);
     if (context == nullptr) {
-        return fail(kubeconfigError(
-            file, Text::tr("there is no context \"%1\"").arg(wanted.left(60)),
-            Text::tr("Choose one of its contexts: %1").arg(namesOf(m_contexts))));
+        return fail(kubeconfigError(file,
+                                    Text::tr("context \"%1\" does not exist").arg(wanted.left(60)),
+                                    Text::tr("Available contexts: %1").arg(namesOf(m_contexts))));
     }
     const KubeCluster* cluster = find(m_clusters, context->cluster);
     if (cluster == nullptr) {
         return fail(kubeconfigError(context->clusterPlace,
-                                    Text::tr("context %1: there is no cluster \"%2\"")
+                                    Text::tr("context %1: cluster \"%2\" does not exist")
                                         .arg(context->name, context->cluster.left(60)),
-                                    Text::tr("Name one of: %1").arg(namesOf(m_clusters))));
+                                    Text::tr("Available clusters: %1").arg(namesOf(m_clusters))));
     }
     static const KubeUser nobody;
     const KubeUser* user = context->user.isEmpty() ? &nobody : find(m_users, context->user);
     if (user == nullptr) {
         return fail(kubeconfigError(context->userPlace,
-                                    Text::tr("context %1: there is no user \"%2\"")
+                                    Text::tr("context %1: user \"%2\" does not exist")
                                         .arg(context->name, context->user.left(60)),
-                                    Text::tr("Name one of: %1").arg(namesOf(m_users))));
+                                    Text::tr("Available users: %1").arg(namesOf(m_users))));
     }
     return resolveContext(*context, *cluster, *user);
 }

@@ -35,7 +35,7 @@ struct KubeCluster {
     QString proxy; ///< as written; may hold a password, so never shown
     Place proxyPlace;
     QJsonValue execConfig; ///< the extension client.authentication.k8s.io/exec, for plug-ins
-    QStringList notes;     ///< about ignored fields
+    TextList notes;        ///< about ignored fields
 };
 
 struct KubeContext {
@@ -46,7 +46,7 @@ struct KubeContext {
     QString user; ///< empty: anonymous
     Place userPlace;
     QString nameSpace;
-    QStringList notes; ///< as in KubeCluster
+    TextList notes; ///< as in KubeCluster
     /// The context's namespace, or the default that clients use.
     [[nodiscard]] QString usedNamespace() const
     {
@@ -74,7 +74,7 @@ struct ResolvedContext {
     QUrl proxy;        ///< empty: the system's proxy settings
     QString tlsServerName;
     ExecCluster execCluster; ///< passed to a plug-in that asks for it
-    QStringList warnings;    ///< whole sentences
+    TextList warnings;       ///< whole sentences
 };
 
 /// One or several kubeconfig files, read and merged as clients do. A plain value.
@@ -99,7 +99,7 @@ public:
     [[nodiscard]] const std::vector<KubeUser>& users() const { return m_users; }
     [[nodiscard]] const QString& currentContext() const { return m_currentContext; }
     /// What was ignored, in full sentences: unknown fields with their positions, missing files.
-    [[nodiscard]] const QStringList& notes() const { return m_notes; }
+    [[nodiscard]] const TextList& notes() const { return m_notes; }
 
     /// Resolves a context (empty: the current one) to its cluster and user, reads the files they
     /// name, and checks that certificate and key match. Does not run an exec plug-in.
@@ -112,7 +112,7 @@ private:
     std::vector<KubeCluster> m_clusters;
     std::vector<KubeUser> m_users;
     QString m_currentContext;
-    QStringList m_notes;
+    TextList m_notes;
     QString m_fileNames; ///< for errors that have no line
 };
 

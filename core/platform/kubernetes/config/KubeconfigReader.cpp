@@ -16,13 +16,13 @@ using procedure::yaml::Node;
 
 constexpr int kNotesMax = 100; // notes about unknown fields; nobody reads more
 
-QString kindWord(Kind kind)
+Text mustBe(Kind kind)
 {
     switch (kind) {
-    case Kind::Null: return QStringLiteral("nothing");
-    case Kind::Scalar: return Text::tr("a text");
-    case Kind::Sequence: return Text::tr("a list (- …)");
-    case Kind::Map: return Text::tr("a map (name: value)");
+    case Kind::Null: return Text::tr("must be empty");
+    case Kind::Scalar: return Text::tr("must be a string");
+    case Kind::Sequence: return Text::tr("must be a list (- …)");
+    case Kind::Map: return Text::tr("must be a map (name: value)");
     }
     return {};
 }
@@ -110,13 +110,13 @@ void KubeconfigReader::readHead(const Node& root)
     const QString kind = text(root, QStringLiteral("kind"), {});
     if (!kind.isEmpty() && kind != QLatin1String("Config")) {
         reject(*root.find(QStringLiteral("kind")), QStringLiteral("kind"),
-               Text::tr("this is a \"%1\", not a kubeconfig").arg(kind.left(60)),
+               Text::tr("this file is of kind \"%1\" and is not a kubeconfig").arg(kind.left(60)),
                Text::tr("Choose a file of kind Config"));
     }
     const QString version = text(root, QStringLiteral("apiVersion"), {});
     if (!version.isEmpty() && version != QLatin1String("v1")) {
         reject(*root.find(QStringLiteral("apiVersion")), QStringLiteral("apiVersion"),
-               Text::tr("\"%1\" is not known; it must be v1").arg(version.left(60)));
+               Text::tr("must be v1, not \"%1\"").arg(version.left(60)));
     }
     m_out.m_currentContext = text(root, QStringLiteral("current-context"), {});
     m_out.m_fileNames = m_fileName;
@@ -139,15 +139,15 @@ void KubeconfigReader::readNamed(const Node& root, const QString& list, const QS
     for (const Node& item : items->items) {
         const QString path = QStringLiteral("%1[%2]").arg(list).arg(&item - items->items.data());
         if (item.kind != Kind::Map) {
-            reject(item, path, Text::tr("must be ") + kindWord(Kind::Map));
+            reject(item, path, mustBe(Kind::Map));
             continue;
         }
         const QString name = text(item, QStringLiteral("name"), path);
         if (name.isEmpty()) {
-            reject(item, dotted(path, QStringLiteral("name")), QStringLiteral("missing"));
+            reject(item, dotted(path, QStringLiteral("name")), Text::tr("is missing"));
         } else if (names.contains(name)) {
             reject(*item.find(QStringLiteral("name")), dotted(path, QStringLiteral("name")),
-                   Text::tr("\"%1\" is there twice").arg(name.left(60)),
+                   Text::tr("\"%1\" is defined twice").arg(name.left(60)),
                    Text::tr("Rename or remove one of them"));
         }
         names.append(name);
@@ -226,7 +226,7 @@ const Node* KubeconfigReader::field(const Node& map, const QString& key, Kind ki
         return nullptr;
     }
     if (value->kind != kind) {
-        reject(*value, dotted(path, key), Text::tr("must be ") + kindWord(kind));
+        reject(*value, dotted(path, key), mustBe(kind));
         return nullptr;
     }
     return value;
@@ -259,21 +259,21 @@ QStringList KubeconfigReader::texts(const Node& map, const QString& key, const Q
     for (const Node& item : list != nullptr ? list->items : std::vector<Node>()) {
         if (item.kind != Kind::Scalar) {
             reject(item, QStringLiteral("%1[%2]").arg(dotted(path, key)).arg(out.size()),
-                   Text::tr("must be a text"));
+                   mustBe(Kind::Scalar));
         }
         out.append(item.text);
     }
     return out;
 }
 
-QStringList KubeconfigReader::noteUnknown(const Node& map, const QStringList& known,
-                                          const QString& path)
+TextList KubeconfigReader::noteUnknown(const Node& map, const QStringList& known,
+                                       const QString& path)
 {
-    QStringList noted;
+    TextList noted;
     for (const auto& entry : map.entries) {
         if (!known.contains(entry.key) && m_out.m_notes.size() < kNotesMax) {
             const Place place{m_fileName, entry.line, entry.column};
-            noted.append(Text::tr("%1: the field %2 is not known and not used")
+            noted.append(Text::tr("%1: the unknown field %2 is ignored")
                              .arg(place.text(), dotted(path, entry.key.left(60))));
             m_out.m_notes.append(noted.back());
         }
@@ -291,11 +291,11 @@ QString KubeconfigReader::absolute(const QString& path) const
     return path.isEmpty() ? path : QDir::cleanPath(QDir(m_folder).absoluteFilePath(path));
 }
 
-void KubeconfigReader::reject(const Node& at, const QString& path, const QString& what,
-                              const QString& cure)
+void KubeconfigReader::reject(const Node& at, const QString& path, const Text& what,
+                              const Text& cure)
 {
     if (!m_error) {
-        m_error = kubeconfigError(placeOf(at), QStringLiteral("%1: %2").arg(path, what), cure);
+        m_error = kubeconfigError(placeOf(at), Text::layout("%1: %2").arg(path, what), cure);
     }
 }
 
@@ -375,13 +375,12 @@ void KubeconfigReader::readEnvironment(const Node& exec, ExecSpec& spec, const Q
     for (const Node& item : list->items) {
         const QString here = QStringLiteral("%1.env[%2]").arg(path).arg(&item - list->items.data());
         if (item.kind != Kind::Map) {
-            reject(item, here, Text::tr("must be a map (name: value)"));
+            reject(item, here, mustBe(Kind::Map));
             continue;
         }
         const QString name = text(item, QStringLiteral("name"), here);
         if (name.isEmpty() || name.contains(QLatin1Char('=')) || name.contains(QChar(0))) {
-            reject(item, here + QStringLiteral(".name"),
-                   Text::tr("must be the name of a variable"));
+            reject(item, here + QStringLiteral(".name"), Text::tr("must be a variable name"));
         }
         SecretPtr content = secretText(item, QStringLiteral("value"), here);
         spec.environment.emplace_back(name, content ? std::move(content)
@@ -424,9 +423,9 @@ SecretPtr KubeconfigReader::secretData(const Node& map, const QString& key, cons
     auto decoded = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
     wipeBytes(base64);
     if (decoded.decodingStatus != QByteArray::Base64DecodingStatus::Ok) {
-        reject(*value, path + QLatin1Char('.') + key, Text::tr("is not base64"),
-               Text::tr("Encode the PEM file again (base64 -w0 FILE), or name the file with "
-                              "the field without -data"));
+        reject(*value, path + QLatin1Char('.') + key, Text::tr("is not valid base64"),
+               Text::tr("Encode the PEM file again (base64 -w0 FILE), or give its path in the "
+                        "field without \"-data\""));
         return nullptr;
     }
     return std::make_shared<const Secret>(std::move(decoded.decoded));

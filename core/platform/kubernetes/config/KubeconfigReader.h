@@ -44,12 +44,12 @@ private:
     Material material(const Node& map, const QString& fileKey, const QString& dataKey,
                       const QString& path);
     /// Returns the notes that it added.
-    QStringList noteUnknown(const Node& map, const QStringList& known, const QString& path);
+    TextList noteUnknown(const Node& map, const QStringList& known, const QString& path);
 
     [[nodiscard]] Place placeOf(const Node& node) const;
     [[nodiscard]] QString absolute(const QString& path) const;
-    void reject(const Node& at, const QString& path, const QString& what,
-                const QString& cure = Text::tr("Correct the file at this place"));
+    void reject(const Node& at, const QString& path, const Text& what,
+                const Text& cure = Text::tr("Correct this entry in the kubeconfig"));
 
     QString m_fileName;
     QString m_folder;

@@ -9,29 +9,27 @@ namespace {
 
 [[nodiscard]] Result<QUrl> serverOf(const KubeCluster& cluster)
 {
-    const auto refuse = [&](const QString& what, const QString& cure) {
-        return fail(kubeconfigError(
-            cluster.serverPlace, Text::tr("cluster %1: %2").arg(cluster.name, what), cure));
+    const auto refuse = [&](const Text& what, const Text& cure) {
+        return fail(kubeconfigError(cluster.serverPlace,
+                                    Text::tr("cluster %1: %2").arg(cluster.name, what), cure));
     };
-    const QString example = Text::tr("Write it as https://host:port");
+    const Text example = Text::tr("Use the format https://host:port");
     if (cluster.server.isEmpty()) {
-        return refuse(Text::tr("it has no server"), example);
+        return refuse(Text::tr("server is missing"), example);
     }
     const bool hasScheme = cluster.server.contains(QStringLiteral("://"));
     QUrl url(hasScheme ? cluster.server : QStringLiteral("https://") + cluster.server,
              QUrl::StrictMode);
     if (!url.isValid() || url.host().isEmpty()) {
-        return refuse(Text::tr("its server is not an address"), example);
+        return refuse(Text::tr("server is not a valid address"), example);
     }
     if (url.scheme() != QLatin1String("https")) {
         return refuse(
-            Text::tr("its server is reached by %1, not by https").arg(url.scheme().left(20)),
-            Text::tr("Use the cluster's https address: what is read without TLS "
-                           "cannot be relied on"));
+            Text::tr("server uses %1 instead of https").arg(url.scheme().left(20)),
+            Text::tr("Use the cluster's https address. Data read without TLS cannot be trusted"));
     }
     if (!url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment()) {
-        return refuse(Text::tr("its server has more than a host, a port and a path"),
-                      example);
+        return refuse(Text::tr("server must contain only a host, a port and a path"), example);
     }
     QString path = url.path();
     while (path.endsWith(QLatin1Char('/'))) {
@@ -41,10 +39,10 @@ namespace {
     return url;
 }
 
-Error placed(const Error& error, const Place& place, const QString& owner)
+Error placed(const Error& error, const Place& place, const Text& owner)
 {
     Error out = error;
-    out.message = QStringLiteral("%1: %2: %3").arg(place.text(), owner, error.message);
+    out.message = Text::layout("%1: %2: %3").arg(place.text(), owner, error.message);
     return out;
 }
 
@@ -66,7 +64,7 @@ QString spoiltByControls(const KubeUser& user)
            : isSpoilt(user.password)       ? QStringLiteral("password")
            : anySpoilt({user.userName})    ? QStringLiteral("username")
            : anySpoilt({as.user, as.uid})  ? QStringLiteral("as")
-           : anySpoilt(as.groups) || extra ? Text::tr("as-groups or as-user-extra")
+           : anySpoilt(as.groups) || extra ? QStringLiteral("as-groups/as-user-extra")
                                            : QString();
 }
 
@@ -102,18 +100,16 @@ public:
     }
 
 private:
-    [[nodiscard]] Result<void> refuseUser(const Place& place, const QString& what,
-                                          const QString& cure) const
+    [[nodiscard]] Result<void> refuseUser(const Place& place, const Text& what,
+                                          const Text& cure) const
     {
-        return fail(
-            kubeconfigError(place, Text::tr("user %1: %2").arg(m_user.name, what), cure));
+        return fail(kubeconfigError(place, Text::tr("user %1: %2").arg(m_user.name, what), cure));
     }
 
     void warnOfBoth(const Material& material, const QString& field)
     {
         if (material.data && !material.path.isEmpty()) {
-            m_out.warnings.append(Text::tr("%1: %2 and %2-data are both there; the data is "
-                                                 "used")
+            m_out.warnings.append(Text::tr("%1: both %2 and %2-data are set, so %2-data is used")
                                       .arg(material.place.text(), field));
         }
     }
@@ -127,18 +123,19 @@ private:
         m_out.server = *server;
         if (isGateway(m_out.server)) {
             m_out.warnings.append(
-                Text::tr("%1 is a gateway in front of the cluster. Of several control-plane "
-                               "nodes it cannot tell which has a working etcd; for that, use a "
-                               "kubeconfig that names the cluster's own API server")
+                Text::tr("%1 is a gateway in front of the cluster. With several control-plane "
+                         "nodes, Quorate cannot tell which of them have a working etcd. To see "
+                         "that, use a kubeconfig that points directly to the cluster's API server")
                     .arg(m_out.server.toString()));
         }
         QUrl named;
         named.setHost(m_cluster.tlsServerName);
         if (named.host().isEmpty() != m_cluster.tlsServerName.isEmpty()) {
-            return fail(kubeconfigError(
-                m_cluster.place,
-                Text::tr("cluster %1: its tls-server-name is not a host").arg(m_cluster.name),
-                Text::tr("Write the name that the server's certificate has")));
+            return fail(
+                kubeconfigError(m_cluster.place,
+                                Text::tr("cluster %1: tls-server-name is not a valid host name")
+                                    .arg(m_cluster.name),
+                                Text::tr("Use a name from the server's certificate")));
         }
         if (m_cluster.proxy.isEmpty()) {
             return {};
@@ -160,15 +157,15 @@ private:
             m_out.trust.pinNeeded = m_cluster.skipTlsVerify;
             if (m_cluster.skipTlsVerify) {
                 m_out.warnings.append(Text::tr(
-                    "The kubeconfig asks to verify nothing (insecure-skip-tls-verify); the "
-                    "server's certificate must be looked at and accepted once"));
+                    "The kubeconfig disables certificate verification (insecure-skip-tls-verify). "
+                    "You must review and accept the server's certificate once"));
             }
             return {};
         }
-        const QString owner = Text::tr("cluster %1: %2").arg(m_cluster.name, field);
+        const Text owner = Text::tr("cluster %1: %2").arg(m_cluster.name, field);
         if (m_cluster.skipTlsVerify) {
             return fail(kubeconfigError(
-                material.place, owner + Text::tr(": it contradicts insecure-skip-tls-verify"),
+                material.place, Text::tr("%1: conflicts with insecure-skip-tls-verify").arg(owner),
                 Text::tr("Remove insecure-skip-tls-verify")));
         }
         const auto pem = material.bytes(owner);
@@ -178,8 +175,8 @@ private:
         m_out.trust.authorities = QSslCertificate::fromData((*pem)->reveal(), QSsl::Pem);
         if (m_out.trust.authorities.isEmpty()) {
             return fail(kubeconfigError(
-                material.place, owner + Text::tr(": it holds no certificate in PEM form"),
-                Text::tr("It begins with -----BEGIN CERTIFICATE-----")));
+                material.place, Text::tr("%1: contains no certificate in PEM format").arg(owner),
+                Text::tr("Use a file that starts with -----BEGIN CERTIFICATE-----")));
         }
         m_out.execCluster.authorityPem = (*pem)->reveal();
         return {};
@@ -191,37 +188,34 @@ private:
             if (!m_user.token) {
                 return refuseUser(m_user.place,
                                   Text::tr("the auth-provider \"oidc\" has no id-token yet"),
-                                  Text::tr("Run any kubectl command, which fetches one"));
+                                  Text::tr("Run any kubectl command to fetch one"));
             }
             // A refresh token may be valid only once, so using it here would sign kubectl out.
             m_out.warnings.append(Text::tr(
                 "Quorate does not refresh the OIDC id-token. When it expires, run any kubectl "
-                "command and connect again, or use an exec plug-in such as kubelogin"));
+                "command and reconnect, or use an exec plug-in such as kubelogin"));
         } else if (!m_user.authProvider.isEmpty()) {
-            return refuseUser(m_user.place,
-                              Text::tr("the auth-provider \"%1\" is of a kind that clients "
-                                             "no longer support")
-                                  .arg(m_user.authProvider.left(60)),
-                              Text::tr("Use the exec plug-in of your provider instead, such "
-                                             "as gke-gcloud-auth-plugin or kubelogin"));
+            return refuseUser(
+                m_user.place,
+                Text::tr("the auth-provider \"%1\" is no longer supported by Kubernetes clients")
+                    .arg(m_user.authProvider.left(60)),
+                Text::tr("Use your provider's exec plug-in instead, such as gke-gcloud-auth-plugin "
+                         "or kubelogin"));
         }
         if (const QString spoilt = spoiltByControls(m_user); !spoilt.isEmpty()) {
-            return refuseUser(m_user.place,
-                              Text::tr("its %1 has a line break or another control character "
-                                             "in it")
-                                  .arg(spoilt),
-                              Text::tr("Write it on one line; after a | YAML keeps the line "
-                                             "break"));
+            return refuseUser(
+                m_user.place,
+                Text::tr("%1 contains a line break or another control character").arg(spoilt),
+                Text::tr("Write the value on one line. In YAML, \"|\" keeps the final line break"));
         }
         const bool basic = !m_user.userName.isEmpty() || m_user.password;
         if (m_user.token && basic) {
-            return refuseUser(m_user.place,
-                              Text::tr("it has a token and a password; which one is meant?"),
+            return refuseUser(m_user.place, Text::tr("both a token and a password are set"),
                               Text::tr("Remove one of them"));
         }
         if (m_user.token && !m_user.tokenFile.isEmpty()) {
-            m_out.warnings.append(Text::tr("%1: user %2 has token and tokenFile; the file is "
-                                                 "used as long as it can be read")
+            m_out.warnings.append(Text::tr("%1: user %2 has both token and tokenFile. The file is "
+                                           "used as long as it is readable")
                                       .arg(m_user.place.text(), m_user.name));
         }
         if (!m_user.tokenFile.isEmpty() && !m_user.token) {
@@ -243,15 +237,16 @@ private:
         warnOfBoth(m_user.key, QStringLiteral("client-key"));
         if (m_user.key.isEmpty()) {
             return refuseUser(m_user.certificate.place,
-                              Text::tr("it has a client-certificate but no client-key"),
+                              Text::tr("client-certificate is set, but client-key is missing"),
                               Text::tr("Add client-key or client-key-data"));
         }
-        const QString owner = Text::tr("user %1").arg(m_user.name);
-        const auto pem = m_user.certificate.bytes(owner + Text::tr(": client-certificate"));
+        const Text owner = Text::tr("user %1").arg(m_user.name);
+        const auto pem =
+            m_user.certificate.bytes(Text::layout("%1: client-certificate").arg(owner));
         if (!pem) {
             return fail(pem.error());
         }
-        const auto key = m_user.key.bytes(owner + Text::tr(": client-key"));
+        const auto key = m_user.key.bytes(Text::layout("%1: client-key").arg(owner));
         if (!key) {
             return fail(key.error());
         }
@@ -269,37 +264,33 @@ private:
             return {};
         }
         const ExecSpec& exec = *m_user.exec;
-        const QString versions = Text::tr("client.authentication.k8s.io/v1 or "
-                                                "client.authentication.k8s.io/v1beta1");
         const QString& mode = exec.interactiveMode;
         if (exec.command.isEmpty()) {
-            return refuseUser(exec.place, Text::tr("its exec plug-in has no command"),
-                              Text::tr("Name the program in exec.command"));
+            return refuseUser(exec.place, Text::tr("the exec plug-in has no command"),
+                              Text::tr("Specify the program in exec.command"));
         }
         if (exec.apiVersion != QLatin1String("client.authentication.k8s.io/v1")
             && exec.apiVersion != QLatin1String("client.authentication.k8s.io/v1beta1")) {
-            return refuseUser(exec.place,
-                              exec.apiVersion.isEmpty()
-                                  ? Text::tr("its exec plug-in has no apiVersion")
-                                  : Text::tr("the apiVersion \"%1\" of its exec plug-in is "
-                                                   "not supported")
-                                        .arg(exec.apiVersion.left(80)),
-                              Text::tr("Set exec.apiVersion to %1, as the plug-in's version "
-                                             "offers")
-                                  .arg(versions));
+            return refuseUser(
+                exec.place,
+                exec.apiVersion.isEmpty()
+                    ? Text::tr("the exec plug-in has no apiVersion")
+                    : Text::tr("the exec plug-in's apiVersion \"%1\" is not supported")
+                          .arg(exec.apiVersion.left(80)),
+                Text::tr("Set exec.apiVersion to client.authentication.k8s.io/v1 or "
+                         "client.authentication.k8s.io/v1beta1, whichever the plug-in supports"));
         }
         if (mode.isEmpty() && exec.apiVersion.endsWith(QLatin1String("/v1"))) {
-            return refuseUser(exec.place, Text::tr("its exec plug-in has no interactiveMode"),
+            return refuseUser(exec.place, Text::tr("the exec plug-in has no interactiveMode"),
                               Text::tr("Set exec.interactiveMode to Never or IfAvailable"));
         }
         if (!QStringList({QString(), QStringLiteral("Never"), QStringLiteral("IfAvailable"),
                           QStringLiteral("Always")})
                  .contains(mode)) {
             return refuseUser(exec.place,
-                              Text::tr("the interactiveMode \"%1\" of its exec plug-in is "
-                                             "not known")
+                              Text::tr("the exec plug-in's interactiveMode \"%1\" is not valid")
                                   .arg(mode.left(60)),
-                              Text::tr("It may be Never, IfAvailable or Always"));
+                              Text::tr("Use Never, IfAvailable or Always"));
         }
         return {};
     }
@@ -308,9 +299,10 @@ private:
     {
         const Impersonation& as = m_user.impersonation;
         if (as.user.isEmpty() && (!as.uid.isEmpty() || !as.groups.isEmpty() || !as.extra.empty())) {
-            return refuseUser(m_user.place,
-                              Text::tr("as-uid, as-groups and as-user-extra need a user"),
-                              Text::tr("Add the field as"));
+            return refuseUser(
+                m_user.place,
+                Text::tr("as-uid, as-groups and as-user-extra require a user to impersonate"),
+                Text::tr("Add the field \"as\""));
         }
         return {};
     }

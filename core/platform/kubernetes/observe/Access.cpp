@@ -14,17 +14,16 @@ Right right(const char* verb, const char* group, const char* resource, const cha
 
 } // namespace
 
-QString Right::text() const
+Text Right::text() const
 {
-    QString what = resource;
+    QString what = verb + u' ' + resource;
     if (!subresource.isEmpty()) {
         what += QLatin1Char('/') + subresource;
     }
     if (!group.isEmpty()) {
         what += QLatin1Char('.') + group;
     }
-    const QString where = nameSpace.isEmpty() ? QString() : QStringLiteral(" in ") + nameSpace;
-    return QStringLiteral("%1 %2%3").arg(verb, what, where);
+    return nameSpace.isEmpty() ? what : Text::tr("%1 in namespace %2").arg(what, nameSpace);
 }
 
 QJsonObject accessReview(const Right& right)
@@ -48,7 +47,7 @@ Result<Access> decodeAccess(const QJsonObject& object)
     const QJsonObject status = objectOf(object, "status");
     if (!status.value(QLatin1String("allowed")).isBool()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-access-review"),
-                    Text::tr("The API server does not say what this user may do"));
+                    Text::tr("The API server did not report this user's permissions"));
     }
     Access access;
     access.allowed = truthOf(status, "allowed");

@@ -18,8 +18,8 @@ struct Right {
     QString subresource;
     QString nameSpace; ///< One permission, for example "may patch nodes".
     bool operator==(const Right&) const = default;
-    [[nodiscard]] QString
-    text() const; ///< "create pods/eviction", "update leases.coordination.k8s.io in ops"
+    /// "create pods/eviction", "update leases.coordination.k8s.io in namespace ops"
+    [[nodiscard]] Text text() const;
 };
 QJsonObject accessReview(const Right& right);
 

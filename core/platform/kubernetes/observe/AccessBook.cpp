@@ -21,26 +21,25 @@ Capabilities AccessBook::capabilities() const
     out.clusterId = m_clusterId;
     out.stoppable.insert(actName(act::Drain{}));
     for (const Ability& ability : abilities(m_servers.options().leaseNamespace)) {
-        QStringList missing;
+        TextList missing;
         for (const Right& right : ability.rights) {
-            const auto answer = m_answers.find(right.text());
+            const auto answer = m_answers.find(right.text().english());
             if (answer == m_answers.end()) {
-                missing.append(Text::tr("it is not known yet whether this user may %1")
-                                   .arg(right.text()));
+                missing.append(
+                    Text::tr("The permission \"%1\" has not been checked yet").arg(right.text()));
             } else if (!answer->second.allowed) {
-                missing.append(Text::tr("this user may not %1%2")
-                                   .arg(right.text(), answer->second.reason.isEmpty()
-                                                          ? QString()
-                                                          : QStringLiteral(" (%1)").arg(
-                                                              answer->second.reason.left(200))));
+                const QString reason = answer->second.reason.left(200);
+                missing.append((reason.isEmpty()
+                                    ? Text::tr("This user lacks the permission \"%1\"")
+                                    : Text::tr("This user lacks the permission \"%1\" (%2)"))
+                                   .arg(right.text(), reason));
             }
         }
         if (ability.byHand) { // even without the rights to watch it
             out.byHand.insert(ability.name);
         }
         if (!missing.isEmpty()) {
-            out.forbidden[ability.name] = Text::tr("The cluster's rules forbid it: ")
-                                          + missing.join(QStringLiteral("; "));
+            out.forbidden[ability.name] = Text::join(missing, ". ");
         } else if (ability.name == QLatin1String("lease")) {
             out.lease = true;
         } else if (!ability.byHand) {
@@ -79,7 +78,7 @@ Async<bool> AccessBook::askRights(const std::stop_token& stop)
     std::map<QString, Right> rights;
     for (const Ability& ability : abilities(m_servers.options().leaseNamespace)) {
         for (const Right& right : ability.rights) {
-            rights.emplace(right.text(), right);
+            rights.emplace(right.text().english(), right);
         }
     }
     const QString path = QStringLiteral("/apis/authorization.k8s.io/v1/selfsubjectaccessreviews");

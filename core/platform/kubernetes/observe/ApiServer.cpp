@@ -451,7 +451,7 @@ void ApiServer::finish(const RoundPtr& round)
     if (m_wasSilent) { // the server may have restarted
         m_wasSilent = false;
         m_store->suspect(makeError(ErrorKind::Transport, QStringLiteral("was-silent"),
-                                   Text::tr("It had not answered for a while")));
+                                   Text::tr("The API server was temporarily unresponsive")));
     }
     ServerAnswers& answers = round->answers;
     const bool isUntold = answers.quorum == QuorumRead::Slow && !answers.readyz && !answers.etcd;

@@ -17,11 +17,11 @@ void judgeByKubelet(Observation& seen, const PeerView* view)
                       : state == PeerState::Ready             ? NodeState::Ready
                                                               : NodeState::Unrecognised;
     seen.self.stateText = seen.self.state == NodeState::Unrecognised
-                              ? Text::tr("not confirmed by its cluster")
+                              ? Text::tr("not confirmed by the cluster")
                               : toString(seen.self.state);
     seen.self.conditions.push_back(
         {QStringLiteral("etcd-only"), Severity::Info,
-         Text::tr("it has no API server, so its state is that of its kubelet")});
+         Text::tr("The node has no API server, so its kubelet's state is shown")});
 }
 
 } // namespace
@@ -58,7 +58,7 @@ Result<Observation> mergeEtcdOnly(const QString& node, const EtcdAnswers& own,
         const bool learns = own.status && own.status->isLearner;
         seen.self.state = learns ? NodeState::Joining : NodeState::Unrecognised;
         seen.self.stateText =
-            learns ? toString(NodeState::Joining) : Text::tr("etcd is slow");
+            learns ? toString(NodeState::Joining) : Text::tr("etcd slow to respond");
     }
     return seen;
 }

@@ -9,15 +9,15 @@
 namespace quorate::platform::kubernetes {
 namespace {
 
-void warn(std::vector<Condition>& list, const char* id, const QString& text)
+void warn(std::vector<Condition>& list, const char* id, const Text& text)
 {
     list.push_back(Condition{QString::fromLatin1(id), Severity::Warning, text});
 }
 
-QString because(const QString& text, const QString& reason)
+Text because(const Text& text, const QString& reason)
 {
     constexpr qsizetype kShown = 200; // characters of an external message
-    return reason.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, reason.left(kShown));
+    return reason.isEmpty() ? text : Text::layout("%1 (%2)").arg(text, reason.left(kShown));
 }
 
 /// What a kubelet reports about its node, and the cluster's view of the kubelet.
@@ -29,38 +29,38 @@ std::vector<Condition> conditionsOf(const NodeObject& node)
         const char* text;
     };
     static constexpr std::array kTroubles{
-        Trouble{"MemoryPressure", "memory-pressure", "it is short of memory"},
-        Trouble{"DiskPressure", "disk-pressure", "it is short of disk space"},
-        Trouble{"PIDPressure", "pid-pressure", "it is short of process ids"},
-        Trouble{"NetworkUnavailable", "network-unavailable", "its network is not set up"}};
+        Trouble{"MemoryPressure", "memory-pressure", QT_TRANSLATE_NOOP("Text", "Low on memory")},
+        Trouble{"DiskPressure", "disk-pressure", QT_TRANSLATE_NOOP("Text", "Low on disk space")},
+        Trouble{"PIDPressure", "pid-pressure", QT_TRANSLATE_NOOP("Text", "Low on process IDs")},
+        Trouble{"NetworkUnavailable", "network-unavailable",
+                QT_TRANSLATE_NOOP("Text", "The network is not configured")}};
     std::vector<Condition> out;
     switch (node.kubelet()) {
     case Kubelet::Unreported:
-        warn(out, "kubelet-unknown", Text::tr("its kubelet has not reported yet"));
+        warn(out, "kubelet-unknown", Text::tr("The kubelet has not reported yet"));
         break;
     case Kubelet::Silent:
-        warn(out, "kubelet-silent", Text::tr("the cluster has not heard from its kubelet"));
+        warn(out, "kubelet-silent", Text::tr("The kubelet has stopped reporting"));
         break;
     case Kubelet::NotReady:
         warn(out, "kubelet-not-ready",
-             because(Text::tr("its kubelet is not ready"), node.condition("Ready")->message));
+             because(Text::tr("The kubelet is not ready"), node.condition("Ready")->message));
         break;
     case Kubelet::Ready: break;
     }
     for (const Trouble& trouble : kTroubles) {
         const NodeCondition* found = node.condition(trouble.type);
         if (found != nullptr && found->status.value_or(false)) {
-            warn(out, trouble.id, because(QString::fromLatin1(trouble.text), found->message));
+            warn(out, trouble.id, because(Text::tr(trouble.text), found->message));
         }
     }
     const NodeCondition* voter = node.condition("EtcdIsVoter");
     if (voter != nullptr && voter->status == std::optional(false)) { // a learner, or unhealthy
-        warn(out, "etcd-no-voter",
-             because(Text::tr("it has no vote in etcd"), voter->message));
+        warn(out, "etcd-no-voter", because(Text::tr("Not a voter in etcd"), voter->message));
     }
     if (node.unschedulable) {
         out.push_back(Condition{QStringLiteral("cordoned"), Severity::Info,
-                                Text::tr("it takes no new work (cordoned)")});
+                                Text::tr("Cordoned: accepts no new pods")});
     }
     return out;
 }
@@ -172,7 +172,7 @@ private:
         const bool old =
             m_answers.remembered || isWithoutEtcd(m_read) || majority() == std::optional(false);
         if (old && node.meta.name != m_answers.node) {
-            out.stateText += QStringLiteral(" (remembered)");
+            out.stateText = Text::tr("%1 (cached)").arg(out.stateText);
             out.state = PeerState::Unknown;
             return;
         }
@@ -196,8 +196,7 @@ private:
         ClusterView out;
         out.majority = majority();
         if (!m_answers.votersKnown) {
-            out.proofMissing =
-                Text::tr("etcd's client certificate or a confirmed list of voters");
+            out.proofMissing = Text::tr("an etcd client certificate or a confirmed voter list");
         }
         out.members.reserve(nodes().size());
         for (const NodePtr& node : nodes()) {
@@ -267,14 +266,14 @@ private:
             out.voter = true; // matches the assessment, which then counts the nodes it is given
             out.conditions.push_back(
                 Condition{QStringLiteral("nodes-not-listed"), Severity::Info,
-                          Text::tr("it cannot list the nodes: those that serve the API are "
-                                         "counted as voters")});
+                          Text::tr("The node list is unavailable, so the nodes that serve the API "
+                                   "are counted as voters")});
         } else {
             warn(out.conditions, "node-absent",
-                 Text::tr("the API server does not list its own node"));
+                 Text::tr("The API server does not list its own node"));
         }
         if (m_read == QuorumRead::Slow) {
-            warn(out.conditions, "slow", Text::tr("its API server is slow to respond"));
+            warn(out.conditions, "slow", Text::tr("The API server is slow to respond"));
         }
         if (m_answers.nodes && !m_answers.remembered) {
             out.facts[kVotersMark] = votersMark(nodes(), view.members);
@@ -282,8 +281,8 @@ private:
         if (m_roles.votersAssumed) {
             out.conditions.push_back(
                 Condition{QStringLiteral("voters-assumed"), Severity::Info,
-                          Text::tr("nothing says which nodes hold etcd: those that serve "
-                                         "the API are counted as its voters")});
+                          Text::tr("The etcd members are unknown, so the nodes that serve the API "
+                                   "are counted as voters")});
         }
         addEtcd(out);
         return out;
@@ -296,25 +295,24 @@ private:
         out.state = NodeState::Ready;
         if (m_read == QuorumRead::StoreDown) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-down", Text::tr("its etcd does not answer"));
+            warn(out.conditions, "etcd-down", Text::tr("etcd is not responding"));
         } else if (view.majority == std::optional(false)) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-no-majority",
-                 Text::tr("its etcd has no contact with a majority"));
+            warn(out.conditions, "etcd-no-majority", Text::tr("etcd on this node has lost quorum"));
         } else if (!judgeEtcd(out)) {
             return; // judgeEtcd has set the state
         } else if (!view.majority && readyz && readyz->etcd() == std::optional(false)) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-check", Text::tr("its check of etcd fails"));
+            warn(out.conditions, "etcd-check", Text::tr("The API server's etcd check fails"));
         } else if (readyz && !readyz->ok) {
             judgeReadyz(out, *readyz, view);
         } else if (!view.majority && !readyz) {
             out.state = NodeState::Unrecognised;
-            out.stateText = Text::tr("readyz does not answer");
+            out.stateText = Text::tr("readyz not responding");
         }
         if (m_answers.livez && !m_answers.livez->ok && out.state == NodeState::Ready) {
             warn(out.conditions, "livez",
-                 because(Text::tr("its livez fails"),
+                 because(Text::tr("The livez check fails"),
                          m_answers.livez->failed().join(QStringLiteral(", "))));
         }
         if (out.stateText.isEmpty()) {
@@ -328,7 +326,7 @@ private:
     {
         if (m_answers.etcd && !m_answers.etcd->knowsLeader()) {
             out.state = NodeState::NotReady;
-            warn(out.conditions, "etcd-no-leader", Text::tr("its own etcd knows no leader"));
+            warn(out.conditions, "etcd-no-leader", Text::tr("etcd on this node has no leader"));
         } else if (m_answers.etcdHealth && !m_answers.etcdHealth->ok
                    && (!m_answers.etcd || m_answers.etcd->errors.isEmpty())) {
             out.state = NodeState::NotReady; // an alarm fails its reads too, but it still votes
@@ -336,7 +334,7 @@ private:
                    && (m_answers.etcdTrouble->kind == ErrorKind::Transport
                        || m_answers.etcdTrouble->kind == ErrorKind::Timeout)) {
             out.state = NodeState::Unrecognised;
-            out.stateText = Text::tr("etcd is silent");
+            out.stateText = Text::tr("etcd not responding");
             return false;
         }
         if (out.state != NodeState::Ready) {
@@ -364,9 +362,8 @@ private:
             }
         }
         out.state = readyz.isStarting() ? NodeState::Starting : NodeState::NotReady;
-        const QString text = readyz.isShuttingDown()
-                                 ? Text::tr("its API server is shutting down")
-                                 : Text::tr("its readyz fails");
+        const Text text = readyz.isShuttingDown() ? Text::tr("The API server is shutting down")
+                                                  : Text::tr("The readyz check fails");
         warn(out.conditions, "readyz", because(text, failed.join(QStringLiteral(", "))));
     }
 
@@ -375,7 +372,7 @@ private:
         if (m_answers.etcdHealth && !m_answers.etcdHealth->ok) {
             warn(
                 out.conditions, "etcd-health",
-                because(Text::tr("etcd calls itself unhealthy"), m_answers.etcdHealth->text));
+                because(Text::tr("etcd reports that it is unhealthy"), m_answers.etcdHealth->text));
         }
         if (m_answers.etcdTrouble && !isApiOnly()) {
             // The API server reports whether etcd works, but only we can report a problem with our
@@ -383,8 +380,7 @@ private:
             const bool ours = m_answers.etcdTrouble->kind == ErrorKind::Tls;
             out.conditions.push_back(Condition{
                 QStringLiteral("etcd-not-asked"), ours ? Severity::Warning : Severity::Info,
-                because(Text::tr("its etcd could not be asked directly"),
-                        m_answers.etcdTrouble->message)});
+                Text::tr("Cannot query etcd directly (%1)").arg(m_answers.etcdTrouble->message)});
         }
         if (!m_answers.etcd) {
             return;
@@ -394,7 +390,7 @@ private:
         for (const QString& alarm : m_answers.etcd->errors) {
             out.conditions.push_back(
                 Condition{QStringLiteral("etcd-alarm"), Severity::Error, // etcd rejects writes
-                          because(Text::tr("etcd raises an alarm"), alarm)});
+                          because(Text::tr("etcd has raised an alarm"), alarm)});
         }
     }
 
@@ -466,8 +462,8 @@ Result<Observation> mergeWorker(const ServerAnswers& answers, const QString& wor
     const NodeObject* node = merger.find(worker);
     if (node == nullptr) {
         return fail(ErrorKind::NotFound, QStringLiteral("unknown-node"),
-                    Text::tr("The cluster has no node \"%1\"").arg(worker),
-                    Text::tr("Check the name; nodes can be removed at any time"));
+                    Text::tr("This cluster has no node named \"%1\"").arg(worker),
+                    Text::tr("Check the name. The node may have been removed"));
     }
     const PeerView seen = merger.peer(*node);
     Observation out;

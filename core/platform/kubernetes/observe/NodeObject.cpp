@@ -76,7 +76,7 @@ void addAddresses(NodeObject& node, const QJsonObject& status)
     node.meta = metaOf(object);
     if (node.meta.name.isEmpty()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-node"),
-                    Text::tr("The API server lists a node without a name"));
+                    Text::tr("The API server returned a node without a name"));
     }
     const QJsonObject meta = objectOf(object, "metadata");
     addMarks(node.marks, objectOf(meta, "labels"));
@@ -170,7 +170,7 @@ Result<LeaseObject> decodeLeaseObject(const QJsonObject& object)
     lease.meta = metaOf(object);
     if (lease.meta.name.isEmpty()) {
         return fail(ErrorKind::Protocol, QStringLiteral("bad-lease"),
-                    Text::tr("The API server gives a lease without a name"));
+                    Text::tr("The API server returned a lease without a name"));
     }
     const QJsonObject spec = objectOf(object, "spec");
     lease.holder = textOf(spec, "holderIdentity");

@@ -136,7 +136,7 @@ QString memberName(const EtcdMember& member)
     const QString host = QUrl(member.peerUrls.value(0)).host();
     return !member.name.isEmpty()
                ? member.name
-               : Text::tr("etcd member ") + (host.isEmpty() ? member.id : host);
+               : QStringLiteral("etcd member ") + (host.isEmpty() ? member.id : host);
 }
 
 QString votersMark(const std::vector<NodePtr>& nodes, const std::vector<PeerView>& members)

@@ -15,7 +15,7 @@ namespace {
 Error unknownNode(const NodeId& node)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("unknown-node"),
-                     Text::tr("\"%1\" is not a node of this cluster").arg(node.value));
+                     Text::tr("This cluster has no node named \"%1\"").arg(node.value));
 }
 
 /// Whether to try another server because this one is unreachable, unhealthy or busy.
@@ -190,7 +190,7 @@ void Servers::next(const std::shared_ptr<Tour>& tour)
             fail(tour->stop.stop_requested()
                      ? cancelledError()
                      : makeError(ErrorKind::Validation, QStringLiteral("no-nodes"),
-                                 Text::tr("The cluster has no API server to ask")))));
+                                 Text::tr("No API server is known for this cluster")))));
         return;
     }
     KubeClient* client = tour->left.front();

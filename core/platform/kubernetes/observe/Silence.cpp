@@ -25,12 +25,11 @@ bool saysMore(const Error& later, const Error& before)
     return weightOf(later) > 0 && weightOf(later) >= weightOf(before);
 }
 
-QString cureBehind(const QString& balancer, const QUrl& own)
+Text cureBehind(const QString& balancer, const QUrl& own)
 {
-    return Text::tr(
-               "The kubeconfig names %1, which is no node's own address (a load balancer?). Only "
-               "the node's "
-               "own API server can tell of its etcd: let this computer reach %2 port %3 directly")
+    return Text::tr("The kubeconfig points to %1, which is not a node address and may be a load "
+                    "balancer. Only a node's own API server can report on its etcd. Allow this "
+                    "computer to reach %2 on port %3 directly")
         .arg(balancer, own.host())
         .arg(own.port(443));
 }

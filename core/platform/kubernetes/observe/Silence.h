@@ -15,6 +15,6 @@ namespace quorate::platform::kubernetes {
 [[nodiscard]] bool saysMore(const Error& later, const Error& before);
 /// Advice for when only the load balancer is reachable. That is not a fault of the cluster, but we
 /// cannot tell which node responds, so a response proves nothing about any one node.
-[[nodiscard]] QString cureBehind(const QString& balancer, const QUrl& own);
+[[nodiscard]] Text cureBehind(const QString& balancer, const QUrl& own);
 
 } // namespace quorate::platform::kubernetes

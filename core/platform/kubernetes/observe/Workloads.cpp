@@ -38,9 +38,9 @@ template <typename T>
 Result<T> named(T object, const char* what)
 {
     if (object.meta.name.isEmpty()) {
-        return fail(
-            ErrorKind::Protocol, QStringLiteral("bad-object"),
-            Text::tr("The API server lists %1 without a name").arg(QLatin1String(what)));
+        return fail(ErrorKind::Protocol, QStringLiteral("bad-object"),
+                    Text::tr("The API server returned an object of kind %1 without a name")
+                        .arg(QLatin1String(what)));
     }
     return object;
 }
@@ -98,7 +98,7 @@ void readCounts(WorkloadObject& workload, const QJsonObject& spec, const QJsonOb
                 workload.kind == QLatin1String("statefulset") ? workload.ready : 0);
 }
 
-Rollout running(int done, int wanted, const QString& text)
+Rollout running(int done, int wanted, const Text& text)
 {
     return {Rollout::State::Running, wanted > 0 ? double(std::min(done, wanted)) / wanted : 0,
             text};
@@ -136,7 +136,7 @@ Result<PodObject> decodePod(const QJsonObject& object)
         pod.graceSeconds = countOf(spec, "terminationGracePeriodSeconds");
     }
     readPodStatus(pod, objectOf(object, "status"));
-    return named(std::move(pod), "a pod");
+    return named(std::move(pod), "Pod");
 }
 
 QString WorkloadObject::fullName() const { return pathName(meta); }
@@ -146,8 +146,8 @@ Result<WorkloadObject> decodeWorkload(const QString& kind, const QJsonObject& ob
     if (kind != QLatin1String("deployment") && kind != QLatin1String("statefulset")
         && kind != QLatin1String("daemonset")) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-kind"),
-                    Text::tr("\"%1\" is not a workload that can be redeployed").arg(kind),
-                    Text::tr("Name a deployment, a statefulset or a daemonset"));
+                    Text::tr("Workloads of kind \"%1\" cannot be redeployed").arg(kind),
+                    Text::tr("Specify a deployment, statefulset or daemonset"));
     }
     WorkloadObject workload;
     workload.kind = kind;
@@ -174,7 +174,7 @@ Result<WorkloadObject> decodeWorkload(const QString& kind, const QJsonObject& ob
     workload.images = imagesOf(objectOf(pods, "spec"));
     workload.annotations = textsIn(objectOf(objectOf(object, "metadata"), "annotations"), kOurs);
     workload.selector = textsIn(objectOf(objectOf(spec, "selector"), "matchLabels"));
-    return named(std::move(workload), "a workload");
+    return named(std::move(workload), qPrintable(kind));
 }
 
 Rollout rolloutOf(const WorkloadObject& w)
@@ -182,32 +182,37 @@ Rollout rolloutOf(const WorkloadObject& w)
     if (w.progressReason == QLatin1String("ProgressDeadlineExceeded")
         && w.observedGeneration >= w.meta.generation) {
         return {Rollout::State::Failed, 0,
-                Text::tr("it has made no progress within its own limit (%1 of %2 new "
-                               "instances are available)")
-                    .arg(w.available)
-                    .arg(w.wanted)};
+                Text::tr(
+                    "The rollout exceeded its progress deadline (%1 of %n new instances available)",
+                    "The rollout exceeded its progress deadline (%1 of %n new instance available)",
+                    w.wanted)
+                    .arg(w.available)};
     }
     if (w.observedGeneration < w.meta.generation) {
-        return running(0, w.wanted, Text::tr("the cluster has not taken note of it yet"));
+        return running(0, w.wanted, Text::tr("Waiting for the rollout to start"));
     }
     // A StatefulSet changes its instances from the highest number down to its partition.
     const int toUpdate = std::max(w.wanted - w.partition, 0);
     if (w.updated < toUpdate) {
         return running(w.updated, toUpdate,
-                       Text::tr("%1 of %2 instances are new").arg(w.updated).arg(toUpdate));
+                       Text::tr("%1 of %n instances updated", "%1 of %n instance updated", toUpdate)
+                           .arg(w.updated));
     }
     if (w.kind == QLatin1String("deployment") && w.current > w.updated) {
         return running(w.updated, w.current,
-                       Text::tr("%1 old instances terminating").arg(w.current - w.updated));
+                       Text::tr("%n old instances terminating", "%n old instance terminating",
+                                w.current - w.updated));
     }
     const int up = w.kind == QLatin1String("statefulset") ? w.ready : w.available;
     if (up < w.wanted) {
-        return running(
-            up, w.wanted,
-            Text::tr("%1 of %2 new instances are available").arg(up).arg(w.wanted));
+        return running(up, w.wanted,
+                       Text::tr("%1 of %n new instances available",
+                                "%1 of %n new instance available", w.wanted)
+                           .arg(up));
     }
     return {Rollout::State::Done, 1,
-            Text::tr("all %1 instances are new and available").arg(w.wanted)};
+            Text::tr("%n instances updated and available", "%n instance updated and available",
+                     w.wanted)};
 }
 
 bool DisruptionBudget::covers(const PodObject& pod) const
@@ -223,13 +228,12 @@ bool DisruptionBudget::covers(const PodObject& pod) const
 
 QString DisruptionBudget::fullName() const { return pathName(meta); }
 
-QString DisruptionBudget::text() const
+Text DisruptionBudget::text() const
 {
-    return Text::tr("budget %1: %2 of %3 must stay healthy, %4 are")
-        .arg(fullName())
-        .arg(wantedHealthy)
-        .arg(expected)
-        .arg(healthy);
+    return Text::tr("Disruption budget %1 requires %2 of %n pods to stay healthy (healthy now: %3)",
+                    "Disruption budget %1 requires %2 of %n pod to stay healthy (healthy now: %3)",
+                    expected)
+        .arg(fullName(), wantedHealthy, healthy);
 }
 
 Result<DisruptionBudget> decodeBudget(const QJsonObject& object)
@@ -244,7 +248,7 @@ Result<DisruptionBudget> decodeBudget(const QJsonObject& object)
     budget.healthy = countOf(status, "currentHealthy");
     budget.wantedHealthy = countOf(status, "desiredHealthy");
     budget.expected = countOf(status, "expectedPods");
-    return named(std::move(budget), "a disruption budget");
+    return named(std::move(budget), "PodDisruptionBudget");
 }
 
 Result<EventObject> decodeEvent(const QJsonObject& object)
@@ -268,7 +272,7 @@ Result<EventObject> decodeEvent(const QJsonObject& object)
                              timeOf(object, "eventTime"), event.meta.createdAt}) {
         event.lastAt = event.lastAt ? event.lastAt : time;
     }
-    return named(std::move(event), "an event");
+    return named(std::move(event), "Event");
 }
 
 } // namespace quorate::platform::kubernetes

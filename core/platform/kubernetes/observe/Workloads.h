@@ -68,7 +68,7 @@ struct WorkloadObject {
 struct Rollout {
     enum class State { Running, Done, Failed } state = State::Running;
     double progress = 0;
-    QString text; ///< "2 of 3 new instances are available"
+    Text text; ///< "2 of 3 new instances available"
     bool operator==(const Rollout&) const = default;
 };
 Rollout rolloutOf(const WorkloadObject& workload);
@@ -84,8 +84,8 @@ struct DisruptionBudget {
     bool operator==(const DisruptionBudget&) const = default;
     [[nodiscard]] bool covers(const PodObject& pod) const;
     [[nodiscard]] QString fullName() const;
-    /// Why the budget blocks evictions: "budget shop/web: 2 of 2 must stay healthy, 2 are".
-    [[nodiscard]] QString text() const;
+    /// Why the budget blocks evictions.
+    [[nodiscard]] Text text() const;
 };
 [[nodiscard]] Result<DisruptionBudget> decodeBudget(const QJsonObject& object);
 
