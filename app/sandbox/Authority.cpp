@@ -216,12 +216,6 @@ Result<Identity> makeServer(const Identity& authority, const QString& commonName
     return finish(std::move(*made), &authority, extensions);
 }
 
-Result<Identity> makeGenerated(const QString& commonName, const QStringList& names)
-{
-    Result<Identity> made = blank(commonName);
-    return made ? finish(std::move(*made), nullptr, serverExtensions(names)) : std::move(made);
-}
-
 Result<Identity> makePublisher(const QString& commonName)
 {
     Result<Identity> made = blank(commonName);

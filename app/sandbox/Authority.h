@@ -42,8 +42,6 @@ QString fingerprint(X509* certificate);
 /// A TLS server certificate for loopback and `names` (DNS).
 [[nodiscard]] Result<Identity> makeServer(const Identity& authority, const QString& commonName,
                                           const QStringList& names);
-/// Like makeServer(), but self-signed, as on a new appliance.
-[[nodiscard]] Result<Identity> makeGenerated(const QString& commonName, const QStringList& names);
 /// A self-signed certificate that signs packages.
 [[nodiscard]] Result<Identity> makePublisher(const QString& commonName);
 

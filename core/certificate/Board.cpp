@@ -31,21 +31,27 @@ QByteArray commonPart(const BoardRow& row)
 QString groupOf(const BoardRow& row)
 {
     // For a manually entered endpoint, all addresses of its name form one group.
-    const QString what = row.place.clusterId.isEmpty() ? row.place.endpoint : row.place.role;
+    const QString what =
+        row.place.clusterId.isEmpty() ? row.place.endpoint : row.place.role.english();
     return row.place.clusterId + QLatin1Char(row.isSecond ? '\t' : '\n') + what;
 }
 
 Problem otherThan(const BoardRow& row, const BoardRow& usual, qsizetype others)
 {
-    const QString where = others == 1 ? usual.place.endpoint + QLatin1Char(' ') + usual.address
-                                      : Text::tr("%1 others").arg(others);
-    const bool sameLeaf = row.chain.front().sha256 == usual.chain.front().sha256;
-    return {
-        QStringLiteral("differs"),
-        sameLeaf || !row.place.isShared
-            ? Text::tr("The chain served here differs from %1").arg(where.trimmed())
-            : Text::tr("The certificate served here differs from %1").arg(where.trimmed()),
-        Text::tr("Install the same on all of them"), false};
+    const bool isChain =
+        row.chain.front().sha256 == usual.chain.front().sha256 || !row.place.isShared;
+    const Text text =
+        others == 1 ? (isChain ? Text::tr("This endpoint serves a different chain than %1")
+                               : Text::tr("This endpoint serves a different certificate than %1"))
+                          .arg(placeText(usual))
+        : isChain
+            ? Text::tr("This endpoint serves a different chain than %n other endpoints",
+                       "This endpoint serves a different chain than %n other endpoint", others)
+            : Text::tr("This endpoint serves a different certificate than %n other endpoints",
+                       "This endpoint serves a different certificate than %n other endpoint",
+                       others);
+    return {QStringLiteral("differs"), text,
+            Text::tr("Install the same certificate and chain on all endpoints"), false};
 }
 
 /// Flags rows that differ from the most common chain in their group.
@@ -167,8 +173,16 @@ std::vector<const Certificate*> pathOf(const BoardRow& row)
     return path;
 }
 
-QString placeText(const BoardRow& row)
+Place describedPlace(const Text& what, const Text& unlisted)
 {
+    return {.endpoint = what.english(), .unlisted = unlisted, .label = what};
+}
+
+Text placeText(const BoardRow& row)
+{
+    if (!row.place.label.isEmpty()) {
+        return row.place.label;
+    }
     QStringList details{row.address};
     if (row.isSecond && !row.chain.empty()) {
         details.append(row.chain.front().key);
@@ -191,8 +205,9 @@ BoardRow boardRow(const Sighting& sighting, const std::vector<Certificate>& auth
                   TimePoint now)
 {
     BoardRow row{.place = sighting.place, .address = sighting.address};
-    row.id = QStringList{row.place.clusterId, row.place.role, row.place.endpoint, row.address}.join(
-        QLatin1Char('\n'));
+    row.id =
+        QStringList{row.place.clusterId, row.place.role.english(), row.place.endpoint, row.address}
+            .join(QLatin1Char('\n'));
     row.protocol = sighting.protocol;
     row.asksForCertificate = sighting.asksForCertificate;
     row.error = sighting.error;
@@ -204,7 +219,7 @@ BoardRow boardRow(const Sighting& sighting, const std::vector<Certificate>& auth
     if (shown.certificates.empty()) {
         if (!row.error) {
             row.error = makeError(ErrorKind::Protocol, QStringLiteral("not-checked"),
-                                  Text::tr("Its certificate cannot be read"));
+                                  Text::tr("The certificate cannot be read"));
         }
         return row;
     }
@@ -228,7 +243,7 @@ BoardRow boardRow(const Sighting& sighting, const std::vector<Certificate>& auth
     return row;
 }
 
-BoardRow uncheckedRow(Place place, const QString& why, const QString& cure)
+BoardRow uncheckedRow(Place place, const Text& why, const Text& cure)
 {
     return boardRow(
         {.place = std::move(place),
@@ -249,7 +264,7 @@ std::vector<BoardRow> rowsOf(const Bundle& bundle, TimePoint now)
     }
     for (const Problem& problem : bundle.problems) {
         if (problem.isGap) {
-            rows.push_back(uncheckedRow({.endpoint = problem.text}, problem.text, problem.cure));
+            rows.push_back(uncheckedRow(describedPlace(problem.text), problem.text, problem.cure));
         }
     }
     return rows;

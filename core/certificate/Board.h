@@ -18,15 +18,16 @@ struct Place {
     QString clusterId{}; ///< empty: an endpoint that was typed in
     QString cluster{};   ///< the cluster's name
     QString endpoint{};  ///< "gateway.example.com:443"
-    QString role{};      ///< "API server"; may be empty
-    QString host{};      ///< the name that clients ask for; empty: none in particular
+    Text role{};    ///< "API server"; may be empty. Its English is a stable value in JSON and CSV
+    QString host{}; ///< the name that clients ask for; empty: none in particular
     /// All places with this cluster and role must serve the same certificate, not just certificates
     /// from the same authority.
     bool isShared = false;
     /// Any client should be able to trust this server. If false, only expiry is checked.
     bool isPublic = true;
     /// Not empty: this place stands for endpoints that could not be listed, for this reason.
-    QString unlisted{};
+    Text unlisted{};
+    Text label{}; ///< not empty: shown instead of `endpoint`, which holds its English
     bool operator==(const Place&) const = default;
 };
 
@@ -81,8 +82,10 @@ struct BoardRow {
 [[nodiscard]] Urgency urgencyOf(const BoardRow& row, TimePoint now);
 /// The row's chain and its root.
 [[nodiscard]] std::vector<const Certificate*> pathOf(const BoardRow& row);
+/// A place that is a description, not an address: "endpoints of prod".
+[[nodiscard]] Place describedPlace(const Text& what, const Text& unlisted = {});
 /// "name:443 (10.0.0.1)"
-[[nodiscard]] QString placeText(const BoardRow& row);
+[[nodiscard]] Text placeText(const BoardRow& row);
 
 /// Why clients reject an unexpired certificate; null if they accept it.
 [[nodiscard]] const Problem* refusalOf(const BoardRow& row);
@@ -91,7 +94,7 @@ struct BoardRow {
 [[nodiscard]] BoardRow boardRow(const Sighting& sighting,
                                 const std::vector<Certificate>& authorities, TimePoint now);
 /// A row for something that could not be checked.
-[[nodiscard]] BoardRow uncheckedRow(Place place, const QString& why, const QString& cure = {});
+[[nodiscard]] BoardRow uncheckedRow(Place place, const Text& why, const Text& cure = {});
 /// One row for each certificate in files, and one for each part that was not read.
 [[nodiscard]] std::vector<BoardRow> rowsOf(const Bundle& bundle, TimePoint now);
 /// Sorts the rows of one scan, most urgent first. Adds a problem to each row that differs from the

@@ -72,12 +72,12 @@ QStringList cellsOf(const BoardRow& row, TimePoint now)
 {
     QStringList problems;
     for (const Problem& problem : row.problems) {
-        problems.append(problem.text);
+        problems.append(problem.text.english());
     }
     if (row.error) {
-        problems.append(row.error->message);
+        problems.append(row.error->message.english());
     }
-    QStringList cells{row.place.cluster, row.place.role, row.place.endpoint, row.address};
+    QStringList cells{row.place.cluster, row.place.role.english(), row.place.endpoint, row.address};
     if (row.chain.empty()) {
         cells += {{}, {}, {}, {}, {}, {}};
     } else {
@@ -113,27 +113,27 @@ QByteArray toCalendar(const std::vector<BoardRow>& rows, TimePoint now, int wait
     add(QStringLiteral("VERSION:2.0"));
     add(QStringLiteral("PRODID:-//Quorate//Certificates//EN"));
     const Summary verdict = summarize(rows, now, {.waiting = waiting});
-    add(QStringLiteral("X-WR-CALDESC:") + escaped(verdict.text));
+    add(QStringLiteral("X-WR-CALDESC:") + escaped(verdict.text.english()));
     if (!verdict.isComplete()) {
         add(QStringLiteral("BEGIN:VEVENT"));
         add(QStringLiteral("UID:not-checked@quorate"));
         add(QStringLiteral("DTSTAMP:") + calendarTime(now));
         add(QStringLiteral("DTSTART:") + calendarTime(now));
-        add(QStringLiteral("SUMMARY:") + Text::tr("Not all certificates were checked"));
+        add(QStringLiteral("SUMMARY:Not all certificates were checked"));
         add(QStringLiteral("DESCRIPTION:")
-            + escaped((QStringList(verdict.text) + verdict.unchecked).join(QLatin1Char('\n'))));
+            + escaped(Text::join(TextList{verdict.text} + verdict.unchecked, "\n").english()));
         add(QStringLiteral("END:VEVENT"));
     }
     for (const Ending& ending : endingsOf(rows)) {
         const Certificate& certificate = *ending.certificate;
-        const QString summary = Text::tr("Certificate of %1 expires").arg(certificate.name);
+        const QString summary = QStringLiteral("Certificate %1 expires").arg(certificate.name);
         add(QStringLiteral("BEGIN:VEVENT"));
         add(QStringLiteral("UID:%1@quorate").arg(QString::fromLatin1(certificate.sha256.toHex())));
         add(QStringLiteral("DTSTAMP:") + calendarTime(now));
         add(QStringLiteral("DTSTART:") + calendarTime(certificate.notAfter));
         add(QStringLiteral("SUMMARY:") + escaped(summary));
         add(QStringLiteral("DESCRIPTION:")
-            + escaped(Text::tr("Issued by %1\nServed by %2")
+            + escaped(QStringLiteral("Issued by %1\nServed by %2")
                           .arg(certificate.issuerName, ending.places.join(QStringLiteral(", ")))));
         for (const int days : kReminderDays) {
             add(QStringLiteral("BEGIN:VALARM"));

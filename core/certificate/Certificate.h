@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Secret.h"
+#include "core/base/Text.h"
 #include "core/base/Time.h"
 
 #include <QStringList>
@@ -50,8 +51,8 @@ struct PrivateKey {
 /// A finding for the user. `text` and `cure` are one sentence each. `code` is stable.
 struct Problem {
     QString code;
-    QString text;
-    QString cure;
+    Text text;
+    Text cure;
     bool isError = false; ///< makes a certificate untrusted or the input unreadable
     bool isGap = false;   ///< something was left unchecked, so the result cannot be an all-clear
     bool operator==(const Problem&) const = default;
@@ -72,6 +73,6 @@ struct Bundle {
 /// "44:6F:…", in full.
 [[nodiscard]] QString fingerprintOf(const QByteArray& sha256);
 /// Name, issuer, expiry date and fingerprint, for confirmations and the activity log.
-[[nodiscard]] QString identityOf(const Certificate& certificate);
+[[nodiscard]] Text identityOf(const Certificate& certificate);
 
 } // namespace quorate::certificate

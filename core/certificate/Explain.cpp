@@ -17,58 +17,54 @@ constexpr int kNamesShown = 5;
 
 QString dayOf(TimePoint time) { return toIso(time).left(10); }
 
-Problem refusal(const char* code, const QString& text, const QString& cure)
+Problem refusal(const char* code, const Text& text, const Text& cure)
 {
     return {QString::fromLatin1(code), text, cure, true};
 }
 
-Problem advice(const char* code, const QString& text, const QString& cure)
+Problem advice(const char* code, const Text& text, const Text& cure)
 {
     return {QString::fromLatin1(code), text, cure, false};
 }
 
 Problem missingIssuer(const Certificate& last)
 {
-    const QString where = last.issuerUrls.isEmpty()
-                              ? QString()
-                              : Text::tr(" (it is at %1)").arg(last.issuerUrls.first());
-    const QString text = Text::tr("%1 was issued by %2, whose certificate is missing")
-                             .arg(last.name, last.issuerName);
-    if (last.isAuthority) {
-        return refusal(
-            "unknown-authority", text,
-            Text::tr("Add it after the others%1, or trust it if it is your own root")
-                .arg(where));
-    }
-    return refusal("missing-intermediate", text,
-                   Text::tr("Add it after the server's certificate%1").arg(where));
+    const Text where = last.issuerUrls.isEmpty()
+                           ? Text()
+                           : Text::tr("It is available at %1").arg(last.issuerUrls.first());
+    const Text text = Text::tr("The certificate of %2, which issued %1, is missing")
+                          .arg(last.name, last.issuerName);
+    const Text cure =
+        last.isAuthority ? Text::tr(
+            "Add it to the end of the chain or, if it is your own root, add it as a trusted CA")
+                         : Text::tr("Add it to the chain after the server certificate");
+    return refusal(last.isAuthority ? "unknown-authority" : "missing-intermediate", text,
+                   Text::join({cure, where}, ". "));
 }
 
 Problem wrongHost(const Certificate& leaf, const Question& question)
 {
-    QStringList names = leaf.names.mid(0, kNamesShown);
+    TextList names = verbatim(leaf.names.mid(0, kNamesShown));
     if (leaf.names.size() > kNamesShown) {
         names.append(Text::tr("%1 more").arg(leaf.names.size() - kNamesShown));
     }
-    return refusal(
-        "wrong-host",
-        Text::tr("It is for %1, not for %2")
-            .arg(names.isEmpty() ? leaf.name : names.join(QStringLiteral(", ")), question.host),
-        Text::tr("Have one issued that names %1").arg(question.host));
+    return refusal("wrong-host",
+                   Text::tr("The certificate is valid for %1, not for %2")
+                       .arg(names.isEmpty() ? leaf.name : Text::list(names), question.host),
+                   Text::tr("Request a certificate that covers %1").arg(question.host));
 }
 
 Problem wrongPurpose(const Objection& objection)
 {
     if (objection.depth > 0) {
         return refusal("not-an-authority",
-                       Text::tr("%1 may not issue certificates for servers")
+                       Text::tr("%1 is not allowed to issue server certificates")
                            .arg(objection.certificate.name),
-                       Text::tr("Have the certificate issued by an authority that may"));
+                       Text::tr("Request the certificate from a different CA"));
     }
-    return refusal(
-        "no-server-purpose",
-        Text::tr("The certificate of %1 is not for a server").arg(objection.certificate.name),
-        Text::tr("Have one issued with the extended key usage \"serverAuth\""));
+    return refusal("no-server-purpose",
+                   Text::tr("%1 is not a server certificate").arg(objection.certificate.name),
+                   Text::tr("Request a certificate with the extended key usage \"serverAuth\""));
 }
 
 Problem problemOf(const Objection& objection, const Question& question)
@@ -77,49 +73,49 @@ Problem problemOf(const Objection& objection, const Question& question)
     const QString& name = certificate.name;
     switch (objection.error) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
-        return refusal("expired",
-                       Text::tr("The certificate of %1 expired on %2")
-                           .arg(name, dayOf(certificate.notAfter)),
-                       objection.depth == 0
-                           ? Text::tr("Renew it")
-                           : Text::tr("Replace it with the authority's current one"));
+        return refusal(
+            "expired",
+            Text::tr("The certificate %1 expired on %2").arg(name, dayOf(certificate.notAfter)),
+            objection.depth == 0 ? Text::tr("Renew the certificate")
+                                 : Text::tr("Replace it with the current certificate of that CA"));
     case X509_V_ERR_CERT_NOT_YET_VALID:
         return refusal("not-yet-valid",
-                       Text::tr("The certificate of %1 is valid only from %2")
+                       Text::tr("The certificate %1 is not valid until %2")
                            .arg(name, toIso(certificate.notBefore)),
-                       Text::tr("Wait until then; if that has passed, correct the clock"));
+                       Text::tr("Wait until then. If that time has passed, correct the clock"));
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
     case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE: return missingIssuer(certificate);
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-        return refusal("self-signed", Text::tr("%1 vouches for itself").arg(name),
-                       Text::tr("Have an authority sign it, or let every client trust it"));
+        return refusal(
+            "self-signed", Text::tr("The certificate %1 is self-signed").arg(name),
+            Text::tr(
+                "Replace it with one issued by a CA, or add it as a trusted CA on every client"));
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-        return refusal("unknown-authority", Text::tr("The root %1 is not trusted").arg(name),
-                       Text::tr("Trust it if it is your own"));
+        return refusal("unknown-authority", Text::tr("The root CA %1 is not trusted").arg(name),
+                       Text::tr("If it is your own root, add it as a trusted CA"));
     case X509_V_ERR_INVALID_CA:
     case X509_V_ERR_KEYUSAGE_NO_CERTSIGN:
         return refusal("not-an-authority",
-                       Text::tr("%1 may not issue certificates").arg(name),
-                       Text::tr("Have the certificate issued by an authority that may"));
+                       Text::tr("%1 is not allowed to issue certificates").arg(name),
+                       Text::tr("Request the certificate from a different CA"));
     case X509_V_ERR_PATH_LENGTH_EXCEEDED:
-        return refusal(
-            "too-many-authorities",
-            Text::tr("There are more authorities below %1 than it allows").arg(name),
-            Text::tr("Have the certificate issued by one that is nearer to it"));
+        return refusal("too-many-authorities",
+                       Text::tr("The chain has more intermediate CAs than %1 allows").arg(name),
+                       Text::tr("Request the certificate from a CA closer to the root"));
     case X509_V_ERR_INVALID_PURPOSE: return wrongPurpose(objection);
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH: return wrongHost(certificate, question);
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
         return refusal("wrong-signature",
-                       Text::tr("%1 was not signed by the %2 that is here")
+                       Text::tr("The signature of %1 does not match the supplied certificate of %2")
                            .arg(name, certificate.issuerName),
-                       Text::tr("Take the certificate of the authority that did sign it"));
+                       Text::tr("Use the certificate of the CA that signed it"));
     default:
         return refusal("not-verifiable",
                        QStringLiteral("%1: %2").arg(
                            name, QLatin1String(X509_verify_cert_error_string(objection.error))),
-                       Text::tr("Have it reissued without this"));
+                       Text::tr("Ask the CA to reissue the certificate"));
     }
 }
 
@@ -130,17 +126,17 @@ void adviseOnStrength(const Certificate& certificate, std::vector<Problem>& out)
     if (key != nullptr && EVP_PKEY_get_security_bits(key) < kStrengthMin) {
         out.push_back(advice(
             "weak-key",
-            Text::tr("The key of %1 is weak: %2").arg(certificate.name, certificate.key),
-            Text::tr("Make a new one, RSA 2048 or EC P-256 at least")));
+            Text::tr("The key of %1 is too weak (%2)").arg(certificate.name, certificate.key),
+            Text::tr("Create a new key of at least RSA 2048 or EC P-256")));
     }
     int strength = kStrengthMin;
     if (!certificate.isSelfIssued
         && X509_get_signature_info(x509, nullptr, nullptr, &strength, nullptr) == 1
         && strength < kStrengthMin) {
         out.push_back(advice("weak-signature",
-                             Text::tr("The signature of %1 is weak: %2")
+                             Text::tr("The signature algorithm of %1 is too weak (%2)")
                                  .arg(certificate.name, certificate.signature),
-                             Text::tr("Have it reissued with SHA-256")));
+                             Text::tr("Ask the CA to reissue the certificate with SHA-256")));
     }
 }
 
@@ -151,20 +147,20 @@ void adviseOnServer(const Certificate& leaf, const Bundle& bundle, std::vector<P
     if (!bundle.keys.empty() && !hasKey) {
         out.push_back(advice("key-mismatch",
                              Text::tr("The private key does not match %1").arg(leaf.name),
-                             Text::tr("Use the key its signing request was made with")));
+                             Text::tr("Use the key that was created with the signing request")));
     }
     if (leaf.isAuthority) {
-        out.push_back(
-            advice("authority-as-server",
-                   Text::tr("%1 is an authority, which no server should be").arg(leaf.name),
-                   Text::tr("Have a certificate issued for the server alone")));
+        out.push_back(advice(
+            "authority-as-server",
+            Text::tr("%1 is a CA certificate and should not be used for a server").arg(leaf.name),
+            Text::tr("Request a separate server certificate")));
     }
     if (leaf.names.isEmpty()) {
         out.push_back(
             advice("name-only-in-cn",
-                   Text::tr("It names %1 only in its CN, which clients no longer read")
+                   Text::tr("%1 appears only in the common name (CN), which current clients ignore")
                        .arg(leaf.name),
-                   Text::tr("Have one issued that has it as subject alternative name")));
+                   Text::tr("Request a certificate that lists it as a subject alternative name")));
     }
 }
 
@@ -174,11 +170,10 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
     for (std::size_t at = 1; at < path.size(); ++at) {
         if (path[at].notAfter < path.front().notAfter
             && dayOf(path[at].notAfter) != dayOf(path.front().notAfter)) {
-            out.push_back(advice(
-                "authority-ends-earlier",
-                Text::tr("The authority %1 expires on %2, before the server's certificate")
-                    .arg(path[at].name, dayOf(path[at].notAfter)),
-                Text::tr("Renew both by then")));
+            out.push_back(advice("authority-ends-earlier",
+                                 Text::tr("The CA %1 expires on %2, before the server certificate")
+                                     .arg(path[at].name, dayOf(path[at].notAfter)),
+                                 Text::tr("Renew both before that date")));
         }
     }
     std::size_t next = 0; // counts the path's certificates that appear in order
@@ -190,10 +185,9 @@ void adviseOnChain(const std::vector<Certificate>& path, const Bundle& bundle,
     };
     const auto there = static_cast<std::size_t>(std::ranges::count_if(path, isThere));
     if (bundle.isOrdered && next < there) {
-        out.push_back(advice(
-            "wrong-order",
-            Text::tr("The certificates are not in the order in which a server sends them"),
-            Text::tr("Put the server's first, then each issuer in order")));
+        out.push_back(
+            advice("wrong-order", Text::tr("The certificates are in the wrong order"),
+                   Text::tr("Put the server certificate first, followed by each issuer in turn")));
     }
 }
 
@@ -206,8 +200,8 @@ void adviseOnUnused(const std::vector<Certificate>& path, const Bundle& bundle,
         const auto isIssued = [&one](const Certificate& below) { return isSignedBy(below, one); };
         if (one.notAfter < end && (bundle.isServed || std::ranges::any_of(path, isIssued))) {
             out.push_back(advice("unused-certificate",
-                                 Text::tr("The chain does not need %1 from %2, whose expiry "
-                                                "date is %3, but older clients may rely on it")
+                                 Text::tr("The chain does not need %1 (issued by %2, expiry date "
+                                          "%3), but older clients may rely on it")
                                      .arg(one.name, one.issuerName, dayOf(one.notAfter)),
                                  Text::tr("Remove or replace it")));
         }
@@ -218,8 +212,9 @@ void adviseOnUnused(const std::vector<Certificate>& path, const Bundle& bundle,
 
 Problem onlyKeys()
 {
-    return refusal("no-certificate", Text::tr("There is a private key, but no certificate"),
-                   Text::tr("Add the certificate that belongs to it"));
+    return refusal("no-certificate",
+                   Text::tr("The input contains a private key but no certificate"),
+                   Text::tr("Add the matching certificate"));
 }
 
 std::vector<Problem> explain(const Path& path, const Bundle& bundle, const Question& question)

@@ -2,7 +2,6 @@
 #include "core/certificate/Files.h"
 
 #include "core/base/PlainFile.h"
-#include "core/base/VisibleText.h"
 #include "core/certificate/Reader.h"
 
 #include <QDir>
@@ -40,25 +39,24 @@ void readFolder(detail::Reader& reader, const QString& path)
         const QFileInfoList entries = folder.entryInfoList(
             QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot, QDir::Name);
         if (entries.isEmpty() && (folder == top || !folder.isReadable())) {
-            reader.addGap(
-                "no-certificate",
-                Text::tr("The folder %1 is empty or cannot be read").arg(folder.path()),
-                Text::tr("Check the path and your rights"));
+            reader.addGap("no-certificate",
+                          Text::tr("The folder %1 is empty or cannot be read").arg(folder.path()),
+                          Text::tr("Check the path and its permissions"));
         }
         for (const QFileInfo& entry : entries) {
             if (--left < 0) {
                 reader.addGap("too-many",
-                              Text::tr("Only the first %1 entries of %2 are read")
+                              Text::tr("Only the first %1 entries of %2 were read")
                                   .arg(ReadLimits::kFilesMax)
                                   .arg(path),
-                              Text::tr("Read fewer at once"));
+                              Text::tr("Select fewer files"));
                 return;
             }
             if (!entry.isDir()) {
                 const QString name = top.relativeFilePath(entry.absoluteFilePath());
                 if (const auto read = readOne(reader, entry.filePath(), name, false); !read) {
-                    reader.addGap("unreadable-file", visibleText(read.error().message),
-                                  Text::tr("Check the path and your rights"));
+                    reader.addGap("unreadable-file", read.error().message,
+                                  Text::tr("Check the path and its permissions"));
                 }
             } else if (!seen.contains(entry.canonicalFilePath())) {
                 seen.insert(entry.canonicalFilePath());
@@ -121,12 +119,12 @@ Result<Bundle> readAuthorities(const QStringList& paths, const Secret& password)
         });
         if (gap != bundle->problems.end()) {
             return fail(ErrorKind::Validation, QStringLiteral("no-authority"),
-                        QStringLiteral("%1: %2").arg(path, gap->text), gap->cure);
+                        Text::layout("%1: %2").arg(path, gap->text), gap->cure);
         }
         if (bundle->certificates.empty() && bundle->revocations.isEmpty()) {
             return fail(ErrorKind::Validation, QStringLiteral("no-authority"),
-                        Text::tr("%1 holds no certificate to trust").arg(path),
-                        Text::tr("Name the file with the authority's certificate"));
+                        Text::tr("%1 contains no CA certificate").arg(path),
+                        Text::tr("Choose the file that contains the CA certificate"));
         }
         merge(all, *std::move(bundle));
     }

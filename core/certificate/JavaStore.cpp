@@ -228,16 +228,15 @@ void readJavaStore(Reader& reader, const QByteArray& bytes)
             }
             if (const QByteArrayView der = in.block();
                 in.isGood() && !reader.readCertificates(der.toByteArray())) {
-                reader.addGap("damaged",
-                              Text::tr("A certificate in the key store is damaged"),
-                              Text::tr("Get it again from its source"));
+                reader.addGap("damaged", Text::tr("A certificate in the keystore is damaged"),
+                              Text::tr("Get a new copy of the file"));
             }
         }
     }
     ERR_clear_error();
     if (!in.isGood() || in.left() != kSha1Size) { // a checksum ends the file
-        reader.addGap("damaged", Text::tr("The key store is damaged or incomplete"),
-                      Text::tr("Get it again from its source"));
+        reader.addGap("damaged", Text::tr("The keystore is damaged or incomplete"),
+                      Text::tr("Get a new copy of the file"));
     }
 }
 

@@ -124,11 +124,12 @@ std::optional<Problem> detail::choiceOf(const Certificate& leaf, const Bundle& b
     if (servers == 1 || bundle.isServed) {
         return std::nullopt;
     }
-    return Problem{QStringLiteral("several-certificates"),
-                   Text::tr("There are %1 server certificates, and only %2 was checked")
-                       .arg(QString::number(servers), identityOf(leaf)),
-                   Text::tr("To check another one, name its host or supply it alone"), false,
-                   isGuess};
+    return Problem{
+        QStringLiteral("several-certificates"),
+        Text::tr("The input contains %1 server certificates. Only this one was checked: %2")
+            .arg(servers, identityOf(leaf)),
+        Text::tr("To check a different one, specify its host name or supply it on its own"), false,
+        isGuess};
 }
 
 } // namespace quorate::certificate

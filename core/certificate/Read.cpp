@@ -19,7 +19,7 @@ bool isCompanion(const QByteArray& label)
     return label == "EC PARAMETERS" || label == "DH PARAMETERS";
 }
 
-const QString kCopyAgain = Text::tr("Copy the whole text again from its source");
+Text copyAgain() { return Text::tr("Copy the complete text from its source again"); }
 
 using Pkcs7Ptr = Owned<PKCS7, PKCS7_free>;
 using Pkcs12Ptr = Owned<PKCS12, PKCS12_free>;
@@ -66,28 +66,25 @@ qint64 roundsOf(const X509_ALGOR* algorithm)
 
 } // namespace
 
-void Reader::addCutShort()
-{
-    addGap("cut-short", Text::tr("Part of it is cut off"), kCopyAgain);
-}
+void Reader::addCutShort() { addGap("cut-short", Text::tr("The data is incomplete"), copyAgain()); }
 
 void Reader::readBlock(PemBlock& block)
 {
     m_rest = 0;
     const bool isGap = !block.label.endsWith(" KEY");
     if (block.isCut) {
-        addGap("cut-short", Text::tr("A block of the text has no end"), kCopyAgain);
+        addGap("cut-short", Text::tr("A PEM block has no END line"), copyAgain());
     } else if (block.der.isEmpty()) {
         addProblem("damaged",
-                   Text::tr("The block %1 is damaged").arg(QString::fromLatin1(block.label)),
-                   kCopyAgain, isGap);
+                   Text::tr("The PEM block %1 is damaged").arg(QString::fromLatin1(block.label)),
+                   copyAgain(), isGap);
     } else if (block.headers.contains("ENCRYPTED")) {
         readOldKey(block);
     } else if (!isCompanion(block.label) && !readDer(block.der)) {
         addProblem("unknown-content",
-                   Text::tr("The block %1 holds neither a certificate nor a private key")
+                   Text::tr("The PEM block %1 contains neither a certificate nor a private key")
                        .arg(QString::fromLatin1(block.label)),
-                   Text::tr("Leave it out, or look for the right file"), isGap);
+                   Text::tr("Remove the block, or choose a different file"), isGap);
     }
 }
 
@@ -192,8 +189,8 @@ bool Reader::readOther(const QByteArray& der)
     const Owned<X509_REQ, X509_REQ_free> request(d2i_X509_REQ(nullptr, &at, der.size()));
     if (request) {
         addProblem("signing-request",
-                   Text::tr("This is a signing request, not a certificate"),
-                   Text::tr("Send it to the authority, and take what comes back"));
+                   Text::tr("This is a certificate signing request (CSR), not a certificate"),
+                   Text::tr("Send it to your CA and use the certificate that the CA returns"));
     }
     return request != nullptr;
 }
@@ -214,9 +211,8 @@ void Reader::add(const PKCS8_PRIV_KEY_INFO* info)
     if (const KeyPtr key(info != nullptr ? EVP_PKCS82PKEY(info) : nullptr); key) {
         add(key.get());
     } else {
-        addProblem("unknown-key",
-                   Text::tr("A private key is of a kind that is not known here"),
-                   Text::tr("Use one of RSA, EC or Ed25519"));
+        addProblem("unknown-key", Text::tr("The type of a private key is not supported"),
+                   Text::tr("Use an RSA, EC or Ed25519 key"));
     }
 }
 
@@ -239,31 +235,33 @@ void Reader::add(EVP_PKEY* key)
     }
 }
 
-void Reader::addProblem(const char* code, const QString& text, const QString& cure, bool isGap)
+void Reader::addProblem(const char* code, const Text& text, const Text& cure, bool isGap)
 {
     ++m_findings;
-    Problem problem{QString::fromLatin1(code),
-                    source.isEmpty() ? text : QStringLiteral("%1: %2").arg(source, text), cure,
-                    false, isGap};
+    Problem problem{QString::fromLatin1(code), Text::join({source, text}, ": "), cure, false,
+                    isGap};
     if (std::ranges::find(m_bundle.problems, problem) == m_bundle.problems.end()) {
         m_bundle.problems.push_back(std::move(problem));
     }
 }
 
-void Reader::addGap(const char* code, const QString& text, const QString& cure)
+void Reader::addGap(const char* code, const Text& text, const Text& cure)
 {
     addProblem(code, text, cure, true);
 }
 
 void Reader::addLocked(bool isKey)
 {
-    const QString what = isKey ? Text::tr("private key") : QStringLiteral("file");
     if (m_password.isEmpty()) {
-        addProblem("password-needed", Text::tr("The %1 is encrypted").arg(what),
-                   Text::tr("Give its password"), !isKey);
+        addProblem("password-needed",
+                   isKey ? Text::tr("The private key is encrypted")
+                         : Text::tr("The file is encrypted"),
+                   Text::tr("Enter its password"), !isKey);
     } else {
-        addProblem("wrong-password", Text::tr("The password does not open the %1").arg(what),
-                   Text::tr("Enter the one it was encrypted with"), !isKey);
+        addProblem("wrong-password",
+                   isKey ? Text::tr("The password for the private key is incorrect")
+                         : Text::tr("The password for the file is incorrect"),
+                   Text::tr("Enter the correct password"), !isKey);
     }
 }
 
@@ -274,10 +272,10 @@ bool Reader::isFull()
         return false;
     }
     addGap("too-many",
-           Text::tr("Only the first %1 certificates and %2 keys are read")
+           Text::tr("Only the first %1 certificates and %2 keys were read")
                .arg(ReadLimits::kCertificatesMax)
                .arg(ReadLimits::kKeysMax),
-           Text::tr("Read fewer at once"));
+           Text::tr("Split the file"));
     return true;
 }
 
@@ -286,9 +284,9 @@ Bundle Reader::take()
     if (m_usedOldCiphers) {
         m_bundle.problems.push_back(
             {QStringLiteral("old-encryption"),
-             Text::tr("It is encrypted with a cipher that is broken and that new programs "
-                            "refuse"),
-             Text::tr("Export it again with a modern one, such as AES-256")});
+             Text::tr(
+                 "The file is encrypted with an insecure cipher that current software rejects"),
+             Text::tr("Export it again with AES-256")});
     }
     const bool isNothing = m_bundle.certificates.empty() && m_bundle.keys.empty();
     if (isNothing && m_bundle.problems.empty()) {
@@ -306,9 +304,9 @@ bool Reader::spend(qint64 rounds, bool isKey)
 {
     if (rounds < 0 || rounds > ReadLimits::kRoundsMax - m_spent.rounds) {
         addProblem("too-many-rounds",
-                   Text::tr("Its password is hashed with more than %1 rounds")
+                   Text::tr("The encryption uses more than %1 key derivation iterations")
                        .arg(ReadLimits::kRoundsMax),
-                   Text::tr("Export it again with fewer"), !isKey);
+                   Text::tr("Export the file again with fewer iterations"), !isKey);
         return false;
     }
     m_spent.rounds += rounds;

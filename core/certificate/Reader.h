@@ -34,7 +34,7 @@ public:
     bool readKey(const QByteArray& der);
 
     /// Reports something that may hold certificates but was not read.
-    void addGap(const char* code, const QString& text, const QString& cure);
+    void addGap(const char* code, const Text& text, const Text& cure);
     void addCutShort();
     void addLocked(bool isKey); ///< a key hides no certificate, so it is no gap
     void addIgnored() { m_bundle.ignored.append(source); }
@@ -74,7 +74,7 @@ private:
     void add(X509* certificate);
     void add(const PKCS8_PRIV_KEY_INFO* key);
     void add(EVP_PKEY* key);
-    void addProblem(const char* code, const QString& text, const QString& cure, bool isGap = false);
+    void addProblem(const char* code, const Text& text, const Text& cure, bool isGap = false);
     [[nodiscard]] bool spend(const X509_ALGOR* algorithm, bool isKey = false);
     /// Runs `attempt` and retries with legacy ciphers on failure. Their use is reported once.
     template <typename Attempt>

@@ -13,7 +13,7 @@ namespace {
 
 QString day(TimePoint time) { return toIso(time).left(10); }
 
-void warnOnce(Rehearsal& out, const QString& warning)
+void warnOnce(Rehearsal& out, const Text& warning)
 {
     if (!out.warnings.contains(warning)) {
         out.warnings.append(warning);
@@ -48,41 +48,38 @@ std::optional<bool> keepsTrust(const BoardRow& today, const Offer& offer, TimePo
 
 void addForecast(const BoardRow& place, const Offer& offer, TimePoint now, Rehearsal& out)
 {
-    const auto say = [&](Outlook outlook, const QString& text) {
+    const auto say = [&](Outlook outlook, const Text& text) {
         out.places.push_back({place, outlook, text});
     };
     if (!place.place.host.isEmpty() && !covers(out.chain.front(), place.place.host)) {
-        say(Outlook::Bad, Text::tr("name not covered"));
+        say(Outlook::Bad, Text::tr("Name not covered"));
         return;
     }
     if (place.chain.empty()) {
-        say(Outlook::Doubtful, Text::tr("not checked, because it does not answer"));
+        say(Outlook::Doubtful, Text::tr("Not checked: no response"));
         return;
     }
     const QString former = place.chain.back().issuerName;
     const auto keeps = keepsTrust(place, offer, now);
     if (!keeps) {
-        say(Outlook::Doubtful, Text::tr("cannot be verified without %1").arg(former));
-        warnOnce(out,
-                 Text::tr("Both chains name %1 as their root, but that cannot be verified "
-                                "without its certificate")
-                     .arg(former));
+        say(Outlook::Doubtful, Text::tr("Cannot verify without %1").arg(former));
+        warnOnce(out, Text::tr("Both chains name %1 as their root, but this cannot be verified "
+                               "without the root certificate")
+                          .arg(former));
     } else if (*keeps) {
-        say(Outlook::Good,
-            offer.isTrustedBySystem ? Text::tr("trusted by system roots")
-            : offer.isTrustedHere
-                ? Text::tr("trusted by whoever trusts %1").arg(offer.authority)
-                : Text::tr("trusted as it is now: by clients that trust %1").arg(former));
+        say(Outlook::Good, offer.isTrustedBySystem ? Text::tr("Trusted by system CAs")
+                           : offer.isTrustedHere
+                               ? Text::tr("Trusted through %1").arg(offer.authority)
+                               : Text::tr("Still requires trust in %1").arg(former));
     } else {
         say(offer.isTrustedHere ? Outlook::Doubtful : Outlook::Bad,
-            Text::tr("clients will stop trusting it unless they trust %1")
-                .arg(offer.authority));
-        warnOnce(out,
-                 former == offer.authority
-                     ? Text::tr("The new %1 is not the one in use today, despite its "
-                                      "name; clients must be given the new one")
-                           .arg(former)
-                     : Text::tr("Clients that trust only %1 will reject it").arg(former));
+            Text::tr("Clients must trust %1").arg(offer.authority));
+        warnOnce(out, former == offer.authority
+                          ? Text::tr("The new CA %1 has the same name as the current one but is a "
+                                     "different CA. Clients must be given the new CA certificate")
+                                .arg(former)
+                          : Text::tr("Clients that trust only %1 will reject the new certificate")
+                                .arg(former));
     }
 }
 
@@ -107,16 +104,16 @@ void completeChain(const Bundle& candidate, const RehearsalInput& input, TimePoi
     }
     for (const Certificate& one : given) {
         if (one.isAuthority && !one.isSelfIssued && std::ranges::count(out.chain, one) == 0) {
-            warnOnce(out, Text::tr("%1 from %2 will not be served, because it has expired or "
-                                         "belongs to another chain")
+            warnOnce(out, Text::tr("%1 (issued by %2) will not be served, because it has expired "
+                                   "or belongs to a different chain")
                               .arg(one.name, one.issuerName));
         }
     }
     for (const BoardRow& place : input.places) {
         for (const Certificate& one : place.unused) {
             if (isCross(one)) {
-                warnOnce(out, Text::tr("The cross-certificate for %1 is served today but is "
-                                             "missing here; clients that trust only %2 need it")
+                warnOnce(out, Text::tr("The new chain lacks the cross-certificate for %1 that is "
+                                       "currently served. Clients that trust only %2 need it")
                                   .arg(one.name, one.issuerName));
             }
         }
@@ -137,39 +134,47 @@ void checkTrust(const Verdict& verdict, const RehearsalInput& input, TimePoint n
         if (!place.isSecond) {
             addForecast(place, offer, now, out);
         } else if (!place.chain.empty()) {
-            warnOnce(out,
-                     Text::tr("%1 serves both an EC and an RSA certificate, and only one "
-                                    "is being replaced")
-                         .arg(place.place.endpoint));
+            warnOnce(out, Text::tr("%1 serves both an EC and an RSA certificate. Only one of them "
+                                   "will be replaced")
+                              .arg(place.place.endpoint));
         }
     }
     if (input.places.empty()) {
         out.warnings.append(Text::tr("No endpoint is known to serve this certificate, so the "
-                                           "effect on clients was not checked"));
+                                     "effect on clients was not checked"));
     }
     if (!verdict.isTrusted && out.isGood()) {
-        out.warnings.prepend(
-            Text::tr("Clients that do not trust %1 will get a certificate error")
-                .arg(offer.authority));
+        out.warnings.prepend(Text::tr("Clients that do not trust %1 will get a certificate error")
+                                 .arg(offer.authority));
     }
 }
 
 void checkNames(const RehearsalInput& input, Rehearsal& out)
 {
     const Certificate& leaf = out.chain.front();
+    QStringList required;
     for (const NeededName& needed : input.names) {
         const NameCheck check{needed, covers(leaf, needed.name),
                               leaf.name.compare(needed.name, Qt::CaseInsensitive) == 0};
         out.names.push_back(check);
+        if (needed.isRequired) {
+            required.append(needed.name);
+        }
         if (check.isGood()) {
             continue;
         }
-        const QString what =
+        const Text what =
             check.isCovered
-                ? Text::tr("%1 is not its CN, which this product asks for").arg(needed.name)
-                : Text::tr("%1 is missing: %2 will see a name error")
+                ? Text::tr("This product expects %1 as the common name (CN) of the certificate")
+                      .arg(needed.name)
+                : Text::tr("The certificate does not cover %1. Affected: %2")
                       .arg(needed.name, needed.who);
         (needed.isRequired && !check.isCovered ? out.blocking : out.warnings).append(what);
+    }
+    if (required.size() > 1 && out.blocking.size() == required.size()) {
+        out.blocking = {
+            Text::tr("The certificate was issued for %1 and covers none of the required names: %2")
+                .arg(leaf.name, Text::list(required))};
     }
 }
 
@@ -188,9 +193,8 @@ void checkFormerNames(const RehearsalInput& input, Rehearsal& out)
         }
     }
     if (!lost.isEmpty()) {
-        out.warnings.append(
-            Text::tr("The present certificate is also for %1, this one is not")
-                .arg(lost.join(QStringLiteral(", "))));
+        out.warnings.append(Text::tr("The new certificate does not cover %1; the current one does")
+                                .arg(lost.join(QStringLiteral(", "))));
     }
 }
 
@@ -200,9 +204,10 @@ void checkLife(const Certificate& leaf, const RehearsalInput& input, Rehearsal& 
         return !place.chain.empty() && place.chain.front().notAfter > leaf.notAfter;
     });
     if (longer != input.places.end()) {
-        out.warnings.append(Text::tr("It expires on %1, earlier than what %2 serves now (%3)")
-                                .arg(day(leaf.notAfter), longer->place.endpoint,
-                                     day(longer->chain.front().notAfter)));
+        out.warnings.append(
+            Text::tr("The new certificate expires on %1, earlier than the one on %2 (%3)")
+                .arg(day(leaf.notAfter), longer->place.endpoint,
+                     day(longer->chain.front().notAfter)));
     }
 }
 
@@ -222,12 +227,10 @@ void checkSharing(const RehearsalInput& input, Rehearsal& out)
                 other.place.host.isEmpty() || covers(out.chain.front(), other.place.host);
             out.places.push_back(
                 {other, isCovered ? Outlook::Doubtful : Outlook::Bad,
-                 isCovered ? Text::tr("shares the present certificate: import it there too")
-                           : Text::tr("shares the present certificate, and its name is not "
-                                            "covered")});
+                 isCovered ? Text::tr("Install there manually") : Text::tr("Name not covered")});
             out.warnings.append(
-                Text::tr("%1 shares the present certificate and needs the new "
-                               "one too")
+                Text::tr(
+                    "%1 also serves the current certificate. Install the new one there manually")
                     .arg(other.place.endpoint));
         }
     }
@@ -246,22 +249,22 @@ bool forbids(const Problem& problem)
 
 constexpr qsizetype kShortPrint = 23; ///< eight bytes tell two keys apart
 
-QString chainText(const Bundle& bundle)
+Text chainText(const Bundle& bundle)
 {
     const Certificate* leaf = findLeaf(bundle);
-    return leaf == nullptr ? QStringLiteral("none")
-                           : Text::tr("%1 by %2 until %3, chain of %4, SHA-256 %5")
+    return leaf == nullptr ? Text::tr("none")
+                           : Text::tr("%1 (issued by %2, expires %3, chain length %4, SHA-256 %5)")
                                  .arg(leaf->name, leaf->issuerName, day(leaf->notAfter))
                                  .arg(bundle.certificates.size())
                                  .arg(fingerprintOf(leaf->sha256));
 }
 
-QString keyText(const Bundle& bundle)
+Text keyText(const Bundle& bundle)
 {
     const Certificate* leaf = findLeaf(bundle);
     return leaf == nullptr
-               ? QStringLiteral("none")
-               : Text::tr("%1, public half %2…")
+               ? Text::tr("none")
+               : Text::tr("%1, public key %2…")
                      .arg(leaf->key,
                           fingerprintOf(QCryptographicHash::hash(leaf->publicPart,
                                                                  QCryptographicHash::Sha256))
@@ -270,16 +273,16 @@ QString keyText(const Bundle& bundle)
 
 } // namespace
 
-QStringList differences(const QByteArray& beforePem, const QByteArray& afterPem)
+TextList differences(const QByteArray& beforePem, const QByteArray& afterPem)
 {
     const Bundle before = readBundle(beforePem);
     const Bundle after = readBundle(afterPem);
-    const auto line = [](const QString& what, const QString& then, const QString& now) {
-        return then == now ? Text::tr("%1: stays %2").arg(what, then)
-                           : QStringLiteral("%1: %2 → %3").arg(what, then, now);
+    const auto line = [](const Text& what, const Text& then, const Text& now) {
+        return then == now ? Text::tr("%1: %2 (unchanged)").arg(what, then)
+                           : Text::layout("%1: %2 → %3").arg(what, then, now);
     };
-    return {line(QStringLiteral("certificate"), chainText(before), chainText(after)),
-            line(QStringLiteral("key"), keyText(before), keyText(after))};
+    return {line(Text::tr("Certificate"), chainText(before), chainText(after)),
+            line(Text::tr("Key"), keyText(before), keyText(after))};
 }
 
 Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoint now)
@@ -291,26 +294,27 @@ Rehearsal rehearse(const Bundle& candidate, const RehearsalInput& input, TimePoi
     out.problems = verdict.problems;
     out.chain = verdict.chain;
     if (out.chain.empty()) {
-        out.blocking.append(Text::tr("There is no certificate for a server in it"));
+        out.blocking.append(Text::tr("The input contains no server certificate"));
         return out;
     }
     const Certificate& leaf = verdict.chain.front();
+    // Worst first: problems that need another certificate, then those that another file fixes.
+    checkNames(input, out);
+    for (const Problem& problem : out.problems) {
+        if (forbids(problem)) {
+            out.blocking.append(Text::join({problem.text, problem.cure}, ". "));
+        } else if (!problem.isError) {
+            out.warnings.append(problem.text);
+        }
+    }
     const auto key = std::ranges::find_if(
         candidate.keys, [&leaf](const PrivateKey& one) { return one.belongsTo(leaf); });
     if (key != candidate.keys.end()) {
         out.key = key->kind;
     } else {
         out.blocking.append(
-            Text::tr("The private key of %1 is missing; add its file").arg(leaf.name));
+            Text::tr("The private key of %1 is missing. Add the key file").arg(leaf.name));
     }
-    for (const Problem& problem : out.problems) {
-        if (forbids(problem)) {
-            out.blocking.append(QStringLiteral("%1. %2").arg(problem.text, problem.cure));
-        } else if (!problem.isError) {
-            out.warnings.append(problem.text);
-        }
-    }
-    checkNames(input, out);
     checkFormerNames(input, out);
     checkLife(leaf, input, out);
     completeChain(candidate, input, now, out);

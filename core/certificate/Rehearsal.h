@@ -9,7 +9,7 @@ namespace quorate::certificate {
 /// A name that clients use to connect.
 struct NeededName {
     QString name{};
-    QString who{};             ///< "users of the cluster", "users who open node-3 directly"
+    Text who{};                ///< "users of the cluster", "users who open node-3 directly"
     bool isRequired = true;    ///< blocks the change if it is missing
     bool inCommonName = false; ///< the product also requires it as the CN
     bool operator==(const NeededName&) const = default;
@@ -31,7 +31,7 @@ enum class Outlook { Good, Doubtful, Bad };
 struct Forecast {
     BoardRow now{}; ///< what it serves at present
     Outlook outlook = Outlook::Good;
-    QString text{}; ///< "trusted by system roots"
+    Text text{}; ///< "Trusted by system CAs"
     bool operator==(const Forecast&) const = default;
 };
 
@@ -41,8 +41,8 @@ struct Rehearsal {
     std::vector<Problem> problems{};  ///< with the certificate itself; errors are blocking
     std::vector<NameCheck> names{};
     std::vector<Forecast> places{};
-    QStringList blocking{}; ///< reasons not to apply it, one sentence each
-    QStringList warnings{};
+    TextList blocking{}; ///< reasons not to apply it, worst first
+    TextList warnings{};
     [[nodiscard]] bool isGood() const { return blocking.isEmpty(); }
     bool operator==(const Rehearsal&) const = default;
 };
@@ -62,6 +62,6 @@ struct RehearsalInput {
 
 /// Compares two pairs by their certificates (PEM) and returns one line per difference. Keys are
 /// shown as public key fingerprints, which reveal no secret.
-[[nodiscard]] QStringList differences(const QByteArray& beforePem, const QByteArray& afterPem);
+[[nodiscard]] TextList differences(const QByteArray& beforePem, const QByteArray& afterPem);
 
 } // namespace quorate::certificate

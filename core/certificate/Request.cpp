@@ -77,8 +77,8 @@ QString certificateName(const QString& typed)
             || endsInNumber(name)) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("bad-name"),
-                Text::tr("\"%1\" is not allowed in a certificate").arg(name.left(200)),
-                Text::tr("Write a DNS name, or an address like 10.0.0.1 or fd00::1"));
+                Text::tr("\"%1\" is not a valid name for a certificate").arg(name.left(200)),
+                Text::tr("Enter a DNS name or an IP address, such as 10.0.0.1 or fd00::1"));
         }
         parts.append((isWildcard ? "DNS:*." : "DNS:") + ascii);
     }
@@ -116,7 +116,7 @@ Result<KeyKind> keyKindFrom(const QString& text)
         kKinds, [&text](const Kind& kind) { return text == QLatin1String(kind.name); });
     if (found == std::end(kKinds)) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-key-kind"),
-                    Text::tr("There is no kind of key \"%1\"").arg(text.left(40)),
+                    Text::tr("Unknown key type \"%1\"").arg(text.left(40)),
                     Text::tr("Use ec, ec-p384, rsa, rsa-3072 or rsa-4096"));
     }
     return found->kind;
@@ -129,9 +129,10 @@ Result<SigningRequest> makeRequest(const RequestWish& wish)
         return fail(names.error());
     }
     if (wish.commonName.size() > kCommonNameMax) {
-        return fail(ErrorKind::Validation, QStringLiteral("bad-name"),
-                    Text::tr("The first name has more than %1 letters").arg(kCommonNameMax),
-                    Text::tr("Write a shorter one first"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("bad-name"),
+            Text::tr("The first name in the list is longer than %1 characters").arg(kCommonNameMax),
+            Text::tr("Put a shorter name first, because it becomes the common name (CN)"));
     }
     const KeyPtr key = makeKey(wish.key);
     const RequestPtr request(X509_REQ_new());
@@ -152,7 +153,7 @@ Result<SigningRequest> makeRequest(const RequestWish& wish)
         || PEM_write_bio_X509_REQ(out.get(), request.get()) != 1) {
         ERR_clear_error();
         return fail(ErrorKind::Internal, QStringLiteral("no-request"),
-                    Text::tr("OpenSSL could not create the request"));
+                    Text::tr("OpenSSL could not create the signing request"));
     }
     SigningRequest made{.pem = bytesOf(out.get()), .key = {}};
     made.key.pkcs8 = Secret(QByteArray(reinterpret_cast<const char*>(der), size));
@@ -175,8 +176,7 @@ Result<QByteArray> lockedKeyPem(const PrivateKey& key, const Secret& passphrase)
     if (!locked || PEM_write_bio_PKCS8(out.get(), locked.get()) != 1) {
         ERR_clear_error();
         return fail(ErrorKind::Validation, QStringLiteral("key-not-locked"),
-                    Text::tr("The key cannot be encrypted"),
-                    Text::tr("Give a passphrase for it"));
+                    Text::tr("The key cannot be encrypted"), Text::tr("Enter a passphrase"));
     }
     return bytesOf(out.get());
 }

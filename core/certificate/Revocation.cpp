@@ -75,15 +75,16 @@ std::optional<Problem> problemIn(const Statement& said, const QString& name, Tim
     if (said.revokedAt != nullptr && !said.isVerified) {
         return Problem{QStringLiteral("revocation-unverified"),
                        Text::tr("A CRL or OCSP response lists %1 as revoked, but its "
-                                      "signature could not be verified")
+                                "signature could not be verified")
                            .arg(name),
-                       Text::tr("Add the issuer's certificate, or ask the CA"), false, true};
+                       Text::tr("Add the issuer's certificate, or confirm the status with the CA"),
+                       false, true};
     }
     if (said.revokedAt != nullptr && timeOf(said.revokedAt) <= at) {
         return Problem{QStringLiteral("revoked"),
-                       Text::tr("The certificate of %1 was revoked on %2")
+                       Text::tr("The certificate %1 was revoked on %2")
                            .arg(name, toIso(timeOf(said.revokedAt)).left(10)),
-                       Text::tr("Replace it, using a new key"), true};
+                       Text::tr("Replace the certificate and its key"), true};
     }
     if (said.isVerified && said.nextUpdate != nullptr && timeOf(said.nextUpdate) < at) {
         return Problem{QStringLiteral("revocation-outdated"),

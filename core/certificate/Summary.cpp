@@ -26,22 +26,57 @@ void addGaps(const std::vector<Problem>& problems, Summary& out)
 }
 
 /// Every summary ends here, so none can leave out what was not checked.
-Summary concluded(Summary summary, QStringList sentences, int waiting = 0)
+Summary concluded(Summary summary, TextList sentences, int waiting = 0)
 {
     const qsizetype count = summary.unchecked.size() + waiting;
     if (waiting > 0) {
-        summary.unchecked.append(Text::tr("still waiting for %1").arg(waiting));
+        summary.unchecked.append(Text::tr("%n endpoints that have not responded yet",
+                                          "%n endpoint that has not responded yet", waiting));
     }
     if (!summary.unchecked.isEmpty()) {
-        QStringList named = summary.unchecked.mid(0, kGapsNamed);
+        TextList named = summary.unchecked.mid(0, kGapsNamed);
         if (summary.unchecked.size() > kGapsNamed) {
             named.append(Text::tr("%1 more").arg(summary.unchecked.size() - kGapsNamed));
         }
-        sentences.append(Text::tr("Not checked: %1 (%2).")
-                             .arg(QString::number(count), named.join(QStringLiteral("; "))));
+        sentences.append(
+            Text::tr("%n items were not checked: %1", "%n item was not checked: %1", count)
+                .arg(Text::join(named, "; ")));
     }
-    summary.text = sentences.join(QLatin1Char(' '));
+    summary.text = Text::sentences(sentences);
     return summary;
+}
+/// Worst first.
+TextList findingsOf(const std::map<RowStatus, QSet<QByteArray>>& groups)
+{
+    TextList sentences;
+    for (auto group = groups.rbegin(); group != groups.rend(); ++group) {
+        const qsizetype count = group->second.size();
+        switch (group->first) {
+        case RowStatus::Expired:
+            sentences.append(
+                Text::tr("%n certificates have expired", "%n certificate has expired", count));
+            break;
+        case RowStatus::Revoked:
+            sentences.append(Text::tr("%n certificates have been revoked",
+                                      "%n certificate has been revoked", count));
+            break;
+        case RowStatus::NotYetValid:
+            sentences.append(Text::tr("%n certificates are not yet valid",
+                                      "%n certificate is not yet valid", count));
+            break;
+        case RowStatus::Untrusted:
+            sentences.append(Text::tr("%n certificates are not trusted",
+                                      "%n certificate is not trusted", count));
+            break;
+        case RowStatus::Expiring:
+            sentences.append(
+                Text::tr("%n certificates expire soon", "%n certificate expires soon", count));
+            break;
+        case RowStatus::Unchecked:
+        case RowStatus::Valid: break;
+        }
+    }
+    return sentences;
 }
 
 } // namespace
@@ -124,29 +159,25 @@ Summary summarize(const std::vector<BoardRow>& rows, TimePoint now, const Summar
         }
     }
     out.checked = int(all.size());
-    QStringList sentences{all.isEmpty()
-                              ? Text::tr("No certificate was checked.")
-                              : Text::tr("Certificates checked: %1.").arg(all.size())};
-    const auto count = [&](RowStatus status, const QString& sentence) {
-        const int size = int(groups[status].size());
-        if (size > 0) {
-            sentences.append(sentence.arg(size));
-        }
-        return size;
-    };
-    out.invalid += count(RowStatus::Expired, Text::tr("Expired: %1."));
-    out.invalid += count(RowStatus::Revoked, Text::tr("Revoked: %1."));
-    out.invalid += count(RowStatus::NotYetValid, Text::tr("Not yet valid: %1."));
-    out.untrusted = count(RowStatus::Untrusted, Text::tr("Not trusted: %1."));
-    out.expiring = count(RowStatus::Expiring, Text::tr("Expiring soon: %1."));
+    TextList sentences = findingsOf(groups);
+    sentences.append(all.isEmpty() ? Text::tr("No certificates were checked")
+                                   : Text::tr("%n certificates were checked",
+                                              "%n certificate was checked", all.size()));
+    const auto count = [&groups](RowStatus status) { return int(groups[status].size()); };
+    out.invalid =
+        count(RowStatus::Expired) + count(RowStatus::Revoked) + count(RowStatus::NotYetValid);
+    out.untrusted = count(RowStatus::Untrusted);
+    out.expiring = count(RowStatus::Expiring);
     if (out.standing() == Standing::Clear && scope.waiting == 0) {
-        sentences.append(scope.days ? Text::tr("None expires before %1.")
+        sentences.append(scope.days ? Text::tr("No certificate expires before %1")
                                           .arg(toIso(now + std::chrono::days(*scope.days)).left(10))
-                                    : Text::tr("None expires soon."));
+                                    : Text::tr("No certificate expires soon"));
     }
     if (!rootless.isEmpty()) {
-        sentences.append(Text::tr("Root not available, so its expiry is unknown: %1.")
-                             .arg(rootless.size()));
+        sentences.append(Text::tr(
+            "For %n certificates, the root is not available, so its expiry date is unknown",
+            "For %n certificate, the root is not available, so its expiry date is unknown",
+            rootless.size()));
     }
     return concluded(std::move(out), std::move(sentences), scope.waiting);
 }
@@ -155,14 +186,13 @@ Summary summarize(const Verdict& verdict, const QString& host)
 {
     Summary out{.checked = verdict.chain.empty() ? 0 : 1, .untrusted = verdict.isTrusted ? 0 : 1};
     addGaps(verdict.problems, out);
-    const QString text =
+    const Text text =
         verdict.isTrusted
             ? (host.isEmpty() ? Text::tr("Trusted as a TLS server")
                               : Text::tr("Trusted as a TLS server for %1").arg(host))
             : (host.isEmpty() ? Text::tr("Not trusted as a TLS server")
                               : Text::tr("Not trusted as a TLS server for %1").arg(host));
-    const QString sentence = out.unchecked.isEmpty() ? text : text + QLatin1Char('.');
-    return concluded(std::move(out), {sentence});
+    return concluded(std::move(out), {text});
 }
 
 Summary summarize(const Rehearsal& rehearsal)
@@ -177,15 +207,20 @@ Summary summarize(const Rehearsal& rehearsal)
             out.unchecked.append(placeText(forecast.now));
         }
     }
-    const QString sentence =
-        !rehearsal.isGood() ? Text::tr("It cannot be applied.")
-        : out.untrusted > 0
-            ? Text::tr("It can be applied, but clients of %1 of %2 endpoints will reject it.")
-                  .arg(out.untrusted)
-                  .arg(rehearsal.places.size())
-        : out.expiring > 0 ? Text::tr("It can be applied, but read the warnings first.")
-                           : Text::tr("It can be applied.");
-    return concluded(std::move(out), {sentence});
+    TextList sentences{
+        !rehearsal.isGood() ? Text::tr("This certificate cannot be installed")
+        : out.untrusted > 0 ? Text::tr("This certificate can be installed, but clients of %1 of %n "
+                                       "endpoints will reject it",
+                                       "This certificate can be installed, but clients of %1 of %n "
+                                       "endpoint will reject it",
+                                       rehearsal.places.size())
+                                  .arg(out.untrusted)
+        : out.expiring > 0
+            ? Text::tr("This certificate can be installed, with %n warnings",
+                       "This certificate can be installed, with %n warning", out.expiring)
+            : Text::tr("This certificate can be installed")};
+    sentences.append(rehearsal.blocking.value(0));
+    return concluded(std::move(out), std::move(sentences));
 }
 
 } // namespace quorate::certificate

@@ -14,6 +14,7 @@ enum class Standing {
     Bad,
 };
 
+/// From best to worst.
 enum class RowStatus { Valid, Unchecked, Expiring, Untrusted, NotYetValid, Revoked, Expired };
 
 /// Counts are of distinct certificates, however many endpoints serve them.
@@ -22,8 +23,8 @@ struct Summary {
     int invalid = 0;  ///< expired, revoked or not yet valid
     int expiring = 0; ///< or, for a rehearsal, the number of warnings
     int untrusted = 0;
-    QStringList unchecked{}; ///< names everything that was unread, unreachable or skipped
-    QString text{};          ///< whole sentences
+    TextList unchecked{}; ///< names everything that was unread, unreachable or skipped
+    Text text{};          ///< whole sentences
     [[nodiscard]] bool isComplete() const { return checked > 0 && unchecked.isEmpty(); }
     [[nodiscard]] Standing standing() const;
 };

@@ -79,10 +79,11 @@ void Unwrapper::readEntry(const QString& name, const QByteArray& bytes, bool isC
         m_reader.source,
         m_reader.source.isEmpty() ? shown : m_reader.source + QLatin1Char('/') + shown);
     if (bytes.size() > ReadLimits::kBytesMax) {
-        m_reader.addGap("too-large",
-                        Text::tr("It is over %1 MB, too large for a certificate")
-                            .arg(ReadLimits::kBytesMax / 1024 / 1024),
-                        Text::tr("Look for the right file"));
+        m_reader.addGap(
+            "too-large",
+            Text::tr("The file is larger than %1 MB, which is too large for a certificate")
+                .arg(ReadLimits::kBytesMax / 1024 / 1024),
+            Text::tr("Choose a different file"));
         return;
     }
     const int before = m_reader.findings();
@@ -100,17 +101,16 @@ void Unwrapper::readEntry(const QString& name, const QByteArray& bytes, bool isC
         m_reader.addIgnored();
         return;
     }
-    m_reader.addGap(
-        "no-certificate", Text::tr("There is neither a certificate nor a key in it"),
-        Text::tr("Use a file in PEM, DER, PKCS#7, PKCS#12, JKS, JCEKS or ZIP format"));
+    m_reader.addGap("no-certificate", Text::tr("No certificate or private key was found"),
+                    Text::tr("Use a file in PEM, DER, PKCS#7, PKCS#12, JKS, JCEKS or ZIP format"));
 }
 
 bool Unwrapper::readBinary(const QByteArray& bytes)
 {
     const QScopedValueRollback nesting(m_nesting, m_nesting + 1);
     if (m_nesting > ReadLimits::kNestingMax + 1) {
-        m_reader.addGap("too-many", Text::tr("Its contents are nested too deeply"),
-                        Text::tr("Unpack it first"));
+        m_reader.addGap("too-many", Text::tr("The contents are nested too deeply"),
+                        Text::tr("Extract the files first"));
     } else if (bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce")) {
         readJavaStore(m_reader, bytes);
     } else if (bytes.startsWith("PK\x03\x04")) {
@@ -161,8 +161,8 @@ void Unwrapper::readText(const QByteArray& bytes)
         wipeBytes(inner);
     } else if (!isText(bytes)) {
         m_reader.addGap("damaged",
-                        Text::tr("It mixes text with binary data that was not read"),
-                        Text::tr("Unpack it, or keep them in separate files"));
+                        Text::tr("The file mixes text with binary data that was not read"),
+                        Text::tr("Save the text and the binary data as separate files"));
     }
     wipeBytes(text);
 }
@@ -207,8 +207,8 @@ void Unwrapper::readZip(const QByteArray& bytes)
             continue;
         }
         if (++m_entries > ReadLimits::kFilesMax || m_unpacked > ReadLimits::kUnpackedMax) {
-            m_reader.addGap("too-many", Text::tr("The archive is too large to read in full"),
-                            Text::tr("Unpack it first"));
+            m_reader.addGap("too-many", Text::tr("The archive is too large to read completely"),
+                            Text::tr("Extract the files first"));
             return;
         }
         const char* path = archive_entry_pathname(entry);
@@ -224,13 +224,13 @@ void Unwrapper::readZip(const QByteArray& bytes)
         } else {
             m_reader.addGap(
                 "damaged",
-                Text::tr("The entry %1 is encrypted or damaged").arg(visibleText(name)),
-                Text::tr("Unpack it first"));
+                Text::tr("The archive entry %1 is encrypted or damaged").arg(visibleText(name)),
+                Text::tr("Extract the files first"));
         }
     }
     if (state != ARCHIVE_EOF) {
         m_reader.addGap("damaged", Text::tr("The archive is damaged or incomplete"),
-                        Text::tr("Get it again from its source"));
+                        Text::tr("Get a new copy of the file"));
     }
 }
 

@@ -123,7 +123,7 @@ TimePoint timeOf(const ASN1_TIME* time)
 QString keyText(const EVP_PKEY* key)
 {
     if (key == nullptr) {
-        return Text::tr("unknown key");
+        return QStringLiteral("?");
     }
     std::array<char, 64> group{};
     if (EVP_PKEY_get_base_id(key) == EVP_PKEY_EC
@@ -132,8 +132,7 @@ QString keyText(const EVP_PKEY* key)
         return QStringLiteral("EC %1").arg(QLatin1String(nist != nullptr ? nist : group.data()));
     }
     const char* type = EVP_PKEY_get0_type_name(key);
-    const QString name =
-        type != nullptr ? QString::fromLatin1(type) : Text::tr("unknown key");
+    const QString name = type != nullptr ? QString::fromLatin1(type) : QStringLiteral("?");
     const bool hasSize = EVP_PKEY_get_base_id(key) == EVP_PKEY_RSA
                          || EVP_PKEY_get_base_id(key) == EVP_PKEY_RSA_PSS
                          || EVP_PKEY_get_base_id(key) == EVP_PKEY_DSA;
@@ -179,7 +178,7 @@ Certificate describe(X509* x509)
     const auto first = [](const QStringList& candidates) {
         const auto found = std::ranges::find_if(
             candidates, [](const QString& candidate) { return !candidate.isEmpty(); });
-        return found == candidates.end() ? Text::tr("(without a name)") : *found;
+        return found == candidates.end() ? QStringLiteral("(no name)") : *found;
     };
     out.name = first({commonNameOf(subject), out.names.value(0), out.subject});
     out.issuerName = first({commonNameOf(issuer), out.issuer});
@@ -226,7 +225,7 @@ QString fingerprintOf(const QByteArray& sha256)
     return QString::fromLatin1(sha256.toHex(':').toUpper());
 }
 
-QString identityOf(const Certificate& certificate)
+Text identityOf(const Certificate& certificate)
 {
     const QString day = toIso(certificate.notAfter).left(10);
     const QString print = fingerprintOf(certificate.sha256);

@@ -10,7 +10,7 @@ namespace {
 
 constexpr long kWinsockRefused = 10'061; // WSAECONNREFUSED; differs from Windows' ECONNREFUSED
 
-Error transport(const QString& name, const QString& text, const QString& cure = {})
+Error transport(const QString& name, const Text& text, const Text& cure = {})
 {
     return makeError(ErrorKind::Transport, name, text, cure);
 }
@@ -22,20 +22,19 @@ Error handshake(const QString& reason)
     if (says("alert") && (says("certificate") || says("unknown ca"))) {
         return makeError(
             ErrorKind::Tls, QStringLiteral("client-certificate-refused"),
-            Text::tr("The server wants another client certificate: %1").arg(reason),
-            Text::tr("Give one that its authority has signed"));
+            Text::tr("The server rejected the client certificate or requires one: %1").arg(reason),
+            Text::tr("Use a client certificate issued by a CA that the server trusts"));
     }
     return makeError(ErrorKind::Tls, QStringLiteral("tls-handshake-failed"),
-                     Text::tr("No secure connection could be made: %1").arg(reason),
-                     Text::tr("Check that the port is the node's HTTPS port"));
+                     Text::tr("The TLS handshake failed: %1").arg(reason),
+                     Text::tr("Check that this is the HTTPS port of the node"));
 }
 
-Error noProxy(const QString& proxy, const QString& what)
+Error noProxy(const Text& text)
 {
-    return transport(QStringLiteral("proxy-unreachable"),
-                     Text::tr("The proxy %1 on the way to the node %2").arg(proxy, what),
-                     Text::tr("Check that the proxy is up (an ssh tunnel?) and that its "
-                                    "address is right"));
+    return transport(
+        QStringLiteral("proxy-unreachable"), text,
+        Text::tr("Check that the proxy or SSH tunnel is running and that its address is correct"));
 }
 
 /// With a proxy, libcurl resolves and connects only to the proxy.
@@ -45,13 +44,15 @@ Error notConnected(const FailedTransfer& failed, const QString& reason)
     curl_easy_getinfo(failed.handle, CURLINFO_OS_ERRNO, &number);
     const bool isRefused = number == ECONNREFUSED || number == kWinsockRefused;
     if (!failed.proxy.isEmpty()) {
-        return noProxy(failed.proxy, isRefused ? Text::tr("refuses connections")
-                                               : Text::tr("cannot be reached: ") + reason);
+        return noProxy(
+            isRefused ? Text::tr("The proxy %1 refused the connection").arg(failed.proxy)
+                      : Text::tr("The proxy %1 cannot be reached: %2").arg(failed.proxy, reason));
     }
-    return isRefused ? transport(QStringLiteral("connection-refused"),
-                                 Text::tr("The node refuses connections"),
-                                 Text::tr("Check that it is up, and its port"))
-                     : transport(QStringLiteral("connection-failed"), reason);
+    return isRefused
+               ? transport(QStringLiteral("connection-refused"),
+                           Text::tr("The node refused the connection"),
+                           Text::tr("Check that the node is running and that the port is correct"))
+               : transport(QStringLiteral("connection-failed"), reason);
 }
 
 Error explain(const FailedTransfer& failed)
@@ -64,17 +65,16 @@ Error explain(const FailedTransfer& failed)
             return transport(
                 QStringLiteral("proxy-certificate"),
                 Text::tr("The certificate of the proxy %1 is not trusted").arg(failed.proxy),
-                Text::tr("It must name the proxy, and its authority must be among those "
-                               "that are trusted for the server"));
+                Text::tr("The certificate must cover the proxy's name and be issued by a CA that "
+                         "is trusted for the server"));
         }
         return failed.trust.refusal(failed.endpoint);
     }
     if (proxyStatus >= 300) {
-        return transport(QStringLiteral("proxy-refused"),
-                         Text::tr("The proxy %1 answered with status %2")
-                             .arg(failed.proxy)
-                             .arg(proxyStatus),
-                         Text::tr("Check the proxy's address, user and password"));
+        return transport(
+            QStringLiteral("proxy-refused"),
+            Text::tr("The proxy %1 responded with status %2").arg(failed.proxy).arg(proxyStatus),
+            Text::tr("Check the proxy's address, user name and password"));
     }
     switch (failed.code) {
     case CURLE_SSL_CONNECT_ERROR:
@@ -83,29 +83,28 @@ Error explain(const FailedTransfer& failed)
     case CURLE_SSL_CLIENTCERT: return handshake(reason);
     case CURLE_OPERATION_TIMEDOUT:
         return timeoutError(QStringLiteral("connect-timeout"),
-                            Text::tr("No connection within %1 s"), failed.limits.connect);
+                            Text::tr("The connection timed out after %1 s"), failed.limits.connect);
     case CURLE_COULDNT_RESOLVE_HOST:
     case CURLE_COULDNT_RESOLVE_PROXY: // libcurl reports this only for some proxies
         return failed.proxy.isEmpty()
                    ? transport(QStringLiteral("host-not-found"),
-                               Text::tr("The name of the node cannot be resolved"),
-                               Text::tr("Check the address and the name service"))
-                   : noProxy(failed.proxy, Text::tr("has a name that cannot be resolved"));
+                               Text::tr("The host name of the node cannot be resolved"),
+                               Text::tr("Check the address and your DNS settings"))
+                   : noProxy(Text::tr("The host name of the proxy %1 cannot be resolved")
+                                 .arg(failed.proxy));
     case CURLE_PROXY: // the proxy responded but did not connect us
         return transport(
             QStringLiteral("proxy-refused"),
-            Text::tr("The proxy %1 does not connect us to the node: %2")
-                .arg(failed.proxy, reason),
-            Text::tr("Check that the node is up, and may be reached from there"));
+            Text::tr("The proxy %1 could not connect to the node: %2").arg(failed.proxy, reason),
+            Text::tr("Check that the node is running and reachable from the proxy"));
     case CURLE_COULDNT_CONNECT: return notConnected(failed, reason);
     case CURLE_UNSUPPORTED_PROTOCOL: // also reported for a response without headers
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_BAD_CONTENT_ENCODING:
         return makeError(ErrorKind::Protocol, QStringLiteral("not-http"),
-                         Text::tr("The answer is not HTTP"));
+                         Text::tr("The response is not valid HTTP"));
     case CURLE_OUT_OF_MEMORY: // also reported for a header line over libcurl's own limit
-        return tooLargeError(Text::tr("The header of the answer"),
-                             failed.limits.headerBytesMax);
+        return headerTooLargeError(failed.limits.headerBytesMax);
     case CURLE_GOT_NOTHING:
     case CURLE_HTTP2:
     case CURLE_HTTP2_STREAM:
@@ -118,7 +117,7 @@ Error explain(const FailedTransfer& failed)
             return handshake(reason);
         }
         return transport(QStringLiteral("connection-cut"),
-                         Text::tr("The connection was cut before the answer was complete"));
+                         Text::tr("The connection was closed before the response was complete"));
     default: // libcurl's list is open-ended; any other code means no response
         return transport(QStringLiteral("connection-failed"), reason);
     }
@@ -137,8 +136,8 @@ Error throughProxy(Error error, const QString& proxy)
 {
     const bool isSilence = error.kind == ErrorKind::Transport || error.kind == ErrorKind::Timeout;
     if (!proxy.isEmpty() && isSilence && !error.code.startsWith(QLatin1String("proxy-"))) {
-        error.message += Text::tr(" (through the proxy %1)").arg(proxy);
-        error.cure = Text::tr("Check the proxy, and the node behind it");
+        error.message = Text::tr("%1 (through the proxy %2)").arg(error.message, proxy);
+        error.cure = Text::tr("Check the proxy and the node behind it");
     }
     return error;
 }
@@ -150,17 +149,23 @@ Millis transferTime(void* handle)
     return Millis(microseconds / 1000);
 }
 
-Error tooLargeError(const QString& what, qint64 limit)
+Error tooLargeError(qint64 limit)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("answer-too-large"),
-                     Text::tr("%1 is larger than %2 bytes").arg(what).arg(limit));
+                     Text::tr("The response is larger than %1 bytes").arg(limit));
 }
 
-Error timeoutError(const QString& code, const QString& text, Millis limit)
+Error headerTooLargeError(qint64 limit)
+{
+    return makeError(ErrorKind::Protocol, QStringLiteral("answer-too-large"),
+                     Text::tr("The response header is larger than %1 bytes").arg(limit));
+}
+
+Error timeoutError(const QString& code, const Text& text, Millis limit)
 {
     return makeError(ErrorKind::Timeout, code,
-                     text.arg(static_cast<double>(limit.count()) / 1000.0),
-                     Text::tr("Check that the node is up and not overloaded"));
+                     text.arg(QString::number(static_cast<double>(limit.count()) / 1000.0)),
+                     Text::tr("Check that the node is running and not overloaded"));
 }
 
 } // namespace quorate::net

@@ -29,9 +29,10 @@ Error explainTransfer(const FailedTransfer& failed);
 Error throughProxy(Error error, const QString& proxy);
 
 /// Protocol "answer-too-large".
-Error tooLargeError(const QString& what, qint64 limit);
+Error tooLargeError(qint64 limit);
+Error headerTooLargeError(qint64 limit);
 /// A Timeout error; `text` has a placeholder for the seconds.
-Error timeoutError(const QString& code, const QString& text, Millis limit);
+Error timeoutError(const QString& code, const Text& text, Millis limit);
 
 /// How long the transfer has taken so far; zero for a null handle.
 [[nodiscard]] Millis transferTime(void* handle);

@@ -29,13 +29,13 @@ Error badLine(const QByteArray& line)
     const bool isToken = name == "Authorization";
     return makeError(
         ErrorKind::Validation, isToken ? QStringLiteral("bad-token") : QStringLiteral("bad-header"),
-        Text::tr("%1 has a line break or another control character in it, so "
-                       "nothing was sent")
-            .arg(isToken ? Text::tr("The token")
-                         : Text::tr("The request's header %1")
-                               .arg(QString::fromLatin1(name.left(60)).simplified())),
-        isToken ? Text::tr("Give it as one line, with nothing before or after it")
-                : Text::tr("Correct the name that is sent in it"));
+        isToken ? Text::tr("The request was not sent, because the token contains a line break or "
+                           "another control character")
+                : Text::tr("The request was not sent, because the header %1 contains a line break "
+                           "or another control character")
+                      .arg(QString::fromLatin1(name.left(60)).simplified()),
+        isToken ? Text::tr("Enter the token as a single line, with nothing before or after it")
+                : Text::tr("Correct the value that is sent in this header"));
 }
 
 } // namespace

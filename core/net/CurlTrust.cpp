@@ -256,10 +256,10 @@ void CurlTrust::apply(CURL* handle) const
 {
     static const bool isUsable = curlUsesOpenSsl();
     if (!isUsable) {
-        m_state->verdict = TrustVerdict{
-            TrustDecision::Broken,
-            Text::tr("No certificate can be verified, because this computer's libcurl does "
-                           "not use OpenSSL. Install a libcurl that does")};
+        m_state->verdict = TrustVerdict{TrustDecision::Broken,
+                                        Text::tr("Certificates cannot be verified, because libcurl "
+                                                 "on this computer does not use OpenSSL"),
+                                        Text::tr("Install a libcurl that is built with OpenSSL")};
         curl_easy_setopt(handle, CURLOPT_PROTOCOLS_STR, "http");
         return;
     }

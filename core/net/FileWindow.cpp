@@ -21,13 +21,13 @@ Result<void> FileWindow::open(qint64 sizeBytes)
         return opened;
     }
     if (m_file.size() != sizeBytes) {
-        return fail(ErrorKind::Validation, QStringLiteral("package-changed"),
-                    Text::tr("%1 is no longer the file that was checked: it has %2 bytes "
-                                   "instead of %3")
-                        .arg(m_file.fileName())
-                        .arg(m_file.size())
-                        .arg(sizeBytes),
-                    Text::tr("Choose the package again"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("package-changed"),
+            Text::tr("%1 has changed since it was verified: its size is %2 bytes instead of %3")
+                .arg(m_file.fileName())
+                .arg(m_file.size())
+                .arg(sizeBytes),
+            Text::tr("Choose the package again"));
     }
     m_size = sizeBytes;
     return {};

@@ -109,8 +109,8 @@ public:
         connect(&m_socket, &QTcpSocket::errorOccurred, this, &Handshake::onError);
         QTimer::singleShot(options.limit, this, [this] {
             finish(fail(ErrorKind::Timeout, QStringLiteral("connect-timeout"),
-                        Text::tr("No secure connection in time"),
-                        Text::tr("Check that the node is up and not overloaded")));
+                        Text::tr("The TLS connection timed out"),
+                        Text::tr("Check that the node is running and not overloaded")));
         });
         const QString target = options.address.isEmpty() ? endpoint.host : options.address;
         QUrl url;
@@ -154,7 +154,7 @@ private:
         say(m_talk.take(received));
         if (m_talk.state() == OpeningTalk::State::Refused) {
             finish(fail(ErrorKind::Tls, QStringLiteral("tls-handshake-failed"), m_talk.refusal(),
-                        Text::tr("Check the port, or switch TLS on there")));
+                        Text::tr("Check the port, or enable TLS on the server")));
         } else if (m_talk.state() == OpeningTalk::State::Ready) {
             m_isOpen = true;
             beginTls();
@@ -220,8 +220,9 @@ private:
     [[nodiscard]] static tl::unexpected<Error> refused(const QString& why)
     {
         return fail(ErrorKind::Tls, QStringLiteral("tls-handshake-failed"),
-                    why.isEmpty() ? Text::tr("The server ends the TLS handshake")
-                                  : Text::tr("No TLS handshake: %1").arg(why),
+                    why.isEmpty()
+                        ? Text::tr("The server closed the connection during the TLS handshake")
+                        : Text::tr("The TLS handshake failed: %1").arg(why),
                     Text::tr("Check the address and the port"));
     }
 
@@ -235,8 +236,7 @@ private:
             return;
         }
         finish(fail(ErrorKind::Transport, QStringLiteral("connection-failed"),
-                    m_socket.errorString().left(200),
-                    Text::tr("Check the address and the port")));
+                    m_socket.errorString().left(200), Text::tr("Check the address and the port")));
     }
 
     void finish(Result<Served> result)

@@ -118,10 +118,10 @@ QString endpointOf(const QUrl& url)
 
 Error stoodStillError()
 {
-    Error error = makeError(
-        ErrorKind::Cancelled, QStringLiteral("stood-still"),
-        Text::tr("This computer was asleep, or this program stalled, before the answer came"),
-        Text::tr("Try again"));
+    Error error = makeError(ErrorKind::Cancelled, QStringLiteral("stood-still"),
+                            Text::tr("The request was interrupted, because this computer was "
+                                     "asleep or Quorate was suspended"),
+                            Text::tr("Try again"));
     error.retryable = true;
     return error;
 }
@@ -130,11 +130,11 @@ Error errorForStatus(const HttpResponse& response)
 {
     Error error =
         makeError(kindForStatus(response.status), QStringLiteral("http-%1").arg(response.status),
-                  Text::tr("The server answered with status %1").arg(response.status));
+                  Text::tr("The server responded with status %1").arg(response.status));
     if (response.status < 400) {
         error.code = QStringLiteral("redirect-refused");
         error.message = Text::tr("The server sent a redirect, which is not allowed");
-        error.cure = Text::tr("Enter the node's own address");
+        error.cure = Text::tr("Enter the direct address of the node");
     } else if (response.header("Content-Type").contains("json")) {
         readProblem(response.body, error);
     }

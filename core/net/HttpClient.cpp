@@ -113,12 +113,12 @@ Async<HttpResponse> HttpClient::sendAs(const QString& peerName, HttpRequest requ
         || request.url.host().isEmpty() || !request.url.userInfo().isEmpty()) {
         return ready<HttpResponse>(
             fail(ErrorKind::Validation, QStringLiteral("not-https"),
-                 Text::tr("\"%1\" is not an https address").arg(endpointOf(request.url)),
-                 Text::tr("Write it as https://host:port")));
+                 Text::tr("\"%1\" is not an HTTPS address").arg(endpointOf(request.url)),
+                 Text::tr("Use the format https://host:port")));
     }
     if (hasControls(request.method)) { // CurlHeaders and QUrl check the headers and the URL
         return ready<HttpResponse>(fail(ErrorKind::Validation, QStringLiteral("bad-method"),
-                                        Text::tr("The request's method is not a word")));
+                                        Text::tr("The HTTP method is not valid")));
     }
     noticeGap();
     auto* exchange = new HttpExchange(std::move(request), peerName, *m_settings, this);

@@ -68,13 +68,12 @@ HttpExchange::HttpExchange(HttpRequest request, QString peerName, const HttpSett
     }
     connect(&m_totalTimer, &QTimer::timeout, this, [this] {
         stopWith(timeoutError(QStringLiteral("answer-timeout"),
-                              Text::tr("No complete answer within %1 s"),
+                              Text::tr("No complete response within %1 s"),
                               m_request.limits.total));
     });
     connect(&m_idleTimer, &QTimer::timeout, this, [this] {
         stopWith(timeoutError(QStringLiteral("idle-timeout"),
-                              Text::tr("Nothing was received for %1 s"),
-                              m_request.limits.idle));
+                              Text::tr("No data was received for %1 s"), m_request.limits.idle));
     });
 }
 
@@ -111,7 +110,7 @@ void HttpExchange::launch(CurlLoop& loop, const QNetworkProxy& proxy)
     m_handle = curl_easy_init();
     if (m_handle == nullptr) {
         stopWith(makeError(ErrorKind::Internal, QStringLiteral("no-memory"),
-                           Text::tr("No request could be made")));
+                           Text::tr("The request could not be created")));
         return;
     }
     m_loop = &loop;
@@ -179,8 +178,7 @@ bool HttpExchange::takeHeaderLine(const QByteArray& line)
     restartIdle();
     m_headBytes += line.size();
     if (m_headBytes > m_request.limits.headerBytesMax) {
-        return refuse(tooLargeError(Text::tr("The header of the answer"),
-                                    m_request.limits.headerBytesMax));
+        return refuse(headerTooLargeError(m_request.limits.headerBytesMax));
     }
     if (m_response.status > 0) { // a trailer
         if (m_request.http2) {
@@ -228,7 +226,7 @@ bool HttpExchange::takePart(const char* bytes, qint64 size)
     restartIdle();
     m_bodyBytes += size;
     if (m_bodyBytes > m_request.limits.bodyBytesMax) {
-        return refuse(tooLargeError(Text::tr("The answer"), m_request.limits.bodyBytesMax));
+        return refuse(tooLargeError(m_request.limits.bodyBytesMax));
     }
     if (!m_request.sink || m_response.status / 100 != 2) {
         m_response.body.append(bytes, size);

@@ -71,7 +71,7 @@ QByteArray OpeningTalk::take(const QByteArray& received)
 {
     m_received += received;
     if (m_received.size() > kBytesMax) {
-        refuse(Text::tr("The server keeps sending and won't start TLS"));
+        refuse(Text::tr("The server keeps sending data instead of starting TLS"));
         return {};
     }
     switch (m_opening) {
@@ -89,8 +89,8 @@ void OpeningTalk::takePostgreSql()
         m_state = State::Ready;
     } else if (!m_received.isEmpty()) {
         refuse(m_received.startsWith('N')
-                   ? Text::tr("This PostgreSQL server has TLS switched off")
-                   : Text::tr("The server does not answer as PostgreSQL does"));
+                   ? Text::tr("TLS is disabled on this PostgreSQL server")
+                   : Text::tr("The server did not send a valid PostgreSQL response"));
     }
 }
 
@@ -103,10 +103,10 @@ QByteArray OpeningTalk::takeSmtp()
     const QByteArray reply = std::exchange(m_received, {});
     const QByteArray wanted = m_step == 1 ? "250" : "220";
     if (!last.startsWith(wanted)) {
-        refuse(Text::tr("The mail server refuses: %1")
+        refuse(Text::tr("The mail server refused the request: %1")
                    .arg(visibleText(QString::fromUtf8(last.left(200)))));
     } else if (m_step == 1 && !reply.toUpper().contains("STARTTLS")) {
-        refuse(Text::tr("This mail server offers no STARTTLS"));
+        refuse(Text::tr("This mail server does not support STARTTLS"));
     } else if (m_step == 2) {
         m_state = State::Ready;
     } else {
@@ -126,16 +126,16 @@ void OpeningTalk::takeLdap()
     const auto response = id ? readElement(message->content.mid(id->size)) : std::nullopt;
     const auto code = response ? readElement(response->content) : std::nullopt;
     if (!code || response->tag != kExtendedResponse) {
-        refuse(Text::tr("The server does not answer as LDAP does"));
+        refuse(Text::tr("The server did not send a valid LDAP response"));
     } else if (code->content != QByteArray(1, '\0')) {
-        refuse(Text::tr("This LDAP server refuses to begin TLS (result %1)")
+        refuse(Text::tr("This LDAP server refused to start TLS (result code %1)")
                    .arg(code->content.isEmpty() ? 0 : int(code->content.at(0))));
     } else {
         m_state = State::Ready;
     }
 }
 
-void OpeningTalk::refuse(const QString& why)
+void OpeningTalk::refuse(const Text& why)
 {
     m_state = State::Refused;
     m_refusal = why;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Text.h"
+
 #include <QByteArray>
-#include <QString>
 
 namespace quorate::net {
 
@@ -27,19 +28,19 @@ public:
     /// Consumes bytes from the server and returns the reply.
     [[nodiscard]] QByteArray take(const QByteArray& received);
     [[nodiscard]] State state() const { return m_state; }
-    [[nodiscard]] const QString& refusal() const { return m_refusal; } ///< one sentence
+    [[nodiscard]] const Text& refusal() const { return m_refusal; } ///< one sentence
 
 private:
     void takePostgreSql();
     [[nodiscard]] QByteArray takeSmtp();
     void takeLdap();
-    void refuse(const QString& why);
+    void refuse(const Text& why);
 
     Opening m_opening;
     State m_state = State::Talking;
     QByteArray m_received;
     int m_step = 0; ///< SMTP only: greeting, EHLO, STARTTLS
-    QString m_refusal;
+    Text m_refusal;
 };
 
 } // namespace quorate::net

@@ -50,7 +50,7 @@ QString keyText(const QSslCertificate& certificate)
     const std::unique_ptr<X509, decltype(&X509_free)> x509(d2i_X509(nullptr, &at, der.size()),
                                                            &X509_free);
     EVP_PKEY* publicKey = x509 ? X509_get0_pubkey(x509.get()) : nullptr;
-    return publicKey == nullptr ? Text::tr("unknown key")
+    return publicKey == nullptr ? QStringLiteral("?")
                                 : QString::fromLatin1(EVP_PKEY_get0_type_name(publicKey));
 }
 
@@ -69,34 +69,30 @@ bool labelMatches(const QString& pattern, const QString& host)
            && host.mid(dot + 1).compare(parent, Qt::CaseInsensitive) == 0;
 }
 
-TrustVerdict verdict(TrustDecision decision, const QString& text) { return {decision, text}; }
-
 TrustVerdict judgeDates(const QSslCertificate& leaf, const QString& hostPort, TimePoint now)
 {
     if (toTimePoint(leaf.expiryDate()) < now) {
-        return verdict(TrustDecision::Expired,
-                       Text::tr("The certificate of %1 expired on %2; renew it on the node")
-                           .arg(hostPort, leaf.expiryDate().toUTC().toString(Qt::ISODate)));
+        return {TrustDecision::Expired,
+                Text::tr("The certificate of %1 expired on %2")
+                    .arg(hostPort, leaf.expiryDate().toUTC().toString(Qt::ISODate)),
+                Text::tr("Renew the certificate on the node")};
     }
     if (toTimePoint(leaf.effectiveDate()) > now) {
-        return verdict(
-            TrustDecision::NotYetValid,
-            Text::tr("The certificate of %1 is valid only from %2; compare the clocks of the "
-                           "node and of this workstation")
-                .arg(hostPort, leaf.effectiveDate().toUTC().toString(Qt::ISODate)));
+        return {TrustDecision::NotYetValid,
+                Text::tr("The certificate of %1 is not valid until %2")
+                    .arg(hostPort, leaf.effectiveDate().toUTC().toString(Qt::ISODate)),
+                Text::tr("Check the clocks of the node and of this computer")};
     }
-    return verdict(TrustDecision::Trusted, QString());
+    return {TrustDecision::Trusted, {}};
 }
 
 TrustVerdict judgePinned(const QByteArray& pin, const QString& hostPort,
                          const QSslCertificate& leaf, TimePoint now)
 {
     if (certificateSha256(leaf) != pin) {
-        return verdict(
-            TrustDecision::Changed,
-            Text::tr("The certificate of %1 is no longer the one that was accepted; compare "
-                           "its fingerprint with the node's before you accept it")
-                .arg(hostPort));
+        return {TrustDecision::Changed,
+                Text::tr("The certificate of %1 has changed since you trusted it").arg(hostPort),
+                Text::tr("Compare its fingerprint with the one on the node before you trust it")};
     }
     return judgeDates(leaf, hostPort, now);
 }
@@ -175,13 +171,13 @@ CertificateInfo describeCertificate(const QSslCertificate& certificate, const QS
     const TimePoint begin = toTimePoint(info.notBefore);
     const TimePoint end = toTimePoint(info.notAfter);
     if (end < now) {
-        info.problems.append(Text::tr("expired %1 ago").arg(toDurationText(now - end)));
+        info.problems.append(Text::tr("Expired %1 ago").arg(toDurationText(now - end)));
     }
     if (begin > now) {
-        info.problems.append(Text::tr("valid only in %1").arg(toDurationText(begin - now)));
+        info.problems.append(Text::tr("Not valid for another %1").arg(toDurationText(begin - now)));
     }
     if (!host.isEmpty() && !certificateNamesHost(certificate, host)) {
-        info.problems.append(Text::tr("does not name %1").arg(host));
+        info.problems.append(Text::tr("Not valid for %1").arg(host));
     }
     return info;
 }
@@ -192,10 +188,9 @@ TrustVerdict judge(const TrustPolicy& policy, const QString& host, int port,
 {
     const QString hostPort = hostPortText(host, port);
     if (chain.isEmpty() || chain.constFirst().isNull()) {
-        return verdict(TrustDecision::Broken,
-                       Text::tr("%1 showed no certificate that can be read; check the node's "
-                                      "TLS settings")
-                           .arg(hostPort));
+        return {TrustDecision::Broken,
+                Text::tr("%1 did not present a readable certificate").arg(hostPort),
+                Text::tr("Check the TLS settings of the node")};
     }
     if (const auto pin = policy.pins.find(hostPort); pin != policy.pins.end()) {
         return judgePinned(pin->second, hostPort, chain.constFirst(), now);
@@ -210,37 +205,37 @@ TrustVerdict judge(const TrustPolicy& policy, const QString& host, int port,
         return std::find(found.begin(), found.end(), decision) != found.end();
     };
     if (has(TrustDecision::Broken)) {
-        return verdict(
-            TrustDecision::Broken,
-            Text::tr("The certificate of %1 cannot be relied on: %2; renew it on the node")
-                .arg(hostPort, errors.constFirst().errorString()));
+        return {TrustDecision::Broken,
+                Text::tr("The certificate of %1 is invalid: %2")
+                    .arg(hostPort, errors.constFirst().errorString()),
+                Text::tr("Renew the certificate on the node")};
     }
     if (has(TrustDecision::Unknown)) {
-        return verdict(TrustDecision::Unknown,
-                       Text::tr("Nobody that this cluster trusts vouches for the certificate "
-                                      "of %1; compare its fingerprint and accept it, or add its CA")
-                           .arg(hostPort));
+        return {TrustDecision::Unknown,
+                Text::tr("The certificate of %1 was not issued by a trusted CA").arg(hostPort),
+                Text::tr("Compare its fingerprint with the one on the node before you trust it, or "
+                         "add its CA to the cluster file")};
     }
     if (has(TrustDecision::WrongHost)) {
-        return verdict(
-            TrustDecision::WrongHost,
-            Text::tr("The certificate of %1 names %2 instead; use one of these "
-                           "names, or renew the certificate")
-                .arg(hostPort,
-                     certificateNames(chain.constFirst()).join(QStringLiteral(", ")).left(300)));
+        return {TrustDecision::WrongHost,
+                Text::tr("The certificate of %1 is only valid for %2")
+                    .arg(hostPort,
+                         certificateNames(chain.constFirst()).join(QStringLiteral(", ")).left(300)),
+                Text::tr("Connect using a name in the certificate, or replace the certificate")};
     }
     if (has(TrustDecision::Expired) || has(TrustDecision::NotYetValid)) {
         TrustVerdict dates = judgeDates(chain.constFirst(), hostPort, now);
         if (dates.decision == TrustDecision::Trusted) { // an issuer's dates, or the clocks differ
             dates.decision =
                 has(TrustDecision::Expired) ? TrustDecision::Expired : TrustDecision::NotYetValid;
-            dates.text = Text::tr("A certificate in the chain of %1 is outside its validity; "
-                                        "renew the chain on the node")
-                             .arg(hostPort);
+            dates.text =
+                Text::tr("A certificate in the chain of %1 has expired or is not yet valid")
+                    .arg(hostPort);
+            dates.cure = Text::tr("Renew the chain on the node");
         }
         return dates;
     }
-    return verdict(TrustDecision::Trusted, QString());
+    return {TrustDecision::Trusted, {}};
 }
 
 Error trustError(const TrustVerdict& judged, const QString& endpoint)
@@ -255,13 +250,7 @@ Error trustError(const TrustVerdict& judged, const QString& endpoint)
     case TrustDecision::NotYetValid: code = QStringLiteral("certificate-not-yet-valid"); break;
     case TrustDecision::Broken: code = QStringLiteral("certificate-broken"); break;
     }
-    // Split the dialog's "what happened; what to do" into the Error's message and cure.
-    const auto cut = judged.text.indexOf(QStringLiteral("; "));
-    Error error = makeError(ErrorKind::Tls, code, judged.text.left(cut));
-    if (cut >= 0) {
-        error.cure = judged.text.mid(cut + 2);
-        error.cure[0] = error.cure.at(0).toUpper();
-    }
+    Error error = makeError(ErrorKind::Tls, code, judged.text, judged.cure);
     error.endpoint = endpoint;
     return error;
 }

@@ -24,7 +24,7 @@ struct CertificateInfo {
     QString keyText;   ///< "EC P-256", "RSA 2048"
     QByteArray sha256; ///< of the DER
     bool selfSigned = false;
-    QStringList problems; ///< in words: "expired 3 days ago", "does not name 10.0.0.5"
+    TextList problems; ///< "Expired 3 days ago", "Not valid for 10.0.0.5"
     bool operator==(const CertificateInfo&) const = default;
 };
 /// "host:port", the key for pins: lower case, IPv6 in brackets.
@@ -51,7 +51,8 @@ struct TrustPolicy {
 };
 struct TrustVerdict {
     TrustDecision decision = TrustDecision::Unknown;
-    QString text; ///< one sentence, including what to do
+    Text text;
+    Text cure{};
 };
 /// Decides whether to trust a server's chain. Pure. `errors` come from verifying it against
 /// `authorities`.

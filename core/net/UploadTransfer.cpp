@@ -99,10 +99,10 @@ void UploadTransfer::begin()
 {
     if (m_handle == nullptr) {
         failWith(makeError(ErrorKind::Internal, QStringLiteral("no-memory"),
-                           Text::tr("No transfer could be made")));
+                           Text::tr("The upload could not be started")));
     } else if (!m_outcome.url.isEmpty() && !sameServer(m_outcome.url, m_target.createUrl)) {
         failWith(makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
-                           Text::tr("The upload location points to another server")));
+                           Text::tr("The upload location points to a different server")));
     } else if (m_outcome.url.isEmpty()) {
         create();
     } else {
@@ -229,7 +229,7 @@ void UploadTransfer::onDone(int curlCode)
     m_paused = false;
     if (m_fileFailed) {
         failWith(makeError(ErrorKind::Storage, QStringLiteral("package-not-readable"),
-                           Text::tr("The package can no longer be read to its end"),
+                           Text::tr("The package file can no longer be read completely"),
                            Text::tr("Choose the package again")));
     } else if (status >= 300) {
         onStatusError(static_cast<int>(status)); // even if the server then closed the connection
@@ -248,10 +248,9 @@ void UploadTransfer::onAnswer(int status)
         const QByteArray location = response(status).header("Location");
         const QUrl url = m_target.createUrl.resolved(QUrl(QString::fromLatin1(location)));
         if (location.isEmpty() || !sameServer(url, m_target.createUrl)) {
-            failWith(
-                makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
-                          Text::tr(
-                              "The server created an upload but gave no location on that server")));
+            failWith(makeError(ErrorKind::Protocol, QStringLiteral("foreign-location"),
+                               Text::tr("The server created an upload but did not return a "
+                                        "location on the same server")));
             return;
         }
         m_outcome.url = url;
@@ -271,7 +270,7 @@ void UploadTransfer::onOffset()
     const qint64 offset = answer.header("Upload-Offset").toLongLong(&isNumber);
     if (!isNumber || offset < 0 || offset > m_pack.options.sizeBytes) {
         failWith(makeError(ErrorKind::Protocol, QStringLiteral("bad-offset"),
-                           Text::tr("The server names no usable Upload-Offset")));
+                           Text::tr("The server did not return a valid Upload-Offset")));
         return;
     }
     if (offset > m_furthest) {
@@ -289,7 +288,7 @@ void UploadTransfer::onOffset()
         finish();
     } else if (m_state == State::Sending) {
         tryAgain(makeError(ErrorKind::Transport, QStringLiteral("connection-cut"),
-                           Text::tr("The server took only a part")));
+                           Text::tr("The server accepted only part of the data")));
     } else {
         sendRest();
     }
@@ -315,7 +314,7 @@ void UploadTransfer::tryAgain(Error error)
 {
     ++m_attempt;
     if (m_attempt >= m_pack.options.retry.attemptsMax) {
-        failWith(error.withContext(Text::tr("after %1 attempts").arg(m_attempt)));
+        failWith(error.withContext(Text::tr("after %n attempts", "after %n attempt", m_attempt)));
         return;
     }
     call().failed(error, transferTime(m_handle));
@@ -370,18 +369,13 @@ void UploadTransfer::tick()
     m_outcome.bytesSent += sent;
     curl_multi_remove_handle(static_cast<CURLM*>(m_pack.multi), m_handle);
     m_paused = false;
-    tryAgain(verifying ? limitError(QStringLiteral("verify-timeout"),
-                                    Text::tr("The server has not finished checking the file"),
-                                    limit)
-                       : limitError(QStringLiteral("upload-stalled"),
-                                    Text::tr("No bytes were accepted"), limit));
-}
-
-Error UploadTransfer::limitError(const QString& code, const QString& what, Millis limit) const
-{
-    return makeError(ErrorKind::Timeout, code,
-                     Text::tr("%1 within %2").arg(what, toDurationText(limit)),
-                     Text::tr("Try again: what has arrived is kept"));
+    const Text text = verifying ? Text::tr("The server did not finish verifying the file within %1")
+                                : Text::tr("The upload made no progress for %1");
+    tryAgain(
+        makeError(ErrorKind::Timeout,
+                  verifying ? QStringLiteral("verify-timeout") : QStringLiteral("upload-stalled"),
+                  text.arg(toDurationText(limit)),
+                  Text::tr("Try again. The upload will resume where it stopped")));
 }
 
 Error UploadTransfer::curlError(int code) const
@@ -390,11 +384,10 @@ Error UploadTransfer::curlError(int code) const
     curl_easy_getinfo(m_handle, CURLINFO_PRETRANSFER_TIME_T, &connectedAfter);
     if (code == CURLE_OPERATION_TIMEDOUT && connectedAfter > 0) {
         return timeoutError(QStringLiteral("answer-timeout"),
-                            Text::tr("No complete answer within %1 s"),
-                            Millis(kAnswerLimitMs));
+                            Text::tr("No complete response within %1 s"), Millis(kAnswerLimitMs));
     }
     if (code == CURLE_WRITE_ERROR) {
-        return tooLargeError(Text::tr("The answer"), kAnswerBytesMax);
+        return tooLargeError(kAnswerBytesMax);
     }
     HttpLimits limits;
     limits.connect = m_pack.options.connectLimit;

@@ -89,7 +89,6 @@ private:
     [[nodiscard]] log::Call call() const; ///< the current request
     [[nodiscard]] qint64 sentNow() const;
     [[nodiscard]] Error curlError(int code) const;
-    [[nodiscard]] Error limitError(const QString& code, const QString& what, Millis limit) const;
     [[nodiscard]] HttpResponse response(int status) const;
 
     UploadPack& m_pack;

@@ -57,8 +57,8 @@ Async<QStringList> lookUpBySystem(const QString& host)
         addresses.removeDuplicates();
         if (addresses.isEmpty()) {
             out.resolve(fail(ErrorKind::Transport, QStringLiteral("unknown-host"),
-                             Text::tr("No address is known for %1").arg(host),
-                             Text::tr("Check the name, or give the address itself")));
+                             Text::tr("The host name %1 cannot be resolved").arg(host),
+                             Text::tr("Check the name, or enter the IP address")));
         } else {
             out.resolve(std::move(addresses));
         }
@@ -117,9 +117,9 @@ Result<TlsEndpoint> parseEndpoint(const QString& text)
         || scheme == std::end(kSchemes) || !hasPort || url.port() == 0) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-endpoint"),
-            Text::tr("\"%1\" is not an endpoint").arg(text.section(u'@', -1).left(200)),
-            Text::tr("Write HOST:PORT, or a URL that begins with https://, postgresql://, "
-                           "smtp:// or ldap://"));
+            Text::tr("\"%1\" is not a valid endpoint").arg(text.section(u'@', -1).left(200)),
+            Text::tr("Enter HOST:PORT, or a URL that starts with https://, postgresql://, smtp:// "
+                     "or ldap://"));
     }
     const int port = url.port(scheme->port);
     return TlsEndpoint{url.host(QUrl::EncodeUnicode), port,
@@ -198,8 +198,8 @@ Async<std::vector<Visit>> visitThrough(const QNetworkProxy& proxy, const TlsEndp
     } else {
         QTimer::singleShot(limit, [found, host = endpoint.host] {
             found.resolve(fail(ErrorKind::Timeout, QStringLiteral("connect-timeout"),
-                               Text::tr("No address of %1 was found in time").arg(host),
-                               Text::tr("Check the name server")));
+                               Text::tr("The DNS lookup for %1 timed out").arg(host),
+                               Text::tr("Check your DNS server")));
         });
         quorate::detail::onAnswer<QStringList>(
             lookUp ? lookUp(endpoint.host) : lookUpBySystem(endpoint.host),

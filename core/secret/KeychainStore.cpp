@@ -11,7 +11,7 @@
 namespace quorate::secret {
 namespace {
 
-Error storageError(const char* code, const QString& message, const QString& cure)
+Error storageError(const char* code, const Text& message, const Text& cure)
 {
     return makeError(ErrorKind::Storage, QString::fromLatin1(code), message, cure);
 }
@@ -22,31 +22,30 @@ Error toError(const QKeychain::Job& job)
     switch (job.error()) {
     case QKeychain::EntryNotFound:
         return makeError(ErrorKind::NotFound, QStringLiteral("secret-absent"),
-                         Text::tr("The keychain has no such entry"));
+                         Text::tr("The entry was not found in the keychain"));
     case QKeychain::NoBackendAvailable:
     case QKeychain::NotImplemented:
-        return storageError("keychain-absent",
-                            Text::tr("There is no keychain: %1").arg(reason),
-                            Text::tr("Passwords are asked for each time"));
+        return storageError("keychain-absent", Text::tr("No keychain is available: %1").arg(reason),
+                            Text::tr("Quorate will prompt for passwords each time"));
     case QKeychain::AccessDenied:
     case QKeychain::AccessDeniedByUser:
-        return storageError("keychain-locked",
-                            Text::tr("The keychain is locked: %1").arg(reason),
-                            Text::tr("Unlock it, or type the password"));
+        return storageError("keychain-locked", Text::tr("The keychain is locked: %1").arg(reason),
+                            Text::tr("Unlock the keychain, or enter the password"));
     case QKeychain::NoError:
     case QKeychain::CouldNotDeleteEntry:
     case QKeychain::OtherError: break;
     }
-    return storageError("keychain-failed", Text::tr("The keychain failed: %1").arg(reason),
-                        Text::tr("Until it works, passwords are asked for each time"));
+    return storageError(
+        "keychain-failed", Text::tr("The keychain reported an error: %1").arg(reason),
+        Text::tr("Until this is fixed, Quorate will prompt for passwords each time"));
 }
 
 Error timeoutError(Millis limit)
 {
     return storageError(
         "keychain-timeout",
-        Text::tr("The keychain has not answered for %1").arg(toDurationText(limit)),
-        Text::tr("Unlock it and try again; nothing was changed by us"));
+        Text::tr("The keychain did not respond within %1").arg(toDurationText(limit)),
+        Text::tr("Unlock the keychain and try again. Quorate made no changes"));
 }
 
 } // namespace

@@ -32,7 +32,7 @@ private:
     static tl::unexpected<Error> absent()
     {
         return fail(ErrorKind::NotFound, QStringLiteral("secret-absent"),
-                    Text::tr("There is no such entry"));
+                    Text::tr("The entry was not found"));
     }
     QHash<QString, SecretPtr> m_secrets;
 };

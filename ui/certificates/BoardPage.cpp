@@ -32,11 +32,12 @@ QString chainText(std::vector<Certificate> chain, const std::optional<Certificat
     }
     QStringList lines;
     for (const Certificate& certificate : chain) {
-        lines.append(BoardPage::tr("%1, until %2")
+        lines.append(BoardPage::tr("%1, expires %2")
                          .arg(certificate.name, toIso(certificate.notAfter).left(10)));
     }
     if (!chain.empty() && !chain.back().isSelfIssued) {
-        lines.append(BoardPage::tr("%1 (root, not sent)").arg(chain.back().issuerName));
+        lines.append(
+            BoardPage::tr("%1 (root, not sent by the server)").arg(chain.back().issuerName));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -45,16 +46,29 @@ std::vector<KeyValueItem> factsOf(const certificate::BoardRow& row)
 {
     std::vector<KeyValueItem> items = certificateFacts(row.problems, row.chain, row.root);
     if (row.error) {
-        items.push_back(
-            {BoardPage::tr("Not checked"), describe(*row.error), TextStyle::Body, Tone::Unknown});
+        items.push_back({BoardPage::tr("Not checked"), describe(*row.error).translated(),
+                         TextStyle::Body, Tone::Unknown});
     }
     if (!row.protocol.isEmpty()) {
         items.push_back({BoardPage::tr("Protocol"),
                          row.asksForCertificate
-                             ? BoardPage::tr("%1, asks for a client certificate").arg(row.protocol)
+                             ? BoardPage::tr("%1, client certificate requested").arg(row.protocol)
                              : row.protocol});
     }
     return items;
+}
+/// The root that would make the row trusted; null if there is none or it is not at hand.
+const Certificate* untrustedRootOf(const BoardLine* line)
+{
+    const certificate::Problem* refusal = line == nullptr ? nullptr : refusalOf(line->row);
+    if (refusal == nullptr) {
+        return nullptr;
+    }
+    if (refusal->code == QLatin1String("self-signed")) {
+        return &line->row.chain.front();
+    }
+    return refusal->code == QLatin1String("unknown-authority") && line->row.root ? &*line->row.root
+                                                                                 : nullptr;
 }
 
 } // namespace
@@ -65,8 +79,8 @@ std::vector<KeyValueItem> certificateFacts(const std::vector<certificate::Proble
 {
     std::vector<KeyValueItem> items;
     for (const certificate::Problem& problem : problems) {
-        items.push_back({problem.isError ? BoardPage::tr("Problem") : BoardPage::tr("Note"),
-                         wrappable(problem.text) + QStringLiteral(". ") + problem.cure,
+        items.push_back({problem.isError ? BoardPage::tr("Error") : BoardPage::tr("Warning"),
+                         wrappable(Text::sentences({problem.text, problem.cure}).translated()),
                          TextStyle::Body, problem.isError ? Tone::Bad : Tone::Warn});
     }
     if (!chain.empty()) {
@@ -88,8 +102,7 @@ BoardPage::BoardPage(const UiContext& context, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(context.theme.px(12));
-    m_scope = new ScopeLabel(context, this);
-    column->addWidget(m_scope);
+    column->addLayout(makeActions());
     makeBar();
     column->addWidget(m_filter);
     m_notice = new NoticeBar(context.theme, this);
@@ -108,39 +121,57 @@ BoardPage::BoardPage(const UiContext& context, QWidget* parent)
     showBoard();
 }
 
+QLayout* BoardPage::makeActions()
+{
+    auto* row = new QHBoxLayout;
+    row->setSpacing(m_context.theme.px(8));
+    m_scope = new ScopeLabel(m_context, this);
+    row->addWidget(m_scope, 1);
+    row->addStretch();
+    const auto add = [this, row](const QString& text, const char* name) {
+        auto* button = new QPushButton(text, this);
+        button->setObjectName(QLatin1String(name));
+        row->addWidget(button);
+        return button;
+    };
+    connect(add(tr("Add CA…"), "addAuthorityButton"), &QPushButton::clicked, this,
+            &BoardPage::addAuthority);
+    m_restore = add(tr("Roll back…"), "boardRestoreButton");
+    m_exchange = add(tr("Replace certificate…"), "exchangeButton");
+    m_exchange->setProperty("kind", QStringLiteral("primary"));
+    connect(m_restore, &QPushButton::clicked, this, [this] { Q_EMIT restoreRequested(target()); });
+    connect(m_exchange, &QPushButton::clicked, this,
+            [this] { Q_EMIT exchangeRequested(target()); });
+    return row;
+}
 void BoardPage::makeBar()
 {
     m_filter = new FilterBar(m_context.theme, this);
     m_filter->setPlaceholder(tr("Filter certificates"));
     m_age = new TextLabel(m_context.theme, TextStyle::Caption, {}, this, Tone::Muted);
     m_age->setObjectName(QStringLiteral("boardAge"));
-    m_onlyThis = new QCheckBox(tr("Only this cluster"), this);
+    m_onlyThis = new QCheckBox(tr("This cluster only"), this);
     m_onlyThis->setObjectName(QStringLiteral("onlyThisClusterCheck"));
-    m_look = new QPushButton(tr("Look now"), this);
+    m_look = new QPushButton(tr("Refresh"), this);
     m_look->setObjectName(QStringLiteral("lookButton"));
     auto* more = new QToolButton(this);
     more->setObjectName(QStringLiteral("boardMenuButton"));
     more->setText(tr("More"));
-    more->setToolTip(tr("Endpoints of your own, files, signing requests"));
+    more->setToolTip(tr("Additional endpoints, exports, signing requests"));
     more->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(more);
-    menu->addAction(tr("&Endpoints…"), this, &BoardPage::editEndpoints);
-    menu->addAction(tr("Save as &calendar…"), this, [this] { save(true); });
-    menu->addAction(tr("Save as &table…"), this, [this] { save(false); });
+    menu->addAction(tr("Additional &endpoints…"), this, &BoardPage::editEndpoints);
+    menu->addAction(tr("Export &calendar…"), this, [this] { save(true); });
+    menu->addAction(tr("E&xport CSV…"), this, [this] { save(false); });
     menu->addSeparator();
-    menu->addAction(tr("&Judge a certificate…"), this, &BoardPage::judgeRequested);
-    menu->addAction(tr("New signing &request…"), this, &BoardPage::requestRequested);
-    menu->addAction(tr("Servers that &trust each other…"), this, &BoardPage::trustRequested);
+    menu->addAction(tr("&Verify certificate…"), this, &BoardPage::judgeRequested);
+    menu->addAction(tr("Create signing &request…"), this, &BoardPage::requestRequested);
+    menu->addAction(tr("Check &trust between servers…"), this, &BoardPage::trustRequested);
     menu->addSeparator();
-    menu->addAction(tr("&Add a trusted CA…"), this, &BoardPage::addAuthority);
-    QMenu* added = menu->addMenu(tr("Remo&ve a trusted CA"));
+    QMenu* added = menu->addMenu(tr("Re&move trusted CA"));
     connect(menu, &QMenu::aboutToShow, this, [this, added] { listAuthorities(added); });
     more->setMenu(menu);
-    m_exchange = new QPushButton(tr("Exchange…"), this);
-    m_exchange->setObjectName(QStringLiteral("exchangeButton"));
-    m_exchange->setProperty("kind", QStringLiteral("primary"));
-    for (QWidget* each :
-         std::initializer_list<QWidget*>{m_age, m_onlyThis, m_look, more, m_exchange}) {
+    for (QWidget* each : std::initializer_list<QWidget*>{m_age, m_onlyThis, m_look, more}) {
         m_filter->addWidget(each);
     }
     connect(m_filter, &FilterBar::textChanged, this, [this](const QString& text) {
@@ -150,7 +181,6 @@ void BoardPage::makeBar()
     connect(m_filter, &FilterBar::leaveDown, this, [this] { m_table->setFocus(); });
     connect(m_onlyThis, &QCheckBox::toggled, this, &BoardPage::showBoard);
     connect(m_look, &QPushButton::clicked, this, &BoardPage::look);
-    connect(m_exchange, &QPushButton::clicked, this, &BoardPage::exchangeRequested);
 }
 
 QWidget* BoardPage::makeTable()
@@ -163,9 +193,9 @@ QWidget* BoardPage::makeTable()
     m_table->setTable(m_model);
     m_table->rememberLayout(m_context.settings, QStringLiteral("certificates"));
     m_table->sortByColumn(0, Qt::AscendingOrder);
-    m_table->setEmptyText(tr("No certificate is known yet."),
-                          tr("Quorate does a TLS handshake with each endpoint of your clusters."),
-                          tr("Look now"));
+    m_table->setEmptyText(
+        tr("No certificates to show."),
+        tr("Quorate reads the certificate of each endpoint with a TLS handshake."), tr("Refresh"));
     card->add(m_table, 1);
     connect(m_table, &TableView::selectedIdsChanged, this, &BoardPage::showChosen);
     connect(m_table, &TableView::emptyActionChosen, this, &BoardPage::look);
@@ -178,6 +208,14 @@ QWidget* BoardPage::makeDetails()
     m_facts = new KeyValueList(m_context.theme, m_details);
     m_facts->setObjectName(QStringLiteral("certificateFacts"));
     m_details->add(m_facts);
+    m_trust = new QPushButton(tr("Add as trusted CA…"), m_details);
+    m_trust->setObjectName(QStringLiteral("trustRootButton"));
+    m_details->content()->insertWidget(0, m_trust, 0, Qt::AlignLeft);
+    connect(m_trust, &QPushButton::clicked, this, [this] {
+        if (const Certificate* root = untrustedRootOf(m_model->find(m_table->chosenId()))) {
+            confirmAuthorities({.certificates = {*root}});
+        }
+    });
     m_details->content()->addStretch(1);
     return makeScrollingCard(m_context.theme, m_details, this);
 }
@@ -185,7 +223,6 @@ QWidget* BoardPage::makeDetails()
 void BoardPage::setCluster(const service::ClusterService* cluster)
 {
     m_cluster = cluster == nullptr ? QString() : cluster->status()->identity.id.value;
-    m_exchange->setEnabled(cluster != nullptr && m_context.exchanges != nullptr);
     m_onlyThis->setEnabled(cluster != nullptr);
     showBoard();
 }
@@ -194,7 +231,7 @@ void BoardPage::focusFilter() { m_filter->focusField(); }
 
 void BoardPage::look()
 {
-    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Looking at every endpoint"));
+    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Checking all endpoints…"));
     deliver(m_certificates.look(), this, [this](const Result<service::BoardPtr>& board) {
         if (!board) {
             m_notice->setError(board.error());
@@ -205,9 +242,10 @@ void BoardPage::look()
 void BoardPage::refresh()
 {
     const service::Board& board = *m_certificates.board();
-    m_age->setText(board.takenAt
-                       ? tr("%1 old").arg(durationText(m_context.clock.now() - *board.takenAt))
-                       : QString());
+    m_age->setText(
+        board.takenAt
+            ? tr("Checked %1 ago").arg(durationText(m_context.clock.now() - *board.takenAt))
+            : QString());
 }
 
 void BoardPage::showBoard()
@@ -235,20 +273,42 @@ void BoardPage::showBoard()
 void BoardPage::showChosen()
 {
     const BoardLine* line = m_model->find(m_table->chosenId());
-    m_details->setTitle(line == nullptr ? QString()
-                                        : dotted({line->row.place.endpoint, line->row.address}));
+    m_details->setTitle(
+        line == nullptr ? QString() : dotted({endpointText(line->row.place), line->row.address}));
     m_detailsPlace->setVisible(line != nullptr); // otherwise the table uses the space
     m_facts->setItems(line == nullptr ? std::vector<KeyValueItem>() : factsOf(line->row));
+    m_trust->setVisible(untrustedRootOf(line) != nullptr);
+    showActions();
+}
+
+ClusterId BoardPage::target() const
+{
+    const BoardLine* line = m_model->find(m_table->chosenId());
+    return ClusterId{line == nullptr ? m_cluster : line->row.place.clusterId};
+}
+
+void BoardPage::showActions()
+{
+    const service::ClusterService* cluster = m_context.clusters.service(target());
+    const QString name = cluster == nullptr ? QString() : cluster->status()->identity.name;
+    const QString without = tr("Select an endpoint that belongs to a cluster");
+    m_exchange->setToolTip(cluster == nullptr ? without
+                                              : tr("Replace the certificate of %1").arg(name));
+    m_restore->setToolTip(
+        cluster == nullptr ? without : tr("Restore the previous certificate of %1").arg(name));
+    for (QPushButton* button : {m_exchange, m_restore}) {
+        button->setEnabled(cluster != nullptr && m_context.exchanges != nullptr);
+    }
 }
 
 void BoardPage::editEndpoints()
 {
     m_context.dialogs.askText(
-        {.title = tr("Endpoints of your own"),
+        {.title = tr("Additional endpoints"),
          .label =
-             tr("HOST:PORT, postgresql://HOST, smtp://HOST or ldap://HOST, with spaces between"),
+             tr("HOST:PORT, postgresql://HOST, smtp://HOST or ldap://HOST, separated by spaces"),
          .text = m_certificates.endpoints().join(QLatin1Char(' ')),
-         .action = tr("Watch these")},
+         .action = tr("Save endpoints")},
         [this](const QString& text) {
             if (text.isNull()) {
                 return;
@@ -266,33 +326,14 @@ void BoardPage::editEndpoints()
 void BoardPage::addAuthority()
 {
     const auto add = [this](const Result<certificate::Bundle>& found) {
-        if (!found) {
+        if (found) {
+            confirmAuthorities(*found);
+        } else {
             m_context.dialogs.showError(found.error(), [] {});
-            return;
         }
-        QStringList lines{tr("Certificate checks will trust every server certificate that these "
-                             "have issued. Connections to clusters are not affected.")};
-        for (const Certificate& one : found->certificates) {
-            if (one.isAuthority || one.isSelfIssued) {
-                lines.append(wrappable(identityOf(one)));
-            }
-        }
-        for (const certificate::Problem& problem : found->problems) {
-            lines.append(problem.text);
-        }
-        m_context.dialogs.confirm(
-            {.title = tr("Add a trusted CA"),
-             .action = tr("Trust these certificates"),
-             .consequence = lines.join(QLatin1Char('\n'))},
-            [this, all = found->certificates](bool yes) {
-                if (const auto added = yes ? m_certificates.addAuthorities(all) : Result<void>();
-                    !added) {
-                    m_context.dialogs.showError(added.error(), [] {});
-                }
-            });
     };
     m_context.dialogs.askOpenFiles(
-        {.title = tr("Authorities to trust"), .filters = {tr("All files (*)")}},
+        {.title = tr("Choose CA certificates"), .filters = {tr("All files (*)")}},
         [this, add](const QStringList& paths) {
             if (!paths.isEmpty()) {
                 readChosen(m_context, this, paths, add);
@@ -300,11 +341,37 @@ void BoardPage::addAuthority()
         });
 }
 
+void BoardPage::confirmAuthorities(const certificate::Bundle& found)
+{
+    Confirmation question{
+        .title = tr("Add trusted CA"),
+        .action = tr("Add trusted CA"),
+        .consequence = tr("This affects certificate checks only, not connections to clusters."),
+        .risks = {tr("Every server certificate issued by the certificates below will be shown as "
+                     "trusted. Compare the fingerprints with a source you trust.")},
+        .table = {.head = {tr("Certificate"), tr("SHA-256")}}};
+    for (const Certificate& one : found.certificates) {
+        if (one.isAuthority || one.isSelfIssued) {
+            question.table.rows.push_back(
+                {tr("%1, expires %2").arg(one.name, toIso(one.notAfter).left(10)),
+                 wrappable(net::fingerprintText(one.sha256))});
+        }
+    }
+    for (const certificate::Problem& problem : found.problems) {
+        question.risks.append(Text::sentences({problem.text}).translated());
+    }
+    m_context.dialogs.confirm(question, [this, all = found.certificates](bool yes) {
+        if (const auto added = yes ? m_certificates.addAuthorities(all) : Result<void>(); !added) {
+            m_context.dialogs.showError(added.error(), [] {});
+        }
+    });
+}
+
 void BoardPage::listAuthorities(QMenu* menu)
 {
     menu->clear();
     for (const Certificate& one : m_certificates.authorities()) {
-        QString title = tr("%1, until %2").arg(one.name, toIso(one.notAfter).left(10));
+        QString title = tr("%1, expires %2").arg(one.name, toIso(one.notAfter).left(10));
         menu->addAction(title.replace(u'&', QLatin1String("&&")), this, [this, one] {
             auto rest = m_certificates.authorities();
             std::erase(rest, one);
@@ -319,10 +386,10 @@ void BoardPage::listAuthorities(QMenu* menu)
 void BoardPage::save(bool asCalendar)
 {
     m_context.dialogs.askSaveFile(
-        {.title = asCalendar ? tr("Save expiry dates as a calendar") : tr("Save the table"),
+        {.title = asCalendar ? tr("Export expiry dates") : tr("Export certificate list"),
          .fileName =
              asCalendar ? QStringLiteral("certificates.ics") : QStringLiteral("certificates.csv"),
-         .filters = {asCalendar ? tr("Calendars (*.ics)") : tr("Tables (*.csv)")}},
+         .filters = {asCalendar ? tr("iCalendar files (*.ics)") : tr("CSV files (*.csv)")}},
         [this, asCalendar](const QString& path) {
             const TimePoint now = m_context.clock.now();
             const auto& rows = m_shown->rows;

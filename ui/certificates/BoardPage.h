@@ -31,20 +31,26 @@ public:
     void focusFilter();
 
 Q_SIGNALS:
-    void exchangeRequested();
+    /// Both name the cluster of the selected row, or else the current one.
+    void exchangeRequested(const quorate::ClusterId& cluster);
+    void restoreRequested(const quorate::ClusterId& cluster);
     void judgeRequested();
     void requestRequested();
     void trustRequested();
 
 private:
+    [[nodiscard]] QLayout* makeActions();
     void makeBar();
     [[nodiscard]] QWidget* makeTable();
     [[nodiscard]] QWidget* makeDetails();
     void look();
     void showBoard();
     void showChosen();
+    void showActions();
+    [[nodiscard]] ClusterId target() const;
     void editEndpoints();
     void addAuthority();
+    void confirmAuthorities(const certificate::Bundle& found);
     void listAuthorities(QMenu* menu);
     void save(bool asCalendar);
 
@@ -58,6 +64,8 @@ private:
     QCheckBox* m_onlyThis = nullptr;
     QPushButton* m_look = nullptr;
     QPushButton* m_exchange = nullptr;
+    QPushButton* m_restore = nullptr;
+    QPushButton* m_trust = nullptr;
     NoticeBar* m_notice = nullptr;
     BoardTableModel* m_model = nullptr;
     TableView* m_table = nullptr;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/certificates/BoardTable.h"
 
-#include "core/base/VisibleText.h"
 #include "ui/common/Format.h"
 
 #include <QCoreApplication>
@@ -31,12 +30,12 @@ QString remark(const BoardLine& line)
 {
     const BoardRow& row = line.row;
     if (row.error) {
-        return row.error->message;
+        return row.error->message.translated();
     }
     if (!row.endsFirst.isEmpty() && row.urgency != Urgency::Fine) {
-        return QObject::tr("its authority %1 expires first").arg(row.endsFirst);
+        return QObject::tr("The CA %1 expires first").arg(row.endsFirst);
     }
-    return row.problems.empty() ? QString() : row.problems.front().text;
+    return row.problems.empty() ? QString() : row.problems.front().text.translated();
 }
 
 Tone remarkTone(const BoardLine& line)
@@ -49,13 +48,23 @@ Tone remarkTone(const BoardLine& line)
     return isBad ? Tone::Warn : Tone::Plain;
 }
 
+QString untrustedText(const BoardRow& row)
+{
+    const certificate::Problem* refusal = refusalOf(row);
+    const QString code = refusal == nullptr ? QString() : refusal->code;
+    return code == QLatin1String("self-signed")            ? QObject::tr("Self-signed")
+           : code == QLatin1String("unknown-authority")    ? QObject::tr("Untrusted root")
+           : code == QLatin1String("missing-intermediate") ? QObject::tr("Issuer missing")
+           : code == QLatin1String("wrong-host")           ? QObject::tr("Name mismatch")
+                                                           : QObject::tr("Not trusted");
+}
 QString statusText(const BoardLine& line)
 {
     switch (line.status) {
     case RowStatus::Valid: return QObject::tr("Valid");
     case RowStatus::Unchecked: return QObject::tr("Not checked");
     case RowStatus::Expiring: return QObject::tr("Expiring");
-    case RowStatus::Untrusted: return QObject::tr("Not trusted");
+    case RowStatus::Untrusted: return untrustedText(line.row);
     case RowStatus::NotYetValid: return QObject::tr("Not yet valid");
     case RowStatus::Revoked: return QObject::tr("Revoked");
     case RowStatus::Expired: return QObject::tr("Expired");
@@ -79,15 +88,17 @@ void addPlaces(std::vector<Column<BoardLine>>& columns)
     columns.push_back({.info = {.id = QStringLiteral("endpoint"),
                                 .title = QObject::tr("Endpoint"),
                                 .style = TextStyle::Fixed},
-                       .text = [](const Row& line) { return line.row.place.endpoint; },
+                       .text = [](const Row& line) { return endpointText(line.row.place); },
                        .toolTip = [](const Row& line) { return line.row.address; }});
     columns.push_back({.info = {.id = QStringLiteral("address"),
                                 .title = QObject::tr("Address"),
                                 .style = TextStyle::Fixed,
                                 .shownAtFirst = false},
                        .text = [](const Row& line) { return line.row.address; }});
-    columns.push_back({.info = {.id = QStringLiteral("role"), .title = QObject::tr("Role")},
-                       .text = [](const Row& line) { return shownWord(line.row.place.role); }});
+    columns.push_back({.info = {.id = QStringLiteral("role"),
+                                .title = QObject::tr("Role"),
+                                .shownAtFirst = false},
+                       .text = [](const Row& line) { return line.row.place.role.translated(); }});
     columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& line) { return line.row.place.cluster; }});
 }
@@ -123,9 +134,14 @@ Glyph endGlyph(Urgency urgency)
 
 QString daysText(const BoardRow& row, int days)
 {
-    return row.chain.empty()               ? QObject::tr("unknown")
-           : row.urgency == Urgency::Ended ? QObject::tr("ended")
-                                           : QObject::tr("%1 d").arg(days);
+    return row.chain.empty()               ? QObject::tr("Unknown")
+           : row.urgency == Urgency::Ended ? QObject::tr("Expired")
+                                           : Text::tr("%n days", "%n day", days).translated();
+}
+
+QString endpointText(const certificate::Place& place)
+{
+    return place.label.isEmpty() ? place.endpoint : place.label.translated();
 }
 
 std::vector<BoardLine> boardLines(const service::Board& board, TimePoint now)
@@ -145,7 +161,7 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
     using Row = BoardLine;
     std::vector<Column<Row>> columns;
     columns.push_back(
-        {.info = {.id = QStringLiteral("days"), .title = QObject::tr("Ends in")},
+        {.info = {.id = QStringLiteral("days"), .title = QObject::tr("Expires in")},
          .text = [](const Row& line) { return daysText(line.row, line.days); },
          .sortValue =
              [](const Row& line) { // unknown sorts between urgent and not urgent
@@ -161,25 +177,29 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
                        .text = statusText,
                        .tone = [](const Row& line) { return lookOf(line).tone; },
                        .glyph = [](const Row& line) { return lookOf(line).glyph; }});
-    columns.push_back({.info = {.id = QStringLiteral("certificate"), .title = QObject::tr("Certificate")},
-                       .text = [](const Row& line) { return nameOf(line.row); },
-                       .toolTip =
-                           [](const Row& line) {
-                               return line.row.chain.empty()
-                                          ? QString()
-                                          : line.row.chain.front().names.join(QLatin1Char('\n'));
-                           }});
+    columns.push_back(
+        {.info = {.id = QStringLiteral("certificate"), .title = QObject::tr("Certificate")},
+         .text = [](const Row& line) { return nameOf(line.row); },
+         .toolTip =
+             [](const Row& line) {
+                 return line.row.chain.empty()
+                            ? QString()
+                            : line.row.chain.front().names.join(QLatin1Char('\n'));
+             }});
     addPlaces(columns);
+    columns.push_back({.info = {.id = QStringLiteral("issuer"),
+                                .title = QObject::tr("Issued by"),
+                                .shownAtFirst = false},
+                       .text = [](const Row& line) {
+                           return line.row.chain.empty() ? QString()
+                                                         : line.row.chain.front().issuerName;
+                       }});
+    columns.push_back({.info = {.id = QStringLiteral("protocol"),
+                                .title = QObject::tr("Protocol"),
+                                .shownAtFirst = false},
+                       .text = [](const Row& line) { return line.row.protocol; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("issuer"), .title = QObject::tr("Issued by"), .shownAtFirst = false},
-         .text = [](const Row& line) {
-             return line.row.chain.empty() ? QString() : line.row.chain.front().issuerName;
-         }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("protocol"), .title = QObject::tr("Protocol"), .shownAtFirst = false},
-         .text = [](const Row& line) { return line.row.protocol; }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("remark"), .title = QObject::tr("Note"), .stretch = true},
+        {.info = {.id = QStringLiteral("remark"), .title = QObject::tr("Details"), .stretch = true},
          .text = remark,
          .tone = remarkTone,
          .toolTip = remark});
@@ -189,11 +209,12 @@ BoardTableModel* makeBoardTableModel(QObject* parent)
 
 BoardSummary summaryOf(const certificate::Summary& summary)
 {
+    const QString text = summary.text.translated();
     switch (summary.standing()) {
-    case Standing::Clear: return {Glyph::Check, Tone::Ok, summary.text};
-    case Standing::Unknown: return {Glyph::Ring, Tone::Unknown, summary.text};
-    case Standing::Warning: return {Glyph::Triangle, Tone::Warn, summary.text};
-    case Standing::Bad: return {Glyph::Cross, Tone::Bad, summary.text};
+    case Standing::Clear: return {Glyph::Check, Tone::Ok, text};
+    case Standing::Unknown: return {Glyph::Ring, Tone::Unknown, text};
+    case Standing::Warning: return {Glyph::Triangle, Tone::Warn, text};
+    case Standing::Bad: return {Glyph::Cross, Tone::Bad, text};
     }
     return {};
 }

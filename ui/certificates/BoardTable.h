@@ -23,7 +23,9 @@ using BoardTableModel = SnapshotTableModel<BoardLine>;
 [[nodiscard]] Tone endTone(certificate::Urgency urgency, bool isClose);
 [[nodiscard]] bool isCloseToExpiry(const certificate::BoardRow& row, TimePoint now);
 [[nodiscard]] Glyph endGlyph(certificate::Urgency urgency);
-[[nodiscard]] QString daysText(const certificate::BoardRow& row, int days); ///< "19 d", "ended"
+[[nodiscard]] QString daysText(const certificate::BoardRow& row,
+                               int days); ///< "19 days", "Expired"
+[[nodiscard]] QString endpointText(const certificate::Place& place);
 
 /// How a verdict looks in a notice.
 struct BoardSummary {

@@ -27,7 +27,16 @@ CertificatesPane::CertificatesPane(const UiContext& context, QWidget* parent)
     m_board->setCluster(nullptr);
     m_pages->addWidget(m_board);
     column->addWidget(m_pages);
-    connect(m_board, &BoardPage::exchangeRequested, this, [this] { exchange(); });
+    connect(m_board, &BoardPage::exchangeRequested, this, [this](const ClusterId& id) {
+        if (turnTo(id)) {
+            exchange();
+        }
+    });
+    connect(m_board, &BoardPage::restoreRequested, this, [this](const ClusterId& id) {
+        if (turnTo(id)) {
+            exchange().rollBack();
+        }
+    });
     connect(m_board, &BoardPage::judgeRequested, this,
             [this] { (new JudgeDialog(m_context, this))->open(); });
     connect(m_board, &BoardPage::requestRequested, this, &CertificatesPane::openRequestDialog);
@@ -59,10 +68,15 @@ void CertificatesPane::focusFilter()
     m_board->focusFilter();
 }
 
-bool CertificatesPane::isInUse() const
+bool CertificatesPane::turnTo(const ClusterId& id)
 {
-    return std::ranges::any_of(m_work,
-                               [this](const auto& each) { return each.second.shown != m_board; });
+    const auto isShown = [&] {
+        return cluster() != nullptr && cluster()->status()->identity.id == id;
+    };
+    if (!isShown()) {
+        Q_EMIT linkChosen(QStringLiteral("cluster:") + id.value);
+    }
+    return isShown();
 }
 
 ExchangePage& CertificatesPane::exchange()
@@ -92,9 +106,10 @@ void CertificatesPane::openRequestDialog()
     connect(dialog, &RequestDialog::made, this, [this](const service::RequestRecord& record) {
         m_context.dialogs.showMessage(
             {.tone = Tone::Ok,
-             .title = tr("The signing request for %1 is ready").arg(record.name),
-             .text = tr("Send the file to your authority. When its answer comes, choose "
-                        "\"Exchange…\" and give it that file: Quorate finds the key.")},
+             .title = tr("Signing request for %1 created").arg(record.name),
+             .text =
+                 tr("Send the file to your CA. When you receive the certificate, click \"Replace "
+                    "certificate…\" and choose it. Quorate will look up the matching key.")},
             [] {});
     });
     dialog->open();

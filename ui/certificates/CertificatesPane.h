@@ -12,8 +12,8 @@ class ExchangePage;
 class PageStack;
 class TrustPage;
 
-/// Shows the board of all certificates. "Exchange…" replaces the current cluster's certificate;
-/// "More" leads to the page for servers that must trust each other.
+/// Shows the list of all certificates, and leads to the pages that replace a cluster's certificate
+/// and that check trust between servers.
 class CertificatesPane final : public Pane {
     Q_OBJECT
 
@@ -23,7 +23,6 @@ public:
     ExchangePage& exchange(); ///< also shows the page
     void openRequestDialog();
     TrustPage& trust(); ///< also shows the page
-    [[nodiscard]] bool isInUse() const override;
 
 protected:
     /// Files dropped anywhere on the pane become the cluster's candidate.
@@ -41,6 +40,8 @@ private:
     };
     Work& work(); ///< for the current cluster
     void showPage(QWidget* page);
+    /// Asks the window to show `id`. False if that cluster is still not the current one.
+    [[nodiscard]] bool turnTo(const ClusterId& id);
 
     const UiContext& m_context;
     PageStack* m_pages = nullptr;

@@ -203,12 +203,18 @@ void ExchangeController::apply()
 void ExchangeController::previewRestore(
     const std::function<void(const service::RestorePreview&)>& use)
 {
+    if (m_phase == Phase::Applying) {
+        return;
+    }
     deliver(m_exchanges.previewRestore(m_cluster, m_pair, {}), this,
             [this, use](const Result<service::RestorePreview>& target) {
                 if (target) {
                     use(*target);
                 } else {
-                    m_error = target.error();
+                    // A keychain error is beside the point if nothing was saved there.
+                    const bool isMoot = target.error().kind == ErrorKind::Storage
+                                        && chosen() != nullptr && !canGoBack();
+                    m_error = isMoot ? service::noFormer() : target.error();
                     Q_EMIT changed();
                 }
             });
@@ -246,25 +252,26 @@ QString ExchangeController::report() const
         return {};
     }
     const certificate::Rehearsal& rehearsal = m_preview->rehearsal;
-    QStringList lines{
-        tr("Rehearsal of %1").arg(toIso(m_context.clock.now())), summarize(rehearsal).text, {}};
+    QStringList lines{tr("Certificate dry run, %1").arg(toIso(m_context.clock.now())),
+                      summarize(rehearsal).text.translated(),
+                      {}};
     for (const certificate::Certificate& certificate : rehearsal.chain) {
-        lines.append(tr("%1, issued by %2, until %3, SHA-256 %4")
+        lines.append(tr("%1, issued by %2, expires %3, SHA-256 %4")
                          .arg(certificate.name, certificate.issuerName, toIso(certificate.notAfter),
                               net::fingerprintText(certificate.sha256)));
     }
     lines.append(QString());
     for (const certificate::NameCheck& check : rehearsal.names) {
         lines.append(
-            (check.isCovered ? tr("covers %1") : tr("does not cover %1")).arg(check.needed.name));
+            (check.isCovered ? tr("Covers %1") : tr("Does not cover %1")).arg(check.needed.name));
     }
     lines.append(QString());
     for (const certificate::Forecast& forecast : rehearsal.places) {
         lines.append(
-            tr("%1 %2: %3").arg(forecast.now.place.endpoint, forecast.now.address, forecast.text));
+            Text::layout("%1: %2").arg(placeText(forecast.now), forecast.text).translated());
     }
     lines.append(QString());
-    lines += rehearsal.blocking + rehearsal.warnings + m_preview->differences;
+    lines += translated(rehearsal.blocking + rehearsal.warnings + m_preview->differences);
     return lines.join(QLatin1Char('\n')) + QLatin1Char('\n');
 }
 

@@ -44,15 +44,17 @@ std::vector<KeyValueItem> factsOf(const Rehearsal& rehearsal)
     return {
         {ExchangePage::tr("Name"), own.name, TextStyle::Strong},
         {ExchangePage::tr("Issued by"), own.issuerName},
-        {ExchangePage::tr("Valid"),
-         ExchangePage::tr("%1 to %2 (%3 d)").arg(day(own.notBefore), day(own.notAfter)).arg(days)},
+        {ExchangePage::tr("Valid"), Text::tr("%1 to %2 (%n days)", "%1 to %2 (%n day)", days)
+                                        .arg(day(own.notBefore), day(own.notAfter))
+                                        .translated()},
         {ExchangePage::tr("Key"),
-         hasKey ? ExchangePage::tr("%1, matches").arg(rehearsal.key) : ExchangePage::tr("missing"),
+         hasKey ? ExchangePage::tr("%1, matches").arg(rehearsal.key) : ExchangePage::tr("Missing"),
          TextStyle::Body, hasKey ? Tone::Plain : Tone::Bad, hasKey ? Glyph::Check : Glyph::Cross},
         {ExchangePage::tr("Chain"),
          rehearsal.chain.size() == 1
-             ? ExchangePage::tr("no intermediates")
-             : ExchangePage::tr("%1 certificates, in order").arg(rehearsal.chain.size())},
+             ? ExchangePage::tr("No intermediates")
+             : Text::tr("%n intermediates", "%n intermediate", rehearsal.chain.size() - 1)
+                   .translated()},
         {ExchangePage::tr("SHA-256"),
          net::fingerprintText(own.sha256).left(11) + QStringLiteral(" … ")
              + net::fingerprintText(own.sha256).right(5),
@@ -67,7 +69,7 @@ std::vector<KeyValueItem> namesOf(const Rehearsal& rehearsal)
         items.push_back({check.needed.name,
                          check.isCovered ? check.isCommonName ? ExchangePage::tr("CN, SAN")
                                                               : ExchangePage::tr("SAN")
-                                         : ExchangePage::tr("missing"),
+                                         : ExchangePage::tr("Missing"),
                          TextStyle::Body,
                          check.isGood() ? Tone::Ok
                          : isBad        ? Tone::Bad
@@ -77,6 +79,44 @@ std::vector<KeyValueItem> namesOf(const Rehearsal& rehearsal)
                                         : Glyph::Triangle});
     }
     return items;
+}
+QStringList risksOf(const TextList& warnings)
+{
+    QStringList risks;
+    for (const Text& warning : warnings) {
+        risks.append(wrappable(Text::sentences({warning}).translated()));
+    }
+    return risks;
+}
+
+/// The certificate that is about to be installed. Null if only its fingerprint is known.
+DialogTable tableOf(const certificate::Certificate* one, const QByteArray& sha256)
+{
+    DialogTable table;
+    if (one != nullptr) {
+        table.rows = {{ExchangePage::tr("Name"), one->name},
+                      {ExchangePage::tr("Issued by"),
+                       one->isSelfIssued ? ExchangePage::tr("Self-signed") : one->issuerName},
+                      {ExchangePage::tr("Expires"), toIso(one->notAfter).left(10)}};
+    }
+    table.rows.push_back({ExchangePage::tr("SHA-256"), wrappable(net::fingerprintText(sha256))});
+    return table;
+}
+
+Text restoreQuestion(const service::RestorePreview& target)
+{
+    const auto& one = target.certificate;
+    const Text facts = !one ? Text::tr("details unknown")
+                       : one->isSelfIssued
+                           ? Text::tr("self-signed, expires %1").arg(toIso(one->notAfter).left(10))
+                           : Text::tr("issued by %1, expires %2")
+                                 .arg(one->issuerName, toIso(one->notAfter).left(10));
+    return (target.endpoints == 0
+                ? Text::tr("Restore the previous certificate (%1)?")
+                : Text::tr("Restore the previous certificate (%1) on all %n endpoints?",
+                           "Restore the previous certificate (%1) on %n endpoint?",
+                           target.endpoints))
+        .arg(facts);
 }
 
 } // namespace
@@ -97,6 +137,7 @@ ExchangePage::ExchangePage(const UiContext& context, QWidget* parent)
     row->add(makeCandidate(), 1);
     row->add(makeRehearsal(), 2);
     column->addWidget(row, 1);
+    column->addWidget(makeFooter(this));
     connect(&m_controller, &ExchangeController::changed, this, &ExchangePage::showState);
     showState();
 }
@@ -104,15 +145,15 @@ ExchangePage::ExchangePage(const UiContext& context, QWidget* parent)
 QWidget* ExchangePage::makeCandidate()
 {
     const Theme& theme = m_context.theme;
-    auto* card = new Card(theme, tr("Candidate"), this, Card::Padding::Bare);
+    auto* card = new Card(theme, tr("New certificate"), this, Card::Padding::Bare);
     m_pair = new QComboBox(card);
     m_pair->setObjectName(QStringLiteral("pairCombo"));
-    m_pair->setAccessibleName(tr("Which certificate of the cluster"));
+    m_pair->setAccessibleName(tr("Certificate to replace"));
     card->add(m_pair);
     m_facts = new KeyValueList(theme, card);
     card->add(m_facts);
     auto* buttons = new QHBoxLayout;
-    auto* files = new QPushButton(tr("Choose file…"), card);
+    auto* files = new QPushButton(tr("Choose files…"), card);
     files->setObjectName(QStringLiteral("chooseCertificateButton"));
     auto* pasted = new QPushButton(tr("Paste"), card);
     pasted->setObjectName(QStringLiteral("pasteCertificateButton"));
@@ -120,7 +161,7 @@ QWidget* ExchangePage::makeCandidate()
     buttons->addWidget(pasted);
     buttons->addStretch(1);
     card->content()->addLayout(buttons);
-    card->add(new TextLabel(theme, TextStyle::CardTitle, tr("Names it covers"), card, Tone::Muted));
+    card->add(new TextLabel(theme, TextStyle::CardTitle, tr("Required names"), card, Tone::Muted));
     m_names = new KeyValueList(theme, card);
     m_names->setObjectName(QStringLiteral("coveredNames"));
     card->add(m_names);
@@ -140,20 +181,19 @@ QWidget* ExchangePage::makeCandidate()
 
 QWidget* ExchangePage::makeRehearsal()
 {
-    auto* card = new Card(m_context.theme, tr("What each endpoint serves, and what would change"),
-                          this, Card::Padding::Flush);
+    auto* card = new Card(m_context.theme, tr("Endpoints"), this, Card::Padding::Flush);
+    m_endpoints = card;
     m_model = makeExchangeTableModel(this);
     m_table = new TableView(m_context.theme, card);
     m_table->setObjectName(QStringLiteral("exchangeTable"));
     m_table->setAccessibleName(tr("Endpoints"));
     m_table->setTable(m_model);
     m_table->setEmptyText(
-        tr("No certificate chosen yet."),
-        tr("Drop its files here: certificate, intermediates and key, in any form. Or paste them, "
-           "or the HOST:PORT that serves it."),
-        tr("Choose file…"));
+        tr("No certificate selected."),
+        tr("Drop the certificate, intermediates and private key here, in any common format. You "
+           "can also paste them, or paste the HOST:PORT of a server."),
+        tr("Choose files…"));
     card->add(m_table, 1);
-    card->add(makeFooter(card));
     connect(m_table, &TableView::emptyActionChosen, this, &ExchangePage::chooseFiles);
     return card;
 }
@@ -163,7 +203,7 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
     const Theme& theme = m_context.theme;
     auto* footer = new QWidget(parent);
     auto* column = new QVBoxLayout(footer);
-    column->setContentsMargins(theme.px(16), theme.px(12), theme.px(16), theme.px(12));
+    column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(8));
     m_hint = new TextLabel(theme, TextStyle::Body, {}, footer, Tone::Muted);
     m_hint->setObjectName(QStringLiteral("exchangeHint"));
@@ -178,21 +218,23 @@ QWidget* ExchangePage::makeFooter(QWidget* parent)
         row->addWidget(button);
         return button;
     };
-    m_save = add(tr("Save report"), "saveRehearsalButton");
+    m_save = add(tr("Save report…"), "saveRehearsalButton");
     m_restore = add(tr("Roll back…"), "restoreCertificateButton");
-    m_stop = add(tr("Stop watching"), "stopWatchingButton");
+    m_stop = add(tr("Stop monitoring"), "stopWatchingButton");
     connect(m_stop, &QPushButton::clicked, &m_controller, &ExchangeController::stopWatching);
     auto* back = add(tr("Back"), "leaveExchangeButton");
-    m_apply = add(tr("Apply"), "applyCertificateButton");
+    m_apply = add(tr("Install certificate…"), "applyCertificateButton");
     m_apply->setProperty("kind", QStringLiteral("primary"));
     connect(m_save, &QPushButton::clicked, this, &ExchangePage::saveReport);
     connect(back, &QPushButton::clicked, this, &ExchangePage::left);
     connect(m_apply, &QPushButton::clicked, this, &ExchangePage::confirmApply);
-    connect(m_restore, &QPushButton::clicked, this, [this] {
-        m_controller.previewRestore(
-            [this](const service::RestorePreview& target) { confirmRestore(target); });
-    });
+    connect(m_restore, &QPushButton::clicked, this, &ExchangePage::rollBack);
     return footer;
+}
+void ExchangePage::rollBack()
+{
+    m_controller.previewRestore(
+        [this](const service::RestorePreview& target) { confirmRestore(target); });
 }
 
 void ExchangePage::setCluster(const service::ClusterService* cluster)
@@ -200,6 +242,7 @@ void ExchangePage::setCluster(const service::ClusterService* cluster)
     const ClusterIdentity identity =
         cluster == nullptr ? ClusterIdentity{} : cluster->status()->identity;
     m_clusterName = identity.name;
+    m_endpoints->setTitle(tr("Endpoints of %1").arg(m_clusterName));
     m_environment = identity.environment;
     m_controller.setCluster(identity.id);
 }
@@ -217,7 +260,7 @@ void ExchangePage::showState()
     if (m_controller.error()) {
         m_notice->setError(*m_controller.error());
     } else if (m_controller.phase() == Phase::Working) {
-        m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Asking every endpoint"));
+        m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Checking all endpoints…"));
     } else {
         m_notice->setNotice(Glyph::None, Tone::Plain, {});
     }
@@ -240,11 +283,9 @@ void ExchangePage::showCandidate()
     m_names->setItems(namesOf(rehearsal));
     m_requests->refresh();
     const bool isBlocked = !rehearsal.blocking.isEmpty();
-    const QStringList& lines = isBlocked ? rehearsal.blocking : rehearsal.warnings;
     m_verdict->setTone(isBlocked ? Tone::Bad : Tone::Warn);
-    m_verdict->setText(lines.isEmpty()
-                           ? QString()
-                           : wrappable(lines.join(QStringLiteral(".\n"))) + QLatin1Char('.'));
+    m_verdict->setText(
+        risksOf(isBlocked ? rehearsal.blocking : rehearsal.warnings).join(QLatin1String("\n\n")));
 }
 
 QString ExchangePage::footerText() const
@@ -253,43 +294,38 @@ QString ExchangePage::footerText() const
     const auto& preview = m_controller.preview();
     if (m_controller.phase() == Phase::Applying || m_controller.phase() == Phase::Ended) {
         if (!progress) {
-            return m_controller.isByHand() ? tr("Writing the files") : tr("Sending");
+            return m_controller.isByHand() ? tr("Saving the files…")
+                                           : tr("Sending the certificate…");
         }
-        QStringList lines = m_controller.phase() == Phase::Ended ? QStringList() : progress->steps;
+        QStringList lines =
+            m_controller.phase() == Phase::Ended ? QStringList() : translated(progress->steps);
         for (int at = 0; at < lines.size(); ++at) {
-            lines[at] = tr("%1. %2.").arg(at + 1).arg(lines[at]);
+            lines[at] = QStringLiteral("%1. %2.").arg(at + 1).arg(lines[at]);
         }
-        lines.append(wrappable(progress->text()));
+        lines.append(wrappable(progress->text().translated()));
         return lines.join(QLatin1Char('\n'));
     }
     if (!preview) {
-        return tr("Nothing is sent before you have seen what it changes.");
+        return tr("Quorate does a dry run first. Nothing changes until you confirm.");
     }
-    if (!preview->rehearsal.blocking.isEmpty()) {
-        return sentences(
-            {tr("This certificate can't be used"), preview->rehearsal.blocking.front()});
-    }
-    if (preview->refusal) {
-        return describe(*preview->refusal);
+    if (preview->refusal && preview->rehearsal.isGood()) {
+        return describe(*preview->refusal).translated();
     }
     if (const auto summary = summarize(preview->rehearsal);
         summary.standing() == certificate::Standing::Bad || !summary.isComplete()) {
-        return summary.text;
+        return wrappable(summary.text.translated());
     }
-    return preview->isByHand
-               ? tr("This product takes a certificate only by hand. Quorate writes the files, says "
-                    "where they belong, and watches until every endpoint serves them.")
-               : tr("Applying takes a few minutes. The current pair is kept for rollback.");
+    return preview->isByHand ? tr("On this product, the certificate must be installed manually. "
+                                  "Quorate saves the files, shows the steps and monitors the "
+                                  "endpoints until they serve the new certificate.")
+                             : tr("Installation takes a few minutes. The current certificate and "
+                                  "key are saved for rollback.");
 }
 
 void ExchangePage::showFooter()
 {
     m_hint->setText(footerText());
-    const auto places =
-        m_controller.preview() ? m_controller.preview()->rehearsal.places.size() : 0;
-    m_apply->setText(m_controller.isByHand() ? tr("Write the files")
-                     : places > 0            ? tr("Apply to %1 endpoints").arg(places)
-                                             : tr("Apply"));
+    m_apply->setText(m_controller.isByHand() ? tr("Save files") : tr("Install certificate…"));
     if (window()->focusWidget() == m_apply && !m_controller.canApply()) {
         m_table->setFocus(); // keep the focus on this page
     }
@@ -323,7 +359,7 @@ void ExchangePage::paste() { m_controller.addText(QGuiApplication::clipboard()->
 void ExchangePage::chooseFiles()
 {
     m_context.dialogs.askOpenFiles(
-        {.title = tr("Certificate, intermediates or key"),
+        {.title = tr("Choose certificate, intermediates or private key"),
          .fileName = {},
          .filters = {tr("All files (*)"),
                      tr("Certificates (*.pem *.crt *.cer *.der *.p7b *.p12 *.pfx "
@@ -342,37 +378,42 @@ void ExchangePage::confirmApply()
         m_controller.apply();
         return;
     }
-    QStringList consequence{
-        tr("It will serve %1").arg(identityOf(preview.rehearsal.chain.front()))};
-    consequence += preview.rehearsal.warnings;
+    const certificate::Certificate& next = preview.rehearsal.chain.front();
     const BoardSummary verdict = summaryOf(summarize(preview.rehearsal));
-    for (const QString& user : preview.pair.usedBy) {
-        consequence.append(tr("Used by %1").arg(user));
+    const auto places = preview.pair.sites.size();
+    Confirmation question{
+        .title = tr("Replace the certificate of %1").arg(m_clusterName),
+        .action = tr("Install certificate"),
+        .quorumSentence = verdict.text,
+        .quorumTone = verdict.tone,
+        .consequence =
+            (places == 0 ? Text::tr("This certificate will be installed:")
+                         : Text::tr("This certificate will be installed on %n endpoints:",
+                                    "This certificate will be installed on %n endpoint:", places))
+                .translated(),
+        .whatIsSent = translated(preview.differences).join(QLatin1Char('\n')),
+        .typedName = service::countsAsProduction(m_environment) ? m_clusterName : QString(),
+        .risks = risksOf(preview.rehearsal.warnings),
+        .table = tableOf(&next, next.sha256)};
+    if (!preview.pair.usedBy.isEmpty()) {
+        question.table.rows.push_back(
+            {tr("Used by"), preview.pair.usedBy.join(QStringLiteral(", "))});
     }
-    m_context.dialogs.confirm(
-        {.title = tr("Give %1 another certificate").arg(m_clusterName),
-         .action = m_apply->text(),
-         .quorumSentence = verdict.text,
-         .quorumTone = verdict.tone,
-         .consequence = wrappable(consequence.join(QStringLiteral(". "))) + QLatin1Char('.'),
-         .whatIsSent = preview.differences.join(QLatin1Char('\n')),
-         .typedName = service::countsAsProduction(m_environment) ? m_clusterName : QString()},
-        [this](bool yes) {
-            if (yes) {
-                m_controller.apply();
-            }
-        });
+    m_context.dialogs.confirm(question, [this](bool yes) {
+        if (yes) {
+            m_controller.apply();
+        }
+    });
 }
 
 void ExchangePage::confirmRestore(const service::RestorePreview& target)
 {
-    const QStringList consequence =
-        QStringList(tr("Every endpoint of %1 will serve %2").arg(m_clusterName, target.identity))
-        + target.warnings;
     m_context.dialogs.confirm(
-        {.title = tr("Restore the previous certificate"),
+        {.title = tr("Roll back the certificate of %1").arg(m_clusterName),
          .action = tr("Restore previous certificate"),
-         .consequence = wrappable(consequence.join(QStringLiteral(". "))) + QLatin1Char('.')},
+         .consequence = restoreQuestion(target).translated(),
+         .risks = risksOf(target.warnings),
+         .table = tableOf(target.certificate ? &*target.certificate : nullptr, target.sha256)},
         [this, target](bool yes) {
             if (yes) {
                 m_controller.goBack(target);
@@ -383,9 +424,9 @@ void ExchangePage::confirmRestore(const service::RestorePreview& target)
 void ExchangePage::saveReport()
 {
     m_context.dialogs.askSaveFile(
-        {.title = tr("Save the rehearsal"),
-         .fileName = QStringLiteral("certificate-rehearsal.txt"),
-         .filters = {tr("Texts (*.txt)")}},
+        {.title = tr("Save dry run report"),
+         .fileName = QStringLiteral("certificate-dry-run.txt"),
+         .filters = {tr("Text files (*.txt)")}},
         [this](const QString& path) {
             const auto saved = path.isEmpty()
                                    ? Result<void>()

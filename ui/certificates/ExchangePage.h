@@ -27,6 +27,7 @@ public:
     ExchangePage(const UiContext& context, QWidget* parent);
     void setCluster(const service::ClusterService* cluster);
     [[nodiscard]] ExchangeController& controller() { return m_controller; }
+    void rollBack();                                      ///< asks for confirmation first
     void dragEnterEvent(QDragEnterEvent* event) override; ///< also handles drags over the board
     void dropEvent(QDropEvent* event) override;
 
@@ -52,6 +53,7 @@ private:
     QString m_clusterName;
     Environment m_environment = Environment::Untagged;
     NoticeBar* m_notice = nullptr;
+    Card* m_endpoints = nullptr;
     QComboBox* m_pair = nullptr;
     KeyValueList* m_facts = nullptr;
     KeyValueList* m_names = nullptr;

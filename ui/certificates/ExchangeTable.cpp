@@ -31,7 +31,7 @@ std::vector<ExchangeLine> forecastLines(const certificate::Rehearsal& rehearsal,
     std::vector<ExchangeLine> lines;
     for (const certificate::Forecast& forecast : rehearsal.places) {
         ExchangeLine line = lineOf(forecast.now, now);
-        line.text = forecast.text;
+        line.text = forecast.text.translated();
         switch (forecast.outlook) {
         case Outlook::Good:
             line.glyph = Glyph::Check;
@@ -61,28 +61,28 @@ std::vector<ExchangeLine> progressLines(const service::ExchangeProgress& progres
             line.glyph = Glyph::Check;
             line.tone = Tone::Ok;
             line.text = site.newSince
-                            ? QObject::tr("serving it since %1").arg(clockSecondsText(*site.newSince))
-                            : QObject::tr("serves it");
+                            ? QObject::tr("Active since %1").arg(clockSecondsText(*site.newSince))
+                            : QObject::tr("Active");
             if (progress.isRestore) {
-                line.text = QObject::tr("serves the previous certificate");
+                line.text = QObject::tr("Previous certificate restored");
             }
             if (std::ranges::any_of(site.row.problems, &certificate::Problem::isError)) {
                 line.glyph = Glyph::Triangle;
                 line.tone = Tone::Warn;
-                line.text = progress.isRestore ? QObject::tr("rolled back, but not trusted")
-                                               : QObject::tr("serves it, but is not trusted");
+                line.text = progress.isRestore ? QObject::tr("Restored, but not trusted")
+                                               : QObject::tr("Active, but not trusted");
             }
             break;
         case SiteProgress::State::Former:
             line.glyph = progress.isEnded ? Glyph::Cross : Glyph::Turning;
             line.tone = progress.isEnded ? Tone::Bad : Tone::Accent;
-            line.text =
-                progress.isRestore ? QObject::tr("not rolled back yet") : QObject::tr("still serves the former one");
+            line.text = progress.isRestore ? QObject::tr("Not restored yet")
+                                           : QObject::tr("Not replaced yet");
             break;
         case SiteProgress::State::Silent:
             line.glyph = Glyph::Ring;
             line.tone = Tone::Unknown;
-            line.text = QObject::tr("does not answer");
+            line.text = QObject::tr("No response");
             break;
         }
         lines.push_back(std::move(line));
@@ -99,24 +99,28 @@ ExchangeTableModel* makeExchangeTableModel(QObject* parent)
                                 .style = TextStyle::Fixed},
                        .text = [](const Row& line) { return line.now.place.endpoint; },
                        .toolTip = [](const Row& line) { return line.now.address; }});
-    columns.push_back({.info = {.id = QStringLiteral("now"), .title = QObject::tr("Serves now")},
+    columns.push_back({.info = {.id = QStringLiteral("now"),
+                                .title = QObject::tr("Current issuer"),
+                                .stretch = true},
                        .text = [](const Row& line) {
                            if (line.now.chain.empty()) {
-                               return QObject::tr("no answer");
+                               return QObject::tr("No response");
                            }
                            const auto& own = line.now.chain.front();
-                           return own.isSelfIssued ? QObject::tr("self-signed") : own.issuerName;
+                           return own.isSelfIssued ? QObject::tr("Self-signed") : own.issuerName;
                        }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Ends in")},
+        {.info = {.id = QStringLiteral("ends"), .title = QObject::tr("Expires in")},
          .text = [](const Row& line) { return daysText(line.now, line.days); },
          .sortValue = [](const Row& line) { return QVariant(line.days); },
          .tone = [](const Row& line) { return endTone(line.now.urgency, line.isClose); },
          .glyph = [](const Row& line) { return endGlyph(line.now.urgency); }});
-    columns.push_back({.info = {.id = QStringLiteral("protocol"), .title = QObject::tr("Protocol")},
+    columns.push_back({.info = {.id = QStringLiteral("protocol"),
+                                .title = QObject::tr("Protocol"),
+                                .shownAtFirst = false},
                        .text = [](const Row& line) { return line.now.protocol; }});
     columns.insert(columns.begin() + 1, // most important, so visible even in a narrow window
-                   {.info = {.id = QStringLiteral("then"), .title = QObject::tr("Result"), .stretch = true},
+                   {.info = {.id = QStringLiteral("then"), .title = QObject::tr("Result")},
                     .text = [](const Row& line) { return line.text; },
                     .tone = [](const Row& line) { return line.tone; },
                     .glyph = [](const Row& line) { return line.glyph; },

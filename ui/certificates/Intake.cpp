@@ -41,11 +41,11 @@ Bundle servedBy(const certificate::TrustMember& server)
     Bundle bundle{
         .certificates = server.shown, .isServed = true, .revocations = server.revocations};
     if (!server.second.empty()) {
-        bundle.problems.push_back({QStringLiteral("second-certificate"),
-                                   QObject::tr("The server also has a second certificate, %1")
-                                       .arg(identityOf(server.second.front())),
-                                   QObject::tr("Add the endpoint to the certificate list to check both"),
-                                   false, true});
+        bundle.problems.push_back(
+            {QStringLiteral("second-certificate"),
+             Text::tr("The server also has a second certificate: %1")
+                 .arg(identityOf(server.second.front())),
+             Text::tr("Add the endpoint to the certificate list to check both"), false, true});
     }
     return bundle;
 }
@@ -58,10 +58,10 @@ void readOpened(const UiContext& context, QObject* owner, const ReadWith& read,
         use(whole(std::move(bundle)));
         return;
     }
-    context.dialogs.askText({.title = QObject::tr("The file is encrypted"),
-                             .label = QObject::tr("Its password"),
+    context.dialogs.askText({.title = QObject::tr("Encrypted file"),
+                             .label = QObject::tr("Password"),
                              .text = {},
-                             .action = QObject::tr("Open it"),
+                             .action = QObject::tr("Decrypt"),
                              .secret = true},
                             [there = QPointer(owner), read, use](const QString& password) {
                                 if (there && !password.isNull()) {

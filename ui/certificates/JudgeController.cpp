@@ -30,7 +30,7 @@ void JudgeController::judgeText(const QByteArray& text)
 {
     const int round = ++m_round;
     m_isWorking = isEndpoint(text);
-    const QString source = m_isWorking ? QString::fromUtf8(text.trimmed()) : tr("what was pasted");
+    const QString source = m_isWorking ? QString::fromUtf8(text.trimmed()) : tr("Pasted text");
     if (m_isWorking) {
         Q_EMIT changed();
     }

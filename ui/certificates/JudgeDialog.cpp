@@ -42,18 +42,18 @@ JudgeDialog::JudgeDialog(const UiContext& context, QWidget* parent)
     setObjectName(QStringLiteral("judgeDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     setAcceptDrops(true);
-    setWindowTitle(tr("Judge a certificate"));
+    setWindowTitle(tr("Verify certificate"));
     const Theme& theme = context.theme;
     setMinimumWidth(theme.px(kJudgeWidth));
     auto* page = new QWidget(this);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(theme.px(12));
-    auto* intro = new TextLabel(theme, TextStyle::Body,
-                                tr("Would clients trust a server with it? Choose its files, drop "
-                                   "them here, or paste them or the HOST:PORT that serves it. "
-                                   "Nothing is changed or kept."),
-                                page);
+    auto* intro = new TextLabel(
+        theme, TextStyle::Body,
+        tr("Check whether clients would trust a server certificate. Choose or drop its files, or "
+           "paste the certificate or the HOST:PORT of a server. Nothing is changed or saved."),
+        page);
     intro->setWordWrap(true);
     column->addWidget(intro);
     addSource(column);
@@ -112,19 +112,19 @@ void JudgeDialog::addQuestion(QVBoxLayout* column)
         form->addRow(label, edit);
         connect(edit, &QLineEdit::textChanged, &m_controller, set);
     };
-    field(tr("Host name"), tr("any"), "judgeHostEdit", &JudgeController::setHost);
+    field(tr("Host name"), tr("Any"), "judgeHostEdit", &JudgeController::setHost);
     auto* row = new QHBoxLayout;
     row->setSpacing(m_context.theme.px(8));
     m_authorities = new ElidedLabel(m_context.theme, {}, this);
     m_authorities->setObjectName(QStringLiteral("judgeAuthorities"));
-    auto* choose = plainButton(tr("Add a file…"), "judgeAuthorityButton", this);
-    m_onlySystem = plainButton(tr("Only the system's"), "judgeSystemButton", this);
+    auto* choose = plainButton(tr("Add CA file…"), "judgeAuthorityButton", this);
+    m_onlySystem = plainButton(tr("Use system CAs only"), "judgeSystemButton", this);
     row->addWidget(m_authorities, 1);
     row->addWidget(choose);
     row->addWidget(m_onlySystem);
-    form->addRow(tr("Trusted authorities"), row);
-    field(tr("At"), tr("now; or like 2027-01-31, or 2027-01-31T12:00:00Z"), "judgeTimeEdit",
-          &JudgeController::setTime);
+    form->addRow(tr("Trusted CAs"), row);
+    field(tr("Verify as of"), tr("Now, or a date such as 2027-01-31 or 2027-01-31T12:00:00Z"),
+          "judgeTimeEdit", &JudgeController::setTime);
     column->addLayout(form);
     connect(choose, &QPushButton::clicked, this, &JudgeDialog::chooseAuthorities);
     connect(m_onlySystem, &QPushButton::clicked, this, [this] { m_controller.setAuthorities({}); });
@@ -132,19 +132,20 @@ void JudgeDialog::addQuestion(QVBoxLayout* column)
 
 void JudgeDialog::chooseFiles()
 {
-    m_context.dialogs.askOpenFiles(
-        {.title = tr("Certificates to judge"), .fileName = {}, .filters = {tr("All files (*)")}},
-        [this](const QStringList& paths) {
-            if (!paths.isEmpty()) {
-                m_controller.judgeFiles(paths);
-            }
-        });
+    m_context.dialogs.askOpenFiles({.title = tr("Choose certificates to verify"),
+                                    .fileName = {},
+                                    .filters = {tr("All files (*)")}},
+                                   [this](const QStringList& paths) {
+                                       if (!paths.isEmpty()) {
+                                           m_controller.judgeFiles(paths);
+                                       }
+                                   });
 }
 
 void JudgeDialog::chooseAuthorities()
 {
     m_context.dialogs.askOpenFiles(
-        {.title = tr("Authorities to trust"), .fileName = {}, .filters = {tr("All files (*)")}},
+        {.title = tr("Choose CA certificates"), .fileName = {}, .filters = {tr("All files (*)")}},
         [this](const QStringList& paths) {
             if (!paths.isEmpty()) {
                 m_controller.setAuthorities(m_controller.authorities() + paths);
@@ -160,14 +161,14 @@ void JudgeDialog::showState()
         files.append(QFileInfo(path).fileName());
     }
     m_authorities->setText(files.isEmpty()
-                               ? tr("the system's")
-                               : tr("%1, and the system's").arg(files.join(QStringLiteral(", "))));
+                               ? tr("System CAs")
+                               : tr("%1 and system CAs").arg(files.join(QStringLiteral(", "))));
     m_onlySystem->setVisible(!files.isEmpty());
     const auto& verdict = m_controller.verdict();
     m_facts->setItems(verdict ? certificateFacts(verdict->problems, verdict->chain, verdict->root)
                               : std::vector<KeyValueItem>());
     if (m_controller.isWorking()) {
-        m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Asking the endpoint"));
+        m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Connecting to the endpoint…"));
     } else if (m_controller.error()) {
         m_notice->setError(*m_controller.error());
     } else if (!verdict) {

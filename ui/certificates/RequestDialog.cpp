@@ -30,17 +30,17 @@ RequestDialog::RequestDialog(const UiContext& context, const QStringList& names,
 {
     setObjectName(QStringLiteral("requestDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("New signing request"));
+    setWindowTitle(tr("Create certificate signing request"));
     setMinimumWidth(context.theme.px(kWidth));
     auto* page = new QWidget(this);
     m_column = new QVBoxLayout(page);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(context.theme.px(12));
-    auto* intro = new TextLabel(
-        context.theme, TextStyle::Body,
-        tr("The key is made here and stays here. Only the request goes to your authority; when its "
-           "answer comes, Quorate finds the key that belongs to it."),
-        page);
+    auto* intro = new TextLabel(context.theme, TextStyle::Body,
+                                tr("The private key is created and stored on this computer. Send "
+                                   "only the signing request (CSR) to your CA. When you load the "
+                                   "issued certificate, Quorate looks up the matching key."),
+                                page);
     intro->setWordWrap(true);
     m_column->addWidget(intro);
     addFields();
@@ -56,7 +56,7 @@ RequestDialog::RequestDialog(const UiContext& context, const QStringList& names,
     auto* buttons = new QHBoxLayout;
     buttons->addStretch(1);
     auto* cancel = new QPushButton(tr("Cancel"), this);
-    m_make = new QPushButton(tr("Save the request…"), this);
+    m_make = new QPushButton(tr("Create request…"), this);
     m_make->setObjectName(QStringLiteral("makeRequestButton"));
     m_make->setProperty("kind", QStringLiteral("primary"));
     buttons->addWidget(cancel);
@@ -81,24 +81,24 @@ void RequestDialog::addFields()
     m_organisation->setAccessibleName(tr("Organisation"));
     form->addRow(tr("Organisation"), m_organisation);
     m_kind = new QComboBox(this);
-    m_kind->setAccessibleName(tr("Key"));
+    m_kind->setAccessibleName(tr("Key type"));
     m_kind->addItem(tr("EC P-256"), int(KeyKind::EcP256));
     m_kind->addItem(tr("EC P-384"), int(KeyKind::EcP384));
-    m_kind->addItem(tr("RSA 2048, for old clients"), int(KeyKind::Rsa2048));
+    m_kind->addItem(tr("RSA 2048 (for older clients)"), int(KeyKind::Rsa2048));
     m_kind->addItem(tr("RSA 3072"), int(KeyKind::Rsa3072));
     m_kind->addItem(tr("RSA 4096"), int(KeyKind::Rsa4096));
-    form->addRow(tr("Key"), m_kind);
+    form->addRow(tr("Key type"), m_kind);
     m_column->addLayout(form);
     connect(m_names, &QPlainTextEdit::textChanged, this, &RequestDialog::check);
 }
 
 void RequestDialog::addKeyPlace()
 {
-    m_inKeychain = new QRadioButton(tr("Keep the key in the keychain"), this);
+    m_inKeychain = new QRadioButton(tr("Store the key in the keychain"), this);
     m_inKeychain->setObjectName(QStringLiteral("keyInKeychainRadio"));
     m_inKeychain->setChecked(true);
     m_inFile =
-        new QRadioButton(tr("Write it beside the request, encrypted with a passphrase"), this);
+        new QRadioButton(tr("Save the key next to the request, encrypted with a passphrase"), this);
     m_inFile->setObjectName(QStringLiteral("keyInFileRadio"));
     m_column->addWidget(m_inKeychain);
     m_column->addWidget(m_inFile);
@@ -113,7 +113,7 @@ void RequestDialog::addKeyPlace()
         connect(field, &QLineEdit::textChanged, this, &RequestDialog::check);
     }
     form->addRow(tr("Passphrase"), m_passphrase);
-    form->addRow(tr("Once more"), m_again);
+    form->addRow(tr("Confirm passphrase"), m_again);
     m_column->addLayout(form);
     connect(m_inFile, &QRadioButton::toggled, this, &RequestDialog::check);
 }
@@ -142,7 +142,7 @@ void RequestDialog::check()
 
 void RequestDialog::chooseFile()
 {
-    m_context.dialogs.askSaveFile({.title = tr("Save the request"),
+    m_context.dialogs.askSaveFile({.title = tr("Save signing request"),
                                    .fileName = names().first() + QStringLiteral(".csr"),
                                    .filters = {tr("Signing requests (*.csr)")}},
                                   [this](const QString& path) {
@@ -163,7 +163,7 @@ void RequestDialog::make(const QString& requestFile)
         order.passphrase = std::make_shared<const Secret>(m_passphrase->text().toUtf8());
     }
     m_make->setEnabled(false);
-    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Making the key"));
+    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Creating the key…"));
     deliver(m_context.requests->make(std::move(order)), this,
             [this](const Result<service::RequestRecord>& record) {
                 if (record) {

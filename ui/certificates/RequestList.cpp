@@ -18,7 +18,7 @@ RequestList::RequestList(const UiContext& context, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(new TextLabel(context.theme, TextStyle::CardTitle,
-                                    tr("Signing requests made here"), this, Tone::Muted));
+                                    tr("Pending signing requests"), this, Tone::Muted));
     m_list = new AttentionList(context.theme, this);
     m_list->setObjectName(QStringLiteral("requestList"));
     column->addWidget(m_list);
@@ -31,11 +31,12 @@ void RequestList::refresh()
     std::vector<AttentionItem> items;
     if (m_context.requests != nullptr) {
         for (const service::RequestRecord& record : m_context.requests->waiting()) {
-            items.push_back({.id = QString::fromLatin1(record.keyPrint.toHex()),
-                             .glyph = Glyph::None,
-                             .tone = Tone::Plain,
-                             .text = tr("%1, %2").arg(record.name, toIso(record.madeAt).left(10)),
-                             .action = tr("Forget…")});
+            items.push_back(
+                {.id = QString::fromLatin1(record.keyPrint.toHex()),
+                 .glyph = Glyph::None,
+                 .tone = Tone::Plain,
+                 .text = tr("%1, created %2").arg(record.name, toIso(record.madeAt).left(10)),
+                 .action = tr("Delete…")});
         }
     }
     m_list->setItems(items);
@@ -52,12 +53,12 @@ void RequestList::forget(const QString& id)
         return;
     }
     m_context.dialogs.confirm(
-        {.title = tr("Forget the request for %1").arg(found->name),
-         .action = tr("Forget it"),
-         .consequence =
-             found->keyFile.isEmpty()
-                 ? tr("Its key is deleted. A certificate that comes for it later is of no use.")
-                 : tr("Its key stays in %1.").arg(found->keyFile),
+        {.title = tr("Delete the signing request for %1").arg(found->name),
+         .action = tr("Delete request"),
+         .consequence = found->keyFile.isEmpty()
+                            ? tr("Its private key will be deleted. A certificate issued for this "
+                                 "request cannot be used without the key.")
+                            : tr("Its private key will remain in %1.").arg(found->keyFile),
          .destructive = true},
         [this, print = found->keyPrint](bool yes) {
             if (!yes) {

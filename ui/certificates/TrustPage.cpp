@@ -30,13 +30,13 @@ const TrustCell* cellFor(const TrustLine& line, const QString& server)
 QString textOf(const TrustCell* cell)
 {
     if (cell == nullptr) {
-        return TrustPage::tr("itself");
+        return QStringLiteral("–");
     }
     switch (cell->state) {
-    case TrustState::Trusted: return TrustPage::tr("until %1").arg(toIso(*cell->until).left(10));
-    case TrustState::Missing: return TrustPage::tr("missing");
-    case TrustState::Misnamed: return TrustPage::tr("other name");
-    case TrustState::Unknown: return TrustPage::tr("not known");
+    case TrustState::Trusted: return TrustPage::tr("Until %1").arg(toIso(*cell->until).left(10));
+    case TrustState::Missing: return TrustPage::tr("Not trusted");
+    case TrustState::Misnamed: return TrustPage::tr("Name mismatch");
+    case TrustState::Unknown: return TrustPage::tr("Unknown");
     }
     return {};
 }
@@ -65,7 +65,7 @@ std::vector<Column<TrustLine>> trustColumns(const QStringList& servers)
                        .text = [](const Row& line) { return line.server; }});
     for (const QString& server : servers) {
         columns.push_back(
-            {.info = {.id = server, .title = TrustPage::tr("trusts %1").arg(server)},
+            {.info = {.id = server, .title = TrustPage::tr("Trusts %1").arg(server)},
              .text = [server](const Row& line) { return textOf(cellFor(line, server)); },
              .tone = [server](const Row& line) { return toneOf(cellFor(line, server)); },
              .glyph = [server](const Row& line) { return glyphOf(cellFor(line, server)); },
@@ -74,7 +74,7 @@ std::vector<Column<TrustLine>> trustColumns(const QStringList& servers)
                      const TrustCell* cell = cellFor(line, server);
                      return cell == nullptr || cell->through.isEmpty()
                                 ? QString()
-                                : TrustPage::tr("Through %1").arg(cell->through);
+                                : TrustPage::tr("Trusted through %1").arg(cell->through);
                  }});
     }
     return columns;
@@ -84,11 +84,11 @@ std::vector<Column<TrustLine>> trustColumns(const QStringList& servers)
 KeyValueItem shownItem(const TrustMember& member)
 {
     if (member.shown.empty()) {
-        return {member.name, member.error ? describe(*member.error) : QString(), TextStyle::Body,
-                Tone::Unknown};
+        return {member.name, member.error ? describe(*member.error).translated() : QString(),
+                TextStyle::Body, Tone::Unknown};
     }
     const certificate::Certificate& own = member.shown.front();
-    return {member.name, TrustPage::tr("%1, issued by %2, until %3\nSHA-256 %4")
+    return {member.name, TrustPage::tr("%1, issued by %2, expires %3\nSHA-256 %4")
                              .arg(own.name, own.issuerName, toIso(own.notAfter).left(10),
                                   net::fingerprintText(own.sha256))};
 }
@@ -106,13 +106,12 @@ TrustPage::TrustPage(const UiContext& context, QWidget* parent)
     m_notice = new NoticeBar(context.theme, this);
     m_notice->setObjectName(QStringLiteral("trustNotice"));
     column->addWidget(m_notice);
-    m_matrix = new Card(context.theme, tr("Servers that have to trust each other"), this,
-                        Card::Padding::Flush);
+    m_matrix = new Card(context.theme, tr("Trust between servers"), this, Card::Padding::Flush);
     column->addWidget(m_matrix, 1);
-    auto* details = new Card(context.theme, tr("What to do"), this, Card::Padding::Bare);
+    auto* details = new Card(context.theme, tr("Next steps"), this, Card::Padding::Bare);
     m_work = new AttentionList(context.theme, details);
     m_work->setObjectName(QStringLiteral("trustWork"));
-    m_work->setEmptyText(tr("Nothing."));
+    m_work->setEmptyText(tr("No action needed."));
     details->add(m_work);
     m_shown = new KeyValueList(context.theme, details);
     details->add(m_shown);
@@ -135,8 +134,8 @@ void TrustPage::makeBar(QVBoxLayout* column)
     };
     add(tr("Back"), "leaveTrustButton", &TrustPage::left);
     row->addStretch(1);
-    add(tr("Servers…"), "trustServersButton", &TrustPage::editServers);
-    add(tr("Look now"), "trustLookButton", &TrustPage::look);
+    add(tr("Edit servers…"), "trustServersButton", &TrustPage::editServers);
+    add(tr("Refresh"), "trustLookButton", &TrustPage::look);
     m_save = add(tr("Save certificates…"), "saveTrustButton", &TrustPage::save);
     column->addLayout(row);
 }
@@ -150,13 +149,14 @@ void TrustPage::makeTable()
     }
     m_table = new TableView(m_context.theme, m_matrix);
     m_table->setObjectName(QStringLiteral("trustTable"));
-    m_table->setAccessibleName(tr("Which server trusts which"));
+    m_table->setAccessibleName(tr("Trust between servers"));
     m_model = new SnapshotTableModel<TrustLine>(
         trustColumns(m_columns), [](const TrustLine& line) { return line.server; }, m_table);
     m_table->setTable(m_model);
-    m_table->setEmptyText(tr("No server is known yet."),
-                          tr("Servers that replicate by HTTPS need each other's certificates."),
-                          tr("Servers…"));
+    m_table->setEmptyText(
+        tr("No servers have been added."),
+        tr("Servers that replicate over HTTPS must trust each other's certificates."),
+        tr("Edit servers…"));
     connect(m_table, &TableView::emptyActionChosen, this, &TrustPage::editServers);
     m_matrix->add(m_table, 1);
 }
@@ -183,7 +183,7 @@ void TrustPage::setCluster(const service::ClusterService* cluster)
 void TrustPage::look()
 {
     const int round = ++m_round;
-    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Asking every server"));
+    m_notice->setNotice(Glyph::Turning, Tone::Accent, tr("Checking all servers…"));
     deliver(m_context.certificates->lookAtServers(m_servers), this,
             [this, round](Result<service::TrustMembers> members) {
                 if (round != m_round) {
@@ -235,20 +235,21 @@ void TrustPage::showMembers()
 void TrustPage::showWork(const std::vector<TrustCell>& cells)
 {
     std::vector<AttentionItem> items;
-    for (const QString& step : service::trustSteps(cells)) {
+    for (const QString& step : translated(service::trustSteps(cells))) {
         items.push_back({.id = step, .glyph = Glyph::Cross, .tone = Tone::Bad, .text = step});
     }
     std::vector<KeyValueItem> shown;
     for (const TrustMember& member : m_members) {
         shown.push_back(shownItem(member));
         if (!member.trusted || member.isPartial) {
-            items.push_back({.id = member.name,
-                             .glyph = Glyph::Ring,
-                             .tone = Tone::Unknown,
-                             .text = tr("%1 does not report whom it trusts. Choose the files in "
-                                        "its certificates folder, or an export of its list")
-                                         .arg(member.name),
-                             .action = tr("Choose…")});
+            items.push_back(
+                {.id = member.name,
+                 .glyph = Glyph::Ring,
+                 .tone = Tone::Unknown,
+                 .text = tr("%1 does not report which certificates it trusts. Choose the files "
+                            "from its certificates folder, or an export of its trust list")
+                             .arg(member.name),
+                 .action = tr("Choose files…")});
         }
     }
     m_work->setItems(items);
@@ -266,8 +267,14 @@ void TrustPage::showWork(const std::vector<TrustCell>& cells)
         : unknown > 0 ? Tone::Unknown
                       : Tone::Ok,
         cells.empty() ? QString()
-        : missing > 0 ? tr("%1 of %2 pairs are missing.").arg(missing).arg(cells.size())
-        : unknown > 0 ? tr("Still unknown for %1 of %2 pairs.").arg(unknown).arg(cells.size())
+        : missing > 0 ? Text::tr("Trust is missing for %1 of %n server pairs.",
+                                 "Trust is missing for %1 of %n server pair.", cells.size())
+                            .arg(missing)
+                            .translated()
+        : unknown > 0 ? Text::tr("Trust is unknown for %1 of %n server pairs.",
+                                 "Trust is unknown for %1 of %n server pair.", cells.size())
+                            .arg(unknown)
+                            .translated()
                       : tr("All servers trust each other."));
     m_save->setEnabled(std::ranges::any_of(
         m_members, [](const TrustMember& member) { return !member.shown.empty(); }));
@@ -275,10 +282,10 @@ void TrustPage::showWork(const std::vector<TrustCell>& cells)
 
 void TrustPage::editServers()
 {
-    m_context.dialogs.askText({.title = tr("Servers that have to trust each other"),
-                               .label = tr("HOST or HOST:PORT, with spaces between"),
+    m_context.dialogs.askText({.title = tr("Servers that must trust each other"),
+                               .label = tr("HOST or HOST:PORT, separated by spaces"),
                                .text = m_servers.join(QLatin1Char(' ')),
-                               .action = tr("Look at these")},
+                               .action = tr("Check servers")},
                               [this](const QString& text) {
                                   if (text.isNull()) {
                                       return;
@@ -328,16 +335,20 @@ void TrustPage::saveTo(const QString& folder, bool mayReplace)
     const auto saved = service::saveCertificates(folder, m_members, mayReplace);
     if (saved) {
         m_notice->setNotice(Glyph::Check, Tone::Ok,
-                            tr("%1 certificates are in %2.").arg(saved->size()).arg(folder));
+                            Text::tr("%n certificates were saved to %1.",
+                                     "%n certificate was saved to %1.", saved->size())
+                                .arg(folder)
+                                .translated());
     } else if (saved.error().kind == ErrorKind::Conflict) {
-        m_context.dialogs.confirm({.title = tr("Replace files in this folder"),
-                                   .action = tr("Replace them"),
-                                   .consequence = saved.error().message + QLatin1Char('.')},
-                                  [this, folder](bool yes) {
-                                      if (yes) {
-                                          saveTo(folder, true);
-                                      }
-                                  });
+        m_context.dialogs.confirm(
+            {.title = tr("Overwrite existing files"),
+             .action = tr("Overwrite files"),
+             .consequence = Text::sentences({saved.error().message}).translated()},
+            [this, folder](bool yes) {
+                if (yes) {
+                    saveTo(folder, true);
+                }
+            });
     } else {
         m_context.dialogs.showError(saved.error(), [] {});
     }

@@ -26,7 +26,7 @@ WebServerDialog::WebServerDialog(const UiContext& context, service::ClusterServi
 {
     const Theme& theme = context.theme;
     setObjectName(QStringLiteral("webServerDialog"));
-    setWindowTitle(tr("Web server in front of the cluster"));
+    setWindowTitle(tr("Front-end web server"));
     setMinimumWidth(theme.px(kFrontWidth));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(theme.px(20), theme.px(20), theme.px(20), theme.px(16));
@@ -39,15 +39,15 @@ WebServerDialog::WebServerDialog(const UiContext& context, service::ClusterServi
         return label;
     };
     line(TextStyle::Body,
-         tr("If users connect through a web server, such as IIS, the services need its address, "
-            "and both must serve the same certificate."),
+         tr("If users connect through a web server such as IIS, the services need its address. The "
+            "web server and the cluster must serve the same certificate."),
          "frontExplanation");
     auto* row = new QHBoxLayout;
     row->setSpacing(theme.px(8));
     m_address = new QLineEdit(this);
     m_address->setObjectName(QStringLiteral("frontAddressEdit"));
-    m_address->setAccessibleName(tr("Address of the web server"));
-    m_address->setPlaceholderText(tr("https://web.example.com; blank for direct access"));
+    m_address->setAccessibleName(tr("Web server address"));
+    m_address->setPlaceholderText(tr("https://web.example.com, or empty for direct access"));
     row->addWidget(m_address, 1);
     m_check = new QPushButton(tr("Check"), this);
     m_check->setObjectName(QStringLiteral("checkFrontButton"));
@@ -97,18 +97,19 @@ void WebServerDialog::showFront(const service::WebServerFront& front)
     m_front = front;
     m_notice->setNotice(Glyph::None, Tone::Plain, {});
     QStringList findings;
-    for (const QString& sentence : front.warnings + front.fine) {
+    for (const QString& sentence : translated(front.warnings + front.fine)) {
         findings.append(visibleText(sentence));
     }
     m_findings->setText(findings.join(QLatin1Char('\n')));
     m_findings->setTone(front.warnings.isEmpty() ? Tone::Plain : Tone::Warn);
     QStringList changes;
     for (const auto& service : front.services) {
-        changes.append(service.id.name + QLatin1Char('\n') + product::diffText(service.changes));
+        changes.append(service.id.name + QLatin1Char('\n')
+                       + product::diffText(service.changes).translated());
     }
     m_changes->setText(changes.isEmpty()
                            ? QString()
-                           : tr("Will be sent:\n%1").arg(changes.join(QLatin1Char('\n'))));
+                           : tr("Changes to apply:\n%1").arg(changes.join(QLatin1Char('\n'))));
     m_apply->setEnabled(!front.services.empty());
 }
 
@@ -130,7 +131,7 @@ void WebServerDialog::check()
                     m_notice->setError(front.error());
                 } else if (front->services.empty()) {
                     m_notice->setNotice(Glyph::Check, Tone::Ok,
-                                        tr("The services are set like that already."));
+                                        tr("The services already have these settings."));
                 }
             });
 }
@@ -145,7 +146,8 @@ void WebServerDialog::apply()
               {status->identity.id, service::changeWebServer(m_front, *status), tr("Apply")},
               [this](const Result<int>& done) {
                   showFront({});
-                  done ? m_notice->setNotice(Glyph::Check, Tone::Ok, tr("Done."))
+                  done ? m_notice->setNotice(Glyph::Check, Tone::Ok,
+                                             tr("The settings have been applied."))
                        : m_notice->setError(done.error());
               });
 }

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-/// `cert board`: when each known certificate expires. `cert ca`: the CAs that it trusts.
+/// `cert list`: when each known certificate expires. `cert ca`: the CAs that it trusts.
 namespace quorate::ctl {
 namespace {
 
@@ -22,7 +22,7 @@ constexpr qint64 kListBytesMax = 1024 * 1024; ///< 1,000 endpoints take 30 KB
 QJsonObject rowJson(const BoardRow& row, TimePoint now, std::optional<int> days)
 {
     QJsonObject object{{QStringLiteral("cluster"), row.place.cluster},
-                       {QStringLiteral("role"), row.place.role},
+                       {QStringLiteral("role"), row.place.role.english()},
                        {QStringLiteral("endpoint"), row.place.endpoint},
                        {QStringLiteral("address"), row.address},
                        {QStringLiteral("protocol"), row.protocol},
@@ -43,11 +43,10 @@ QJsonObject rowJson(const BoardRow& row, TimePoint now, std::optional<int> days)
     return object;
 }
 
-QStringList cellsOf(const BoardRow& row, TimePoint now)
+TextList cellsOf(const BoardRow& row, TimePoint now)
 {
     if (row.chain.empty()) {
-        return {QStringLiteral("unknown"), {}, placeText(row), row.place.role,
-                row.place.cluster,         {}};
+        return {Text::tr("unknown"), {}, placeText(row), row.place.role, row.place.cluster, {}};
     }
     return {QString::number(certificate::daysUntil(row.endsAt, now)),
             dayText(row.endsAt),
@@ -59,19 +58,19 @@ QStringList cellsOf(const BoardRow& row, TimePoint now)
 
 void printBoard(const Board& board, TimePoint now)
 {
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const BoardRow& row : board.rows) {
         rows.push_back(cellsOf(row, now));
     }
-    printTable({QStringLiteral("Days"), QStringLiteral("Ends"), QStringLiteral("Endpoint"),
-                QStringLiteral("What"), QStringLiteral("Cluster"), QStringLiteral("Certificate")},
-               std::move(rows));
+    printTable({Text::tr("Days"), Text::tr("Expires"), Text::tr("Endpoint"), Text::tr("Role"),
+                Text::tr("Cluster"), Text::tr("Certificate")},
+               rows);
     for (const BoardRow& row : board.rows) {
         if (row.error || !row.problems.empty()) {
             printHead(placeText(row));
         }
         if (row.error) {
-            print(QStringLiteral("  ") + describe(*row.error));
+            print(Text::layout("  %1").arg(describe(*row.error)));
         }
         printProblems(row.problems);
     }
@@ -143,15 +142,15 @@ void addList(const QString& path, BoardWish& wish)
     const auto listed = net::readEndpointList(*bytes);
     if (listed.empty()) {
         wish.unread.push_back(certificate::uncheckedRow(
-            {.endpoint = path}, Text::tr("The list names no endpoint"),
-            Text::tr("Write one HOST:PORT or URL on each line")));
+            {.endpoint = path}, Text::tr("The list contains no endpoints"),
+            Text::tr("Enter one HOST:PORT or URL per line")));
     }
     for (const auto& [line, endpoint] : listed) {
         if (endpoint) {
             wish.request.endpoints.push_back(*endpoint);
         } else {
             wish.unread.push_back(certificate::uncheckedRow(
-                {.endpoint = Text::tr("%1, line %2").arg(path, QString::number(line))},
+                certificate::describedPlace(Text::tr("%1, line %2").arg(path, line)),
                 endpoint.error().message, endpoint.error().cure));
         }
     }
@@ -183,8 +182,8 @@ void showCertificateBoard(Session& session)
         return;
     }
     if (arguments.json() && isPiped(arguments)) {
-        session.endWith(usage(Text::tr("Standard output is for --json already"),
-                              Text::tr("Name a file instead of \"-\"")));
+        session.endWith(usage(Text::tr("Standard output is already used by --json"),
+                              Text::tr("Specify a file instead of \"-\"")));
         return;
     }
     service::CertificateService& certificates = session.services().certificates();
@@ -219,9 +218,10 @@ void showCertificateBoard(Session& session)
         });
         if (removed != 1) {
             return fail(ErrorKind::NotFound, QStringLiteral("unknown-ca"),
-                        Text::tr("\"%1\" matches %2 of your CAs")
-                            .arg(which, QString::number(removed)),
-                        Text::tr("Give the SHA-256 fingerprint of one of them"));
+                        Text::tr("\"%1\" matches %n of the added CAs",
+                                 "\"%1\" matches %n of the added CAs", removed)
+                            .arg(which),
+                        Text::tr("Specify the SHA-256 fingerprint of the CA to remove"));
         }
         if (auto saved = certificates.setAuthorities(all); !saved) {
             return saved;
@@ -250,7 +250,7 @@ void showAuthorities(Session& session)
     if (session.arguments().json()) {
         printJson({{QStringLiteral("authorities"), certificatesJson(all, session.now())}});
     } else if (all.empty()) {
-        print(Text::tr("No CA has been added"));
+        print(Text::tr("No CAs have been added"));
     } else {
         for (const certificate::Certificate& one : all) {
             print(identityOf(one));
@@ -266,19 +266,22 @@ Commands boardCommands()
     return {
         {"cert board",
          "",
-         Text::tr("Show what every endpoint serves, earliest expiry first"),
-         {{"--endpoint", "HOST:PORT", Text::tr("look at this one (may be repeated); also postgresql://HOST")},
-          {"--list", "FILE", Text::tr("check the endpoints in it, one per line")},
+         Text::tr("List the certificates of all endpoints, earliest expiry first"),
+         {{"--endpoint", "HOST:PORT",
+           Text::tr("check this endpoint (repeatable); URLs such as postgresql://HOST also work")},
+          {"--list", "FILE", Text::tr("check the endpoints listed in FILE, one per line")},
           kDaysOption,
-          {"--calendar", "FILE", Text::tr("write expiry dates there as iCalendar; \"-\" is standard output"),
+          {"--calendar", "FILE",
+           Text::tr("export expiry dates as iCalendar; \"-\" is standard output"),
            Value::OutputFile},
-          {"--table", "FILE", Text::tr("write the table there as CSV; \"-\" is standard output"),
+          {"--table", "FILE", Text::tr("export the list as CSV; \"-\" is standard output"),
            Value::OutputFile}},
          inSession(showCertificateBoard)},
         {"cert ca",
          "[FILE...]",
-         Text::tr("Add your own CAs to those that certificate checks trust, and list them"),
-         {{"--remove", "NAME", Text::tr("stop trusting the CA with this name or SHA-256 fingerprint")},
+         Text::tr(
+             "Add or list the CAs that certificate checks trust in addition to the system CAs"),
+         {{"--remove", "NAME", Text::tr("remove the CA with this name or SHA-256 fingerprint")},
           kKeyPasswordOption},
          inSession(showAuthorities)},
     };

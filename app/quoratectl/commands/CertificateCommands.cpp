@@ -71,8 +71,8 @@ const Certificate* ownerOf(const PrivateKey& key, const Bundle& bundle)
     if (paths != QStringList{QStringLiteral("-")}) {
         return certificate::readFiles(paths, word);
     }
-    return *password ? fail(usage(Text::tr("Standard input is in use for the password"),
-                                  Text::tr("Write the certificates to a file first")))
+    return *password ? fail(usage(Text::tr("Standard input is already used for the password"),
+                                  Text::tr("Save the certificates to a file first")))
                      : readPasted(word);
 }
 
@@ -115,13 +115,13 @@ void showBundle(const Arguments& arguments, Bundle bundle, std::optional<int> da
         }
         for (const PrivateKey& key : bundle.keys) {
             const Certificate* owner = ownerOf(key, bundle);
-            print(Text::tr("Private key, %1, of %2")
-                      .arg(key.kind,
-                           owner != nullptr ? owner->name : Text::tr("another certificate")));
+            print(owner != nullptr
+                      ? Text::tr("Private key (%1) for %2").arg(key.kind, owner->name)
+                      : Text::tr("Private key (%1) without a matching certificate").arg(key.kind));
         }
         printProblems(bundle.problems);
         if (!bundle.ignored.isEmpty()) {
-            print(Text::tr("These files hold no certificate: %1")
+            print(Text::tr("No certificates were found in: %1")
                       .arg(bundle.ignored.join(QStringLiteral(", "))));
         }
     }
@@ -158,15 +158,14 @@ QJsonObject servedJson(const std::vector<Answer>& answers, TimePoint now)
 void printAnswer(const Answer& answer, TimePoint now)
 {
     const BoardRow& row = answer.row;
-    print(Text::tr("%1 serves by %2%3:")
-              .arg(answer.addresses.join(QStringLiteral(", ")), row.protocol,
-                   row.asksForCertificate ? Text::tr(", and asks for a client certificate")
-                                          : QString()));
+    print((row.asksForCertificate ? Text::tr("Served by %1 (%2, client certificate requested):")
+                                  : Text::tr("Served by %1 (%2):"))
+              .arg(answer.addresses.join(QStringLiteral(", ")), row.protocol));
     for (const Certificate& certificate : answer.certificates) {
         printCertificate(certificate, now);
     }
     if (row.root && std::ranges::count(answer.certificates, *row.root) == 0) {
-        print(Text::tr("Its root on this computer is %1").arg(identityOf(*row.root)));
+        print(Text::tr("Root CA on this computer: %1").arg(identityOf(*row.root)));
     }
     printProblems(row.problems);
 }
@@ -203,7 +202,7 @@ void showServed(const Arguments& arguments, const net::TlsEndpoint& endpoint,
         }
         for (const BoardRow& row : rows) {
             if (row.error) {
-                print(QStringLiteral("%1: %2").arg(placeText(row), describe(*row.error)));
+                print(Text::layout("%1: %2").arg(placeText(row), describe(*row.error)));
             }
         }
     }
@@ -247,8 +246,7 @@ void startShow(const Arguments& arguments, TimePoint now)
 {
     Question question{now, arguments.value("--host")};
     if (arguments.has("--host") && question.host.isEmpty()) {
-        return fail(usage(Text::tr("--host is empty"),
-                          Text::tr("Name the host, or leave --host out")));
+        return fail(usage(Text::tr("--host is empty"), Text::tr("Specify a host, or omit --host")));
     }
     if (arguments.has("--host")) {
         const auto host = certificate::hostFrom(question.host);
@@ -277,8 +275,9 @@ void sayVerdict(const Verdict& verdict, const Summary& summary)
 {
     printHead(summary.text);
     for (const Certificate& certificate : verdict.chain) {
-        print(Text::tr("  %1, until %2, issued by %3")
-                  .arg(certificate.name, dayText(certificate.notAfter), certificate.issuerName));
+        print(Text::layout("  %1").arg(
+            Text::tr("%1, expires %2, issued by %3")
+                .arg(certificate.name, dayText(certificate.notAfter), certificate.issuerName)));
     }
     printProblems(verdict.problems);
 }
@@ -320,16 +319,16 @@ Commands certificateCommands()
     return {
         {"cert show",
          "FILE...|HOST:PORT",
-         Text::tr("Show certificates and when they expire; \"-\" is standard input"),
+         Text::tr("Show certificates and their expiry dates; \"-\" is standard input"),
          {kDaysOption},
          inEventLoop(startShow),
          Home::Unused},
         {"cert judge",
          "FILE...",
-         Text::tr("Say whether clients trust a server with this certificate, and why not"),
+         Text::tr("Verify that clients would trust a server certificate, and explain any problems"),
          {{"--host", "NAME", Text::tr("the name or address that clients connect to")},
-          {"--ca", "FILE", Text::tr("trust its authorities too (may be repeated)")},
-          {"--at", "TIME", Text::tr("check as of this time (default: now)")}},
+          {"--ca", "FILE", Text::tr("also trust the CAs in FILE (repeatable)")},
+          {"--at", "TIME", Text::tr("verify as of this time (default: now)")}},
          inEventLoop(startJudge),
          Home::Unused},
     };

@@ -12,6 +12,7 @@ using certificate::Problem;
 
 namespace {
 constexpr int kDaysMax = 100'000; ///< our own limit; anything larger is a typo
+constexpr int kLabelWidth = 12;
 } // namespace
 
 QString dayText(TimePoint time) { return toIso(time).left(10); }
@@ -47,47 +48,52 @@ QJsonArray problemsJson(const std::vector<Problem>& problems)
     for (const Problem& problem : problems) {
         list.append(
             QJsonObject{{QStringLiteral("code"), problem.code},
-                        {QStringLiteral("text"), problem.text},
-                        {QStringLiteral("cure"), problem.cure},
+                        {QStringLiteral("text"), problem.text.english()},
+                        {QStringLiteral("cure"), problem.cure.english()},
                         {QStringLiteral("severity"),
                          problem.isError ? QStringLiteral("error") : QStringLiteral("warning")}});
     }
     return list;
 }
 
+void printLabelled(const Text& label, const Text& text)
+{
+    print(Text::layout("  %1 %2").arg(label.translated().leftJustified(kLabelWidth), text));
+}
+
 void printProblems(const std::vector<Problem>& problems)
 {
     for (const Problem& problem : problems) {
-        print(QStringLiteral("  %1  %2. %3")
-                  .arg(problem.isError ? QStringLiteral("error  ") : QStringLiteral("warning"),
-                       problem.text, problem.cure));
+        printLabelled(problem.isError ? Text::tr("Error") : Text::tr("Warning"),
+                      Text::join({problem.text, problem.cure}, ". "));
     }
 }
 
 void printCertificate(const Certificate& certificate, TimePoint now)
 {
     const int left = certificate::daysUntil(certificate.notAfter, now);
-    const QString rest =
-        left >= 0 ? Text::tr("%1 days left").arg(left) : QStringLiteral("expired");
+    const Text validity = left >= 0
+                              ? Text::tr("%1 to %2 (%n days left)", "%1 to %2 (%n day left)", left)
+                              : Text::tr("%1 to %2 (expired)");
     printHead(certificate.name);
-    print(Text::tr("  subject    %1").arg(certificate.subject));
-    print(Text::tr("  issuer     %1").arg(certificate.issuer));
+    printLabelled(Text::tr("Subject"), certificate.subject);
+    printLabelled(Text::tr("Issuer"), certificate.issuer);
     if (!certificate.names.isEmpty()) {
-        print(Text::tr("  for        %1").arg(certificate.names.join(QStringLiteral(", "))));
+        printLabelled(Text::tr("Names"), certificate.names.join(QStringLiteral(", ")));
     }
-    print(Text::tr("  valid      %1 to %2 (%3)")
-              .arg(dayText(certificate.notBefore), dayText(certificate.notAfter), rest));
-    print(Text::tr("  key        %1, signed with %2")
-              .arg(certificate.key, certificate.signature));
-    print(QStringLiteral("  SHA-256    %1").arg(net::fingerprintText(certificate.sha256)));
+    printLabelled(Text::tr("Valid"),
+                  validity.arg(dayText(certificate.notBefore), dayText(certificate.notAfter)));
+    printLabelled(Text::tr("Key"),
+                  Text::tr("%1, signed with %2").arg(certificate.key, certificate.signature));
+    printLabelled(QStringLiteral("SHA-256"), net::fingerprintText(certificate.sha256));
 }
 
 QJsonObject summaryJson(const certificate::Summary& summary)
 {
     return {{QStringLiteral("standing"), toWord(summary.standing())},
-            {QStringLiteral("text"), summary.text},
+            {QStringLiteral("text"), summary.text.english()},
             {QStringLiteral("checked"), summary.checked},
-            {QStringLiteral("unchecked"), QJsonArray::fromStringList(summary.unchecked)}};
+            {QStringLiteral("unchecked"), QJsonArray::fromStringList(english(summary.unchecked))}};
 }
 
 int expiryExitCode(const certificate::Summary& summary, bool hasDays)
@@ -105,7 +111,7 @@ Result<std::optional<int>> askedDays(const Arguments& arguments)
     bool isNumber = false;
     const int days = arguments.value("--days").toInt(&isNumber);
     if (!isNumber || days < 0 || days > kDaysMax) {
-        return fail(usage(Text::tr("--days needs a number of days")));
+        return fail(usage(Text::tr("--days requires a number of days")));
     }
     return std::optional(days);
 }

@@ -12,12 +12,14 @@
 namespace quorate::ctl {
 
 inline const OptionSpec kDaysOption{"--days", "N",
-                                        Text::tr("exit with 1 if a certificate expires within N days")};
-inline const OptionSpec kForOption{"--for", "CLUSTER", Text::tr("the same as --cluster")};
+                                    Text::tr("exit with 1 if a certificate expires within N days")};
+inline const OptionSpec kForOption{"--for", "CLUSTER", Text::tr("same as --cluster")};
 inline const OptionSpec kPairOption{
-    "--pair", "NAME", Text::tr("which of its certificates, where there are several: NAMESPACE/SECRET")};
+    "--pair", "NAME",
+    Text::tr("the certificate to use if the cluster has several: NAMESPACE/SECRET")};
 inline const OptionSpec kKeyPasswordOption{
-    "--key-password", "FILE", Text::tr("the first line opens the key; only its owner may read it")};
+    "--key-password", "FILE",
+    Text::tr("read the key's password from FILE, which must be readable only by its owner")};
 
 [[nodiscard]] QString dayText(TimePoint time); ///< "2026-12-31"
 [[nodiscard]] QJsonObject certificateJson(const certificate::Certificate& certificate,
@@ -27,6 +29,8 @@ inline const OptionSpec kKeyPasswordOption{
 [[nodiscard]] QJsonArray problemsJson(const std::vector<certificate::Problem>& problems);
 void printCertificate(const certificate::Certificate& certificate, TimePoint now);
 void printProblems(const std::vector<certificate::Problem>& problems);
+/// One line, with `label` padded to a common width.
+void printLabelled(const Text& label, const Text& text);
 [[nodiscard]] QJsonObject summaryJson(const certificate::Summary& summary);
 /// 1 if a certificate is invalid or, with --days, expiring; else 3 unless everything was checked.
 /// Trust does not count, since it depends on the roots of this computer.

@@ -8,7 +8,7 @@
 
 #include <QTextStream>
 
-/// `cert check`, `cert apply` and `cert restore`: replacing a cluster's certificates.
+/// `cert check`, `cert replace` and `cert rollback`: replacing a cluster's certificates.
 namespace quorate::ctl {
 namespace {
 
@@ -48,7 +48,7 @@ QJsonObject previewJson(const ExchangePreview& preview, TimePoint now)
     QJsonArray names;
     for (const NameCheck& check : rehearsal.names) {
         names.append(QJsonObject{{QStringLiteral("name"), check.needed.name},
-                                 {QStringLiteral("who"), check.needed.who},
+                                 {QStringLiteral("who"), check.needed.who.english()},
                                  {QStringLiteral("required"), check.needed.isRequired},
                                  {QStringLiteral("covered"), check.isCovered},
                                  {QStringLiteral("commonName"), check.isCommonName}});
@@ -56,24 +56,25 @@ QJsonObject previewJson(const ExchangePreview& preview, TimePoint now)
     QJsonArray places;
     for (const Forecast& forecast : rehearsal.places) {
         places.append(
-            QJsonObject{{QStringLiteral("endpoint"), placeText(forecast.now)},
+            QJsonObject{{QStringLiteral("endpoint"), placeText(forecast.now).english()},
                         {QStringLiteral("now"), certificatesJson(forecast.now.chain, now)},
                         {QStringLiteral("outlook"), word(forecast.outlook)},
-                        {QStringLiteral("text"), forecast.text}});
+                        {QStringLiteral("text"), forecast.text.english()}});
     }
-    return {{QStringLiteral("good"), rehearsal.isGood() && !preview.refusal},
-            {QStringLiteral("verdict"), summaryJson(summarize(rehearsal))},
-            {QStringLiteral("pair"), preview.pair.id},
-            {QStringLiteral("usedBy"), QJsonArray::fromStringList(preview.pair.usedBy)},
-            {QStringLiteral("chain"), certificatesJson(rehearsal.chain, now)},
-            {QStringLiteral("problems"), problemsJson(rehearsal.problems)},
-            {QStringLiteral("blocking"), QJsonArray::fromStringList(rehearsal.blocking)},
-            {QStringLiteral("warnings"), QJsonArray::fromStringList(rehearsal.warnings)},
-            {QStringLiteral("names"), names},
-            {QStringLiteral("endpoints"), places},
-            {QStringLiteral("differences"), QJsonArray::fromStringList(preview.differences)},
-            {QStringLiteral("refusal"),
-             preview.refusal ? QJsonValue(toJson(*preview.refusal)) : QJsonValue()}};
+    return {
+        {QStringLiteral("good"), rehearsal.isGood() && !preview.refusal},
+        {QStringLiteral("verdict"), summaryJson(summarize(rehearsal))},
+        {QStringLiteral("pair"), preview.pair.id},
+        {QStringLiteral("usedBy"), QJsonArray::fromStringList(preview.pair.usedBy)},
+        {QStringLiteral("chain"), certificatesJson(rehearsal.chain, now)},
+        {QStringLiteral("problems"), problemsJson(rehearsal.problems)},
+        {QStringLiteral("blocking"), QJsonArray::fromStringList(english(rehearsal.blocking))},
+        {QStringLiteral("warnings"), QJsonArray::fromStringList(english(rehearsal.warnings))},
+        {QStringLiteral("names"), names},
+        {QStringLiteral("endpoints"), places},
+        {QStringLiteral("differences"), QJsonArray::fromStringList(english(preview.differences))},
+        {QStringLiteral("refusal"),
+         preview.refusal ? QJsonValue(toJson(*preview.refusal)) : QJsonValue()}};
 }
 
 void printPreview(const ExchangePreview& preview, TimePoint now)
@@ -83,41 +84,39 @@ void printPreview(const ExchangePreview& preview, TimePoint now)
         printCertificate(rehearsal.chain.front(), now);
     }
     for (const NameCheck& check : rehearsal.names) {
-        print(QStringLiteral("  %1  %2")
-                  .arg(check.isCovered ? QStringLiteral("covers ") : QStringLiteral("MISSING"),
-                       check.needed.name));
+        printLabelled(check.isCovered ? Text::tr("Covers") : Text::tr("Missing"),
+                      check.needed.name);
     }
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const Forecast& forecast : rehearsal.places) {
         const auto& chain = forecast.now.chain;
         rows.push_back({placeText(forecast.now),
-                        chain.empty() ? Text::tr("no answer") : chain.front().issuerName,
+                        chain.empty() ? Text::tr("No response") : chain.front().issuerName,
                         chain.empty() ? QString() : dayText(forecast.now.endsAt), forecast.text});
     }
-    printTable({QStringLiteral("Endpoint"), Text::tr("Issued now by"), QStringLiteral("Ends"),
-                Text::tr("With this certificate")},
-               std::move(rows));
+    printTable({Text::tr("Endpoint"), Text::tr("Current issuer"), Text::tr("Expires"),
+                Text::tr("With the new certificate")},
+               rows);
     for (const QString& user : preview.pair.usedBy) {
-        print(Text::tr("used by %1").arg(user));
+        print(Text::tr("Used by %1").arg(user));
     }
-    for (const QString& line : preview.differences) {
+    for (const Text& line : preview.differences) {
         print(line);
     }
-    for (const QString& line : rehearsal.warnings) {
-        print(Text::tr("warning  %1").arg(line));
+    for (const Text& line : rehearsal.blocking) {
+        printLabelled(Text::tr("Error"), line);
+    }
+    for (const Text& line : rehearsal.warnings) {
+        printLabelled(Text::tr("Warning"), line);
     }
     for (const certificate::Problem& problem : rehearsal.problems) {
-        if (!(rehearsal.warnings + rehearsal.blocking).contains(problem.text)) {
-            print(Text::tr("note     %1").arg(problem.text));
+        if (!rehearsal.warnings.contains(problem.text)
+            && !rehearsal.blocking.contains(Text::join({problem.text, problem.cure}, ". "))) {
+            printLabelled(Text::tr("Note"), problem.text);
         }
     }
-    for (const QString& line : rehearsal.blocking) {
-        print(Text::tr("error    %1").arg(line));
-    }
-    if (preview.refusal) {
-        print(Text::tr("refused  %1").arg(describe(*preview.refusal)));
-    }
-    printHead(preview.refusal ? Text::tr("It cannot be applied.")
+    printHead(preview.refusal ? Text::sentences(
+                  {Text::tr("This certificate cannot be installed"), describe(*preview.refusal)})
                               : summarize(rehearsal).text);
 }
 
@@ -126,15 +125,16 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
     QJsonArray sites;
     for (const SiteProgress& site : progress.sites) {
         sites.append(
-            QJsonObject{{QStringLiteral("endpoint"), placeText(site.row)},
+            QJsonObject{{QStringLiteral("endpoint"), placeText(site.row).english()},
                         {QStringLiteral("state"), word(site.state)},
                         {QStringLiteral("since"),
                          site.newSince ? QJsonValue(toIso(*site.newSince)) : QJsonValue()}});
         if (!session.arguments().json() && site.state != SiteProgress::State::New) {
-            print(QStringLiteral("  %1 %2").arg(
-                placeText(site.row), site.state == SiteProgress::State::Silent
-                                         ? Text::tr("does not answer")
-                                         : Text::tr("still serves another certificate")));
+            print(Text::layout("  %1: %2")
+                      .arg(placeText(site.row),
+                           site.state == SiteProgress::State::Silent
+                               ? Text::tr("No response")
+                               : Text::tr("Still serves a different certificate")));
         }
     }
     if (session.arguments().json()) {
@@ -142,7 +142,7 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
                    {QStringLiteral("pair"), progress.pair},
                    {QStringLiteral("name"), progress.name},
                    {QStringLiteral("sha256"), QString::fromLatin1(progress.sha256.toHex())},
-                   {QStringLiteral("text"), progress.text()},
+                   {QStringLiteral("text"), progress.text().english()},
                    {QStringLiteral("endpoints"), sites}});
     } else {
         printHead(progress.text());
@@ -152,17 +152,17 @@ void sayProgress(Session& session, const ExchangeProgress& progress)
 
 /// Prints the manual steps. In JSON they get their own line, because the remaining output comes
 /// only after the user has done them.
-void saySteps(const QStringList& steps, bool isJson)
+void saySteps(const TextList& steps, bool isJson)
 {
     if (isJson) {
-        printJson({{QStringLiteral("steps"), QJsonArray::fromStringList(steps)}});
+        printJson({{QStringLiteral("steps"), QJsonArray::fromStringList(english(steps))}});
         return;
     }
-    printHead(Text::tr("This product takes a certificate only by hand"));
-    for (const QString& step : steps) {
-        print(QStringLiteral("  - ") + step);
+    printHead(Text::tr("On this product, the certificate must be installed manually"));
+    for (const Text& step : steps) {
+        print(Text::layout("  - %1").arg(step));
     }
-    print(Text::tr("Watching until every endpoint serves it"));
+    print(Text::tr("Waiting until all endpoints serve the new certificate"));
 }
 
 void follow(Session& session, Async<ExchangeProgress> progress)
@@ -173,9 +173,10 @@ void follow(Session& session, Async<ExchangeProgress> progress)
             if (now.sites.empty() && !now.steps.isEmpty() && !now.isEnded) {
                 saySteps(now.steps, isJson);
             } else if (std::exchange(last, now.done()) != now.done() && !now.isEnded && !isJson) {
-                print(Text::tr("  %1 of %2 endpoints serve it")
-                          .arg(now.done())
-                          .arg(now.sites.size()));
+                print(Text::layout("  %1").arg(Text::tr("Active on %1 of %n endpoints",
+                                                        "Active on %1 of %n endpoint",
+                                                        now.sites.size())
+                                                   .arg(now.done())));
             }
         });
     session.whenReady<ExchangeProgress>(std::move(progress),
@@ -183,22 +184,22 @@ void follow(Session& session, Async<ExchangeProgress> progress)
 }
 
 /// Ends the session if it returns false.
-[[nodiscard]] bool hasConsent(Session& session, const QString& question)
+[[nodiscard]] bool hasConsent(Session& session, const Text& question)
 {
     if (session.arguments().has("--yes")) {
         return true;
     }
     if (!isTerminal()) {
-        session.endWith(
-            usage(Text::tr("Cannot prompt for input here"), Text::tr("Say --yes")));
+        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
+                              Text::tr("Add --yes to confirm")));
         return false;
     }
     QTextStream in(stdin);
-    print(question + Text::tr(" Type yes to continue:"));
+    print(Text::tr("%1 Type yes to continue:").arg(question));
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }
-    print(Text::tr("Nothing was sent."));
+    print(Text::tr("No changes were made."));
     session.end(kRefused);
     return false;
 }
@@ -215,8 +216,9 @@ void apply(Session& session, const ExchangeWish& wish, const ExchangePreview& pr
     if (!arguments.json()) {
         printPreview(preview, session.now());
     }
-    const QString question =
-        Text::tr("Apply it to %1 endpoints?").arg(preview.rehearsal.places.size());
+    const Text question =
+        Text::tr("Install the certificate on %n endpoints?",
+                 "Install the certificate on %n endpoint?", preview.pair.sites.size());
     if (preview.isByHand || hasConsent(session, question)) {
         follow(session, session.services().exchanges().apply(wish));
     }
@@ -248,7 +250,7 @@ void checkCertificate(Session& session)
         session.arguments().json() ? printJson(previewJson(preview, session.now()))
                                    : printPreview(preview, session.now());
         if (!session.arguments().json()) {
-            print(Text::tr("Nothing was changed."));
+            print(Text::tr("No changes were made."));
         }
         session.end(!preview.rehearsal.isGood() || preview.refusal ? kRefused
                     : summarize(preview.rehearsal).isComplete()    ? kDone
@@ -273,12 +275,12 @@ void restoreCertificate(Session& session)
             session.services().exchanges().previewRestore(id, pair, folder),
             [&session, id, pair, folder](const service::RestorePreview& target) {
                 if (!session.arguments().json()) {
-                    print(Text::tr("The rollback installs %1.").arg(target.identity));
-                    for (const QString& line : target.warnings) {
-                        print(Text::tr("warning  %1").arg(line));
+                    print(Text::tr("The rollback will install %1.").arg(target.identity));
+                    for (const Text& line : target.warnings) {
+                        printLabelled(Text::tr("Warning"), line);
                     }
                 }
-                if (hasConsent(session, Text::tr("Restore %1?").arg(target.identity))) {
+                if (hasConsent(session, Text::tr("Restore this certificate?"))) {
                     follow(session,
                            session.services().exchanges().goBack(id, pair, folder, target.sha256));
                 }
@@ -291,21 +293,22 @@ void restoreCertificate(Session& session)
 Commands exchangeCommands()
 {
     const OptionSpec keepPairOption{
-        "--keep-pair", "DIR", Text::tr("keep the current pair there for rollback, not in the keychain")};
+        "--keep-pair", "DIR",
+        Text::tr("back up the current certificate and key to DIR instead of the keychain")};
     return {
         {"cert check",
          "FILE...",
-         Text::tr("Rehearse a certificate for a cluster: names, endpoints, who would stop trusting it"),
+         Text::tr("Dry run a certificate replacement: check names, endpoints and client trust"),
          {kForOption, kPairOption, kKeyPasswordOption},
          inSession(checkCertificate)},
         {"cert apply",
          "FILE...",
-         Text::tr("Give a cluster this certificate, and watch until every endpoint serves it"),
+         Text::tr("Replace a cluster's certificate and wait until all endpoints serve the new one"),
          {kForOption, kPairOption, kKeyPasswordOption, keepPairOption, kYesOption},
          inSession(applyCertificate)},
         {"cert restore",
          "",
-         Text::tr("Go back to the certificate before the last one"),
+         Text::tr("Restore the previous certificate"),
          {kForOption, kPairOption, keepPairOption, kYesOption},
          inSession(restoreCertificate)},
     };

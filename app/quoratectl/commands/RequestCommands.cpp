@@ -35,12 +35,12 @@ void sayRequest(const Arguments& arguments, const service::RequestOrder& order,
     if (isPiped) {
         printData(QString::fromLatin1(record.pem).trimmed());
     } else {
-        print(Text::tr("The request for %1 is in %2: send it to your authority")
+        print(Text::tr("The signing request for %1 was saved to %2. Send it to your CA")
                   .arg(names, order.requestFile));
     }
     say(record.keyFile.isEmpty()
-            ? Text::tr("The keychain keeps the key until the answer comes")
-            : Text::tr("The key is in %1, encrypted").arg(record.keyFile));
+            ? Text::tr("The private key is stored in the keychain")
+            : Text::tr("The encrypted private key was saved to %1").arg(record.keyFile));
 }
 
 void makeRequest(Session& session, const QStringList& names)
@@ -53,8 +53,8 @@ void makeRequest(Session& session, const QStringList& names)
         return;
     }
     if (arguments.value("--key-file") == QLatin1String("-")) {
-        session.endWith(usage(Text::tr("A key is never written to standard output"),
-                              Text::tr("Name a file after --key-file")));
+        session.endWith(usage(Text::tr("A private key cannot be written to standard output"),
+                              Text::tr("Specify a file name for --key-file")));
         return;
     }
     service::RequestOrder order;
@@ -106,9 +106,10 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
                    && QString::fromLatin1(record.keyPrint.toHex()).startsWith(which.toLower()));
     });
     if (found.empty()) {
-        session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("no-request"),
-                                  Text::tr("No pending request for %1").arg(which),
-                                  Text::tr("See: cert requests")));
+        session.endWith(
+            makeError(ErrorKind::NotFound, QStringLiteral("no-request"),
+                      Text::tr("There is no pending signing request for %1").arg(which),
+                      Text::tr("List the pending requests with: quoratectl cert requests")));
         return;
     }
     if (found.size() > 1) {
@@ -118,15 +119,17 @@ void forgetRequest(Session& session, const std::vector<RequestRecord>& waiting,
         }
         session.endWith(
             makeError(ErrorKind::Conflict, QStringLiteral("several-requests"),
-                      Text::tr("%1 requests for %2 pending").arg(found.size()).arg(which),
-                      Text::tr("Say which by its key: --forget %1")
-                          .arg(keys.join(QStringLiteral(" or ")))));
+                      Text::tr("There are %n pending signing requests for %1",
+                               "There is %n pending signing request for %1", found.size())
+                          .arg(which),
+                      Text::tr("Pass one of these key fingerprints to --forget: %1")
+                          .arg(keys.join(QStringLiteral(", ")))));
         return;
     }
     session.whenReady<bool>(session.services().requests().forget(found.front().keyPrint),
                             [&session, record = found.front()](bool) {
                                 if (!session.arguments().json()) {
-                                    print(Text::tr("Removed the request for %1 made on %2")
+                                    print(Text::tr("Deleted the signing request for %1, created %2")
                                               .arg(record.name, timeText(record)));
                                 }
                                 session.end(kDone);
@@ -141,9 +144,9 @@ void requestCertificate(Session& session)
         return;
     }
     if (!arguments.has("--cluster") && arguments.access() == nullptr) {
-        session.endWith(usage(Text::tr("cert request needs names"),
-                              Text::tr("Write them, or the cluster that needs them: "
-                                             "--for CLUSTER")));
+        session.endWith(
+            usage(Text::tr("cert request requires at least one name"),
+                  Text::tr("List the names, or take them from a cluster with --for CLUSTER")));
         return;
     }
     session.withCluster([&session](service::ClusterService& cluster) {
@@ -153,7 +156,7 @@ void requestCertificate(Session& session)
                 const QStringList names = namesOf(pairs, session.arguments().value("--pair"));
                 if (names.isEmpty()) {
                     session.endWith(
-                        usage(Text::tr("The names this certificate needs are unknown"),
+                        usage(Text::tr("The required names for this certificate are unknown"),
                               Text::tr("List them after the command")));
                 } else {
                     makeRequest(session, names);
@@ -170,7 +173,7 @@ void listRequests(Session& session)
         return;
     }
     QJsonArray list;
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const RequestRecord& record : waiting) {
         list.append(QJsonObject{
             {QStringLiteral("name"), record.name},
@@ -178,14 +181,14 @@ void listRequests(Session& session)
             {QStringLiteral("keyFile"), record.keyFile},
             {QStringLiteral("keySha256"), QString::fromLatin1(record.keyPrint.toHex())}});
         rows.push_back({record.name, timeText(record), keyText(record),
-                        record.keyFile.isEmpty() ? QStringLiteral("keychain") : record.keyFile});
+                        record.keyFile.isEmpty() ? Text::tr("Keychain") : record.keyFile});
     }
     if (session.arguments().json()) {
         printJson({{QStringLiteral("requests"), list}});
     } else {
-        printTable({QStringLiteral("For"), QStringLiteral("Made"), QStringLiteral("SHA-256"),
-                    Text::tr("Its key")},
-                   std::move(rows));
+        printTable({Text::tr("Name"), Text::tr("Created"), QStringLiteral("SHA-256"),
+                    Text::tr("Key location")},
+                   rows);
     }
     session.end(kDone);
 }
@@ -197,21 +200,23 @@ Commands requestCommands()
     return {
         {"cert request",
          "[NAME...]",
-         Text::tr("Make a key and a signing request (NAME.csr) for these names, or for those that a cluster "
-         "needs"),
+         Text::tr("Create a private key and a signing request (NAME.csr) for the given names or "
+                  "for a cluster"),
          {kForOption,
           kPairOption,
           {"--key", "KIND", Text::tr("ec (default), ec-p384, rsa, rsa-3072 or rsa-4096")},
-          {"--key-file", "FILE", Text::tr("write the key there, encrypted, not into the keychain")},
+          {"--key-file", "FILE",
+           Text::tr("save the key to FILE, encrypted, instead of the keychain")},
           kKeyPasswordOption,
-          {"--organisation", "NAME", Text::tr("the requester, in the authority's format")},
+          {"--organisation", "NAME", Text::tr("the organisation name (O), as your CA expects it")},
           kOutputOption},
          inSession(requestCertificate)},
         {"cert requests",
          "",
-         Text::tr("List the requests that were made here, or forget one with its key"),
+         Text::tr("List or delete pending signing requests"),
          {{"--forget", "NAME|SHA256",
-           Text::tr("the request with this name or key prefix, and its key in the keychain")}},
+           Text::tr("delete the request with this name or key fingerprint prefix, and its key in "
+                    "the keychain")}},
          inSession(listRequests)},
     };
 }

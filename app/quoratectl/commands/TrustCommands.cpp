@@ -21,13 +21,13 @@ using certificate::TrustMember;
 using service::TrustMembers;
 using State = TrustCell::State;
 
-QString word(const TrustCell& cell)
+Text word(const TrustCell& cell)
 {
     switch (cell.state) {
-    case State::Trusted: return Text::tr("yes, until ") + dayText(*cell.until);
-    case State::Missing: return QStringLiteral("NO");
-    case State::Misnamed: return Text::tr("NO, other name");
-    case State::Unknown: return QStringLiteral("unknown");
+    case State::Trusted: return Text::tr("yes, until %1").arg(dayText(*cell.until));
+    case State::Missing: return Text::tr("NO");
+    case State::Misnamed: return Text::tr("NO, name mismatch");
+    case State::Unknown: return Text::tr("unknown");
     }
     return {};
 }
@@ -44,7 +44,8 @@ QString word(const TrustCell& cell)
         const QString host = service::serverName(text.section(QLatin1Char('='), 0, 0));
         const auto found = std::ranges::find(members, host, &TrustMember::name);
         if (found == members.end() || !text.contains(QLatin1Char('='))) {
-            return fail(usage(Text::tr("--trusted needs HOST=PATH with one of the servers")));
+            return fail(usage(
+                Text::tr("--trusted requires HOST=PATH, where HOST is one of the listed servers")));
         }
         auto list = certificate::readFiles({text.section(QLatin1Char('='), 1)},
                                            *password ? **password : none);
@@ -54,7 +55,7 @@ QString word(const TrustCell& cell)
         for (const certificate::Problem& problem : list->problems) {
             if (problem.isGap) {
                 found->isPartial = true;
-                printError(QStringLiteral("%1: %2. %3").arg(host, problem.text, problem.cure));
+                printError(Text::layout("%1: %2. %3").arg(host, problem.text, problem.cure));
             }
         }
         found->trusted = std::move(list->certificates);
@@ -84,12 +85,12 @@ QJsonArray cellsJson(const std::vector<TrustCell>& cells)
 
 void printMatrix(const TrustMembers& members, const std::vector<TrustCell>& cells)
 {
-    QStringList head{QStringLiteral("trusts")};
-    std::vector<QStringList> rows;
+    TextList head{Text::tr("Trusts")};
+    std::vector<TextList> rows;
     auto cell = cells.begin();
     for (const TrustMember& who : members) {
         head.append(who.name);
-        QStringList row{who.name};
+        TextList row{who.name};
         for (const TrustMember& whom : members) {
             row.append(&who == &whom ? QStringLiteral("-") : word(*cell++));
         }
@@ -99,15 +100,15 @@ void printMatrix(const TrustMembers& members, const std::vector<TrustCell>& cell
     for (const TrustMember& member : members) {
         if (!member.shown.empty()) {
             const certificate::Certificate& own = member.shown.front();
-            print(Text::tr("%1 serves %2, issued by %3, until %4, SHA-256 %5")
+            print(Text::tr("%1 serves %2, issued by %3, expires %4, SHA-256 %5")
                       .arg(member.name, own.name, own.issuerName, dayText(own.notAfter),
                            net::fingerprintText(own.sha256)));
         }
     }
     if (cells.empty()) {
-        print(Text::tr("Nothing was checked, because that takes at least two servers"));
+        print(Text::tr("Nothing was checked. Specify at least two servers"));
     }
-    for (const QString& step : service::trustSteps(cells)) {
+    for (const Text& step : service::trustSteps(cells)) {
         print(step);
     }
 }
@@ -137,7 +138,8 @@ void show(const Arguments& arguments, TrustMembers members, TimePoint now)
         done = service::saveCertificates(arguments.value("--save"), members, arguments.has("--yes"))
                    .map([](const QStringList&) {});
         if (!done && done.error().kind == ErrorKind::Conflict) {
-            done.error().cure = Text::tr("Choose another folder, or use --yes to replace it");
+            done.error().cure =
+                Text::tr("Choose a different folder, or add --yes to overwrite the file");
         }
     }
     if (!done) {
@@ -187,12 +189,12 @@ Commands trustCommands()
     return {
         {"cert trust",
          "HOST...",
-         Text::tr("Show which servers trust each other's certificates, and which pairs are missing"),
+         Text::tr("Check which servers trust each other's certificates"),
          {{"--trusted", "HOST=PATH",
-           Text::tr("file or folder with what that server trusts (may be repeated)")},
+           Text::tr("file or folder with the certificates that HOST trusts (repeatable)")},
           {"--save", "DIR",
-           Text::tr("write each server's certificate there as HOST.crt; other files stay unless you say "
-           "--yes")},
+           Text::tr("save each server's certificate to DIR as HOST.crt; overwriting a different "
+                    "file requires --yes")},
           kDaysOption,
           kYesOption},
          inEventLoop(startTrustCommand),

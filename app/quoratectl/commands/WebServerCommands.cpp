@@ -17,7 +17,7 @@ void showCurrent(Session& session, service::ClusterService& cluster)
             printJson({{QStringLiteral("address"), url}});
         } else {
             print(url.isEmpty() ? Text::tr("Users connect directly to the cluster.")
-                                : Text::tr("Users connect via %1.").arg(url));
+                                : Text::tr("Users connect through %1.").arg(url));
         }
         session.end(kDone);
     });
@@ -27,24 +27,26 @@ void showPlan(const Session& session, const service::WebServerFront& front)
 {
     QJsonArray services;
     for (const auto& service : front.services) {
-        services.append(QJsonObject{{QStringLiteral("service"), service.id.name},
-                                    {QStringLiteral("diff"), product::diffText(service.changes)}});
+        services.append(
+            QJsonObject{{QStringLiteral("service"), service.id.name},
+                        {QStringLiteral("diff"), product::diffText(service.changes).english()}});
     }
     if (session.arguments().json()) {
-        printJson({{QStringLiteral("address"), front.address},
-                   {QStringLiteral("services"), services},
-                   {QStringLiteral("fine"), QJsonArray::fromStringList(front.fine)},
-                   {QStringLiteral("warnings"), QJsonArray::fromStringList(front.warnings)}});
+        printJson(
+            {{QStringLiteral("address"), front.address},
+             {QStringLiteral("services"), services},
+             {QStringLiteral("fine"), QJsonArray::fromStringList(english(front.fine))},
+             {QStringLiteral("warnings"), QJsonArray::fromStringList(english(front.warnings))}});
         return;
     }
     if (front.services.empty()) {
-        print(Text::tr("The services are set like that already."));
+        print(Text::tr("The services already have these settings."));
     }
     for (const auto& service : front.services) {
         printHead(service.id.name, {});
         printLines(product::diffText(service.changes));
     }
-    for (const QString& sentence : front.fine + front.warnings) {
+    for (const Text& sentence : front.fine + front.warnings) {
         print(sentence);
     }
 }
@@ -82,7 +84,7 @@ Commands webServerCommands()
     return {
         {"service front",
          "[URL|none]",
-         Text::tr("Put the cluster behind a web server, or show which one is in use"),
+         Text::tr("Show or set the front-end web server of the cluster"),
          {kDryRunOption, kYesOption},
          inSession(setWebServer)},
     };

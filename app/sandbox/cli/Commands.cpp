@@ -180,13 +180,13 @@ Result<void> create(const Settings& settings)
 {
     if (!QDir(settings.folder).isEmpty()) {
         return fail(ErrorKind::Conflict, QStringLiteral("folder-in-use"),
-                    QStringLiteral("%1 has other files in it").arg(settings.folder),
-                    QStringLiteral("Choose an empty or a new folder"));
+                    QStringLiteral("%1 contains other files").arg(settings.folder),
+                    QStringLiteral("Choose a new or empty folder"));
     }
     const Result<void> made = makeFolder(settings.folder);
-    const Result<void> generated = made ? ClusterCertificate::generate(settings) : made;
-    const Result<void> identities = generated ? writeIdentities(settings) : generated;
-    const Result<void> users = identities ? writeUsers(settings) : identities;
+    const Result<void> identities = made ? writeIdentities(settings) : made;
+    const Result<void> generated = identities ? ClusterCertificate::generate(settings) : identities;
+    const Result<void> users = generated ? writeUsers(settings) : generated;
     const Result<void> secret = users
                                     ? writeDurably(settings.path(QStringLiteral("cluster.secret")),
                                                    randomHex(32).toLatin1(), Access::OwnerOnly)
@@ -220,7 +220,7 @@ Result<void> up(const Options& options)
                         QStringLiteral("port %1, wanted for %2, is used by another program")
                             .arg(node.port)
                             .arg(node.id),
-                        QStringLiteral("Choose others with --port"));
+                        QStringLiteral("Choose other ports with --port"));
         }
         toStart.push_back(node);
     }
@@ -251,11 +251,9 @@ Commands upCommands()
     return {
         {"up",
          "  quorate-sandbox up --dir DIR [--system mss|msr|cm] [--nodes N] [--spare N] [--speed "
-         "60] [--port 19443]\n"
-         "      starts N nodes on 127.0.0.1:PORT and following, or the cluster that DIR has "
-         "already; returns when all\n"
-         "      answer and prints DIR/cluster.json. Spare nodes run too and belong to nobody: for "
-         "joining\n",
+         "60] [--port 19443]\n      starts N nodes on consecutive ports of 127.0.0.1, or the "
+         "existing cluster in DIR; waits until all\n      respond, then prints DIR/cluster.json. "
+         "Spare nodes run outside the cluster and can join it\n",
          {"--dir", "--system", "--nodes", "--spare", "--speed", "--port"},
          {},
          0,

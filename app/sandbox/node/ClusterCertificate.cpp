@@ -52,7 +52,7 @@ QString nodeName(const Settings& settings, const NodeEntry& node)
 tl::unexpected<Error> changed()
 {
     return refuse(409, "certificate-changed",
-                  QStringLiteral("Another certificate is in use than the one to replace"));
+                  QStringLiteral("The certificate in use is not the one to be replaced"));
 }
 
 } // namespace
@@ -70,8 +70,12 @@ Result<void> ClusterCertificate::generate(const Settings& settings)
     }
     const QString folder = settings.path(QStringLiteral("certificates/"));
     const Result<void> made = makeFolder(folder, Access::OwnerOnly);
+    const Result<Identity> authority = made
+                                           ? Identity::load(settings.path(QStringLiteral("ca.pem")),
+                                                            settings.path(QStringLiteral("ca.key")))
+                                           : fail(made.error());
     const Result<Identity> identity =
-        made ? makeGenerated(names.first(), names) : fail(made.error());
+        authority ? makeServer(*authority, names.first(), names) : fail(authority.error());
     return identity ? identity->save(folder + kGenerated + QStringLiteral(".pem"),
                                      folder + kGenerated + QStringLiteral(".key"))
                     : fail(identity.error());
@@ -132,7 +136,7 @@ Result<QJsonObject> ClusterCertificate::check(const QJsonObject& wish) const
     if (X509_check_private_key(chain.front().get(), key.get()) != 1) {
         ERR_clear_error();
         return refuse(400, "key-mismatch",
-                      QStringLiteral("The private key is not that of the first certificate"));
+                      QStringLiteral("The private key does not match the first certificate"));
     }
     QJsonObject now = toJson();
     if (wish.value(QStringLiteral("replaces")) != now.value(QStringLiteral("sha256"))) {
@@ -175,7 +179,7 @@ Result<void> ClusterCertificate::use(const QJsonObject& change)
         const QString wanted = change.value(QStringLiteral("sha256")).toString(before.former);
         if (wanted.isEmpty()) {
             return refuse(409, "no-former-certificate",
-                          QStringLiteral("This cluster has had no other certificate"));
+                          QStringLiteral("This cluster has no previous certificate"));
         }
         QJsonObject after = document;
         after.insert(QStringLiteral("certificate"),

@@ -15,7 +15,7 @@ public:
         : m_node(node)
     {}
 
-    /// Generates the initial certificate of a new cluster.
+    /// Generates the initial certificate of a new cluster, issued by the cluster's CA.
     [[nodiscard]] static Result<void> generate(const Settings& settings);
     [[nodiscard]] static QString dnsName(const Settings& settings);
 

@@ -23,18 +23,18 @@ Sites nodesOf(const ClusterFile& file)
     for (const ClusterFileNode& node : file.nodes) {
         platform::CertificateSite site;
         site.endpoint = {node.address.host(), node.address.port(443), net::Opening::None};
-        site.place.role = QString::fromLatin1(factsOf(file.platform).server);
+        site.place.role = Text::tr(factsOf(file.platform).server);
         sites.push_back(std::move(site));
     }
     return sites;
 }
 
 /// The fallback, and a site that says why it may be incomplete.
-Sites withGap(const ClusterFile& file, const QString& why)
+Sites withGap(const ClusterFile& file, const Text& why)
 {
     Sites sites = nodesOf(file);
     sites.push_back(
-        {.place = {.endpoint = Text::tr("endpoints of %1").arg(file.name), .unlisted = why}});
+        {.place = certificate::describedPlace(Text::tr("endpoints of %1").arg(file.name), why)});
     return sites;
 }
 
@@ -45,7 +45,7 @@ Sites listedOrNodes(const ClusterFile& file, Result<Sites> found)
         return withGap(file, found.error().message);
     }
     Sites sites = found && !found->empty() ? *std::move(found) : nodesOf(file);
-    return sites.empty() ? withGap(file, Text::tr("No TLS endpoint is known")) : sites;
+    return sites.empty() ? withGap(file, Text::tr("No TLS endpoints are known")) : sites;
 }
 
 } // namespace
@@ -71,7 +71,7 @@ std::vector<certificate::Sighting> sightingsOf(const certificate::Place& place, 
             seen.error = visit.served.error();
             if (visit.isSecond) {
                 seen.error->message =
-                    Text::tr("It could not be asked for a second certificate (EC or RSA): %1")
+                    Text::tr("The check for a second certificate (EC or RSA) failed: %1")
                         .arg(seen.error->message);
             }
         }
@@ -151,7 +151,7 @@ void BoardLook::askCluster(const ClusterId& id)
     const Resolver<Sites> sites;
     QTimer::singleShot(kSitesMax, this, [sites, file] {
         sites.resolve(
-            withGap(file, Text::tr("The cluster did not list its endpoints in time")));
+            withGap(file, Text::tr("Timed out while listing the endpoints of the cluster")));
     });
     deliver(service->platform().prepare(m_stop.get_token()), this,
             [this, id, sites, file](const Result<bool>&) {
@@ -228,8 +228,8 @@ void BoardLook::take(const platform::CertificateSite& site, const std::vector<ne
 {
     for (certificate::Sighting& sighting : sightingsOf(site.place, site.endpoint.host, visits)) {
         if (sighting.error && site.mayBeShut) {
-            sighting.error->cure = Text::tr(
-                "This port is often behind a firewall; check from a computer that can reach it");
+            sighting.error->cure = Text::tr("This port is often blocked by a firewall. Run the "
+                                            "check from a computer that can reach it");
         }
         add(sighting);
     }

@@ -33,31 +33,31 @@ constexpr qint64 kFileMax = 1024 * 1024; ///< a chain of four is 8 KB
         || (permissions && !os::makePrivate(path))) { // Windows ignores the permissions
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
                     Text::tr("Cannot write %1: %2").arg(path, file.errorString()),
-                    Text::tr("Choose a folder of your own"));
+                    Text::tr("Choose a folder that you own"));
     }
     return {};
 }
 
 /// Follows the products' own guides.
-QStringList stepsByHand(const ClusterFile& file)
+TextList stepsByHand(const ClusterFile& file)
 {
     const QString host =
         file.nodes.empty() ? QStringLiteral("HOST") : file.nodes.front().address.host();
     if (file.system == SystemKind::Mss) {
-        return {Text::tr("Sign in at https://%1/adminconsole, and choose Cluster "
-                               "Management, then Settings")
-                    .arg(host),
-                Text::tr("Import certificate.pem below Certificate and key.pem below Private "
-                               "Key, and click Apply; it takes some minutes")};
+        return {
+            Text::tr("Sign in at https://%1/adminconsole and open Cluster Management > Settings")
+                .arg(host),
+            Text::tr("Import certificate.pem under Certificate and key.pem under Private Key, then "
+                     "click Apply. This takes a few minutes")};
     }
     if (file.system == SystemKind::Cm) {
-        return {Text::tr("Open Admin Settings, Interfaces, and the interface \"web\""),
-                Text::tr("Upload key-and-certificate.pem as its certificate, in PEM form"),
-                Text::tr("Restart the web service if it asks for that")};
+        return {Text::tr("Open Admin Settings > Interfaces and select the interface \"web\""),
+                Text::tr("Upload key-and-certificate.pem as its certificate, in PEM format"),
+                Text::tr("Restart the web service if prompted")};
     }
-    return {Text::tr("Put certificate.pem and key.pem where the server reads its own from; "
-                           "some want both in one file: key-and-certificate.pem"),
-            Text::tr("Let the server read them again")};
+    return {Text::tr("Copy certificate.pem and key.pem to the server's certificate location. If "
+                     "the server expects a single file, use key-and-certificate.pem"),
+            Text::tr("Reload or restart the server")};
 }
 
 } // namespace
@@ -65,8 +65,8 @@ QStringList stepsByHand(const ClusterFile& file)
 Error noFormer()
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("no-former-pair"),
-                     Text::tr("No former certificate was kept here"),
-                     Text::tr("Apply its files again"));
+                     Text::tr("No previous certificate was found"),
+                     Text::tr("Replace the certificate using the original files"));
 }
 
 platform::CertificatePair pairByHand(const ClusterFile& file,
@@ -92,19 +92,19 @@ platform::CertificatePair pairByHand(const ClusterFile& file,
         }
         // We do not know whether users connect by the nodes' own names.
         pair.names.push_back({.name = host,
-                              .who = Text::tr("users who open %1 directly").arg(host),
+                              .who = Text::tr("users who connect directly to %1").arg(host),
                               .isRequired = false});
     }
     return pair;
 }
 
-Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder,
-                                  const QByteArray& chainPem, const Secret& keyPem,
-                                  const QStringList& ownSteps)
+Result<TextList> prepareByHand(const ClusterFile& file, const QString& folder,
+                               const QByteArray& chainPem, const Secret& keyPem,
+                               const TextList& ownSteps)
 {
     auto written = writePair(folder, chainPem, keyPem);
     if (!written) {
-        return written;
+        return fail(std::move(written).error());
     }
     QByteArray both;
     both.reserve(keyPem.reveal().size() + chainPem.size()); // reallocating would leave a key copy
@@ -115,12 +115,12 @@ Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder
     if (!whole) {
         return fail(whole.error());
     }
-    QStringList steps{
-        Text::tr("Keep a copy of the current certificate and key for rollback"),
-        Text::tr("The new ones are in %1, which only you can open").arg(folder)};
+    TextList steps{
+        Text::tr("Back up the current certificate and key so that you can roll back"),
+        Text::tr("Get the new files from %1. Only you can open this folder").arg(folder)};
     steps += ownSteps.isEmpty() ? stepsByHand(file) : ownSteps;
-    steps.append(Text::tr("When every endpoint serves the new certificate, delete that "
-                                "folder: the key in it is not encrypted"));
+    steps.append(Text::tr("When all endpoints serve the new certificate, delete the folder. The "
+                          "key in it is not encrypted"));
     return steps;
 }
 
@@ -142,8 +142,8 @@ Result<QStringList> writePair(const QString& folder, const QByteArray& chainPem,
     const QString key = dir.filePath(QLatin1String(kKeyFile));
     if (!dir.mkpath(QStringLiteral(".")) || !os::makePrivate(folder)) {
         return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
-                    Text::tr("The folder %1 cannot be made private").arg(folder),
-                    Text::tr("Choose a folder of your own"));
+                    Text::tr("Cannot restrict access to the folder %1").arg(folder),
+                    Text::tr("Choose a folder that you own"));
     }
     return writePrivateFile(certificate, chainPem)
         .and_then([&] { return writePrivateFile(key, keyPem.reveal()); })

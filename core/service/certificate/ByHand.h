@@ -16,9 +16,9 @@ inline constexpr char kByHand[] = "by-hand"; ///< CertificatePair::id
                                                    const std::vector<net::TlsEndpoint>& typed);
 /// Writes the same files as `writePair`, plus one that holds both key and certificate. Returns the
 /// installation steps in order, with `ownSteps` of the product if there are any.
-[[nodiscard]] Result<QStringList> prepareByHand(const ClusterFile& file, const QString& folder,
-                                                const QByteArray& chainPem, const Secret& keyPem,
-                                                const QStringList& ownSteps);
+[[nodiscard]] Result<TextList> prepareByHand(const ClusterFile& file, const QString& folder,
+                                             const QByteArray& chainPem, const Secret& keyPem,
+                                             const TextList& ownSteps);
 
 /// Both fail with Storage "cannot-write". A private file is accessible only to its owner.
 [[nodiscard]] Result<void> writeFile(const QString& path, const QByteArray& bytes);

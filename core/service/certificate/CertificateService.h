@@ -60,7 +60,7 @@ Q_SIGNALS:
     void changed();
     /// A certificate outside any cluster has expired, or expires in 30, 14, 7 or 1 days. Emitted
     /// once per threshold, with one sentence. certificateNeeds covers cluster certificates.
-    void reminded(const QString& text);
+    void reminded(const quorate::Text& text);
 };
 
 } // namespace quorate::service

@@ -19,11 +19,21 @@ constexpr Millis kWatchEvery = std::chrono::minutes(1);
 constexpr Millis kFirstLookAfter = Seconds(5); ///< our own choice: window and nodes come first
 constexpr int kNamedMax = 3;
 
-QString endText(int days)
+/// `days` is the time until the first of them expires.
+Text reminderText(const QStringList& names, int days)
 {
-    return days <= 0   ? Text::tr("has ended")
-           : days == 1 ? Text::tr("expires within a day")
-                       : Text::tr("expires within %1 days").arg(days);
+    if (names.size() == 1) {
+        return (days <= 0 ? Text::tr("The certificate %1 has expired")
+                          : Text::tr("The certificate %1 expires within %n days",
+                                     "The certificate %1 expires within %n day", days))
+            .arg(names.first());
+    }
+    const QString named = names.mid(0, kNamedMax).join(QStringLiteral(", "))
+                          + (names.size() > kNamedMax ? QStringLiteral(", …") : QString());
+    return (days <= 0 ? Text::tr("%1 certificates need renewal, and at least one has expired: %2")
+                      : Text::tr("%1 certificates expire soon, the first within %n days: %2",
+                                 "%1 certificates expire soon, the first within %n day: %2", days))
+        .arg(names.size(), named);
 }
 
 } // namespace
@@ -32,7 +42,7 @@ Result<void> CertificateService::addAuthorities(const std::vector<certificate::C
 {
     if (std::ranges::none_of(found, &certificate::Certificate::isSelfIssued)) {
         return fail(ErrorKind::Validation, QStringLiteral("no-root"),
-                    Text::tr("There is no root certificate in it"),
+                    Text::tr("No root certificate was found"),
                     Text::tr("Add the self-signed certificate at the top of the chain"));
     }
     auto all = authorities();
@@ -209,14 +219,7 @@ void CertificateServiceImpl::remind()
         !saved) {
         return; // better to remind late than repeatedly
     }
-    const QString first = fresh.mid(0, kNamedMax).join(QStringLiteral(", "));
-    Q_EMIT reminded(fresh.size() == 1
-                        ? Text::tr("The certificate of %1 %2").arg(first, endText(most))
-                        : Text::tr("%1 certificates expire soon, the first of them %2: %3")
-                              .arg(fresh.size())
-                              .arg(endText(most), fresh.size() > kNamedMax
-                                                      ? first + QStringLiteral(", …")
-                                                      : first));
+    Q_EMIT reminded(reminderText(fresh, most));
 }
 
 } // namespace quorate::service

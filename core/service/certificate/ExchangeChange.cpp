@@ -5,7 +5,7 @@
 
 namespace quorate::service {
 
-Change exchangeChange(const platform::CertificateExchange& exchange, const QString& title)
+Change exchangeChange(const platform::CertificateExchange& exchange, const Text& title)
 {
     ChangeStep step;
     step.title = title;

@@ -9,6 +9,6 @@ namespace quorate::service {
 /// The change that gives a cluster a new certificate, or its former one. Its step is not an act, so
 /// the private key stays in memory and never reaches the store.
 [[nodiscard]] Change exchangeChange(const platform::CertificateExchange& exchange,
-                                    const QString& title);
+                                    const Text& title);
 
 } // namespace quorate::service

@@ -82,7 +82,8 @@ Result<Restore> restoreOf(Context& context, const ClusterId& cluster,
         .exchange = {.id = pair.id, .version = pair.version},
         .preview = {pair.formerSha256, QStringLiteral("SHA-256 %1")
                                            .arg(certificate::fingerprintOf(pair.formerSha256))},
-        .name = Text::tr("the former certificate")};
+        .name = QStringLiteral("the previous certificate")};
+    out.preview.endpoints = int(pair.sites.size());
     if (saved) {
         out.exchange = exchangeOf(pair, former, former.certificates);
         if (!out.exchange.keyPem) {
@@ -93,20 +94,24 @@ Result<Restore> restoreOf(Context& context, const ClusterId& cluster,
                && (pair.chainPem.isEmpty() || restored == currentSha256(pair))) {
         // Such a cluster swaps its two certificates, so the "previous" one is now the withdrawn
         // one.
-        return fail(ErrorKind::Precondition, QStringLiteral("already-restored"),
-                    Text::tr("The previous certificate has already been restored. Another "
-                                   "rollback would reinstall the withdrawn one, %1")
-                        .arg(out.preview.identity),
-                    Text::tr("Nothing was changed. To use that one again, apply its files"));
+        return fail(
+            ErrorKind::Precondition, QStringLiteral("already-restored"),
+            Text::tr("The previous certificate has already been restored. Another rollback would "
+                     "reinstall the withdrawn certificate (%1)")
+                .arg(out.preview.identity),
+            Text::tr(
+                "No changes were made. To use that certificate again, install it from its files"));
     }
     if (!former.certificates.empty()
         && (saved || former.certificates.front().sha256 == pair.formerSha256)) {
         const certificate::Certificate& leaf = former.certificates.front();
         out.name = leaf.name;
-        out.preview = {leaf.sha256, certificate::identityOf(leaf)};
+        out.preview.sha256 = leaf.sha256;
+        out.preview.identity = certificate::identityOf(leaf);
+        out.preview.certificate = leaf;
         if (leaf.notAfter <= context.clock->now()) {
             out.preview.warnings.append(
-                Text::tr("That certificate has expired, so clients will reject it"));
+                Text::tr("The previous certificate has expired. Clients will reject it"));
         }
     }
     return out;

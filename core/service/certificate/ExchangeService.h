@@ -24,7 +24,7 @@ struct ExchangePreview {
     std::shared_ptr<const certificate::Bundle> candidate{};
     platform::CertificatePair pair{};
     certificate::Rehearsal rehearsal{};
-    QStringList differences{};      ///< as reported by the cluster after a dry run
+    TextList differences{};         ///< as reported by the cluster after a dry run
     std::optional<Error> refusal{}; ///< why nothing can be sent from here
     /// The platform cannot install the certificate: a person does, and Quorate watches.
     bool isByHand = false;
@@ -33,8 +33,10 @@ struct ExchangePreview {
 /// The certificate that a rollback would install.
 struct RestorePreview {
     QByteArray sha256{};
-    QString identity{}; ///< certificate::identityOf, or only the fingerprint if no more is known
-    QStringList warnings{};
+    Text identity{}; ///< certificate::identityOf, or only the fingerprint if no more is known
+    TextList warnings{};
+    std::optional<certificate::Certificate> certificate{}; ///< nullopt: only its SHA-256 is known
+    int endpoints = 0;                                     ///< how many will serve it
 };
 
 /// The state of one endpoint during an exchange.
@@ -50,14 +52,14 @@ struct ExchangeProgress {
     QString name{}; ///< of the new certificate
     TimePoint startedAt{};
     std::vector<SiteProgress> sites{};
-    QStringList steps{};  ///< by hand: the instructions, in order
+    TextList steps{};     ///< by hand: the instructions, in order
     bool isEnded = false; ///< all endpoints serve it, or the wait timed out
     bool isRestore = false;
     QByteArray sha256{}; ///< of the certificate being installed
-    QString identity{};  ///< as in RestorePreview
+    Text identity{};     ///< as in RestorePreview
     [[nodiscard]] int done() const;
     /// How far it has come, for the window, the command line and the activity log.
-    [[nodiscard]] QString text() const;
+    [[nodiscard]] Text text() const;
     [[nodiscard]] bool isComplete() const { return done() == int(sites.size()); }
     bool operator==(const ExchangeProgress&) const = default;
 };

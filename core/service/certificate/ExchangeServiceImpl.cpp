@@ -23,11 +23,11 @@ using platform::Certificates;
 Error unknownCluster()
 {
     return makeError(ErrorKind::NotFound, QStringLiteral("unknown-cluster"),
-                     Text::tr("This cluster is not known here any more"),
-                     Text::tr("Connect it again"));
+                     Text::tr("This cluster has been removed from Quorate"),
+                     Text::tr("Connect to it again"));
 }
 
-ExchangeProgress progressFor(const Certificate& leaf, const QStringList& steps = {})
+ExchangeProgress progressFor(const Certificate& leaf, const TextList& steps = {})
 {
     return {.name = leaf.name,
             .steps = steps,
@@ -103,12 +103,16 @@ Async<CertificatePair> ExchangeServiceImpl::findPair(const ClusterId& cluster, c
             for (const CertificatePair& pair : all) {
                 names.append(pair.id);
             }
-            return fail(ErrorKind::Validation, QStringLiteral("which-pair"),
-                        id.isEmpty() ? Text::tr("This cluster has several certificates")
-                                     : Text::tr("There is no certificate \"%1\"").arg(id),
-                        names.isEmpty()
-                            ? Text::tr("Make one on the cluster first")
-                            : Text::tr("Choose one: ") + names.join(QStringLiteral(", ")));
+            return fail(
+                ErrorKind::Validation, QStringLiteral("which-pair"),
+                id.isEmpty()
+                    ? names.isEmpty()
+                          ? Text::tr("This cluster has no certificate that can be replaced")
+                          : Text::tr("This cluster has several certificates")
+                    : Text::tr("This cluster has no certificate named \"%1\"").arg(id),
+                names.isEmpty()
+                    ? Text::tr("Create a certificate on the cluster first")
+                    : Text::tr("Choose one of these: %1").arg(names.join(QStringLiteral(", "))));
         });
 }
 
@@ -120,13 +124,13 @@ std::optional<Error> ExchangeServiceImpl::refusalOf(const ClusterId& cluster) co
     }
     if (service->status()->readOnly) {
         return makeError(ErrorKind::Precondition, QStringLiteral("read-only"),
-                         Text::tr("This cluster is read-only here"),
-                         Text::tr("Switch read-only mode off first"));
+                         Text::tr("This cluster is in read-only mode"),
+                         Text::tr("Turn off read-only mode first"));
     }
     if (m_context.hasActiveRun && m_context.hasActiveRun(cluster)) {
         return makeError(ErrorKind::Precondition, QStringLiteral("run-active"),
-                         Text::tr("A run of this cluster has not ended"),
-                         Text::tr("Let it end, or cancel it first"));
+                         Text::tr("A run is in progress on this cluster"),
+                         Text::tr("Wait for it to finish, or cancel it"));
     }
     return platform::leaseRefusal(service->platform().capabilities());
 }
@@ -212,18 +216,18 @@ void ExchangeServiceImpl::judge(const ExchangeWish& wish, const CertificatePair&
         return;
     }
     const CertificateExchange exchange = exchangeOf(pair, *wish.candidate, preview.rehearsal.chain);
-    deliver(ask<QStringList>(
-                wish.cluster,
-                [exchange](Certificates& of) { return of.rehearseExchange(exchange, {}); }),
-            this, [out, preview](const Result<QStringList>& differences) {
-                ExchangePreview whole = preview;
-                if (differences) {
-                    whole.differences = *differences;
-                } else {
-                    whole.refusal = differences.error();
-                }
-                out.resolve(std::move(whole));
-            });
+    deliver(
+        ask<TextList>(wish.cluster,
+                      [exchange](Certificates& of) { return of.rehearseExchange(exchange, {}); }),
+        this, [out, preview](const Result<TextList>& differences) {
+            ExchangePreview whole = preview;
+            if (differences) {
+                whole.differences = *differences;
+            } else {
+                whole.refusal = differences.error();
+            }
+            out.resolve(std::move(whole));
+        });
 }
 
 Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
@@ -237,8 +241,7 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
                          ? *preview.refusal
                          : makeError(ErrorKind::Precondition, QStringLiteral("rehearsal-failed"),
                                      preview.rehearsal.blocking.first(),
-                                     Text::tr("Nothing was sent. Use a "
-                                                    "certificate without this"))));
+                                     Text::tr("No changes were made"))));
         }
         const Certificate leaf = preview.rehearsal.chain.front();
         if (preview.isByHand) {
@@ -251,10 +254,11 @@ Async<ExchangeProgress> ExchangeServiceImpl::apply(ExchangeWish wish)
             if (!noted) {
                 return ready<int>(fail(noted.error()));
             }
-            return self->send(wish.cluster,
-                              exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain),
-                              Text::tr("Replace certificate %1 with %2")
-                                  .arg(preview.pair.id, certificate::identityOf(leaf)));
+            return self->send(
+                wish.cluster, exchangeOf(preview.pair, *preview.candidate, preview.rehearsal.chain),
+                (preview.pair.isDefault ? Text::tr("Cluster certificate replacement started: %1")
+                                        : Text::tr("Replacement of the certificate %2 started: %1"))
+                    .arg(certificate::identityOf(leaf), preview.pair.id));
         };
         return andThen(andThen(self->keepFormer(wish, preview.pair.id, leaf), send),
                        [self, wish, preview, leaf](int) {
@@ -318,12 +322,11 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
                 self->m_context.secrets.write(formerKeyOf(cluster, pair), former->clone()),
                 [out](Result<bool> kept) {
                     if (!kept) {
-                        kept.error().message =
-                            Text::tr("The current pair cannot be saved for rollback: %1")
-                                .arg(kept.error().message);
-                        kept.error().cure =
-                            Text::tr("Nothing was sent. Name a folder to keep "
-                                           "it in");
+                        kept.error().message = Text::tr("The current certificate and key cannot be "
+                                                        "backed up for rollback: %1")
+                                                   .arg(kept.error().message);
+                        kept.error().cure = Text::tr("No changes were made. Make the keychain "
+                                                     "available, or specify a backup folder");
                     }
                     out.resolve(std::move(kept));
                 });
@@ -332,7 +335,7 @@ Async<bool> ExchangeServiceImpl::keepFormer(const ExchangeWish& wish, const QStr
 }
 
 Async<int> ExchangeServiceImpl::send(const ClusterId& cluster, const CertificateExchange& exchange,
-                                     const QString& title)
+                                     const Text& title)
 {
     ClusterService* service = m_clusters.service(cluster);
     return service == nullptr ? ready<int>(fail(unknownCluster()))
@@ -394,18 +397,20 @@ Async<ExchangeProgress> ExchangeServiceImpl::goBack(ClusterId cluster, QString p
                                                             confirmed](const Restore& restore) {
         const RestorePreview& target = restore.preview;
         if (!confirmed.isEmpty() && confirmed != target.sha256) {
-            return ready<ExchangeProgress>(
-                fail(ErrorKind::Conflict, QStringLiteral("pair-changed"),
-                     Text::tr("The previous certificate has changed since you confirmed"),
-                     Text::tr("Look at what is there now, and begin again")));
+            return ready<ExchangeProgress>(fail(
+                ErrorKind::Conflict, QStringLiteral("pair-changed"),
+                Text::tr("The previous certificate has changed since you confirmed the rollback"),
+                Text::tr("Review the current state, then start the rollback again")));
         }
         const auto noted = self ? noteRestore(self->m_context, cluster, restore)
                                 : Result<void>(fail(cancelledError()));
         if (!noted) {
             return ready<ExchangeProgress>(fail(noted.error()));
         }
-        const QString title =
-            Text::tr("Roll certificate %1 back to %2").arg(restore.pair.id, target.identity);
+        const Text title =
+            (restore.pair.isDefault ? Text::tr("Cluster certificate rollback started: %1")
+                                    : Text::tr("Rollback of the certificate %2 started: %1"))
+                .arg(target.identity, restore.pair.id);
         return andThen(self->send(cluster, restore.exchange, title), [self, cluster, restore](int) {
             return self ? self->watchFor(cluster, restore.pair,
                                          {.name = restore.name,
@@ -426,7 +431,7 @@ void ExchangeServiceImpl::stopWatching(const ClusterId& cluster)
     }
 }
 
-void ExchangeServiceImpl::note(const ClusterId& cluster, const QString& text)
+void ExchangeServiceImpl::note(const ClusterId& cluster, const Text& text)
 {
     // Only an observation: the replacement itself was recorded before it was sent.
     (void)m_context.store.log().addActivity(m_context.actor(), cluster, QStringLiteral("act"),

@@ -38,8 +38,7 @@ private:
     [[nodiscard]] Async<bool> keepFormer(const ExchangeWish& wish, const QString& pair,
                                          const certificate::Certificate& next);
     [[nodiscard]] Async<int> send(const ClusterId& cluster,
-                                  const platform::CertificateExchange& exchange,
-                                  const QString& title);
+                                  const platform::CertificateExchange& exchange, const Text& title);
     [[nodiscard]] Async<ExchangeProgress> watchFor(const ClusterId& cluster,
                                                    const platform::CertificatePair& pair,
                                                    ExchangeProgress progress);
@@ -51,7 +50,7 @@ private:
     [[nodiscard]] Async<BoardPtr> visitOthers();
     void judge(const ExchangeWish& wish, const platform::CertificatePair& pair,
                const certificate::RehearsalInput& seen, const Resolver<ExchangePreview>& out);
-    void note(const ClusterId& cluster, const QString& text);
+    void note(const ClusterId& cluster, const Text& text);
 
     Context& m_context;
     ClusterRegistry& m_clusters;

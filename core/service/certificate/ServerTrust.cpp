@@ -105,17 +105,20 @@ Result<QStringList> saveCertificates(const QString& folder, const TrustMembers& 
     return paths;
 }
 
-QStringList trustSteps(const std::vector<certificate::TrustCell>& cells)
+TextList trustSteps(const std::vector<certificate::TrustCell>& cells)
 {
     using State = certificate::TrustCell::State;
     std::vector<std::pair<QString, QStringList>> lacking; // a server, and the files it needs
-    QStringList steps;
+    TextList steps;
     for (const certificate::TrustCell& cell : cells) {
         if (cell.state == State::Misnamed) {
-            steps.append(
-                Text::tr("%1 shows a certificate for %2: give it one for %1, or write "
-                               "the name by which the others reach it")
-                    .arg(cell.whom, cell.names.join(QStringLiteral(", "))));
+            const Text step =
+                Text::tr("%1 serves a certificate for %2. Install a certificate that covers %1, or "
+                         "enter the name that the other servers use to reach it")
+                    .arg(cell.whom, cell.names.join(QStringLiteral(", ")));
+            if (!steps.contains(step)) {
+                steps.append(step);
+            }
         }
         if (cell.state == State::Missing) {
             if (lacking.empty() || lacking.back().first != cell.who) {
@@ -124,13 +127,12 @@ QStringList trustSteps(const std::vector<certificate::TrustCell>& cells)
             lacking.back().second.append(certificateFileOf(cell.whom));
         }
     }
-    steps.removeDuplicates();
     for (const auto& [server, files] : lacking) {
         steps.append(
-            Text::tr("On %1: copy %2 into the folder MSSData/certificates. In Administrative "
-                           "WebStation open Security Setup, Certificates, and the list of "
-                           "certificates that the server trusts; choose Import, write the file's "
-                           "name and a friendly name, and submit")
+            Text::tr(
+                "On %1, copy %2 to the folder MSSData/certificates. In Administrative WebStation, "
+                "open Security Setup > Certificates and the list of trusted certificates. Click "
+                "Import, enter the file name and a friendly name, and submit")
                 .arg(server, files.join(QStringLiteral(", "))));
     }
     return steps;

@@ -22,6 +22,6 @@ using TrustMembers = std::vector<certificate::TrustMember>;
 [[nodiscard]] Result<QStringList> saveCertificates(const QString& folder,
                                                    const TrustMembers& members, bool mayReplace);
 /// Instructions for adding the missing trust: one entry per server that lacks certificates.
-[[nodiscard]] QStringList trustSteps(const std::vector<certificate::TrustCell>& cells);
+[[nodiscard]] TextList trustSteps(const std::vector<certificate::TrustCell>& cells);
 
 } // namespace quorate::service

@@ -34,8 +34,8 @@ QString requestKeyOf(const QByteArray& keyPrint)
 Error keyFileTaken(const QString& path)
 {
     return makeError(ErrorKind::Conflict, QStringLiteral("key-file-taken"),
-                     Text::tr("%1 is taken: the key would replace what is in it").arg(path),
-                     Text::tr("Choose a name that is not used yet"));
+                     Text::tr("%1 already exists and would be overwritten by the key").arg(path),
+                     Text::tr("Choose a different file name"));
 }
 
 /// A request may overwrite only an older request, and only if the user named the file. Any other
@@ -47,10 +47,10 @@ Result<void> mayHoldRequest(const QString& path, bool isNamed)
         return {};
     }
     if (!isNamed) {
-        return fail(ErrorKind::Conflict, QStringLiteral("request-file-taken"),
-                    Text::tr("%1 is there already").arg(path),
-                    Text::tr("Name the file for the request (-o); an older request in it is "
-                                   "replaced then"));
+        return fail(
+            ErrorKind::Conflict, QStringLiteral("request-file-taken"),
+            Text::tr("%1 already exists").arg(path),
+            Text::tr("Specify the output file explicitly to overwrite an older signing request"));
     }
     return mayWrite(path)
         .and_then([&] { return readPlainFile(path, kRequestMax); })
@@ -59,8 +59,8 @@ Result<void> mayHoldRequest(const QString& path, bool isNamed)
                 return {};
             }
             return fail(ErrorKind::Conflict, QStringLiteral("request-file-taken"),
-                        Text::tr("%1 holds something other than a signing request").arg(path),
-                        Text::tr("Choose another name for the request"));
+                        Text::tr("%1 already exists and is not a signing request").arg(path),
+                        Text::tr("Choose a different file name"));
         });
 }
 
@@ -77,8 +77,8 @@ Async<RequestRecord> SigningRequests::make(RequestOrder order)
     if (!order.keyFile.isEmpty() && (!order.passphrase || order.passphrase->isEmpty())) {
         return ready<RequestRecord>(
             fail(ErrorKind::Validation, QStringLiteral("no-passphrase"),
-                 Text::tr("A key is written to a file only when it is encrypted"),
-                 Text::tr("Give a passphrase, or let the keychain keep the key")));
+                 Text::tr("A key file must be encrypted"),
+                 Text::tr("Enter a passphrase, or store the key in the keychain")));
     }
     if (!order.keyFile.isEmpty()) {
         order.keyFile = realPath(order.keyFile); // valid from any working directory
@@ -88,8 +88,8 @@ Async<RequestRecord> SigningRequests::make(RequestOrder order)
         if (order.keyFile == realPath(order.requestFile)) {
             return ready<RequestRecord>(
                 fail(ErrorKind::Validation, QStringLiteral("one-file"),
-                     Text::tr("The request and its key cannot be in one file"),
-                     Text::tr("Choose another name for one of them")));
+                     Text::tr("The signing request and its key cannot be saved to the same file"),
+                     Text::tr("Choose a different file name")));
         }
     }
     if (auto allowed = mayHoldRequest(order.requestFile, order.isFileNamed);
@@ -205,9 +205,9 @@ Async<std::shared_ptr<const Bundle>> SigningRequests::complete(std::shared_ptr<c
     if (!found->keyFile.isEmpty()) {
         whole->problems.push_back(
             {QStringLiteral("key-in-file"),
-             Text::tr("Its request was made here on %1, and its key is in %2")
+             Text::tr("The signing request was created on this computer on %1. Its key is in %2")
                  .arg(toIso(found->madeAt).left(10), found->keyFile),
-             Text::tr("Add that file, with its passphrase"), false});
+             Text::tr("Add that file and enter its passphrase"), false});
         return ready<Shared>(Shared(whole));
     }
     return andThen(m_context.secrets.read(requestKeyOf(found->keyPrint)),

@@ -21,31 +21,28 @@ int ExchangeProgress::done() const
     return int(std::ranges::count(sites, SiteProgress::State::New, &SiteProgress::state));
 }
 
-QString ExchangeProgress::text() const
+Text ExchangeProgress::text() const
 {
     if (sites.empty()) {
-        return isEnded
-                   ? Text::tr("The cluster has accepted %1. No endpoint is known, so none "
-                                    "was checked.")
-                         .arg(identity)
-                   : Text::tr("No endpoint has answered yet.");
+        return isEnded ? Text::tr("The cluster has accepted the certificate %1. No endpoints are "
+                                  "known, so none were checked.")
+                             .arg(identity)
+                       : Text::tr("No endpoint has responded yet.");
     }
-    const QString count = QString::number(done());
-    const QString all = QString::number(sites.size());
-    QStringList sentences{
-        isRestore ? Text::tr("%1 of %2 endpoints serve the previous certificate, %3.")
-                        .arg(count, all, identity)
-                  : Text::tr("%1 of %2 endpoints serve %3.").arg(count, all, identity)};
-    if (isRestore && isComplete()) {
-        sentences.prepend(Text::tr("Rolled back."));
-    }
+    TextList sentences{
+        (isRestore
+             ? Text::tr("Previous certificate restored on %1 of %n endpoints: %2",
+                        "Previous certificate restored on %1 of %n endpoint: %2", sites.size())
+             : Text::tr("New certificate active on %1 of %n endpoints: %2",
+                        "New certificate active on %1 of %n endpoint: %2", sites.size()))
+            .arg(done(), identity)};
     if (std::ranges::any_of(sites, [](const SiteProgress& site) {
             return site.state == SiteProgress::State::New
                    && std::ranges::any_of(site.row.problems, &certificate::Problem::isError);
         })) {
-        sentences.append(Text::tr("This computer does not trust it."));
+        sentences.append(Text::tr("This computer does not trust the certificate"));
     }
-    return sentences.join(QLatin1Char(' '));
+    return Text::sentences(sentences);
 }
 
 SiteWatch::SiteWatch(ClusterRegistry& clusters, const Clock& clock, Target target, QObject* parent)

@@ -72,9 +72,9 @@ Async<std::vector<Front::Service>> readServices(ClusterService& cluster)
                 }
             }
             if (found.empty()) {
-                out.resolve(fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                                 Text::tr("No service of this cluster has settings for a web "
-                                                "server in front")));
+                out.resolve(
+                    fail(ErrorKind::Precondition, QStringLiteral("not-offered"),
+                         Text::tr("No service on this cluster supports a front-end web server")));
             } else {
                 out.resolve(std::move(found));
             }
@@ -90,8 +90,8 @@ Result<QString> originOf(const QString& typed)
                           && (url.path().isEmpty() || url.path() == QLatin1String("/"));
     if (!isOrigin || url.scheme() != QLatin1String("https")) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-address"),
-                    Text::tr("\"%1\" is not the address of a web server").arg(typed),
-                    Text::tr("Write it like https://web.example.com, without a path"));
+                    Text::tr("\"%1\" is not a valid web server address").arg(typed),
+                    Text::tr("Enter an address such as https://web.example.com, without a path"));
     }
     return url.adjusted(QUrl::StripTrailingSlash).toString();
 }
@@ -104,24 +104,23 @@ void judgeCertificates(Front& front, const certificate::TrustMember& server,
     const QString host = QUrl(front.address).host();
     const auto own = certificate::readBundle(pair.chainPem).certificates;
     if (server.error) {
-        front.warnings.append(
-            Text::tr(
-                "%1 is not answering: %2. Set it up first, or users will hit a dead end.")
-                .arg(host, server.error->message));
+        front.warnings.append(Text::tr("%1 is not responding: %2. Set up the web server first, or "
+                                       "users will not be able to connect.")
+                                  .arg(host, server.error->message));
     } else if (!own.empty() && !server.shown.empty()) {
         if (own.front().sha256 == server.shown.front().sha256) {
-            front.fine.append(
-                Text::tr("%1 and the cluster serve the same certificate.").arg(host));
+            front.fine.append(Text::tr("%1 and the cluster serve the same certificate.").arg(host));
         } else {
             front.warnings.append(
-                Text::tr("%1 serves the certificate %2, the cluster %3. Both need the same "
-                               "one: import the web server's on the page Certificates.")
+                Text::tr(
+                    "%1 serves the certificate %2, but the cluster serves %3. Both must serve the "
+                    "same certificate. Replace the cluster's certificate with the web server's.")
                     .arg(host, server.shown.front().name, own.front().name));
         }
     }
     if (!pair.names.empty() && pair.names.front().name != host) {
-        front.warnings.append(Text::tr("The cluster's DNS name is %1. Behind a web server it "
-                                             "has to be %2: change it on the appliance.")
+        front.warnings.append(Text::tr("The DNS name of the cluster is %1, but behind a web server "
+                                       "it must be %2. Change it on the appliance.")
                                   .arg(pair.names.front().name, host));
     }
 }
@@ -196,13 +195,12 @@ Change changeWebServer(const WebServerFront& front, const ClusterStatus& status)
     Change change;
     for (const Front::Service& service : front.services) {
         Change one = changeProperties(service.id, service.set, service.changes, true, status);
-        change.consequence +=
-            (change.consequence.isEmpty() ? QString() : QStringLiteral("\n")) + one.consequence;
+        change.consequence = Text::join({change.consequence, one.consequence}, "\n");
         std::ranges::move(one.steps, std::back_inserter(change.steps));
     }
     change.title = front.address.isEmpty()
-                       ? Text::tr("Let users connect without a web server in front")
-                       : Text::tr("Put the cluster behind %1").arg(front.address);
+                       ? Text::tr("Remove the front-end web server")
+                       : Text::tr("Set the front-end web server to %1").arg(front.address);
     return change;
 }
 

@@ -16,8 +16,8 @@ struct WebServerFront {
         std::vector<product::PropertyChange> changes{};
     };
     std::vector<Service> services{}; ///< those that still need changes
-    QStringList fine{};              ///< passed checks, one sentence each
-    QStringList warnings{};          ///< what a person still has to do
+    TextList fine{};                 ///< passed checks, one sentence each
+    TextList warnings{};             ///< what a person still has to do
 };
 
 /// The web server address currently configured in the services; empty: none.
