@@ -30,7 +30,7 @@ QMap<QByteArray, QByteArray> gpgvStatus(const QByteArray& output)
 /// gpgv exits with 0 for an expired or revoked key, so its status lines decide.
 Result<void> judgeGpgvStatus(const QMap<QByteArray, QByteArray>& status, const QString& path)
 {
-    const QString renew = Text::tr("Get the vendor's current key and signature");
+    const Text renew = Text::tr("Download the vendor's current key and signature");
     if (status.contains("BADSIG")) {
         return fail(ErrorKind::Validation, QStringLiteral("package-signature-broken"),
                     Text::tr("The signature %1 does not match its file").arg(path),
@@ -38,7 +38,7 @@ Result<void> judgeGpgvStatus(const QMap<QByteArray, QByteArray>& status, const Q
     }
     if (status.contains("REVKEYSIG")) {
         return fail(ErrorKind::Validation, QStringLiteral("package-signer-revoked"),
-                    Text::tr("The key that made the signature %1 has been revoked").arg(path),
+                    Text::tr("The key that created the signature %1 has been revoked").arg(path),
                     renew);
     }
     if (status.contains("EXPKEYSIG") || status.contains("EXPSIG")) {
@@ -48,7 +48,7 @@ Result<void> judgeGpgvStatus(const QMap<QByteArray, QByteArray>& status, const Q
     if (status.contains("NO_PUBKEY")) {
         return fail(
             ErrorKind::Validation, QStringLiteral("package-signed-by-stranger"),
-            Text::tr("The signature %1 was made with key %2, which is not in the keyring")
+            Text::tr("The signature %1 was created with key %2, which is not in the keyring")
                 .arg(path, QString::fromLatin1(status["NO_PUBKEY"])),
             renew);
     }
@@ -90,9 +90,8 @@ Result<void> Gpgv::start(const QByteArray& keys, const QString& signaturePath)
 {
     m_signaturePath = signaturePath;
     if (!m_folder.isValid()) {
-        return fail(
-            ErrorKind::Storage, QStringLiteral("cannot-write"),
-            Text::tr("Cannot create a temporary folder: %1").arg(m_folder.errorString()));
+        return fail(ErrorKind::Storage, QStringLiteral("cannot-write"),
+                    Text::tr("Cannot create a temporary folder: %1").arg(m_folder.errorString()));
     }
     auto copied =
         readPlainFile(signaturePath, kSignatureBytesMax, "package-unreadable")
@@ -112,7 +111,7 @@ Result<void> Gpgv::start(const QByteArray& keys, const QString& signaturePath)
         QStringLiteral("--homedir . --status-fd 1 --keyring ./keys.gpg signature -").split(u' '));
     if (!m_process.waitForStarted(kGpgvSilenceMsMax)) {
         return fail(ErrorKind::Precondition, QStringLiteral("gpgv-missing"),
-                    Text::tr("The signature %1 cannot be checked, because gpgv was not found")
+                    Text::tr("The signature %1 cannot be verified because gpgv was not found")
                         .arg(signaturePath),
                     Text::tr("Install GnuPG, or verify the file by its SHA-256 instead"));
     }
@@ -147,10 +146,10 @@ Result<QString> Gpgv::finish()
                               && m_process.exitCode() == 0;
     const QByteArray key = status["VALIDSIG"].split(' ').value(kPrimaryKeyField);
     if (!hasSucceeded || key.isEmpty() || !status.contains("GOODSIG")) {
-        return fail(ErrorKind::Validation, QStringLiteral("package-signature-broken"),
-                    Text::tr("gpgv does not accept %1 as a detached PGP signature")
-                        .arg(m_signaturePath),
-                    Text::tr("Download the file and its signature again"));
+        return fail(
+            ErrorKind::Validation, QStringLiteral("package-signature-broken"),
+            Text::tr("gpgv did not accept %1 as a detached PGP signature").arg(m_signaturePath),
+            Text::tr("Download the file and its signature again"));
     }
     const QString name =
         QString::fromUtf8(status["GOODSIG"]).section(u' ', 1).left(kSignerCharsMax);

@@ -17,8 +17,8 @@ Error manifestError(const Error& cause)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-manifest"),
-        Text::tr("The package's manifest is wrong: %1").arg(cause.message),
-        Text::tr("Fetch the package again; if this persists, ask its publisher"));
+        Text::tr("The package manifest is invalid: %1").arg(cause.message),
+        Text::tr("Download the package again. If the problem persists, contact its publisher"));
 }
 
 struct ReadManifest {
@@ -32,13 +32,13 @@ void readRanges(JsonReader& in, PackageManifest& manifest)
     for (const QString& text : texts) {
         const auto range = VersionRange::parse(text);
         if (!range || !(range->from < range->below)) {
-            in.reject("from", Text::tr("ranges of versions such as \">=14.0.0 <14.2.0\""));
+            in.reject("from", Text::tr("version ranges such as \">=14.0.0 <14.2.0\""));
             return;
         }
         manifest.from.push_back(*range);
     }
     if (texts.isEmpty() || texts.size() > kRangesMax) {
-        in.reject("from", Text::tr("1 to %1 ranges of versions").arg(kRangesMax));
+        in.reject("from", Text::tr("1 to %1 version ranges").arg(kRangesMax));
     }
 }
 
@@ -55,7 +55,7 @@ Result<ReadManifest> readManifest(const QByteArray& json)
     ReadManifest out;
     out.manifest.name = in.string("name");
     if (!nameForm.match(out.manifest.name).hasMatch()) {
-        in.reject("name", Text::tr("small letters, digits and dashes"));
+        in.reject("name", Text::tr("lowercase letters, digits and hyphens"));
     }
     const auto system = systemKindFrom(in.string("system"));
     if (!system) {
@@ -82,15 +82,14 @@ Result<ReadManifest> readManifest(const QByteArray& json)
 Error truncated()
 {
     return makeError(ErrorKind::Validation, QStringLiteral("package-truncated"),
-                     Text::tr("The package file ends inside its manifest"),
-                     Text::tr("The download was cut short; fetch the file again"));
+                     Text::tr("The package file is incomplete: it ends inside its manifest"),
+                     Text::tr("Download the file again"));
 }
 
-Error notAPackage(const QString& message)
+Error notAPackage(const Text& message)
 {
-    return makeError(
-        ErrorKind::Validation, QStringLiteral("package-not-a-package"), message,
-        Text::tr("Choose the package file itself, not its archive or its signature"));
+    return makeError(ErrorKind::Validation, QStringLiteral("package-not-a-package"), message,
+                     Text::tr("Choose the package file itself, not an archive or a signature"));
 }
 
 } // namespace
@@ -104,7 +103,7 @@ Result<Head> parseHead(const QByteArray& bytes)
         if (!bytes.isEmpty() && magic.startsWith(bytes)) {
             return fail(truncated());
         }
-        return fail(notAPackage(Text::tr("The file does not begin like a package")));
+        return fail(notAPackage(Text::tr("The file is not a package")));
     }
     if (bytes.size() < kMagicBytes + kLengthBytes) {
         return fail(truncated());
@@ -112,7 +111,7 @@ Result<Head> parseHead(const QByteArray& bytes)
     const quint32 length = qFromBigEndian<quint32>(bytes.constData() + kMagicBytes);
     if (length == 0 || length > quint32(kManifestBytesMax)) {
         return fail(notAPackage(
-            Text::tr("The package's manifest would be %1 bytes long; at most %2 are allowed")
+            Text::tr("The package manifest has an invalid length of %1 bytes (maximum %2)")
                 .arg(length)
                 .arg(kManifestBytesMax)));
     }

@@ -16,19 +16,17 @@ namespace {
 constexpr qint64 kChunkBytes = 1024 * 1024;
 constexpr char kUnreadable[] = "package-unreadable";
 
-Error unreadable(const QString& path, const QString& reason)
+Error unreadable(const Text& message)
 {
-    return makeError(
-        ErrorKind::Storage, QString::fromLatin1(kUnreadable),
-        Text::tr("%1 cannot be read: %2").arg(path, reason),
-        Text::tr(
-            "Check that the file exists, that you may read it, and that its disk is connected"));
+    return makeError(ErrorKind::Storage, QString::fromLatin1(kUnreadable), message,
+                     Text::tr("Check that the file exists, that you have permission to read it, "
+                              "and that its disk is connected"));
 }
 
 Error stopped()
 {
     return makeError(ErrorKind::Cancelled, QStringLiteral("cancelled"),
-                     Text::tr("Reading the package was stopped"));
+                     Text::tr("Reading the package was cancelled"));
 }
 
 Result<QByteArray> readSignature(const QString& path)
@@ -37,7 +35,7 @@ Result<QByteArray> readSignature(const QString& path)
     if (!QFileInfo::exists(beside)) {
         return fail(ErrorKind::Validation, QStringLiteral("package-unsigned"),
                     Text::tr("The package has no signature: %1 is missing").arg(beside),
-                    Text::tr("Put the publisher's .p7s file beside the package"));
+                    Text::tr("Put the publisher's .p7s file in the same folder as the package"));
     }
     return readPlainFile(beside, detail::kSignatureBytesMax, kUnreadable);
 }
@@ -48,16 +46,20 @@ Result<void> checkLength(const detail::Head& head, qint64 bytes)
         return {};
     }
     if (bytes < *head.fileBytes) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("package-truncated"),
-            Text::tr("The package file has %1 of %2 bytes").arg(bytes).arg(*head.fileBytes),
-            Text::tr("The download was cut short; fetch the file again"));
+        return fail(ErrorKind::Validation, QStringLiteral("package-truncated"),
+                    Text::tr("The package file is incomplete: it has %1 of %2 bytes")
+                        .arg(bytes)
+                        .arg(*head.fileBytes),
+                    Text::tr("Download the file again"));
     }
-    return fail(ErrorKind::Validation, QStringLiteral("package-manifest"),
-                Text::tr(
-                    "The package's manifest is wrong: payloadSizeBytes: the file has %1 bytes more")
-                    .arg(bytes - *head.fileBytes),
-                Text::tr("Fetch the package again; if this persists, ask its publisher"));
+    return fail(
+        ErrorKind::Validation, QStringLiteral("package-manifest"),
+        Text::tr("The package manifest is invalid: the file is %n bytes longer than "
+                 "payloadSizeBytes allows",
+                 "The package manifest is invalid: the file is %n byte longer than "
+                 "payloadSizeBytes allows",
+                 bytes - *head.fileBytes),
+        Text::tr("Download the package again. If the problem persists, contact its publisher"));
 }
 
 } // namespace
@@ -93,7 +95,8 @@ public:
         const QByteArray chunk = m_device.read(kChunkBytes);
         if (chunk.isEmpty()) {
             if (!m_device.atEnd()) {
-                m_error = unreadable(Text::tr("The package"), m_device.errorString());
+                m_error = unreadable(
+                    Text::tr("The package cannot be read: %1").arg(m_device.errorString()));
             }
             return false;
         }
@@ -233,7 +236,7 @@ Result<FileStamp> stampOf(const QString& path)
 {
     const QFileInfo info(path);
     if (!info.isFile()) {
-        return fail(unreadable(path, Text::tr("there is no such file")));
+        return fail(unreadable(Text::tr("The file %1 does not exist").arg(path)));
     }
     return FileStamp{info.size(), TimePoint(Millis(info.lastModified().toMSecsSinceEpoch()))};
 }
@@ -263,18 +266,18 @@ Result<void> confirmUnchanged(const QString& path, const PackageFacts& facts,
                               const std::function<void(qint64, qint64)>& progress,
                               std::stop_token stop)
 {
-    const auto changed = [&](const QString& what) {
-        return fail(ErrorKind::Validation, QStringLiteral("package-changed"),
-                    Text::tr("%1 was changed after it was verified: %2").arg(path, what),
-                    Text::tr(
-                        "Fetch the package again, or make a new plan with the file as it is now"));
+    const auto changed = [&](const Text& what) {
+        return fail(
+            ErrorKind::Validation, QStringLiteral("package-changed"),
+            Text::tr("%1 has changed since it was verified: %2").arg(path, what),
+            Text::tr("Download the package again, or create a new plan with the current file"));
     };
     const auto stamp = stampOf(path);
     if (!stamp) {
         return fail(stamp.error());
     }
     if (stamp->sizeBytes != facts.sizeBytes) {
-        return changed(Text::tr("it has %1 bytes, expected %2")
+        return changed(Text::tr("its size in bytes is %1 instead of %2")
                            .arg(stamp->sizeBytes)
                            .arg(facts.sizeBytes));
     }

@@ -24,11 +24,10 @@ using CertificatesPtr = Owned<STACK_OF(X509), freeCertificates>;
 using StorePtr = Owned<X509_STORE, X509_STORE_free>;
 using StoreContextPtr = Owned<X509_STORE_CTX, X509_STORE_CTX_free>;
 
-Error broken(const QString& message)
+Error broken(const Text& message)
 {
-    return makeError(
-        ErrorKind::Validation, QStringLiteral("package-signature-broken"), message,
-        Text::tr("Fetch the package and its signature again from the publisher"));
+    return makeError(ErrorKind::Validation, QStringLiteral("package-signature-broken"), message,
+                     Text::tr("Download the package and its signature from the publisher again"));
 }
 
 QString subjectOf(const X509* certificate)
@@ -54,7 +53,7 @@ Result<std::vector<CertificatePtr>> readPublishers(const PublisherTrust& trust)
         if (out.size() == before) {
             return fail(ErrorKind::Validation, QStringLiteral("publisher-unreadable"),
                         Text::tr("The certificate of a trusted publisher cannot be read"),
-                        Text::tr("Set the publisher's certificate again, as PEM"));
+                        Text::tr("Add the publisher's certificate again in PEM format"));
         }
     }
     return out;
@@ -100,22 +99,24 @@ Error expired(int code, const QString& signer)
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-signer-expired"),
         isEarly
-            ? Text::tr("The certificate that signed the package is not valid yet: %1")
-                  .arg(signer)
+            ? Text::tr("The certificate that signed the package is not valid yet: %1").arg(signer)
             : Text::tr("The certificate that signed the package has expired: %1").arg(signer),
-        Text::tr(
-            "Check the clock of this workstation; otherwise ask the publisher for a package "
-            "signed with a valid certificate"));
+        Text::tr("Check this computer's clock. If it is correct, ask the publisher for a package "
+                 "signed with a valid certificate"));
 }
 
-Error stranger(const QString& signer, const QString& reason)
+Error stranger(const QString& signer, const Text& reason)
 {
     return makeError(
         ErrorKind::Validation, QStringLiteral("package-signed-by-stranger"),
-        Text::tr("The package is signed by %1, whom this cluster does not trust (%2)")
-            .arg(signer.isEmpty() ? Text::tr("an unnamed signer") : signer, reason),
-        Text::tr("Use a package of the cluster's publisher, or add this publisher if you "
-                       "know that it is right"));
+        signer.isEmpty()
+            ? Text::tr("The package's signer has no name and is not trusted for this cluster (%1)")
+                  .arg(reason)
+            : Text::tr("The package is signed by %1, which is not a trusted publisher for this "
+                       "cluster (%2)")
+                  .arg(signer, reason),
+        Text::tr("Use a package from the cluster's publisher. Trust another publisher only after "
+                 "you have verified its identity"));
 }
 
 } // namespace
@@ -145,8 +146,9 @@ Result<Signature> Signature::parse(const QByteArray& der)
     }
     STACK_OF(CMS_SignerInfo)* signers = CMS_get0_SignerInfos(cms.get());
     if (sk_CMS_SignerInfo_num(signers) != 1) {
-        return fail(broken(Text::tr("The signature file has %1 signatures, expected 1")
-                               .arg(std::max(0, sk_CMS_SignerInfo_num(signers)))));
+        return fail(broken(
+            Text::tr("The signature file must contain exactly one signature, but contains %1")
+                .arg(std::max(0, sk_CMS_SignerInfo_num(signers)))));
     }
     if (CMS_is_detached(cms.get()) != 1) {
         return fail(broken(Text::tr("The signature is not detached from its content")));
@@ -158,7 +160,7 @@ Result<Signature> Signature::parse(const QByteArray& der)
     const auto digest = digestOf(info);
     if (!digest) {
         return fail(broken(
-            Text::tr("The signature uses a digest that is not accepted; expected SHA-256")));
+            Text::tr("The signature uses an unsupported digest algorithm (expected SHA-256)")));
     }
     out.m_state->digest = *digest;
     out.m_state->contentDigest = signedDigest(cms.get(), info);
@@ -175,8 +177,7 @@ Result<Signature> Signature::parse(const QByteArray& der)
     }
     ERR_clear_error();
     if (out.m_state->signer == nullptr) {
-        return fail(
-            broken(Text::tr("The signature does not contain the certificate of its signer")));
+        return fail(broken(Text::tr("The signature does not contain the signer's certificate")));
     }
     out.m_state->cms = std::move(cms);
     return out;
@@ -199,16 +200,16 @@ Result<void> Signature::verifyAttributes() const
     const bool isGood = CMS_SignerInfo_verify(m_state->info) == 1;
     ERR_clear_error();
     return isGood ? Result<void>{}
-                  : fail(broken(Text::tr("The signature was not made with the key of the "
-                                               "certificate in it: the signature was changed")));
+                  : fail(broken(Text::tr("The signature does not match the certificate that it "
+                                         "contains, so it has been modified")));
 }
 
 Result<void> Signature::verifyContent(const QByteArray& digest) const
 {
     return digest == m_state->contentDigest
                ? Result<void>{}
-               : fail(broken(Text::tr("The package is not what was signed: it was changed, "
-                                            "or the signature belongs to another file")));
+               : fail(broken(Text::tr("The package does not match its signature. Either it has "
+                                      "been modified, or the signature belongs to another file")));
 }
 
 Result<void> Signature::verifySigner(const PublisherTrust& trust, TimePoint now) const
@@ -237,7 +238,7 @@ Result<void> Signature::verifySigner(const PublisherTrust& trust, TimePoint now)
         const bool maySign = (X509_get_key_usage(m_state->signer) & KU_DIGITAL_SIGNATURE) != 0;
         return maySign
                    ? Result<void>{}
-                   : fail(stranger(signer(), Text::tr("its certificate is not for signing")));
+                   : fail(stranger(signer(), Text::tr("its certificate is not valid for signing")));
     }
     if (code == X509_V_ERR_CERT_HAS_EXPIRED || code == X509_V_ERR_CERT_NOT_YET_VALID) {
         const X509* which = X509_STORE_CTX_get_current_cert(context.get());

@@ -37,10 +37,10 @@ Result<VendorKeys> readVendorKeys(const VendorTrust& trust)
             VendorKeys keys{detail::pgpKeysIn(bytes), hasCertificates ? bytes : trust.publisher};
             if (keys.pgp.isEmpty() && !hasCertificates) {
                 return fail(ErrorKind::Validation, QStringLiteral("keyring-unreadable"),
-                            Text::tr("%1 holds neither PGP public keys nor PEM certificates")
+                            Text::tr("%1 contains no PGP public keys or PEM certificates")
                                 .arg(trust.keyring),
                             Text::tr("Use the key file that the vendor publishes, or the "
-                                           "output of gpg --export"));
+                                     "output of gpg --export"));
             }
             return keys;
         });
@@ -58,11 +58,10 @@ Result<QByteArrayList> parseSums(const QStringList& typed)
              text.trimmed().split(QRegularExpression(QStringLiteral(R"(\s*\n\s*)")))) {
             const QRegularExpressionMatch match = form.match(line);
             if (!match.hasMatch()) {
-                return fail(ErrorKind::Validation, QStringLiteral("bad-sha256"),
-                            Text::tr("\"%1\" is not a SHA-256 checksum")
-                                .arg(line.left(kQuotedCharsMax)),
-                            Text::tr(
-                                "Copy all 64 hexadecimal digits from the vendor's download page"));
+                return fail(
+                    ErrorKind::Validation, QStringLiteral("bad-sha256"),
+                    Text::tr("\"%1\" is not a SHA-256 checksum").arg(line.left(kQuotedCharsMax)),
+                    Text::tr("Copy all 64 hexadecimal digits from the vendor's download page"));
             }
             sums.append(QByteArray::fromHex(match.captured(1).toLatin1()));
         }
@@ -77,7 +76,7 @@ Result<void> judgeVendorNames(const std::vector<VendorFile>& files)
         QStringLiteral(R"(^[.-]|^$|[\\/\p{Cc}\p{Cf}\p{Zl}\p{Zp}])"));
     const QString code = QStringLiteral("package-file-name");
     if (files.empty()) {
-        return fail(ErrorKind::Validation, code, Text::tr("No package file was given"));
+        return fail(ErrorKind::Validation, code, Text::tr("No package file is selected"));
     }
     for (const VendorFile& file : files) {
         if (!file.name.isValidUtf16() || file.name.contains(unsafe)) {
@@ -85,13 +84,12 @@ Result<void> judgeVendorNames(const std::vector<VendorFile>& files)
                         Text::tr("The file name \"%1\" cannot be used on the nodes")
                             .arg(file.name.simplified()),
                         Text::tr("Rename the file. Its name must not start with a dot or a "
-                                       "dash, or contain a backslash or a control character"));
+                                 "dash, or contain a backslash or a control character"));
         }
         if (std::ranges::count(files, file.name, &VendorFile::name) > 1) {
-            return fail(
-                ErrorKind::Validation, code,
-                Text::tr("The package has more than one file named %1").arg(file.name),
-                Text::tr("List each file once"));
+            return fail(ErrorKind::Validation, code,
+                        Text::tr("The package has more than one file named %1").arg(file.name),
+                        Text::tr("List each file once"));
         }
     }
     return {};
@@ -116,8 +114,8 @@ Result<detail::Signature> openCms(const QString& path, const QByteArray& certifi
 
 Error inSignatureFile(Error error, const QString& path)
 {
-    if (!error.message.contains(path)) {
-        error.message = path + QLatin1String(": ") + error.message;
+    if (!error.message.english().contains(path)) {
+        error.message = Text::layout("%1: %2").arg(path, error.message);
     }
     return error;
 }
@@ -159,8 +157,7 @@ Result<CheckedFile> checkVendorFile(VendorFile file, const VendorKeys& keys, Tim
     }
     if (file.sizeBytes == 0) {
         return fail(ErrorKind::Validation, QStringLiteral("package-empty"),
-                    Text::tr("%1 is empty").arg(file.path),
-                    Text::tr("Download the file again"));
+                    Text::tr("%1 is empty").arg(file.path), Text::tr("Download the file again"));
     }
     file.sha256 = *sha256;
     CheckedFile checked{std::move(file), {}};
@@ -200,8 +197,8 @@ Result<void> applySums(const QByteArrayList& sums, std::vector<CheckedFile>& fil
     const QString sum = QString::fromLatin1(unmatched.first().toHex());
     if (actual.isEmpty()) {
         return fail(ErrorKind::Validation, code,
-                    Text::tr("The SHA-256 %1 belongs to none of the files").arg(sum),
-                    Text::tr("Add the missing file, or leave this checksum out"));
+                    Text::tr("The SHA-256 %1 does not match any of the files").arg(sum),
+                    Text::tr("Add the missing file, or remove this checksum"));
     }
     return fail(
         ErrorKind::Validation, code,

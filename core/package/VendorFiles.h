@@ -16,7 +16,7 @@ struct VendorTrust {
 
 struct CheckedFile {
     VendorFile file{};
-    QString verifiedBy{}; ///< empty if nothing in VendorTrust applies to this file
+    Text verifiedBy{}; ///< empty if nothing in VendorTrust applies to this file
 };
 
 /// Names the files after their paths. Leaves out the signatures of other files in the list.

@@ -2,7 +2,7 @@
 quorate_library(NAME procedure
   SOURCES Checks.cpp ChecksCluster.cpp ChecksNodes.cpp Duration.cpp Loader.cpp LoaderRules.cpp LoaderSteps.cpp ManualText.cpp
     LoaderGuided.cpp Methods.cpp NodeChoices.cpp Parameters.cpp Paths.cpp Values.cpp
-    Plan.cpp PlanCurrent.cpp PlanJson.cpp PlanRead.cpp PlanText.cpp Planner.cpp PlannerJudge.cpp Unroll.cpp Warnings.cpp Words.cpp
+    Plan.cpp PlanCurrent.cpp PlanJson.cpp PlanRead.cpp PlanSources.cpp PlanText.cpp Planner.cpp PlannerJudge.cpp Unroll.cpp Warnings.cpp Words.cpp
     Yaml.cpp YamlMerge.cpp YamlReader.cpp
   LINKS quorate::quorum quorate::domain quorate::base
   PRIVATE_LINKS yaml-cpp)

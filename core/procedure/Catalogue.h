@@ -24,16 +24,16 @@ struct CheckInput {
 struct Finding {
     CheckOutcome outcome = CheckOutcome::Unknown;
     std::optional<NodeId> node;
-    QString text;
+    Text text;
 };
 
 /// Either all failed and unknown findings, or a single passed one.
 using Findings = std::vector<Finding>;
 using CheckFunction = Findings (*)(const CheckInput&);
 
-Finding passed(const QString& text);
-Finding failed(const QString& text, const std::optional<NodeId>& node = std::nullopt);
-Finding unknown(const QString& text, const std::optional<NodeId>& node = std::nullopt);
+Finding passed(const Text& text);
+Finding failed(const Text& text, const std::optional<NodeId>& node = std::nullopt);
+Finding unknown(const Text& text, const std::optional<NodeId>& node = std::nullopt);
 
 // About single nodes (ChecksNodes.cpp).
 Findings checkConditions(const CheckInput& in);

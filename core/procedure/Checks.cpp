@@ -37,12 +37,12 @@ bool CheckInput::isWorker(const NodeRecord& node) const
     return (node.last && node.last->self.worker) || std::ranges::any_of(snapshot.nodes, callsIt);
 }
 
-Finding passed(const QString& text) { return {CheckOutcome::Passed, std::nullopt, text}; }
-Finding failed(const QString& text, const std::optional<NodeId>& node)
+Finding passed(const Text& text) { return {CheckOutcome::Passed, std::nullopt, text}; }
+Finding failed(const Text& text, const std::optional<NodeId>& node)
 {
     return {CheckOutcome::Failed, node, text};
 }
-Finding unknown(const QString& text, const std::optional<NodeId>& node)
+Finding unknown(const Text& text, const std::optional<NodeId>& node)
 {
     return {CheckOutcome::Unknown, node, text};
 }
@@ -90,6 +90,13 @@ CheckResult resultOf(const CheckSpec& spec, const detail::Finding& finding)
 
 } // namespace
 
+Text consentText(const CheckResult& result)
+{
+    return result.id == QLatin1String("snapshot-taken")
+               ? Text::tr("I have taken a snapshot of every node. (Quorate cannot verify this.)")
+               : Text::sentences({result.text});
+}
+
 QStringList checkIds()
 {
     QStringList out;
@@ -123,7 +130,8 @@ std::vector<CheckResult> runChecks(const std::vector<CheckSpec>& specs,
             entry != nullptr
                 ? entry->check(detail::CheckInput{spec, snapshot, context, assessment})
                 : detail::Findings{detail::unknown(
-                    Text::tr("This version of Quorate has no check \"%1\"").arg(spec.id))};
+                    Text::tr("This version of Quorate does not support the check \"%1\"")
+                        .arg(spec.id))};
         for (const detail::Finding& finding : findings) {
             out.push_back(resultOf(spec, finding));
         }

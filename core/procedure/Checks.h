@@ -11,12 +11,12 @@ enum class CheckOutcome { Passed, Failed, Unknown };
 
 struct CheckResult {
     QString id;
-    QString title;
+    Text title;
     Severity severity = Severity::Error;
     CheckOutcome outcome = CheckOutcome::Unknown;
     std::optional<NodeId> node; ///< the failing node, if the result is about one node
-    QString text;               ///< what was found: "node-3 has 11.2 GB free, 12.3 GB needed"
-    QString cure;
+    Text text;                  ///< what was found: "node-3 has 11.2 GB free, 12.3 GB needed"
+    Text cure;
     /// A failed or unknown Error blocks; a failed Warning needs a named override (`id`), which is
     /// logged.
     [[nodiscard]] bool blocks() const
@@ -25,6 +25,9 @@ struct CheckResult {
     }
     bool operator==(const CheckResult&) const = default;
 };
+
+/// The statement that the operator confirms to accept a result that has not passed.
+[[nodiscard]] Text consentText(const CheckResult& result);
 
 /// What checks may look at besides the snapshot.
 struct CheckContext {

@@ -24,17 +24,21 @@ bool isAtWork(NodeState state)
     return false;
 }
 
+Text stateFinding(const QString& name, NodeState state)
+{
+    return Text::tr("%1 reports the state \"%2\"").arg(name, displayName(state));
+}
+
 /// A non-voting member has no verdict, so its own reported state is used.
 Finding judgeBystander(const CheckInput& in, const NodeRecord& node)
 {
     const QString name = in.nameOf(node.id);
     if (!node.isReachable()
         || in.context.now - node.last->observedAt > in.context.policy.freshnessMax) {
-        return unknown(Text::tr("%1 does not answer").arg(name), node.id);
+        return unknown(Text::tr("%1 is not responding").arg(name), node.id);
     }
     if (node.last->self.state != NodeState::Ready) {
-        return failed(Text::tr("%1 is %2").arg(name, toString(node.last->self.state)),
-                      node.id);
+        return failed(stateFinding(name, node.last->self.state), node.id);
     }
     return passed({});
 }
@@ -62,9 +66,9 @@ Findings checkAllReady(const CheckInput& in)
         }
     }
     if (out.empty() && in.snapshot.nodes.empty()) {
-        out.push_back(unknown(Text::tr("No node is known")));
+        out.push_back(unknown(Text::tr("No nodes are known")));
     } else if (out.empty()) {
-        out.push_back(passed(Text::tr("%1 of %1 nodes ready").arg(judged)));
+        out.push_back(passed(Text::tr("%n of %n nodes ready", "%n of %n node ready", judged)));
     }
     return out;
 }
@@ -74,24 +78,25 @@ Findings checkMargin(const CheckInput& in)
     const quorum::Assessment& a = in.assessment;
     const int needed = a.majority + in.context.policy.reserve;
     if (a.voters == 0) {
-        return {unknown(Text::tr("No voter is known"))};
+        return {unknown(Text::tr("No voters are known"))};
     }
     if (a.voters == 1 && a.ready == 1) {
-        return {passed(Text::tr("The cluster has one node; it stops while the node is out"))};
+        return {passed(Text::tr(
+            "The cluster has only one node and is unavailable while that node is offline"))};
     }
     if (!a.rules.empty()) {
         if (a.margin > in.context.policy.reserve) {
-            return {passed(Text::tr("The availability rules hold while a node is out"))};
+            return {passed(Text::tr("The availability rules are still met with one node offline"))};
         }
         const auto tightest = std::ranges::min(a.rules, {}, &quorum::RuleCount::margin);
-        const QString text = Text::tr("No node can be spared for the rule \"%1\"")
-                                 .arg(tightest.rule.toString());
+        const Text text = Text::tr("Taking a node offline would leave too few for the rule \"%1\"")
+                              .arg(tightest.rule.toString());
         return {a.unknown > 0 ? unknown(text) : failed(text)};
     }
-    const QString text =
+    const Text text =
         (a.proofMissing.isEmpty()
-             ? Text::tr("%1 of %2 voters remain while a node is out, %3 needed")
-             : Text::tr("%1 of %2 known voters remain while a node is out, %3 needed"))
+             ? Text::tr("Voters ready with one node offline: %1 of %2 (%3 required)")
+             : Text::tr("Known voters ready with one node offline: %1 of %2 (%3 required)"))
             .arg(std::max(a.ready - 1, 0))
             .arg(a.voters)
             .arg(needed);
@@ -108,10 +113,10 @@ Findings checkDisagreements(const CheckInput& in)
         out.push_back(failed(disagreement.text));
     }
     if (out.empty() && in.assessment.state == quorum::ClusterState::Unknown) {
-        out.push_back(unknown(Text::tr("Too few nodes answer to compare what they say")));
+        out.push_back(unknown(Text::tr("Too few nodes are responding to compare their reports")));
     }
     if (out.empty()) {
-        out.push_back(passed(Text::tr("The nodes agree on members and leader")));
+        out.push_back(passed(Text::tr("All nodes report the same members and leader")));
     }
     return out;
 }
@@ -136,17 +141,14 @@ Findings checkForeignWork(const CheckInput& in)
     Findings out;
     for (const NodeRecord& node : in.snapshot.nodes) {
         if (isCordonedByOthers(in, node)) {
-            out.push_back(
-                failed(Text::tr("%1 is cordoned").arg(in.nameOf(node.id)), node.id));
+            out.push_back(failed(Text::tr("%1 is cordoned").arg(in.nameOf(node.id)), node.id));
         }
         if (node.last && isAtWork(node.last->self.state)) {
-            out.push_back(failed(
-                Text::tr("%1 is %2").arg(in.nameOf(node.id), toString(node.last->self.state)),
-                node.id));
+            out.push_back(failed(stateFinding(in.nameOf(node.id), node.last->self.state), node.id));
         }
     }
     if (out.empty()) {
-        out.push_back(passed(Text::tr("No node is at work on something else")));
+        out.push_back(passed(Text::tr("No node is busy with another operation")));
     }
     return out;
 }
@@ -155,14 +157,15 @@ Findings checkOddVoters(const CheckInput& in)
 {
     const int voters = in.assessment.voters;
     if (voters == 0) {
-        return {unknown(Text::tr("No voter is known"))};
+        return {unknown(Text::tr("No voters are known"))};
     }
     if (voters % 2 == 0) {
-        return {failed(Text::tr("%1 voters survive no more failures than %2")
-                           .arg(voters)
-                           .arg(voters - 1))};
+        return {failed(
+            Text::tr("A cluster of %1 voters tolerates no more failures than a cluster of %2")
+                .arg(voters)
+                .arg(voters - 1))};
     }
-    return {passed(Text::tr("%1 voters").arg(voters))};
+    return {passed(Text::tr("%n voters", "%n voter", voters))};
 }
 
 Findings checkMixedVersions(const CheckInput& in)
@@ -175,35 +178,34 @@ Findings checkMixedVersions(const CheckInput& in)
         }
     }
     if (versions.empty() && in.context.doneNodes.empty()) {
-        return {unknown(Text::tr("No node has said its version"))};
+        return {unknown(Text::tr("No node has reported its version"))};
     }
     if (versions.size() < 2) {
         return {passed(in.context.doneNodes.empty()
                            ? Text::tr("All nodes run the same version")
-                           : Text::tr("The nodes still to do run the same version"))};
+                           : Text::tr("The remaining nodes run the same version"))};
     }
     QStringList names;
     for (const Version& version : versions) {
         names.append(version.toString());
     }
-    return {failed(Text::tr("The nodes run %1").arg(names.join(QStringLiteral(" and "))))};
+    return {failed(Text::tr("The nodes run different versions: %1").arg(Text::list(names)))};
 }
 
 Findings checkBackup(const CheckInput& in)
 {
     if (in.context.haveBackup) {
-        return {passed(Text::tr("Backup and key are downloaded"))};
+        return {passed(Text::tr("The backup and its key have been downloaded"))};
     }
     if (!in.context.nextNode) {
-        return {passed(Text::tr("The run takes and downloads it first"))};
+        return {passed(Text::tr("The run will create and download a backup first"))};
     }
     return {failed(Text::tr("This run has not downloaded a backup and its key yet"))};
 }
 
 Findings checkSnapshotTaken(const CheckInput&)
 {
-    return {unknown(Text::tr(
-        "Quorate cannot see snapshots of the machines; confirm that you have taken them"))};
+    return {unknown(Text::tr("Quorate cannot verify that snapshots exist"))};
 }
 
 } // namespace quorate::procedure::detail

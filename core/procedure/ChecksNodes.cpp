@@ -11,7 +11,7 @@ namespace {
 
 /// Calls `judge` for every node that has ever answered; the rest are unknown. Skips workers.
 template <typename Judge>
-Findings eachNode(const CheckInput& in, const QString& good, Judge judge)
+Findings eachNode(const CheckInput& in, const Text& good, Judge judge)
 {
     Findings out;
     for (const NodeRecord& node : in.snapshot.nodes) {
@@ -19,15 +19,15 @@ Findings eachNode(const CheckInput& in, const QString& good, Judge judge)
             continue;
         }
         if (!node.last) {
-            out.push_back(unknown(Text::tr("%1 has not answered yet").arg(in.nameOf(node.id)),
-                                  node.id));
+            out.push_back(
+                unknown(Text::tr("%1 has not responded yet").arg(in.nameOf(node.id)), node.id));
         } else if (std::optional<Finding> finding = judge(node, node.last->self)) {
             finding->node = node.id;
             out.push_back(std::move(*finding));
         }
     }
     if (in.snapshot.nodes.empty()) {
-        out.push_back(unknown(Text::tr("No node is known")));
+        out.push_back(unknown(Text::tr("No nodes are known")));
     }
     if (out.empty()) {
         out.push_back(passed(good));
@@ -42,19 +42,20 @@ const StagedPackage* stagedOf(const NodeSelf& self, const CheckContext& context)
 }
 
 /// What is wrong with the package on a node; nullopt if nothing.
-std::optional<QString> stagingProblem(const StagedPackage* staged, const CheckContext& context)
+std::optional<Finding> stagingProblem(const QString& name, const StagedPackage* staged,
+                                      const CheckContext& context)
 {
     if (staged == nullptr) {
-        return Text::tr("does not have the package");
+        return failed(Text::tr("The package is not staged on %1").arg(name));
     }
     if (!staged->problem.isEmpty()) {
-        return Text::tr("refuses the package: %1").arg(staged->problem);
+        return failed(Text::tr("%1 rejected the package: %2").arg(name, staged->problem));
     }
     if (!staged->verified) {
-        return Text::tr("has not verified the package");
+        return failed(Text::tr("%1 has not verified the package").arg(name));
     }
     if (context.packageSha256 && staged->sha256 != *context.packageSha256) {
-        return Text::tr("has a package with another SHA-256");
+        return failed(Text::tr("The package on %1 has a different SHA-256").arg(name));
     }
     return std::nullopt;
 }
@@ -95,21 +96,21 @@ Findings checkActivations(const CheckInput& in)
 Findings checkVerification(const CheckInput& in)
 {
     return eachNode(
-        in, Text::tr("Nothing installed waits for, or failed, its verification"),
+        in, Text::tr("No installation has a pending or failed verification"),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             const QString& state = self.verification;
             if (state == QLatin1String("failed")) {
-                return failed(Text::tr("On %1 the verification of what was installed failed")
+                return failed(Text::tr("The last installation on %1 failed verification")
                                   .arg(in.nameOf(node.id)));
             }
             if (state == QLatin1String("running")) {
-                return failed(Text::tr("On %1 the verification is still running")
+                return failed(Text::tr("The last installation on %1 is still being verified")
                                   .arg(in.nameOf(node.id)));
             }
             const bool isGood = state.isEmpty() || state == QLatin1String("passed")
                                 || state == QLatin1String("none");
             if (!isGood) {
-                return unknown(Text::tr("%1 says \"%2\" of its verification")
+                return unknown(Text::tr("%1 reports an unknown verification state: \"%2\"")
                                    .arg(in.nameOf(node.id), state));
             }
             return std::nullopt;
@@ -123,30 +124,31 @@ Findings checkVersions(const CheckInput& in)
                                      : QString());
     const Version target = in.context.targetVersion;
     if (target.isNull()) {
-        return {unknown(Text::tr("The version to go to is not known"))};
+        return {unknown(Text::tr("The target version is unknown"))};
     }
     return eachNode(
-        in, Text::tr("Every node can go to %1").arg(target.toString()),
+        in, Text::tr("Every node has a supported path to %1").arg(target.toString()),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             const QString name = in.nameOf(node.id);
             const QString runs = self.version.toString();
             if (self.version.isNull()) {
-                return unknown(Text::tr("%1 does not say its version").arg(name));
+                return unknown(Text::tr("%1 does not report its version").arg(name));
             }
             if (self.version == target) {
                 return std::nullopt;
             }
             if (in.isDone(node.id)) {
-                return failed(Text::tr("%1 was upgraded, but runs %2 and not %3")
+                return failed(Text::tr("%1 was upgraded, but runs %2 instead of %3")
                                   .arg(name, runs, target.toString()));
             }
             if (self.version > target && in.number("downgrade") == 0) {
-                return failed(
-                    Text::tr("%1 runs %2, newer than %3").arg(name, runs, target.toString()));
+                return failed(Text::tr("%1 runs %2, which is newer than %3")
+                                  .arg(name, runs, target.toString()));
             }
             if (!supportsPath(paths, self.version, target)) {
-                return failed(Text::tr("%1 runs %2; no tested path leads to %3")
-                                  .arg(name, runs, target.toString()));
+                return failed(
+                    Text::tr("%1 runs %2, and there is no tested path from that version to %3")
+                        .arg(name, runs, target.toString()));
             }
             return std::nullopt;
         });
@@ -155,7 +157,7 @@ Findings checkVersions(const CheckInput& in)
 Findings checkStaged(const CheckInput& in)
 {
     if (!in.context.package) {
-        return {unknown(Text::tr("No package is chosen"))};
+        return {unknown(Text::tr("No package is selected"))};
     }
     const auto isNeeded = [&in](const NodeRecord& node) {
         return node.last && !in.isWorker(node) && !in.isDone(node.id)
@@ -164,19 +166,15 @@ Findings checkStaged(const CheckInput& in)
     const bool isAnyNeeded = std::ranges::any_of(in.snapshot.nodes, isNeeded);
     return eachNode(
         in,
-        isAnyNeeded ? Text::tr("Every node holds %1 and has verified it")
+        isAnyNeeded ? Text::tr("%1 is staged and verified on every node that needs it")
                           .arg(in.context.package->value)
-                    : Text::tr("No node needs %1: each runs %2 already")
+                    : Text::tr("No node needs %1: all of them already run %2")
                           .arg(in.context.package->value, in.context.targetVersion.toString()),
         [&](const NodeRecord& node, const NodeSelf& self) -> std::optional<Finding> {
             if (!isNeeded(node)) {
                 return std::nullopt;
             }
-            const auto problem = stagingProblem(stagedOf(self, in.context), in.context);
-            if (problem) {
-                return failed(QStringLiteral("%1 %2").arg(in.nameOf(node.id), *problem));
-            }
-            return std::nullopt;
+            return stagingProblem(in.nameOf(node.id), stagedOf(self, in.context), in.context);
         });
 }
 
@@ -191,14 +189,14 @@ Findings checkDisk(const CheckInput& in)
                 return std::nullopt;
             }
             if (!self.diskFreeBytes) {
-                return unknown(Text::tr("%1 does not say how much space is free")
-                                   .arg(in.nameOf(node.id)));
+                return unknown(
+                    Text::tr("%1 does not report its free disk space").arg(in.nameOf(node.id)));
             }
             // Free space already reflects a staged package; others still need room.
             const bool isStaged = in.context.package && stagedOf(self, in.context) != nullptr;
             const qint64 needed = base + (isStaged ? 0 : in.context.packageBytes);
             if (*self.diskFreeBytes < needed) {
-                return failed(Text::tr("%1 has %2 free, %3 needed")
+                return failed(Text::tr("%1 has %2 free, but needs %3")
                                   .arg(in.nameOf(node.id), toBytesText(*self.diskFreeBytes),
                                        toBytesText(needed)));
             }

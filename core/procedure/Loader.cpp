@@ -33,7 +33,7 @@ std::vector<SupportedPath> readPaths(yaml::Report& report, yaml::MapReader& in)
         if (path.has(word("via"))) {
             out.back().via = path.version(word("via"));
             if (!out.back().to.contains(out.back().via)) {
-                path.reject(word("via"), Text::tr("must be within the range of to"));
+                path.reject(word("via"), Text::tr("must be within the range given in \"to\""));
             }
         }
     }
@@ -50,14 +50,14 @@ std::vector<ObligationSpec> readObligations(yaml::Report& report, yaml::MapReade
     for (const yaml::Node& item : in.sequenceOrEmpty(word("obligations")).items) {
         yaml::MapReader one(report, item, QStringLiteral("obligations[%1]").arg(out.size()),
                             field::obligation());
-        out.push_back(ObligationSpec{one.idText(word("id")), one.text(word("title")),
-                                     detail::optionalText(one, "if-connection-lost")});
+        out.push_back(ObligationSpec{one.idText(word("id")), one.prose(word("title")),
+                                     one.proseOrEmpty(word("if-connection-lost"))});
         if (!seen.insert(out.back().id).second) {
-            one.reject(word("id"), Text::tr("\"%1\" is given twice").arg(out.back().id));
+            one.reject(word("id"), Text::tr("\"%1\" appears more than once").arg(out.back().id));
         }
     }
     if (out.size() > kListMax) {
-        in.reject(word("obligations"), Text::tr("more than %1 entries").arg(kListMax));
+        in.reject(word("obligations"), Text::tr("must have at most %1 entries").arg(kListMax));
     }
     return out;
 }
@@ -69,7 +69,7 @@ QString readDefault(yaml::MapReader& in, ParameterType type)
         return in.flagOr(key, false) ? word("true") : word("false");
     }
     const QString text = in.textOr(key, {});
-    if (const QString problem = parameterProblem(type, text); !problem.isEmpty()) {
+    if (const Text problem = parameterProblem(type, text); !problem.isEmpty()) {
         in.reject(key, problem);
     }
     return text;
@@ -86,15 +86,15 @@ std::vector<ParameterSpec> readParameters(yaml::Report& report, yaml::MapReader&
         spec.id = one.idText(word("id"));
         spec.type = ParameterType(
             parameterTypeWords().indexOf(one.choice(word("type"), parameterTypeWords())));
-        spec.title = one.text(word("title"));
+        spec.title = one.prose(word("title"));
         spec.defaultValue = readDefault(one, spec.type);
         if (!seen.insert(spec.id).second) {
-            one.reject(word("id"), Text::tr("\"%1\" is taken").arg(spec.id));
+            one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(spec.id));
         }
         out.push_back(std::move(spec));
     }
     if (out.size() > kListMax) {
-        in.reject(word("parameters"), Text::tr("more than %1 entries").arg(kListMax));
+        in.reject(word("parameters"), Text::tr("must have at most %1 entries").arg(kListMax));
     }
     return out;
 }
@@ -109,7 +109,7 @@ std::map<QString, QString> readNumbers(yaml::Report& report, yaml::MapReader& ch
         return out;
     }
     if (known.isEmpty()) {
-        check.reject(word("parameters"), Text::tr("the check \"%1\" has none").arg(id));
+        check.reject(word("parameters"), Text::tr("the check \"%1\" has no parameters").arg(id));
         return out;
     }
     yaml::MapReader in(report, node, check.path(word("parameters")), known);
@@ -133,12 +133,12 @@ std::vector<CheckSpec> readChecks(yaml::Report& report, yaml::MapReader& in)
         spec.id = one.choice(word("id"), checkIds());
         spec.severity =
             severityFrom(one.choice(word("severity"), severityWords())).value_or(Severity::Error);
-        spec.title = one.text(word("title"));
-        spec.cure = one.text(word("cure"));
+        spec.title = one.prose(word("title"));
+        spec.cure = one.prose(word("cure"));
         spec.beforeEachNode = one.flagOr(word("before-each-node"), true);
         spec.parameters = readNumbers(report, one, spec.id);
         if (!seen.insert(spec.id).second) {
-            one.reject(word("id"), Text::tr("\"%1\" is given twice").arg(spec.id));
+            one.reject(word("id"), Text::tr("\"%1\" appears more than once").arg(spec.id));
         }
         out.push_back(std::move(spec));
     }
@@ -163,7 +163,7 @@ QStringList readCapabilities(yaml::MapReader& in)
     const QStringList names = in.texts(word("capabilities"));
     for (const QString& name : names) {
         if (!actWords().contains(name)) {
-            in.reject(word("capabilities"), Text::tr("\"%1\" is not known; it may be %2")
+            in.reject(word("capabilities"), Text::tr("unknown value \"%1\"; expected %2")
                                                 .arg(name.left(60), yaml::oneOf(actWords())));
         }
     }
@@ -174,10 +174,11 @@ void readUsers(yaml::Report& report, yaml::MapReader& in, Procedure& procedure)
 {
     yaml::MapReader users(report, in.map(word("users")), word("users"), field::users());
     if (!users.has(word("cut-off"))) {
-        users.reject(word("cut-off"), Text::tr("missing; it must be true or false"));
+        users.reject(word("cut-off"),
+                     Text::tr("missing; expected %1").arg(Text::tr("true or false")));
     }
     procedure.cutsUsersOff = users.flagOr(word("cut-off"), false);
-    procedure.userImpact = users.text(word("impact"));
+    procedure.userImpact = users.prose(word("impact"));
 }
 
 /// Returns the id in a field of the form "$id", or an empty string if it has another form.
@@ -191,7 +192,7 @@ QString readReference(yaml::MapReader& in, const QString& key, ParameterType typ
     const QString id = value->text.mid(1);
     const auto found = std::ranges::find(head.parameters, id, &ParameterSpec::id);
     if (found == head.parameters.end() || found->type != type) {
-        in.reject(key, Text::tr("\"%1\" must be a parameter of the type %2")
+        in.reject(key, Text::tr("\"%1\" must be a parameter of type %2")
                            .arg(id.left(60), parameterTypeWords().at(int(type))));
     }
     return id;
@@ -209,6 +210,7 @@ const SystemActions* readSystem(yaml::MapReader& in, const SystemLookup& systems
     out.system = SystemKind{named->text};
     out.runningVersion = system->runningVersion;
     out.definitionSha256 = system->sha256;
+    out.formerDefinitionSha256 = system->formerSha256;
     return system;
 }
 
@@ -221,7 +223,7 @@ void readRequirements(yaml::Report& report, yaml::MapReader& in, Procedure& out)
                         .role = detail::optionalText(needs, "role"),
                         .fact = detail::optionalText(needs, "fact"),
                         .withoutFact = detail::optionalText(needs, "without-fact"),
-                        .reason = detail::optionalText(needs, "reason")};
+                        .reason = needs.proseOrEmpty(word("reason"))};
     if (needs.has(word("nodes-max"))) {
         out.requirements.nodesMax =
             int(needs.integer(word("nodes-max"), out.requirements.nodesMin, kNodesMax));
@@ -247,10 +249,7 @@ void readMethod(yaml::Report& report, yaml::MapReader& in, Procedure& out)
     if (in.has(word("from")) && out.sourceFrom.isEmpty()) {
         in.reject(word("from"), Text::tr("must name a parameter, such as $running-version"));
     }
-    if (in.has(word("former-sha256"))) {
-        constexpr int kDigestBytes = 32;
-        out.formerSha256 = in.hex(word("former-sha256"), kDigestBytes);
-    }
+    out.formerSha256 = in.digests(word("former-sha256"));
 }
 
 Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const SystemLookup& systems)
@@ -259,7 +258,7 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
     Procedure out;
     in.integer(word("format"), 1, 1);
     out.id = ProcedureId{in.idText(word("id"))};
-    out.title = in.text(word("title"));
+    out.title = in.prose(word("title"));
     const SystemActions* system = readSystem(in, systems, out);
     if (in.has(word("platform"))) {
         out.platform = in.choice(word("platform"), platformNames());
@@ -279,19 +278,19 @@ Procedure readProcedure(yaml::Report& report, const yaml::Node& root, const Syst
         out.stabilisation = in.durationOr(word("stabilisation"), out.stabilisation);
     }
     if (out.stabilisation < kStabilisationMin || out.stabilisation > kStabilisationMax) {
-        in.reject(word("stabilisation"), Text::tr("must be 10 s to 60 min"));
+        in.reject(word("stabilisation"), Text::tr("must be between 10 s and 60 min"));
     }
     out.targetFrom = readReference(in, word("target"), ParameterType::Text, out);
     if (in.has(word("target")) && (out.targetFrom.isEmpty() || out.needsPackage)) {
-        in.reject(word("target"),
-                  Text::tr(
-                      "must name a parameter, such as $version, and needs-package must be false"));
+        in.reject(
+            word("target"),
+            Text::tr("must name a parameter, such as $version, and needs-package must be false"));
     }
     readMethod(report, in, out);
     out.values = detail::readValues(report, in, out, system);
     out.obligations = readObligations(report, in);
     out.checks = readChecks(report, in);
-    out.undo = in.text(word("undo"));
+    out.undo = in.prose(word("undo"));
     const yaml::Node& steps = in.sequence(word("steps"));
     if (!report.error) {
         out.blocks = detail::readBlocks(report, steps, out, system);
@@ -311,10 +310,9 @@ Result<std::vector<Procedure>> loadFolder(const QString& folder, const QString& 
     std::vector<Procedure> out;
     const QStringList names = QDir(folder).entryList({word("*.yaml")}, QDir::Files, QDir::Name);
     if (names.size() > kFilesMax) {
-        return fail(
-            ErrorKind::Validation, word("too-many-procedures"),
-            Text::tr("%1 has more than %2 procedures").arg(shownFolder).arg(kFilesMax),
-            Text::tr("Keep only those in use in this folder"));
+        return fail(ErrorKind::Validation, word("too-many-procedures"),
+                    Text::tr("%1 contains more than %2 procedures").arg(shownFolder).arg(kFilesMax),
+                    Text::tr("Move unused procedures out of this folder"));
     }
     for (const QString& name : names) {
         auto read = readFile(QDir(folder).filePath(name),
@@ -337,8 +335,7 @@ Result<Procedure> parseProcedure(const QByteArray& yamlText, const QString& file
     if (!root) {
         return fail(root.error());
     }
-    yaml::Report report{fileName, code, Text::tr("Correct the file at this place"),
-                        std::nullopt};
+    yaml::Report report{fileName, code, Text::tr("Correct the file and try again"), std::nullopt};
     Procedure procedure = readProcedure(report, *root, systems);
     if (report.error) {
         return fail(*report.error);
@@ -363,8 +360,8 @@ Result<std::vector<Procedure>> loadProcedures(const QString& folder)
         });
         if (isTaken) {
             return fail(ErrorKind::Validation, word("procedure-id-taken"),
-                        Text::tr("Two procedures have the id \"%1\"").arg(procedure.id.value),
-                        Text::tr("Give the copy in %1 an id of its own").arg(folder));
+                        Text::tr("Two procedures have the ID \"%1\"").arg(procedure.id.value),
+                        Text::tr("Give the procedure in %1 a unique ID").arg(folder));
         }
         all->push_back(std::move(procedure));
     }

@@ -11,7 +11,8 @@ struct SystemActions {
     std::map<QString, act::Command> actions{};
     QString runningVersion{}; ///< for runningVersionOf
     QByteArray sha256{};
-    QStringList settingIds{}; ///< texts may refer to them
+    QByteArrayList formerSha256{}; ///< as in Procedure
+    QStringList settingIds{};      ///< texts may refer to them
 };
 /// Returns null if there is no definition with this id.
 using SystemLookup = std::function<const SystemActions*(const QString& id)>;

@@ -28,7 +28,7 @@ QString readExpression(yaml::MapReader& in, const char* key)
     QString text = optionalText(in, key);
     if (const QRegularExpression expression(text); !expression.isValid()) {
         in.reject(word(key),
-                  Text::tr("is not a regular expression: %1").arg(expression.errorString()));
+                  Text::tr("is not a valid regular expression: %1").arg(expression.errorString()));
     }
     return text;
 }
@@ -54,13 +54,14 @@ std::vector<ValueSpec> readValues(yaml::Report& report, yaml::MapReader& in, con
         yaml::MapReader one(report, item, QStringLiteral("values[%1]").arg(out.size()),
                             field::value());
         out.push_back(
-            {one.idText(word("id")), one.text(word("title")), readExpression(one, "format")});
+            {one.idText(word("id")), one.prose(word("title")), readExpression(one, "format")});
         if (!taken.insert(out.back().id).second || isKnownAtPlanning(out.back().id, head, system)) {
-            one.reject(word("id"), Text::tr("\"%1\" is taken").arg(out.back().id));
+            one.reject(word("id"),
+                       Text::tr("\"%1\" is reserved or already in use").arg(out.back().id));
         }
     }
     if (out.size() > kValuesMax) {
-        in.reject(word("values"), Text::tr("more than %1 entries").arg(kValuesMax));
+        in.reject(word("values"), Text::tr("must have at most %1 entries").arg(kValuesMax));
     }
     return out;
 }
@@ -68,7 +69,7 @@ std::vector<ValueSpec> readValues(yaml::Report& report, yaml::MapReader& in, con
 void GuidedReader::checkUse(yaml::MapReader& in, const char* key, const QString& id) const
 {
     if (std::ranges::count(m_head.values, id, &ValueSpec::id) == 0) {
-        in.reject(word(key), Text::tr("\"%1\" is not in values").arg(id.left(60)));
+        in.reject(word(key), Text::tr("\"%1\" is not defined under \"values\"").arg(id.left(60)));
     } else if (!m_captured.contains(id)) {
         in.reject(word(key), Text::tr("uses \"%1\" before a step has captured it").arg(id));
     }
@@ -83,7 +84,8 @@ void GuidedReader::checkTexts(yaml::MapReader& in) const
                 continue;
             }
             if (std::ranges::count(m_head.values, name, &ValueSpec::id) == 0) {
-                in.reject(word(key), Text::tr("\"{%1}\" is not in parameters").arg(name));
+                in.reject(word(key),
+                          Text::tr("\"{%1}\" is not defined under \"parameters\"").arg(name));
             } else if (word(key) == word("title") || word(key) == word("link")) {
                 in.reject(word(key), Text::tr("must not contain a captured value"));
             }
@@ -107,19 +109,18 @@ void GuidedReader::readProof(yaml::MapReader& in, StepTemplate& step) const
 void GuidedReader::readGuide(yaml::MapReader& in, StepTemplate& step) const
 {
     Guide& guide = step.guide;
-    guide = {optionalText(in, "link"), optionalText(in, "look-for"), optionalFlag(in, "installs"),
-             in.flagOr(word("restarts"), false)};
+    guide = {optionalText(in, "link"), in.proseOrEmpty(word("look-for")),
+             optionalFlag(in, "installs"), in.flagOr(word("restarts"), false)};
     if (!guide.link.isEmpty() && !guide.link.startsWith(word("https://"))
         && !guide.link.startsWith(word("http://"))) {
         in.reject(word("link"), Text::tr("must start with https:// or http://"));
     }
     if (guide.installs.value_or(false) && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {
-        in.reject(
-            word("installs"),
-            Text::tr("installs a version, so the procedure needs a package or a target"));
+        in.reject(word("installs"),
+                  Text::tr("installs a version, so the procedure needs a package or a target"));
     }
     if (guide.restarts && !step.takesNodeAway) {
-        in.reject(word("restarts"), Text::tr("needs takes-node-away: true"));
+        in.reject(word("restarts"), Text::tr("requires takes-node-away: true"));
     }
     if (m_system != nullptr && !guide.installs && step.when == When::NotOnTarget) {
         guide.installs = step.takesNodeAway && !guide.restarts;
@@ -135,13 +136,15 @@ void GuidedReader::readCapture(yaml::MapReader& in, StepTemplate& step)
     if (!step.data.pattern.isEmpty()
         && (command == nullptr || step.data.capture.isEmpty()
             || QRegularExpression(step.data.pattern).captureCount() < 1)) {
-        in.reject(word("pattern"), Text::tr("needs a group, and a run step with capture"));
+        in.reject(word("pattern"),
+                  Text::tr("requires a group in parentheses, and a run step with \"capture\""));
     }
     if (step.data.capture.isEmpty()) {
         return;
     }
     if (command == nullptr && step.kind != StepKind::Manual) {
-        in.reject(word("capture"), Text::tr("only for run and manual"));
+        in.reject(word("capture"), Text::tr("allowed only in steps of type %1")
+                                       .arg(yaml::oneOf({word("run"), word("manual")})));
     }
     m_captured.insert(step.data.capture);
     checkUse(in, "capture", step.data.capture);

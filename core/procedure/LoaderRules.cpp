@@ -74,7 +74,7 @@ void LoaderRules::leave(BlockKind kind, yaml::Report& report, const yaml::Node& 
     } else if (kind == m_span) {
         if (!m_spanEnded) {
             report.reject(at.line, at.column, path,
-                          Text::tr("must end with a wait-all-ready that is always done"));
+                          Text::tr("must end with an unconditional wait-all-ready"));
         }
         m_span.reset();
     }
@@ -82,7 +82,7 @@ void LoaderRules::leave(BlockKind kind, yaml::Report& report, const yaml::Node& 
 
 void LoaderRules::followOutage(yaml::MapReader& in, const StepTemplate& step)
 {
-    const auto refuse = [&in](const QString& why) { in.reject(word("do"), why); };
+    const auto refuse = [&in](const Text& why) { in.reject(word("do"), why); };
     if (step.closesObligation && m_stops.erase(*step.closesObligation) > 0) {
         m_starts = true;
     }
@@ -90,18 +90,18 @@ void LoaderRules::followOutage(yaml::MapReader& in, const StepTemplate& step)
         m_stops.insert(*step.opensObligation);
     } else if (takesNodeAway(step) && !step.closesObligation && !installsVersion(step)
                && !restartsNode(step)) {
-        refuse(Text::tr("stops something during an outage, so it must open an obligation"));
+        refuse(Text::tr(
+            "stops something during an outage, so it must open a cleanup task with \"opens\""));
     }
     if (step.kind == StepKind::Gate || step.kind == StepKind::Checks) {
-        refuse(Text::tr("cannot pass during an outage; put it before the block"));
+        refuse(Text::tr("cannot pass during an outage; move it before the block"));
     } else if (step.kind == StepKind::WaitBack && m_starts) {
-        refuse(Text::tr(
-            "waits for one node before the others are started; put it in a later block"));
+        refuse(
+            Text::tr("waits for one node before the others are started; move it to a later block"));
     } else if (step.kind == StepKind::WaitAllReady && m_each != 0) {
-        refuse(Text::tr("must be the last step of the outage, outside of on-nodes"));
+        refuse(Text::tr("must be the last step of the outage, outside on-nodes"));
     } else if (step.kind == StepKind::WaitAllReady && !m_stops.empty()) {
-        refuse(Text::tr("waits while the obligation \"%1\" is still open")
-                   .arg(*m_stops.begin()));
+        refuse(Text::tr("waits while the cleanup task \"%1\" is still open").arg(*m_stops.begin()));
     }
 }
 
@@ -111,13 +111,15 @@ void LoaderRules::followSpread(yaml::MapReader& in, const StepTemplate& step)
         && (step.kind == StepKind::Gate || step.kind == StepKind::Checks
             || step.kind == StepKind::WaitBack || takesNodeAway(step))) {
         in.reject(word("do"),
-                  Text::tr("cannot be done while the product upgrades the other nodes"));
+                  Text::tr("cannot run while the product is upgrading the other nodes"));
     } else if (takesNodeAway(step) && !installsVersion(step)) {
-        in.reject(word("do"),
-                  Text::tr("must install, because it takes the node away in a spread"));
+        in.reject(
+            word("do"),
+            Text::tr("takes the node offline in a spread block, so it must install a version"));
     } else if (step.kind == StepKind::WaitAllReady && !m_out) {
-        in.reject(word("do"),
-                  Text::tr("must follow a step that installs and takes the node away"));
+        in.reject(
+            word("do"),
+            Text::tr("must follow a step that takes the node offline and installs a version"));
     }
     followNode(in, step);
 }
@@ -125,25 +127,22 @@ void LoaderRules::followSpread(yaml::MapReader& in, const StepTemplate& step)
 void LoaderRules::leaveEach(yaml::Report& report, const yaml::Node& at, const QString& path)
 {
     if (m_out) {
-        report.reject(
-            at.line, at.column, path,
-            Text::tr("takes a node away and does not wait for it: the last such step "
-                           "needs a wait-back after it that is always done"));
+        report.reject(at.line, at.column, path,
+                      Text::tr("takes a node offline without waiting for it; add an unconditional "
+                               "wait-back after the last such step"));
     }
     for (const auto& [id, opener] : m_opened) {
         if (opener == m_each && m_closed.count(id) == 0) {
             report.reject(
                 at.line, at.column, path,
-                Text::tr(
-                    "opens the obligation \"%1\" for each node, so it has to close it too")
+                Text::tr("opens the cleanup task \"%1\" for each node, so it must also close it")
                     .arg(id));
         }
     }
     if (!m_owed.isEmpty()) {
         report.reject(
             at.line, at.column, path,
-            Text::tr("switches something off on each node: \"%1\" has to follow it, "
-                           "and always be done")
+            Text::tr("disables something on each node; add an unconditional \"%1\" step after it")
                 .arg(m_owed.first()));
     }
     m_each = 0;
@@ -158,21 +157,19 @@ void LoaderRules::readObligation(yaml::MapReader& in, const QString& key, StepTe
     const QString id = in.idText(key);
     const auto opened = m_opened.find(id);
     if (!knowsObligation(id)) {
-        in.reject(key, Text::tr("\"%1\" is not in obligations").arg(id.left(60)));
+        in.reject(key, Text::tr("\"%1\" is not defined under \"obligations\"").arg(id.left(60)));
     } else if (!opens && opened == m_opened.end()) {
         in.reject(key, Text::tr("\"%1\" is closed before it is opened").arg(id));
     } else if (opened != m_opened.end() && (opened->second == kOnNodes) != (m_each == kOnNodes)) {
-        in.reject(
-            key,
-            Text::tr("\"%1\" must be both opened and closed in on-nodes blocks").arg(id));
+        in.reject(key,
+                  Text::tr("\"%1\" must be both opened and closed in on-nodes blocks").arg(id));
     } else if (!opens && !step.data.onlyIf.isEmpty()) {
         in.reject(key, Text::tr("must not depend on a captured value"));
     } else if (opened != m_opened.end() && opened->second != m_each
                && (opened->second != 0 || m_each != 0)) {
-        in.reject(key,
-                  Text::tr("\"%1\" has to be opened and closed in the same each, or both "
-                                 "outside of any")
-                      .arg(id));
+        in.reject(key, Text::tr("\"%1\" must be opened and closed in the same \"each\" block, or "
+                                "outside any \"each\" block")
+                           .arg(id));
     }
     if (opens) {
         m_opened.try_emplace(id, m_each);
@@ -191,8 +188,10 @@ void LoaderRules::followNode(yaml::MapReader& in, const StepTemplate& step)
         m_out = false;
     } else if (takesNodeAway(step)) {
         if (!m_asked) {
-            in.reject(word("do"),
-                      Text::tr("takes the node away, and no gate stands before it"));
+            in.reject(
+                word("do"),
+                Text::tr(
+                    "takes the node offline, so it needs a quorum check (do: gate) before it"));
         }
         m_out = true;
     }
@@ -206,7 +205,7 @@ void LoaderRules::followSwitches(yaml::MapReader& in, const StepTemplate& step)
     if (stop != nullptr && servesUsers(stop->service)) {
         if (!m_head.cutsUsersOff) {
             in.reject(word("do"),
-                      Text::tr("cuts the users of %1 off, and users: cut-off is not true")
+                      Text::tr("disconnects the users of %1, so users.cut-off must be true")
                           .arg(stop->service));
         }
         m_owed.append(word("start-service ") + stop->service);
@@ -223,8 +222,7 @@ void LoaderRules::add(yaml::MapReader& in, StepTemplate& step)
     readObligation(in, word("opens"), step);
     readObligation(in, word("closes"), step);
     if (m_span && m_spanEnded) {
-        in.reject(word("do"),
-                  Text::tr("follows the wait-all-ready that must end this block"));
+        in.reject(word("do"), Text::tr("cannot follow the wait-all-ready that ends this block"));
     }
     if (m_span == BlockKind::Outage) {
         followOutage(in, step);
@@ -236,12 +234,12 @@ void LoaderRules::add(yaml::MapReader& in, StepTemplate& step)
     } else if (m_each == 0 && step.guide.installs.value_or(false)
                && step.when != When::NotOnTarget) {
         in.reject(word("installs"),
-                  Text::tr("needs an each, on-nodes, outage or spread block"));
+                  Text::tr("allowed only in an each, on-nodes, outage or spread block"));
     }
     if (m_span && step.kind == StepKind::WaitAllReady) {
         m_spanEnded = true;
         if (!isAlwaysDone(step)) {
-            in.reject(word("do"), Text::tr("ends this block, so it must always be done"));
+            in.reject(word("do"), Text::tr("ends this block, so it must be unconditional"));
         }
     }
 }
@@ -251,10 +249,10 @@ void LoaderRules::finish(yaml::Report& report, const yaml::Node& list) const
     for (const ObligationSpec& known : m_head.obligations) {
         if (m_opened.count(known.id) == 0) {
             report.reject(list.line, list.column, word("steps"),
-                          Text::tr("no step opens the obligation \"%1\"").arg(known.id));
+                          Text::tr("no step opens the cleanup task \"%1\"").arg(known.id));
         } else if (m_closed.count(known.id) == 0) {
             report.reject(list.line, list.column, word("steps"),
-                          Text::tr("no step closes the obligation \"%1\"").arg(known.id));
+                          Text::tr("no step closes the cleanup task \"%1\"").arg(known.id));
         }
     }
 }

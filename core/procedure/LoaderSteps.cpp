@@ -97,9 +97,9 @@ bool StepReader::isParameter(yaml::MapReader& in, const QString& key, ParameterT
     const QString id = value->text.mid(1);
     const ParameterSpec* known = parameter(id);
     if (known == nullptr) {
-        in.reject(key, Text::tr("\"%1\" is not in parameters").arg(id.left(60)));
+        in.reject(key, Text::tr("\"%1\" is not defined under \"parameters\"").arg(id.left(60)));
     } else if (known->type != type) {
-        in.reject(key, Text::tr("the parameter \"%1\" is of another type").arg(id));
+        in.reject(key, Text::tr("the parameter \"%1\" has the wrong type for this field").arg(id));
     }
     step.fromParameters[key] = id;
     return true;
@@ -112,7 +112,7 @@ QString StepReader::parameterNamed(yaml::MapReader& in, const QString& key)
     }
     const QString id = in.idText(key);
     if (parameter(id) == nullptr) {
-        in.reject(key, Text::tr("\"%1\" is not in parameters").arg(id.left(60)));
+        in.reject(key, Text::tr("\"%1\" is not defined under \"parameters\"").arg(id.left(60)));
     }
     return id;
 }
@@ -127,7 +127,7 @@ std::optional<Act> StepReader::drain(yaml::MapReader& in, StepTemplate& step)
         if (!in.has(word(key)) || isParameter(in, word(key), ParameterType::Duration, step)) {
             return std::nullopt;
         }
-        const QString problem =
+        const Text problem =
             parameterProblem(ParameterType::Duration, in.node().find(word(key))->text);
         const Millis read = in.durationOr(word(key), Millis(0));
         if (!problem.isEmpty()) {
@@ -147,7 +147,7 @@ std::optional<Act> StepReader::drain(yaml::MapReader& in, StepTemplate& step)
 std::optional<Act> StepReader::command(yaml::MapReader& in)
 {
     if (m_system == nullptr) {
-        in.reject(word("do"), Text::tr("needs a system that has a definition"));
+        in.reject(word("do"), Text::tr("requires a system with a system definition"));
         return std::nullopt;
     }
     QStringList names;
@@ -162,13 +162,12 @@ std::optional<Act> StepReader::command(yaml::MapReader& in)
     const bool usesFile = mentionsVariable(action.run.text, word("package"))
                           || mentionsVariable(action.run.text, word("package_dir"));
     if (usesFile && !m_head.needsPackage) {
-        in.reject(word("action"), Text::tr("needs a package, but needs-package is false"));
+        in.reject(word("action"), Text::tr("requires a package, but needs-package is false"));
     } else if (action.installs && !m_head.needsPackage && m_head.targetFrom.isEmpty()) {
-        in.reject(
-            word("action"),
-            Text::tr("installs a version, so the procedure needs a package or a target"));
+        in.reject(word("action"),
+                  Text::tr("installs a version, so the procedure needs a package or a target"));
     } else if (!action.backup.isEmpty() && !m_head.wantsBackup) {
-        in.reject(word("action"), Text::tr("takes a backup, so wants-backup must be true"));
+        in.reject(word("action"), Text::tr("creates a backup, so wants-backup must be true"));
     }
     return action;
 }
@@ -192,10 +191,11 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     const bool wantsService = name == word("start-service") || name == word("stop-service");
     const auto only = [&in](const QString& key, bool isAllowed, const char* where) {
         if (in.has(key) && !isAllowed) {
-            in.reject(key, Text::tr("only for ") + word(where));
+            in.reject(key, Text::tr("allowed only in steps of type %1")
+                               .arg(yaml::oneOf(word(where).split(u' '))));
         }
     };
-    only(word("service"), wantsService, "start-service and stop-service");
+    only(word("service"), wantsService, "start-service stop-service");
     for (const char* key : {"instructions", "question", "takes-node-away", "link", "look-for",
                             "proof", "installs", "restarts"}) {
         only(word(key), kind == StepKind::Manual, "manual");
@@ -209,13 +209,13 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     }
     if (kind == StepKind::Act && m_system != nullptr) {
         in.reject(word("do"),
-                  Text::tr("must be run, with the name of an action of this system"));
+                  Text::tr("must be \"run\", with the name of one of this system's actions"));
     }
     if (name == word("drain")) {
         return drain(in, step);
     }
     if (kind == StepKind::Manual) {
-        return act::Manual{in.text(word("instructions")), in.text(word("question"))};
+        return act::Manual{in.prose(word("instructions")), in.prose(word("question"))};
     }
     if (kind != StepKind::Act) {
         return std::nullopt;
@@ -226,7 +226,7 @@ std::optional<Act> StepReader::act(yaml::MapReader& in, StepTemplate& step, cons
     } else if (name == word("install-package") || name == word("stage-package")) {
         object[word("package")] = QString(); // the planner fills it in
         if (!m_head.needsPackage) {
-            in.reject(word("do"), Text::tr("needs a package, but needs-package is false"));
+            in.reject(word("do"), Text::tr("requires a package, but needs-package is false"));
         }
     }
     auto read = actFromJson(object);
@@ -237,21 +237,23 @@ void StepReader::refuseMisplaced(yaml::MapReader& in, const StepTemplate& step, 
 {
     if (!place.hasNode && isAboutNode(step)) {
         in.reject(word("do"),
-                  Text::tr("is about one node: it may only stand in each or on-one"));
+                  Text::tr("applies to a single node, so it must be in an each or on-one block"));
     }
     if (!place.hasNode && step.when != When::Always) {
-        in.reject(word("when"), Text::tr("is judged on a node: only in each or on-one"));
+        in.reject(word("when"),
+                  Text::tr("is evaluated on a node, so it must be in an each or on-one block"));
     }
     if (!place.hasNode && !(step.data.ifFact + step.data.unlessFact).isEmpty()) {
-        in.reject(word("do"),
-                  Text::tr("depends on a fact of a node, so it needs a block with nodes"));
+        in.reject(
+            word("do"),
+            Text::tr("depends on a node's facts, so it must be in a block that selects nodes"));
     }
     if ((step.takesNodeAway || (step.act && takesVoterAway(*step.act))) && !place.inEach
         && !place.inOutage && !place.inSpread) {
-        in.reject(word("do"), Text::tr("takes a voter away: it may only stand in each"));
+        in.reject(word("do"), Text::tr("takes a voter offline, so it must be in an each block"));
     }
     if (step.warnAfter >= step.limit && step.warnAfter.count() > 0) {
-        in.reject(word("warn-after"), Text::tr("must be shorter than limit"));
+        in.reject(word("warn-after"), Text::tr("must be shorter than \"limit\""));
     }
     if (step.limit.count() == 0) {
         in.reject(word("limit"), Text::tr("must be longer than 0 s"));
@@ -264,7 +266,7 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     StepTemplate step;
     const QString name = in.choice(word("do"), stepWords());
     step.kind = stepKindFrom(name).value_or(StepKind::Checks);
-    step.title = in.text(word("title"));
+    step.title = in.prose(word("title"));
     step.act = act(in, step, name);
     step.takesNodeAway = in.flagOr(word("takes-node-away"), false);
     step.onlyWith = parameterNamed(in, word("only-with"));
@@ -280,8 +282,7 @@ StepTemplate StepReader::step(const yaml::Node& item, const Place& place)
     refuseMisplaced(in, step, place);
     m_rules.add(in, step);
     if (++m_count > kStepsMax) {
-        in.reject(word("do"),
-                  Text::tr("the procedure has more than %1 steps").arg(kStepsMax));
+        in.reject(word("do"), Text::tr("the procedure has more than %1 steps").arg(kStepsMax));
     }
     return step;
 }
@@ -342,21 +343,22 @@ NodeChoice StepReader::nodeChoice(yaml::MapReader& in)
 void StepReader::refuseNesting(const yaml::Entry& entry, BlockKind kind, const Place& place,
                                const QString& path)
 {
-    const auto refuse = [&](const QString& why) {
+    const auto refuse = [&](const Text& why) {
         m_report.reject(entry.line, entry.column, path, why);
     };
     if (place.inOutage) {
         if (kind != BlockKind::OnNodes || place.hasNode) {
-            refuse(Text::tr("an outage may contain only steps and on-nodes blocks"));
+            refuse(Text::tr("an outage block can contain only steps and on-nodes blocks"));
         }
     } else if (place.depth > kBlockDepthMax) {
-        refuse(Text::tr("a repeat may not stand inside another"));
+        refuse(Text::tr("repeat blocks cannot be nested"));
     } else if (place.depth > 0 && kind != BlockKind::Repeat) {
-        refuse(Text::tr("inside a block only repeat may stand"));
+        refuse(Text::tr("only a repeat block can be nested in another block"));
     } else if (kind == BlockKind::Repeat && !place.inEach) {
-        refuse(Text::tr("repeat may only stand in each"));
+        refuse(Text::tr("a repeat block must be in an each block"));
     } else if (kind == BlockKind::Outage && (!m_head.cutsUsersOff || m_system == nullptr)) {
-        refuse(Text::tr("needs users: cut-off: true, and a system that has a definition"));
+        refuse(
+            Text::tr("requires users.cut-off to be true, and a system with a system definition"));
     }
 }
 
@@ -372,8 +374,7 @@ Block StepReader::block(const yaml::Node& item, const Place& place)
         const yaml::Entry& second = item.entries[1];
         m_report.reject(
             second.line, second.column, in.path(second.key),
-            Text::tr(
-                "a block has one of once, each, on-one or repeat, and nothing beside it"));
+            Text::tr("a block must have exactly one key, such as once, each, on-one or repeat"));
     }
     refuseNesting(entry, out.kind, place, inner.path);
     const std::array fields{field::once(),    field::each(), field::onOne(), field::repeat(),
@@ -409,7 +410,7 @@ std::vector<Block> StepReader::topBlocks(const yaml::Node& list)
         const Place place{QStringLiteral("steps[%1]").arg(at)};
         if (!isBlock(item)) {
             m_report.reject(item.line, item.column, place.path,
-                            Text::tr("must be a block: ") + yaml::oneOf(field::block()));
+                            Text::tr("must be a block: %1").arg(yaml::oneOf(field::block())));
             break;
         }
         out.push_back(block(item, place));

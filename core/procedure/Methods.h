@@ -8,7 +8,7 @@ namespace quorate::procedure {
 /// One procedure of a cluster, for comparison with the others.
 struct Method {
     ProcedureId id{};
-    QString title{};
+    Text title{};
     std::optional<bool> keepsCluster{}; ///< nullopt: the procedure does not say
     std::optional<bool> skipsVersions{};
     bool servesUsers = false;

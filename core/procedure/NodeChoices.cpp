@@ -15,7 +15,7 @@ Result<bool> factOf(const NodeRecord& node, const QString& name)
     if (!node.last || !node.last->self.facts.contains(name)) {
         return refuse("nodes-unknown",
                       Text::tr("%1 does not report the fact \"%2\"").arg(node.id.value, name),
-                      Text::tr("Make sure that the node can be polled, then plan again"));
+                      Text::tr("Make sure that the node is reachable, then plan again"));
     }
     return isAffirmative(node.last->self.facts.at(name));
 }
@@ -28,9 +28,9 @@ Result<bool> hasRole(const NodeRecord& node, const QString& role)
     if (!has && (!node.isReachable() || node.last->self.state != NodeState::Ready)) {
         return refuse(
             "nodes-unknown",
-            Text::tr("%1 is not ready, so it is not known whether it has the role \"%2\"")
+            Text::tr("%1 is not ready, so Quorate cannot tell whether it has the role \"%2\"")
                 .arg(node.id.value, role),
-            Text::tr("Bring the node back, then plan again"));
+            Text::tr("Return the node to service, then plan again"));
     }
     return has;
 }
@@ -54,10 +54,9 @@ Result<NodeId> nodeNamedBy(const QString& parameter, const ParameterValues& valu
         }
         known.append(node.id.value);
     }
-    return fail(
-        ErrorKind::Validation, QStringLiteral("bad-parameter"),
-        Text::tr("The parameter \"%1\" must name a node of this cluster").arg(parameter),
-        Text::tr("Choose one of %1").arg(known.join(QStringLiteral(", "))));
+    return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
+                Text::tr("The parameter \"%1\" must name a node of this cluster").arg(parameter),
+                Text::tr("Choose one of these: %1").arg(known.join(QStringLiteral(", "))));
 }
 
 Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan,
@@ -82,7 +81,7 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
     if (nodes.empty() && !choice.isOptional) {
         return refuse(
             "wrong-cluster",
-            Text::tr("%1 needs a node that reports \"%2\", and there is none")
+            Text::tr("\"%1\" requires a node that reports \"%2\", but no node does")
                 .arg(plan.procedureTitle, choice.role.isEmpty() ? choice.fact : choice.role),
             Text::tr("Connect every node of the cluster, or choose another procedure"));
     }
@@ -90,18 +89,17 @@ Result<std::vector<NodeId>> qualified(const NodeChoice& choice, const Plan& plan
 }
 
 /// What the cluster lacks; empty if it meets the requirements.
-Result<QString> unmetRequirement(const Requirements& needs, const ClusterSnapshot& snapshot)
+Result<Text> unmetRequirement(const Requirements& needs, const ClusterSnapshot& snapshot)
 {
     const auto count = std::ssize(snapshot.nodes);
     if (count > 0 && count < needs.nodesMin) {
-        return Text::tr("it needs at least %1 nodes, and the cluster has %2")
-            .arg(needs.nodesMin)
-            .arg(count);
+        return Text::tr("it requires at least %1 nodes, and the cluster has %2")
+            .arg(needs.nodesMin, count);
     }
     if (needs.nodesMax && count > *needs.nodesMax) {
-        return Text::tr("the cluster has %1 nodes, and the maximum is %2")
-            .arg(count)
-            .arg(*needs.nodesMax);
+        return Text::tr("it supports at most %n nodes, and the cluster has %1",
+                        "it supports only %n node, and the cluster has %1", *needs.nodesMax)
+            .arg(count);
     }
     const auto reportsRole = [&needs](const NodeRecord& node) {
         return hasRole(node, needs.role).value_or(false);
@@ -122,7 +120,7 @@ Result<QString> unmetRequirement(const Requirements& needs, const ClusterSnapsho
             }
         }
     }
-    return QString();
+    return Text();
 }
 
 } // namespace
@@ -152,7 +150,7 @@ Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& pl
         if (std::ranges::count_if(snapshot.nodes, leads) != 1 && !choice.isOptional) {
             return refuse(
                 "wrong-cluster",
-                Text::tr("%1 needs exactly one node that reports itself as the leader")
+                Text::tr("\"%1\" requires exactly one node that reports itself as the leader")
                     .arg(plan.procedureTitle),
                 Text::tr("Check the state of the cluster, or choose another procedure"));
         }
@@ -170,13 +168,13 @@ Result<std::vector<NodeId>> chooseNodes(const NodeChoice& choice, const Plan& pl
 Result<void> judgeRequirements(const Procedure& procedure, const ClusterSnapshot& snapshot)
 {
     const Requirements& needs = procedure.requirements;
-    return unmetRequirement(needs, snapshot).and_then([&](const QString& unmet) -> Result<void> {
+    return unmetRequirement(needs, snapshot).and_then([&](const Text& unmet) -> Result<void> {
         if (unmet.isEmpty()) {
             return {};
         }
         return refuse(
             "wrong-cluster",
-            Text::tr("%1 does not fit this cluster: %2").arg(procedure.title, unmet),
+            Text::tr("\"%1\" cannot be used on this cluster: %2").arg(procedure.title, unmet),
             needs.reason.isEmpty() ? Text::tr("Choose another procedure") : needs.reason);
     });
 }

@@ -30,9 +30,24 @@ std::optional<int> secondsIn(const QString& text)
     return int(std::chrono::duration_cast<Seconds>(*read).count());
 }
 
+QString replaced(const QString& text, const ParameterValues& values, const QString& node)
+{
+    QString out;
+    qsizetype at = 0;
+    for (auto all = placeholder().globalMatch(text); all.hasNext();) {
+        const QRegularExpressionMatch match = all.next();
+        const auto value = values.find(match.captured(1));
+        out += text.mid(at, match.capturedStart() - at)
+               + (value != values.end() ? value->second : match.captured(0));
+        at = match.capturedEnd();
+    }
+    out += text.mid(at);
+    return out.replace(QStringLiteral("{node}"), node);
+}
+
 } // namespace
 
-QString parameterProblem(ParameterType type, const QString& value)
+Text parameterProblem(ParameterType type, const QString& value)
 {
     switch (type) {
     case ParameterType::Text: {
@@ -40,18 +55,18 @@ QString parameterProblem(ParameterType type, const QString& value)
             return c.category() == QChar::Other_Control && c != QLatin1Char('\n');
         });
         return value.size() > kValueMax || hasControl
-                   ? Text::tr("must be a text of at most %1 characters").arg(kValueMax)
-                   : QString();
+                   ? Text::tr("must have at most %1 characters and no control characters")
+                         .arg(kValueMax)
+                   : Text();
     }
     case ParameterType::Flag:
-        return isTrue(value) || value == QLatin1String("false")
-                   ? QString()
-                   : Text::tr("must be true or false");
+        return isTrue(value) || value == QLatin1String("false") ? Text()
+                                                                : Text::tr("must be true or false");
     case ParameterType::Duration:
         return value.isEmpty() || secondsIn(value)
-                   ? QString()
+                   ? Text()
                    : Text::tr(
-                       "must be a time of whole seconds such as \"5 min\", at most 24 h");
+                       "must be a duration in whole seconds, such as \"5 min\", and at most 24 h");
     }
     return {};
 }
@@ -70,14 +85,15 @@ Result<ParameterValues> parameterValues(const Procedure& procedure, const Parame
         if (spec == procedure.parameters.end()) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("parameter-unknown"),
-                Text::tr("%1 has no parameter \"%2\"").arg(procedure.title, id.left(60)),
-                known.isEmpty() ? Text::tr("Leave it out: there are none")
-                                : Text::tr("It has ") + known.join(QStringLiteral(", ")));
+                Text::tr("\"%1\" has no parameter \"%2\"").arg(procedure.title, id.left(60)),
+                known.isEmpty()
+                    ? Text::tr("Remove it. This procedure has no parameters")
+                    : Text::tr("Choose one of these: %1").arg(known.join(QStringLiteral(", "))));
         }
-        if (const QString problem = parameterProblem(spec->type, value); !problem.isEmpty()) {
+        if (const Text problem = parameterProblem(spec->type, value); !problem.isEmpty()) {
             return fail(
                 ErrorKind::Validation, QStringLiteral("bad-parameter"),
-                Text::tr("The parameter \"%1\" (%2) %3").arg(id, spec->title, problem));
+                Text::tr("Invalid parameter \"%1\" (%2): %3").arg(id, spec->title, problem));
         }
         values[id] = value;
     }
@@ -102,19 +118,20 @@ QStringList placeholdersIn(const QString& text)
     return names;
 }
 
-QString filledIn(const QString& text, const ParameterValues& values, const QString& node)
+Text filledIn(const Text& text, const ParameterValues& values, const QString& node)
 {
-    QString out;
-    qsizetype at = 0;
-    for (auto all = placeholder().globalMatch(text); all.hasNext();) {
-        const QRegularExpressionMatch match = all.next();
-        const auto value = values.find(match.captured(1));
-        out += text.mid(at, match.capturedStart() - at)
-               + (value != values.end() ? value->second : match.captured(0));
-        at = match.capturedEnd();
+    Text out = text;
+    QStringList names = placeholdersIn(text.english());
+    names.removeDuplicates();
+    for (const QString& name : std::as_const(names)) {
+        if (const auto value = values.find(name); value != values.end()) {
+            out = out.with(name, QString(value->second).replace(QStringLiteral("{node}"), node));
+        }
     }
-    out += text.mid(at);
-    return out.replace(QStringLiteral("{node}"), node);
+    out = out.with(QStringLiteral("node"), node);
+    // A placeholder inside an argument can only be replaced in the English text.
+    const QString english = replaced(text.english(), values, node);
+    return out.english() == english ? out : Text(english);
 }
 
 bool usesValue(const act::Command& command, const QString& id)

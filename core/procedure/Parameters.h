@@ -10,8 +10,8 @@ namespace quorate::procedure {
 /// A procedure's parameter values as strings, by id.
 using ParameterValues = std::map<QString, QString>;
 
-/// Returns an empty string if `value` is valid for this type, otherwise what is expected.
-QString parameterProblem(ParameterType type, const QString& value);
+/// Returns an empty text if `value` is valid for this type, otherwise what is expected.
+Text parameterProblem(ParameterType type, const QString& value);
 
 /// The procedure's defaults, overridden by `given`. The validation errors "parameter-unknown" and
 /// "bad-parameter" name the parameter and what is allowed.
@@ -26,7 +26,7 @@ bool isGiven(const ParameterValues& values, const QString& id);
 /// The placeholder names in a text: "{command}".
 QStringList placeholdersIn(const QString& text);
 /// Replaces placeholders with their values, then "{node}" with `node`, including inside values.
-QString filledIn(const QString& text, const ParameterValues& values, const QString& node);
+Text filledIn(const Text& text, const ParameterValues& values, const QString& node);
 
 /// Whether the action's command or check refers to the captured value.
 bool usesValue(const act::Command& command, const QString& id);

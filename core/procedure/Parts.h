@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Text.h"
+
 #include <QStringList>
 
 #include <optional>
@@ -10,7 +12,7 @@ namespace quorate::procedure {
 /// What a manual step has beyond its instructions.
 struct Guide {
     QString link{}; ///< http or https
-    QString lookFor{};
+    Text lookFor{};
     std::optional<bool> installs{}; ///< nullopt: if the step's condition is NotOnTarget
     bool restarts = false;
     bool operator==(const Guide&) const = default;
@@ -46,7 +48,7 @@ struct Requirements {
     QString role{};        ///< at least one node reports it
     QString fact{};        ///< true on every node
     QString withoutFact{}; ///< false on every node
-    QString reason{};      ///< the procedure's own explanation of a refusal
+    Text reason{};         ///< the procedure's own explanation of a refusal
     bool operator==(const Requirements&) const = default;
 };
 

@@ -10,7 +10,7 @@
 namespace quorate::procedure {
 namespace {
 
-const QString kOneMinor = Text::tr(", one minor at a time");
+const QString kOneMinor = QStringLiteral(", one minor at a time");
 const QString kTo = QStringLiteral(" to ");
 const QString kBetween = QStringLiteral("; ");
 
@@ -77,6 +77,17 @@ QString pathsText(const std::vector<SupportedPath>& paths)
                    + (path.oneMinorAtATime ? kOneMinor : QString()));
     }
     return out.join(kBetween);
+}
+
+Text describePaths(const std::vector<SupportedPath>& paths)
+{
+    TextList out;
+    for (const SupportedPath& path : paths) {
+        out.append((path.oneMinorAtATime ? Text::tr("from %1 to %2, one minor version at a time")
+                                         : Text::tr("from %1 to %2"))
+                       .arg(path.from.toString(), path.to.toString()));
+    }
+    return Text::join(out, "; ");
 }
 
 Result<Version> runningVersionOf(const QString& packageVersion, const QString& pattern)

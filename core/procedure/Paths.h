@@ -15,8 +15,10 @@ namespace quorate::procedure {
                                                 const Version& from, const Version& to);
 /// Does any of the paths begin at this version?
 [[nodiscard]] bool startsFrom(const std::vector<SupportedPath>& paths, const Version& from);
-/// ">=2.8.0 <2.9.0 to >=2.9.0 <2.10.0, one minor at a time; …": for people, checks and plans.
+/// ">=2.8.0 <2.9.0 to >=2.9.0 <2.10.0, one minor at a time; …": as stored in checks and plans.
 QString pathsText(const std::vector<SupportedPath>& paths);
+/// The same for people.
+Text describePaths(const std::vector<SupportedPath>& paths);
 /// The inverse of pathsText. Ignores parts that are not paths.
 std::vector<SupportedPath> pathsFrom(const QString& text);
 /// The version that a process reports once `packageVersion` is installed: the first group of

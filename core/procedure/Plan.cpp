@@ -46,7 +46,7 @@ bool Plan::isDowngrade() const
 QString estimateKey(const PlanStep& step)
 {
     constexpr qsizetype kKeyMax = 120; // a key of the plan's text
-    QString title = step.title;
+    QString title = step.title.english();
     return (step.node ? title.replace(step.node->value, QStringLiteral("{node}")) : title)
         .left(kKeyMax);
 }

@@ -30,7 +30,7 @@ using Estimates = std::map<QString, Millis>;
 struct PlanStep {
     StepId id; ///< "0012": its position, zero-padded
     StepKind kind = StepKind::Act;
-    QString title;
+    Text title;
     std::optional<NodeId> node; ///< nullopt: the cluster
     std::optional<Act> act;
     When when = When::Always;
@@ -45,7 +45,7 @@ struct PlanStep {
     bool pointOfNoReturn = false;
     std::optional<QString> opensObligation;
     std::optional<QString> closesObligation;
-    QString waitsFor; ///< "node-2 ready, 14.2.0, voter, stable for 2 min"
+    Text waitsFor; ///< "node-2 ready on 14.2.0 as a voter, stable for 2 min"
     Span span = Span::None;
     Guide guide{};
     StepData data{};
@@ -76,7 +76,7 @@ struct PlanPackage {
 struct PlanWarning {
     QString id; ///< accepted by --accept ID or a tick in the wizard
     Severity severity = Severity::Warning;
-    QString text;
+    Text text;
     bool operator==(const PlanWarning&) const = default;
 };
 
@@ -85,7 +85,7 @@ struct Plan {
     static constexpr int kFormat = 1;
 
     ProcedureId procedure;
-    QString procedureTitle;
+    Text procedureTitle;
     QByteArray procedureSha256;
     ClusterIdentity cluster;
     std::optional<PlanPackage> package;
@@ -99,8 +99,8 @@ struct Plan {
     Millis greenInterval = Seconds(10);
     double speed = 1; ///< practice cluster speed; all times here are already divided by it
     bool cutsUsersOff = false;
-    QString userImpact;
-    QString undo;
+    Text userImpact;
+    Text undo;
     std::vector<CheckSpec> checks;
     std::vector<ObligationSpec> obligations;
     std::vector<PlanWarning> warnings;

@@ -56,8 +56,8 @@ QJsonObject toJson(const CheckSpec& check)
     }
     return {{word("id"), check.id},
             {word("severity"), toString(check.severity)},
-            {word("title"), check.title},
-            {word("cure"), check.cure},
+            {word("title"), check.title.english()},
+            {word("cure"), check.cure.english()},
             {word("beforeEachNode"), check.beforeEachNode},
             {word("parameters"), parameters}};
 }
@@ -71,7 +71,7 @@ void addParts(QJsonObject& out, const PlanStep& step)
     };
     put("block", step.span == Span::None ? QString() : spanWords().at(int(step.span)));
     put("link", step.guide.link);
-    put("lookFor", step.guide.lookFor);
+    put("lookFor", step.guide.lookFor.english());
     put("capture", step.data.capture);
     put("onlyIf", step.data.onlyIf);
     put("ifFact", step.data.ifFact);
@@ -82,7 +82,7 @@ QJsonObject toJson(const PlanStep& step)
 {
     QJsonObject out{{word("id"), step.id.value},
                     {word("do"), stepWord(step.kind, step.act)},
-                    {word("title"), step.title},
+                    {word("title"), step.title.english()},
                     {word("when"), toString(step.when)},
                     {word("round"), step.round},
                     {word("expectedMs"), qint64(step.expected.count())},
@@ -98,7 +98,7 @@ QJsonObject toJson(const PlanStep& step)
         out[word("act")] = quorate::toJson(*step.act);
     }
     if (!step.waitsFor.isEmpty()) {
-        out[word("waitsFor")] = step.waitsFor;
+        out[word("waitsFor")] = step.waitsFor.english();
     }
     out[word("retry")] = QJsonObject{{word("attemptsMax"), step.retry.attemptsMax},
                                      {word("pauseMs"), qint64(step.retry.pause.count())}};
@@ -116,12 +116,12 @@ QJsonObject toJson(const PlanWarning& warning)
 {
     return {{word("id"), warning.id},
             {word("severity"), toString(warning.severity)},
-            {word("text"), warning.text}};
+            {word("text"), warning.text.english()}};
 }
 
 QJsonObject toJson(const ObligationSpec& obligation)
 {
-    return {{word("id"), obligation.id}, {word("title"), obligation.title}};
+    return {{word("id"), obligation.id}, {word("title"), obligation.title.english()}};
 }
 
 template <typename T>
@@ -172,9 +172,9 @@ void addScope(QJsonObject& out, const Plan& plan)
     out[word("stabilisationMs")] = qint64(plan.stabilisation.count());
     out[word("greenIntervalMs")] = qint64(plan.greenInterval.count());
     out[word("speed")] = plan.speed;
-    out[word("users")] =
-        QJsonObject{{word("cutOff"), plan.cutsUsersOff}, {word("impact"), plan.userImpact}};
-    out[word("undo")] = plan.undo;
+    out[word("users")] = QJsonObject{{word("cutOff"), plan.cutsUsersOff},
+                                     {word("impact"), plan.userImpact.english()}};
+    out[word("undo")] = plan.undo.english();
     out[word("plannedAt")] = toIso(plan.plannedAt);
     out[word("backupFolder")] = plan.backupFolder;
     out[word("expectedMs")] = qint64(plan.expectedDuration().count());
@@ -195,7 +195,7 @@ QJsonObject toJson(const Plan& plan)
         {word("hash"), planHash(plan)},
         {word("procedure"),
          QJsonObject{{word("id"), plan.procedure.value},
-                     {word("title"), plan.procedureTitle},
+                     {word("title"), plan.procedureTitle.english()},
                      {word("sha256"), QString::fromLatin1(plan.procedureSha256.toHex())}}},
         {word("cluster"), toJson(plan.cluster)}};
     if (plan.package) {

@@ -123,15 +123,14 @@ private:
             const auto rule = AvailabilityRule::parse(text);
             if (!rule) {
                 cluster.reject(word("rules"),
-                               Text::tr("\"%1\" is not a rule").arg(text.left(60)));
+                               Text::tr("\"%1\" is not a valid rule").arg(text.left(60)));
             }
             m_plan.cluster.rules.push_back(rule.value_or(AvailabilityRule{}));
         }
         m_plan.cluster.platform = cluster.textOr(word("platform"), {});
         const QString environment = cluster.text(word("environment"));
         if (!environmentFrom(environment)) {
-            cluster.reject(word("environment"),
-                           Text::tr("must be the name of an environment"));
+            cluster.reject(word("environment"), Text::tr("must be the name of an environment"));
         }
         m_plan.cluster.environment = environmentFrom(environment).value_or(Environment::Untagged);
         m_plan.cluster.address = cluster.textOr(word("address"), {});
@@ -174,7 +173,7 @@ private:
             names.append(entry.key);
             if (entry.key.isEmpty() || entry.key.size() > kNameMax) {
                 in.reject(word("source"),
-                          Text::tr("names have 1 to %1 characters").arg(kNameMax));
+                          Text::tr("names must have 1 to %1 characters").arg(kNameMax));
             }
         }
         yaml::MapReader versions(m_report, source, word("source"), names);
@@ -184,7 +183,7 @@ private:
         for (const QString& node : in.texts(word("order"))) {
             if (!names.contains(node)) {
                 in.reject(word("order"),
-                          Text::tr("\"%1\" is not a node of source").arg(node.left(60)));
+                          Text::tr("\"%1\" is not listed under \"source\"").arg(node.left(60)));
             }
             m_plan.order.push_back(NodeId{node});
         }
@@ -279,7 +278,7 @@ private:
         std::map<QString, QString> out;
         for (const yaml::Entry& entry : in.mapOrEmpty(key).entries) {
             if (entry.value.kind != yaml::Kind::Scalar || entry.key.size() > kNameMax) {
-                in.reject(key, Text::tr("must be short names with texts"));
+                in.reject(key, Text::tr("must map short names to strings"));
             }
             out[entry.key] = entry.value.text;
         }
@@ -291,7 +290,7 @@ private:
         const auto seconds = [&in](const char* key) -> std::optional<int> {
             const Millis read = in.durationOr(word(key), Millis(0));
             if (read > std::chrono::hours(24) || read.count() % 1000 != 0) {
-                in.reject(word(key), Text::tr("must be whole seconds, at most 24 h"));
+                in.reject(word(key), Text::tr("must be in whole seconds, and at most 24 h"));
                 return std::nullopt;
             }
             return in.has(word(key))
@@ -321,7 +320,7 @@ private:
                          .backup = in.textOr(word("backup"), {})};
         out.folder = out.backup.isEmpty() ? QString() : m_plan.backupFolder;
         if (!out.setTraits(in.textOr(word("traits"), {}).split(u' ', Qt::SkipEmptyParts))) {
-            in.reject(word("traits"), Text::tr("must be the traits of an action"));
+            in.reject(word("traits"), Text::tr("must list the traits of an action"));
         }
         return out;
     }
@@ -346,7 +345,7 @@ private:
             return std::nullopt;
         }
         if (quorate::toJson(*read) != object) {
-            in.reject(word("do"), Text::tr("does not go with the other fields of this step"));
+            in.reject(word("do"), Text::tr("conflicts with the other fields of this step"));
         }
         return name == word("drain") ? drain(in) : *read;
     }
@@ -356,7 +355,7 @@ private:
     {
         for (const QString& key : keys) {
             if (in.has(key)) {
-                in.reject(key, Text::tr("does not go with this step"));
+                in.reject(key, Text::tr("does not apply to this step"));
             }
         }
     }
@@ -429,8 +428,7 @@ Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName)
     if (!root) {
         return fail(root.error());
     }
-    yaml::Report report{fileName, code,
-                        Text::tr("Make the plan again instead of changing its text"),
+    yaml::Report report{fileName, code, Text::tr("Create a new plan instead of editing this one"),
                         std::nullopt};
     Plan plan = PlanReader(report).read(*root);
     if (report.error) {
@@ -441,11 +439,11 @@ Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName)
         const int line = hash != nullptr ? hash->line : 1;
         const int column = hash != nullptr ? hash->column : 1;
         return fail(ErrorKind::Validation, word("plan-hash-mismatch"),
-                    Text::tr("%1:%2:%3: hash: the plan was changed after it was made")
+                    Text::tr("%1:%2:%3: hash: the plan was edited after it was created")
                         .arg(fileName)
                         .arg(line)
                         .arg(column),
-                    Text::tr("Make the plan again; changes belong into the procedure"));
+                    Text::tr("Create a new plan. To change its steps, edit the procedure"));
     }
     return plan;
 }

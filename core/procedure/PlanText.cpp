@@ -30,6 +30,7 @@ public:
         m_text += key + ":" + (value.isEmpty() ? QByteArray() : " " + value) + "\n";
     }
     void text(const char* key, const QString& value) { raw(key, yaml::scalar(value)); }
+    void prose(const char* key, const Text& value) { text(key, value.english()); }
     void textUnlessEmpty(const char* key, const QString& value)
     {
         if (!value.isEmpty()) {
@@ -121,7 +122,7 @@ void writeCluster(Writer& out, const Plan& plan)
 {
     out.open("procedure");
     out.text("id", plan.procedure.value);
-    out.text("title", plan.procedureTitle);
+    out.prose("title", plan.procedureTitle);
     out.text("sha256", QString::fromLatin1(plan.procedureSha256.toHex()));
     out.close();
     out.open("cluster");
@@ -196,9 +197,9 @@ void writeScope(Writer& out, const Plan& plan, detail::PlanTextParts parts)
     out.raw("speed", QByteArray::number(plan.speed, 'g', 17));
     out.open("users");
     out.flag("cut-off", plan.cutsUsersOff);
-    out.text("impact", plan.userImpact);
+    out.prose("impact", plan.userImpact);
     out.close();
-    out.text("undo", plan.undo);
+    out.prose("undo", plan.undo);
     out.text("planned-at", toIso(plan.plannedAt));
     if (parts == detail::PlanTextParts::All) {
         out.textUnlessEmpty("backup-folder", plan.backupFolder);
@@ -228,7 +229,7 @@ void writeValues(Writer& out, const Plan& plan)
     for (const ValueSpec& value : plan.values) {
         out.item();
         out.text("id", value.id);
-        out.text("title", value.title);
+        out.prose("title", value.title);
         out.textUnlessEmpty("format", value.format);
     }
     out.closeList();
@@ -245,7 +246,7 @@ void writeWarnings(Writer& out, const Plan& plan)
         out.item();
         out.text("id", warning.id);
         out.text("severity", toString(warning.severity));
-        out.text("text", warning.text);
+        out.prose("text", warning.text);
     }
     out.closeList();
 }
@@ -260,8 +261,8 @@ void writeObligations(Writer& out, const Plan& plan)
     for (const ObligationSpec& obligation : plan.obligations) {
         out.item();
         out.text("id", obligation.id);
-        out.text("title", obligation.title);
-        out.textUnlessEmpty("if-connection-lost", obligation.ifConnectionLost);
+        out.prose("title", obligation.title);
+        out.textUnlessEmpty("if-connection-lost", obligation.ifConnectionLost.english());
     }
     out.closeList();
 }
@@ -277,8 +278,8 @@ void writeChecks(Writer& out, const Plan& plan)
         out.item();
         out.text("id", check.id);
         out.text("severity", toString(check.severity));
-        out.text("title", check.title);
-        out.text("cure", check.cure);
+        out.prose("title", check.title);
+        out.prose("cure", check.cure);
         out.flagUnless("before-each-node", check.beforeEachNode, true);
         writeTexts(out, "parameters", check.parameters);
     }
@@ -330,7 +331,7 @@ void writeParts(Writer& out, const PlanStep& step)
     out.textUnlessEmpty("block",
                         step.span == Span::None ? QString() : spanWords().at(int(step.span)));
     out.textUnlessEmpty("link", step.guide.link);
-    out.textUnlessEmpty("look-for", step.guide.lookFor);
+    out.textUnlessEmpty("look-for", step.guide.lookFor.english());
     if (step.guide.installs) {
         out.flag("installs", *step.guide.installs);
     }
@@ -349,7 +350,7 @@ void writeStep(Writer& out, const PlanStep& step)
     out.item();
     out.text("id", step.id.value);
     out.text("do", stepWord(step.kind, step.act));
-    out.text("title", step.title);
+    out.prose("title", step.title);
     if (step.node) {
         out.text("node", step.node->value);
     }
@@ -361,7 +362,7 @@ void writeStep(Writer& out, const PlanStep& step)
     if (step.round != 1) {
         out.number("round", step.round);
     }
-    out.textUnlessEmpty("waits-for", step.waitsFor);
+    out.textUnlessEmpty("waits-for", step.waitsFor.english());
     out.timeUnlessZero("expected", step.expected);
     out.timeUnlessZero("warn-after", step.warnAfter);
     out.time("limit", step.limit);
@@ -391,7 +392,7 @@ void writeSteps(Writer& out, const Plan& plan)
         if (step.node != about) {
             about = step.node;
             out.gap();
-            out.comment(about ? about->value : Text::tr("the cluster"));
+            out.comment(about ? about->value : QStringLiteral("the cluster"));
         }
         writeStep(out, step);
     }
@@ -405,9 +406,10 @@ namespace detail {
 QByteArray planText(const Plan& plan, PlanTextParts parts, const QString& hash)
 {
     Writer out;
-    const QString title = Text::tr("Quorate plan: ") + plan.procedureTitle;
+    // The comments are part of the hash, so their wording belongs to the format.
+    const QString title = QStringLiteral("Quorate plan: ") + plan.procedureTitle.english();
     out.comment(plan.installs()
-                    ? Text::tr("%1, to %2").arg(title, plan.targetVersion.toString())
+                    ? QStringLiteral("%1, to %2").arg(title, plan.targetVersion.toString())
                     : title);
     out.number("format", Plan::kFormat);
     if (!hash.isEmpty()) {

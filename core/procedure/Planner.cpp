@@ -39,11 +39,10 @@ Result<std::map<NodeId, Version>> versionsOf(const ClusterSnapshot& snapshot,
     if (!silent.isEmpty() || versions.empty()) {
         return refuse(
             "nodes-unknown",
-            silent.isEmpty() ? Text::tr("The cluster has no node that is known")
-                             : Text::tr("The version is not known of: %1")
+            silent.isEmpty() ? Text::tr("No nodes are known in this cluster")
+                             : Text::tr("The version of these nodes is unknown: %1")
                                    .arg(silent.join(QStringLiteral(", "))),
-            Text::tr(
-                "Bring these nodes back, or remove obsolete members first; then plan again"));
+            Text::tr("Return the nodes to service or remove obsolete members, then plan again"));
     }
     return versions;
 }
@@ -61,11 +60,11 @@ Result<std::vector<NodeId>> chosenOf(const Procedure& procedure, const ClusterSn
         return snapshot.node(node) == nullptr
                    ? refuse("node-unknown",
                             Text::tr("The cluster has no node \"%1\"").arg(node.value),
-                            Text::tr("Check the name"))
+                            Text::tr("Check the node name"))
                    : refuse("node-not-voter",
-                            Text::tr("%1 does not vote, and %2 takes voters only")
+                            Text::tr("%1 is not a voter, and \"%2\" applies only to voters")
                                 .arg(node.value, procedure.title),
-                            Text::tr("Drain and resume such a node by itself"));
+                            Text::tr("Drain this node and return it to service separately"));
     }
     std::vector<NodeId> order = quorum::leaveOrder(snapshot, assessment);
     std::erase_if(order, [&](const NodeId& node) {
@@ -157,10 +156,9 @@ Result<std::optional<Version>> assumedVersion(const Procedure& procedure,
     if (!version) {
         return fail(
             ErrorKind::Validation, QStringLiteral("bad-parameter"),
-            Text::tr(
-                "The nodes do not report their version, so the parameter \"%1\" must give it")
+            Text::tr("The nodes do not report their version, so the parameter \"%1\" is required")
                 .arg(procedure.sourceFrom),
-            Text::tr("Copy it from the product's console"));
+            Text::tr("Copy the version from the product's console"));
     }
     return std::optional(*version);
 }
@@ -185,13 +183,14 @@ Result<void> scopeByPackage(Plan& plan, const Procedure& procedure, const Cluste
         }
         plan.warnings.push_back(
             {judged.error().code, Severity::Warning,
-             Text::tr("The path to %1 is not a listed one. Check the release notes. %2.")
+             Text::tr("The path to %1 is not listed as supported. Check the release notes. %2.")
                  .arg(package.manifest.version.toString(), judged.error().cure)});
     }
     if (*assumed) {
-        plan.warnings.push_back({word("version-unverified"), Severity::Warning,
-                                 Text::tr("The nodes do not report their version. Only you "
-                                                "can verify that the upgrade has taken effect.")});
+        plan.warnings.push_back(
+            {word("version-unverified"), Severity::Warning,
+             Text::tr("The nodes do not report their version, so Quorate cannot verify the "
+                      "upgrade. You must verify it manually.")});
     }
     if (procedure.needsPackage) {
         plan.package = packageOf(package);
@@ -233,8 +232,8 @@ Result<Package> pinnedTarget(const Procedure& procedure, const ParameterValues& 
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
                     Text::tr("The parameter \"%1\" must be the exact version to install")
                         .arg(procedure.targetFrom),
-                    Text::tr("Write it as the vendor or the package manager does, for "
-                                   "example 22.7R2.3 or 3.5.16-4"));
+                    Text::tr("Enter it as the vendor or the package manager writes it, for example "
+                             "22.7R2.3 or 3.5.16-4"));
     }
     return Package{.manifest = {.version = *version}};
 }
@@ -247,7 +246,7 @@ Result<void> setStabilisation(Plan& plan, const Procedure& procedure, const Para
     const auto time = durationFrom(values.at(procedure.stabilisationFrom));
     if (!time || *time < kStabilisationMin || *time > kStabilisationMax) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-parameter"),
-                    Text::tr("The parameter \"%1\" must be 10 s to 60 min")
+                    Text::tr("The parameter \"%1\" must be between 10 s and 60 min")
                         .arg(procedure.stabilisationFrom));
     }
     plan.stabilisation = detail::Scale(plan.speed).stabilisation(*time);
@@ -319,10 +318,9 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
         return fail(std::move(unrolled).error());
     }
     if (plan.steps.size() > detail::kPlanStepsMax) {
-        return fail(
-            ErrorKind::Validation, QStringLiteral("plan-too-long"),
-            Text::tr("The plan would have more than %1 steps").arg(detail::kPlanStepsMax),
-            Text::tr("Repeat less often, or plan a part of the cluster"));
+        return fail(ErrorKind::Validation, QStringLiteral("plan-too-long"),
+                    Text::tr("The plan would have more than %1 steps").arg(detail::kPlanStepsMax),
+                    Text::tr("Reduce the number of repetitions, or plan for fewer nodes"));
     }
     if (const auto judged = detail::judgeTexts(plan); !judged) {
         return fail(judged.error());
@@ -333,9 +331,8 @@ Result<Plan> makePlan(const Procedure& procedure, const ClusterSnapshot& snapsho
     if (plan.voters > 1 && !assessment.proofMissing.isEmpty()) {
         plan.warnings.push_back(
             {QStringLiteral("voters-not-proved"), Severity::Info,
-             Text::tr(
-                 "Nothing proves who votes: the run drains a node, and stops before it is "
-                 "taken out. Connect with %1 first.")
+             Text::tr("Quorate cannot verify which nodes vote, so the run will stop after draining "
+                      "a node and will not take it offline. To avoid this, connect with %1.")
                  .arg(assessment.proofMissing)});
     }
     return plan;

@@ -36,12 +36,14 @@ struct PlanOptions {
 
 /// Checks that a plan from any source matches what its procedure yields for the cluster now.
 /// `options` supplies what the operator does not choose (speed, age limit, capabilities); the rest
-/// comes from the plan. Only its time, its order and warnings that no longer apply may differ.
-/// Precondition errors: "procedure-gone" (`procedure` is null), "procedure-changed",
+/// comes from the plan. Only its time, its order, warnings that no longer apply and the wording of
+/// an earlier version may differ. Returns the `textSources` of the plan made now, which a plan from
+/// a file lacks. Precondition errors: "procedure-gone" (`procedure` is null), "procedure-changed",
 /// "plan-outdated" with the first differing line, and all errors of `makePlan`. Pure.
-[[nodiscard]] Result<void> judgePlan(const Plan& plan, const Procedure* procedure,
-                                     const ClusterSnapshot& snapshot,
-                                     const std::optional<Package>& package, PlanOptions options);
+[[nodiscard]] Result<QJsonObject> judgePlan(const Plan& plan, const Procedure* procedure,
+                                            const ClusterSnapshot& snapshot,
+                                            const std::optional<Package>& package,
+                                            PlanOptions options);
 
 /// Fails if none of `procedures` could install the package on the cluster in its current state:
 /// "wrong-system", "package-not-newer" or "unsupported-path", as in `makePlan`. Ignores nodes whose
@@ -57,5 +59,11 @@ QString planHash(const Plan& plan);
 /// was edited by hand.
 [[nodiscard]] Result<Plan> planFromYaml(const QByteArray& text, const QString& fileName);
 QJsonObject toJson(const Plan& plan);
+
+/// What a plan's file lacks for translation: Text::toJson of each text, by its English. It is
+/// stored beside the file and is not part of the hash.
+[[nodiscard]] QJsonObject textSources(const Plan& plan);
+/// The reverse, for a plan that was read. It changes neither the English texts nor the hash.
+void applyTextSources(Plan& plan, const QJsonObject& sources);
 
 } // namespace quorate::procedure

@@ -22,39 +22,37 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
     if (!std::isfinite(options.speed) || options.speed < 1 || options.speed > Scale::kSpeedMax) {
         return fail(ErrorKind::Validation, word("bad-speed"),
                     Text::tr("The speed %1 is not between 1 and %2")
-                        .arg(options.speed)
-                        .arg(Scale::kSpeedMax),
+                        .arg(QString::number(options.speed), QString::number(Scale::kSpeedMax)),
                     Text::tr("Use the speed of the practice cluster, or 1"));
     }
     if (options.speed > 1 && !snapshot.newestAnswer()) {
         return fail(ErrorKind::Timeout, word("no-answer"),
-                    Text::tr("No node answers, so nothing can be planned"),
-                    Text::tr("Check that the nodes are up, then try again"));
+                    Text::tr("Cannot create a plan because no node is responding"),
+                    Text::tr("Check that the nodes are running, then try again"));
     }
     if (options.speed > 1 && !snapshot.isSandbox()) {
-        return refuse(
-            "speed-not-practice",
-            Text::tr("Only a practice cluster may run faster than time, and these "
-                           "nodes do not call themselves one"),
-            Text::tr("Take \"practice\" out of the cluster file and connect again"));
+        return refuse("speed-not-practice",
+                      Text::tr("Only a practice cluster can run at increased speed, and these "
+                               "nodes do not identify as one"),
+                      Text::tr("Remove \"practice\" from the cluster file and connect again"));
     }
     if (options.policy.reserve < 0 || options.policy.freshnessMax <= Millis(0)) {
-        return fail(
-            ErrorKind::Validation, word("bad-policy"),
-            Text::tr("The reserve must not be negative and the age limit of answers not 0"));
+        return fail(ErrorKind::Validation, word("bad-policy"),
+                    Text::tr("The reserve cannot be negative, and the maximum age of a response "
+                             "must be greater than 0"));
     }
     if (procedure.wantsBackup && options.backupFolder.isEmpty()) {
-        return refuse(
-            "no-backup-folder",
-            Text::tr("%1 takes a backup first, and no folder is named for it")
-                .arg(procedure.title),
-            Text::tr("Name a folder of this workstation for the backup and its key"));
+        return refuse("no-backup-folder",
+                      Text::tr("\"%1\" creates a backup first, but no backup folder is selected")
+                          .arg(procedure.title),
+                      Text::tr("Choose a folder on this computer for the backup and its key"));
     }
     if ((procedure.needsPackage || !procedure.targetFrom.isEmpty()) && !options.nodes.empty()) {
-        return refuse("nodes-not-choosable",
-                      Text::tr("%1 is for all nodes: leaving some out would mix versions")
-                          .arg(procedure.title),
-                      Text::tr("Plan without choosing nodes"));
+        return refuse(
+            "nodes-not-choosable",
+            Text::tr("\"%1\" must run on all nodes, or the cluster would be left on mixed versions")
+                .arg(procedure.title),
+            Text::tr("Plan again without selecting nodes"));
     }
     if (const auto& end = options.window.latestEnd;
         end
@@ -65,13 +63,13 @@ Result<void> judgeOptions(const Procedure& procedure, const ClusterSnapshot& sna
             Text::tr(
                 "The maintenance window ends at %1, which is in the past or not after its start")
                 .arg(toIso(*end)),
-            Text::tr("Plan again with a later end"));
+            Text::tr("Plan again with a later end time"));
     }
     for (const QString& need : procedure.capabilities) {
         if (!options.capabilities.contains(need)) {
             return refuse(
                 "capability-missing",
-                Text::tr("%1 needs \"%2\", which this platform cannot do by machine")
+                Text::tr("\"%1\" requires the action \"%2\", which this platform cannot automate")
                     .arg(procedure.title, need),
                 Text::tr("Choose another procedure, or adapt a copy of this one"));
         }
@@ -86,7 +84,7 @@ Result<void> judgePackageSystem(const Package& package, const SystemKind& system
     }
     return refuse(
         "wrong-system",
-        Text::tr("The package %1 is for %2; this cluster is %3")
+        Text::tr("The package %1 is for %2, but this cluster runs %3")
             .arg(package.id().value, displayName(package.manifest.system), displayName(system)),
         Text::tr("Choose a package for %1").arg(displayName(system)));
 }
@@ -97,28 +95,31 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
     const SystemKind system = snapshot.identity.system;
     if (procedure.system != system) {
         return refuse("wrong-system",
-                      Text::tr("%1 is for %2; this cluster is %3")
+                      Text::tr("\"%1\" is for %2, but this cluster runs %3")
                           .arg(procedure.title, displayName(procedure.system), displayName(system)),
                       Text::tr("Choose a procedure for %1").arg(displayName(system)));
     }
     const QString& platform = snapshot.identity.platform;
     if (!procedure.platform.isEmpty() && procedure.platform != platform) {
-        return refuse("wrong-platform",
-                      Text::tr("%1 is for clusters reached by %2; this one is reached by %3")
-                          .arg(procedure.title, procedure.platform,
-                               platform.isEmpty() ? Text::tr("nothing known") : platform),
-                      Text::tr("Choose another procedure"));
+        return refuse(
+            "wrong-platform",
+            platform.isEmpty()
+                ? Text::tr(
+                      "\"%1\" requires the platform %2, but this cluster's platform is unknown")
+                      .arg(procedure.title, procedure.platform)
+                : Text::tr("\"%1\" requires the platform %2, but this cluster uses %3")
+                      .arg(procedure.title, procedure.platform, platform),
+            Text::tr("Choose another procedure"));
     }
     if (procedure.definitionSha256 != snapshot.identity.definitionSha256) {
-        return refuse(
-            "system-changed",
-            Text::tr("The definition of %1 has changed since this cluster was opened")
-                .arg(displayName(system)),
-            Text::tr("Connect the cluster again, and accept the new definition"));
+        return refuse("system-changed",
+                      Text::tr("The definition of %1 has changed since this cluster was opened")
+                          .arg(displayName(system)),
+                      Text::tr("Reconnect the cluster and accept the new definition"));
     }
     if (anyNodeReports(snapshot, kManagedControlPlane)) {
         return refuse("control-plane-managed",
-                      Text::tr("The cluster's provider runs the control plane"),
+                      Text::tr("The control plane is managed by the cluster's provider"),
                       Text::tr("Use the provider's tools to maintain it"));
     }
     if (auto fits = judgeRequirements(procedure, snapshot); !fits) {
@@ -127,19 +128,19 @@ Result<void> judgeSystem(const Procedure& procedure, const ClusterSnapshot& snap
     if (procedure.needsPackage && !package) {
         return refuse(
             "no-package",
-            Text::tr("%1 installs a package, and none is chosen").arg(procedure.title),
+            Text::tr("\"%1\" installs a package, but no package is selected").arg(procedure.title),
             Text::tr("Choose the package file"));
     }
     return procedure.needsPackage ? judgePackageSystem(*package, system) : Result<void>();
 }
 
 /// Names the releases in between, if the paths lead there at all.
-QString routeAdvice(const Procedure& procedure, const Version& from, const Version& to)
+Text routeAdvice(const Procedure& procedure, const Version& from, const Version& to)
 {
     const std::vector<Version> route = routeBetween(procedure.paths, from, to);
     if (route.size() < 2) {
-        return procedure.isDowngrade ? Text::tr("Choose a version that these paths lead to")
-                                     : Text::tr("Upgrade to a version in between first");
+        return procedure.isDowngrade ? Text::tr("Choose a version on one of these paths")
+                                     : Text::tr("Upgrade to an intermediate version first");
     }
     QStringList names{from.toString()};
     std::ranges::transform(route, std::back_inserter(names), &Version::toString);
@@ -162,23 +163,21 @@ Result<void> judgeDirection(const Procedure& procedure, const Version& target,
     if (beyond.isEmpty() && isAnyToDo) {
         return {};
     }
-    const QString message =
-        beyond.isEmpty()
-            ? Text::tr("Every node runs %1 already").arg(target.toString())
-            : (procedure.isDowngrade ? Text::tr("%1 is newer than what runs on %2")
-                                     : Text::tr("%1 is older than what runs on %2"))
-                  .arg(target.toString(), beyond.join(QStringLiteral(", ")));
+    const Text message =
+        beyond.isEmpty() ? Text::tr("Every node already runs %1").arg(target.toString())
+                         : (procedure.isDowngrade ? Text::tr("%1 is newer than the version on %2")
+                                                  : Text::tr("%1 is older than the version on %2"))
+                               .arg(target.toString(), beyond.join(QStringLiteral(", ")));
     return procedure.isDowngrade
                ? refuse("package-not-older", message,
-                        Text::tr("Choose an older package, or a procedure that upgrades"))
+                        Text::tr("Choose an older package or an upgrade procedure"))
                : refuse("package-not-newer", message,
-                        Text::tr(
-                            "Choose a newer package; going back is never done by an upgrade"));
+                        Text::tr("Choose a newer package. An upgrade procedure cannot downgrade"));
 }
 
 } // namespace
 
-tl::unexpected<Error> refuse(const char* code, const QString& message, const QString& cure)
+tl::unexpected<Error> refuse(const char* code, const Text& message, const Text& cure)
 {
     return fail(ErrorKind::Precondition, word(code), message, cure);
 }
@@ -213,9 +212,9 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
     }
     if (!unsupported.isEmpty() && !procedure.definitionSha256.isEmpty()) {
         return refuse("unsupported-path",
-                      Text::tr("%1 cannot be reached from %2. Supported paths: %3")
+                      Text::tr("There is no supported path to %1 for %2. Supported paths: %3")
                           .arg(target.toString(), unsupported.join(QStringLiteral(", ")),
-                               pathsText(procedure.paths)),
+                               describePaths(procedure.paths)),
                       routeAdvice(procedure, oldest, target));
     }
     if (!unsupported.isEmpty()) {
@@ -224,12 +223,12 @@ Result<void> judgeVersions(const Procedure& procedure, const Package& package,
             accepted.append(range.toString());
         }
         return refuse("unsupported-path",
-                      Text::tr(
-                          "%1 cannot be reached from %2. Tested paths: %3. The package accepts: %4")
+                      Text::tr("There is no supported path to %1 for %2. Tested paths: %3. "
+                               "Versions that the package accepts: %4")
                           .arg(target.toString(), unsupported.join(QStringLiteral(", ")),
-                               pathsText(procedure.paths),
-                               accepted.isEmpty() ? QStringLiteral("nothing")
-                                                  : accepted.join(QStringLiteral(", "))),
+                               describePaths(procedure.paths),
+                               accepted.isEmpty() ? Text::tr("none")
+                                                  : Text(accepted.join(QStringLiteral(", ")))),
                       routeAdvice(procedure, oldest, target));
     }
     return {};
@@ -257,10 +256,10 @@ Result<void> judgeTested(const Procedure& procedure, const Plan& plan)
         ranges.append(path.from.toString());
     }
     return refuse("unsupported-path",
-                  Text::tr("%1 was tested with %2, which leaves out %3")
+                  Text::tr("\"%1\" was tested with %2, which does not cover %3")
                       .arg(procedure.title, ranges.join(QStringLiteral(", ")),
                            untested.join(QStringLiteral(", "))),
-                  Text::tr("Adapt a copy of the procedure once you have tried it there"));
+                  Text::tr("Test a copy of the procedure with that version, then use the copy"));
 }
 
 bool isWebLink(const QString& text)
@@ -272,26 +271,29 @@ bool isWebLink(const QString& text)
 
 Result<void> judgeTexts(const Plan& plan)
 {
+    constexpr qsizetype kShownMax = 60;
     for (const PlanStep& step : plan.steps) {
         const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr;
+        const QString title = step.title.english();
+        const Text shown = title.size() > kShownMax ? Text(title.left(kShownMax)) : step.title;
+        const QString instructions = manual ? manual->instructions.english() : QString();
         const qsizetype longest =
-            manual ? std::max({manual->instructions.size(), manual->question.size(),
-                               step.guide.lookFor.size(), step.guide.link.size()})
-                   : step.title.size();
-        const bool isEmpty = manual && manual->instructions.trimmed().isEmpty();
+            manual ? std::max({instructions.size(), manual->question.english().size(),
+                               step.guide.lookFor.english().size(), step.guide.link.size()})
+                   : title.size();
+        const bool isEmpty = manual && instructions.trimmed().isEmpty();
         if (longest > yaml::MapReader::kTextMax || isEmpty) {
             return fail(ErrorKind::Validation, word("bad-parameter"),
-                        Text::tr("The text of \"%1\" would be %2")
-                            .arg(step.title.left(60),
-                                 isEmpty ? QStringLiteral("empty") : Text::tr("too long")),
-                        Text::tr("Say in a sentence or two what is to be done"));
+                        (isEmpty ? Text::tr("The instructions for \"%1\" are empty")
+                                 : Text::tr("The text for \"%1\" is too long"))
+                            .arg(shown),
+                        Text::tr("Describe the work in one or two sentences"));
         }
         if (!step.guide.link.isEmpty() && !isWebLink(step.guide.link)) {
-            return fail(
-                ErrorKind::Validation, word("bad-parameter"),
-                Text::tr("The link of \"%1\" would be %2, which is not a valid web address")
-                    .arg(step.title.left(60), step.guide.link.left(200)),
-                Text::tr("Check the parameters and the cluster's settings"));
+            return fail(ErrorKind::Validation, word("bad-parameter"),
+                        Text::tr("The link for \"%1\" is not a valid web address: %2")
+                            .arg(shown, step.guide.link.left(200)),
+                        Text::tr("Check the parameters and the cluster's settings"));
         }
     }
     return {};

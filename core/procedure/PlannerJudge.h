@@ -5,7 +5,7 @@
 
 namespace quorate::procedure::detail {
 
-tl::unexpected<Error> refuse(const char* code, const QString& message, const QString& cure);
+tl::unexpected<Error> refuse(const char* code, const Text& message, const Text& cure);
 
 /// Checks that the procedure fits this cluster, package and options.
 [[nodiscard]] Result<void> judgeInput(const Procedure& procedure, const ClusterSnapshot& snapshot,

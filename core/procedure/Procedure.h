@@ -43,9 +43,9 @@ struct RetryPolicy {
 /// there is one per node, which the planner names "ID/NODE".
 struct ObligationSpec {
     QString id;
-    QString title;
+    Text title;
     /// Set if the node accepts no new connection while this is open: what to do if ours is lost.
-    QString ifConnectionLost{};
+    Text ifConnectionLost{};
     bool operator==(const ObligationSpec&) const = default;
 };
 
@@ -59,14 +59,14 @@ enum class ParameterType {
 struct ParameterSpec {
     QString id;
     ParameterType type = ParameterType::Text;
-    QString title;        ///< "What is done on each node": for the form and the help
+    Text title;           ///< "What is done on each node": for the form and the help
     QString defaultValue; ///< may be empty
     bool operator==(const ParameterSpec&) const = default;
 };
 
 struct StepTemplate {
     StepKind kind = StepKind::Act;
-    QString title;          ///< "Install the package"
+    Text title;             ///< "Install the package"
     std::optional<Act> act; ///< for Act and Manual; package id is filled in by the planner
     /// Fields of the act that a parameter fills in: "grace" → "pod-grace".
     std::map<QString, QString> fromParameters;
@@ -103,8 +103,8 @@ struct Block {
 struct CheckSpec {
     QString id; ///< a check in core/procedure/Checks.h: "all-nodes-ready", "disk-free", …
     Severity severity = Severity::Error;
-    QString title;
-    QString cure;
+    Text title;
+    Text cure;
     std::map<QString, QString> parameters; ///< "bytes-min": "12000000000"
     bool beforeEachNode = true;
     bool operator==(const CheckSpec&) const = default;
@@ -121,14 +121,14 @@ struct SupportedPath {
 /// How a system is upgraded, as data. Loaded from YAML (Loader.h), immutable afterwards.
 struct Procedure {
     ProcedureId id;
-    QString title; ///< "MSS appliance, one node at a time"
+    Text title; ///< "MSS appliance, one node at a time"
     SystemKind system = SystemKind::Generic;
     QString platform;       ///< only for clusters on this platform; empty: any
     QString sourceDocument; ///< the vendor's document
     QString sourceSection;
     std::vector<SupportedPath> paths; ///< without a package only `from` matters
     bool cutsUsersOff = false;        ///< requires the operator's typed consent
-    QString userImpact;               ///< one sentence
+    Text userImpact;                  ///< one sentence
     bool needsPackage = true; ///< false: nothing is installed, and individual nodes can be chosen
     bool wantsBackup = false;
     std::vector<QString> capabilities; ///< names of the acts that must be supported
@@ -137,7 +137,7 @@ struct Procedure {
     std::vector<ObligationSpec> obligations;
     std::vector<CheckSpec> checks;
     std::vector<Block> blocks;
-    QString undo;                  ///< until when and how it can be undone; shown on the run view
+    Text undo;                     ///< until when and how it can be undone; shown on the run view
     QByteArray sha256;             ///< of the file's bytes
     QString stabilisationFrom{};   ///< the parameter that overrides `stabilisation`
     QString targetFrom{};          ///< the parameter that pins the version, where there is no file
@@ -149,8 +149,9 @@ struct Procedure {
     std::optional<bool> skipsVersions{};
     bool isDowngrade = false;
     bool allowsOtherPaths = false; ///< a path that is not listed is a warning, not a refusal
-    QString sourceFrom{};      ///< the parameter that gives the version of nodes that report none
-    QByteArray formerSha256{}; ///< of the file before its title changed; its plans stay valid
+    QString sourceFrom{}; ///< the parameter that gives the version of nodes that report none
+    QByteArrayList formerSha256{}; ///< of the file before it was reworded; its plans stay valid
+    QByteArrayList formerDefinitionSha256{}; ///< likewise
     bool operator==(const Procedure&) const = default;
 };
 

@@ -2,6 +2,7 @@
 #include "core/procedure/Unroll.h"
 
 #include "core/domain/HostName.h"
+#include "core/procedure/Duration.h"
 #include "core/procedure/ManualText.h"
 #include "core/procedure/NodeChoices.h"
 #include "core/procedure/PlannerJudge.h"
@@ -108,13 +109,12 @@ private:
         m_plan.steps.push_back(planned(from, node, round));
         if (from.proof) {
             StepTemplate proof;
-            proof.title = Text::tr("Verify: %1").arg(from.title);
+            proof.title = from.title;
             proof.act = *from.proof;
             proof.limit = from.limit;
             proof.retry = from.retry;
             proof.closesObligation = from.closesObligation;
-            m_plan.steps.push_back(planned(proof, node.value_or(firstNode()), round));
-            m_plan.steps.back().isProof = true;
+            m_plan.steps.push_back(planned(proof, node.value_or(firstNode()), round, true));
         }
     }
 
@@ -139,14 +139,22 @@ private:
         return u'[' + (address == id.value ? address : address.section(u':', 0, -2)) + u']';
     }
 
-    [[nodiscard]] QString filled(const QString& text, const std::optional<NodeId>& node) const
+    [[nodiscard]] Text filled(Text text, const std::optional<NodeId>& node) const
     {
-        if (!text.contains(u'{')) {
+        const QString name = node ? nameOf(*node) : QString();
+        if (!text.english().contains(u'{')) {
             return text;
         }
+        for (const ParameterSpec& spec :
+             m_procedure.parameters) { // a default sentence is translated
+            if (spec.defaultValue.contains(u' ')
+                && m_input.parameters.at(spec.id) == spec.defaultValue) {
+                text = text.with(spec.id, filledIn(Text::fromData(spec.defaultValue), {}, name));
+            }
+        }
         ParameterValues values = m_input.parameters;
-        for (const auto& [name, value] : m_input.variables) {
-            values.try_emplace(QString(name).replace(u'_', u'-'), value);
+        for (const auto& [id, value] : m_input.variables) {
+            values.try_emplace(QString(id).replace(u'_', u'-'), value);
         }
         values.insert({{QStringLiteral("address"), hostOf(node.value_or(firstNode()))},
                        {QStringLiteral("first-node"), nameOf(firstNode())},
@@ -157,7 +165,7 @@ private:
             values.try_emplace(QStringLiteral("package-name"),
                                files.empty() ? m_plan.package->id.value : files.front().name);
         }
-        return filledIn(text, values, node ? nameOf(*node) : QString());
+        return filledIn(text, values, name);
     }
 
     [[nodiscard]] QStringList valuesUsedBy(const PlanStep& step) const
@@ -169,7 +177,8 @@ private:
             if ((command != nullptr && value.id != step.data.capture
                  && usesValue(*command, value.id))
                 || (manual != nullptr
-                    && placeholdersIn(manual->instructions + manual->question + step.guide.lookFor)
+                    && placeholdersIn(manual->instructions.english() + manual->question.english()
+                                      + step.guide.lookFor.english())
                            .contains(value.id))) {
                 used.append(value.id);
             }
@@ -200,13 +209,16 @@ private:
         }
     }
 
-    PlanStep planned(const StepTemplate& from, const std::optional<NodeId>& node, int round)
+    PlanStep planned(const StepTemplate& from, const std::optional<NodeId>& node, int round,
+                     bool isProof = false)
     {
         PlanStep step;
         step.id =
             StepId{QStringLiteral("%1").arg(m_plan.steps.size() + 1, 4, 10, QLatin1Char('0'))};
         step.kind = from.kind;
-        step.title = filled(from.title, node);
+        step.title = isProof ? Text::tr("Verify: %1").arg(filled(from.title, node))
+                             : filled(from.title, node);
+        step.isProof = isProof;
         step.node = from.kind == StepKind::WaitAllReady ? std::nullopt : node;
         step.when = from.when;
         step.round = round;
@@ -228,7 +240,7 @@ private:
         }
         step.span = m_span;
         step.guide = from.guide;
-        step.guide.link = filled(from.guide.link, node);
+        step.guide.link = filled(from.guide.link, node).english();
         step.guide.lookFor = filled(from.guide.lookFor, node);
         step.data = from.data;
         step.data.uses = valuesUsedBy(step);
@@ -276,7 +288,7 @@ private:
         made.ifConnectionLost = filled(made.ifConnectionLost, node);
         if (m_inEach && node) {
             made.id += QLatin1Char('/') + node->value;
-            made.title += QStringLiteral(": ") + nameOf(*node);
+            made.title = Text::layout("%1: %2").arg(made.title, nameOf(*node));
         }
         if (std::ranges::find(m_plan.obligations, made.id, &ObligationSpec::id)
             == m_plan.obligations.end()) {
@@ -335,34 +347,36 @@ private:
         return std::ranges::find(m_input.voters, id) != m_input.voters.end();
     }
 
-    [[nodiscard]] QString stableText() const
+    [[nodiscard]] QString stableTime() const
     {
-        return m_plan.stabilisation < Seconds(1)
-                   ? Text::tr("stable for %1 ms").arg(m_plan.stabilisation.count())
-                   : Text::tr("stable for %1").arg(toDurationText(m_plan.stabilisation));
+        return m_plan.stabilisation < Seconds(1) ? durationText(m_plan.stabilisation)
+                                                 : toDurationText(m_plan.stabilisation);
     }
 
-    [[nodiscard]] QString waitsFor(const StepTemplate& step,
-                                   const std::optional<NodeId>& node) const
+    [[nodiscard]] Text readyText(const std::optional<NodeId>& node) const
+    {
+        const QString name = node ? nameOf(*node) : QString();
+        const bool votes = node && isVoter(*node) && countsVoters(m_plan.cluster.rules);
+        if (m_plan.package || !m_procedure.targetFrom.isEmpty()) {
+            return (votes ? Text::tr("%1 ready and voting on %2, stable for %3")
+                          : Text::tr("%1 ready on %2, stable for %3"))
+                .arg(name, m_plan.targetVersion.toString(), stableTime());
+        }
+        return (votes ? Text::tr("%1 ready and voting, stable for %2")
+                      : Text::tr("%1 ready, stable for %2"))
+            .arg(name, stableTime());
+    }
+
+    [[nodiscard]] Text waitsFor(const StepTemplate& step, const std::optional<NodeId>& node) const
     {
         switch (step.kind) {
-        case StepKind::WaitBack: {
-            QStringList parts{(node ? nameOf(*node) : QString()) + QStringLiteral(" ready")};
-            if (m_plan.package || !m_procedure.targetFrom.isEmpty()) {
-                parts.append(m_plan.targetVersion.toString());
-            }
-            if (node && isVoter(*node) && countsVoters(m_plan.cluster.rules)) {
-                parts.append(QStringLiteral("voter"));
-            }
-            return (parts << stableText()).join(QStringLiteral(", "));
-        }
+        case StepKind::WaitBack: return readyText(node);
         case StepKind::WaitAllReady:
-            return Text::tr("every node ready, %1").arg(stableText());
+            return Text::tr("All nodes ready, stable for %1").arg(stableTime());
         case StepKind::Gate:
-            return Text::tr("a fresh yes of the gate for %1")
-                .arg(node ? nameOf(*node) : QString());
-        case StepKind::Checks: return Text::tr("every check without an error");
-        case StepKind::Manual: return Text::tr("a person's answer");
+            return Text::tr("Quorum check for %1").arg(node ? nameOf(*node) : QString());
+        case StepKind::Checks: return Text::tr("No blocking checks");
+        case StepKind::Manual: return Text::tr("Your confirmation");
         case StepKind::Act: return {};
         }
         return {};
@@ -380,7 +394,7 @@ private:
 /// The loader cannot know whether two `on-nodes` blocks choose the same nodes.
 Result<void> judgeObligations(const Plan& plan)
 {
-    std::map<QString, QString> open;
+    std::map<QString, Text> open;
     for (const PlanStep& step : plan.steps) {
         if (step.opensObligation && step.span != Span::None) {
             open[*step.opensObligation] = step.title;
@@ -391,7 +405,7 @@ Result<void> judgeObligations(const Plan& plan)
         return {};
     }
     return refuse("obligation-unclosed",
-                  Text::tr("\"%1\" opens the obligation \"%2\", and no later step closes it")
+                  Text::tr("\"%1\" opens the cleanup task \"%2\", but no later step closes it")
                       .arg(open.begin()->second, open.begin()->first),
                   Text::tr("Correct the procedure so that both steps run on the same nodes"));
 }

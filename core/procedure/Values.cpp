@@ -7,7 +7,7 @@
 
 namespace quorate::procedure {
 
-QString valueProblem(const ValueSpec& spec, const QString& text)
+Text valueProblem(const ValueSpec& spec, const QString& text)
 {
     if (text.size() > kCapturedMax) {
         return Text::tr("\"%1\" must have at most %2 characters")
@@ -17,13 +17,12 @@ QString valueProblem(const ValueSpec& spec, const QString& text)
         return Text::tr("\"%1\" must not contain control characters").arg(spec.title);
     }
     if (spec.format.isEmpty()) {
-        return text.isEmpty() ? Text::tr("\"%1\" must not be empty").arg(spec.title)
-                              : QString();
+        return text.isEmpty() ? Text::tr("\"%1\" must not be empty").arg(spec.title) : Text();
     }
     const QRegularExpression format(QRegularExpression::anchoredPattern(spec.format),
                                     QRegularExpression::DotMatchesEverythingOption);
     return format.match(text).hasMatch()
-               ? QString()
+               ? Text()
                : Text::tr("\"%1\" must match the pattern %2").arg(spec.title, spec.format);
 }
 

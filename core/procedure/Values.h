@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include "core/base/Text.h"
 
 namespace quorate::procedure {
 
 /// A value that a run captures from an action's output or from the operator.
 struct ValueSpec {
     QString id{};
-    QString title{};
+    Text title{};
     QString
         format{}; ///< a regular expression for the whole value; empty: any text that is not empty
     bool operator==(const ValueSpec&) const = default;
@@ -17,7 +17,7 @@ struct ValueSpec {
 inline constexpr int kCapturedMax = 4000; ///< characters; docs/limits.md
 
 /// A sentence that says why `text` is not acceptable; empty if it is.
-[[nodiscard]] QString valueProblem(const ValueSpec& spec, const QString& text);
+[[nodiscard]] Text valueProblem(const ValueSpec& spec, const QString& text);
 /// False for an empty text, "no" and "false".
 [[nodiscard]] bool isAffirmative(const QString& text);
 

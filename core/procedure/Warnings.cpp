@@ -7,13 +7,13 @@
 namespace quorate::procedure::detail {
 namespace {
 
-QString nameList(const std::vector<NodeId>& nodes)
+Text nameList(const std::vector<NodeId>& nodes)
 {
     QStringList names;
     for (const NodeId& node : nodes) {
         names.append(node.value);
     }
-    return names.join(QStringLiteral(", "));
+    return Text::list(names);
 }
 
 std::optional<PlanWarning> aboutRules(const Plan& plan)
@@ -26,15 +26,14 @@ std::optional<PlanWarning> aboutRules(const Plan& plan)
     }
     if (margin < plan.policy.reserve) {
         return PlanWarning{word("gate-will-refuse"), Severity::Warning,
-                           Text::tr("An availability rule has no node to spare, so the run "
-                                          "will stop before it takes such a node out.")};
+                           Text::tr("An availability rule has no spare node, so the run will stop "
+                                    "before it takes a required node offline.")};
     }
     return margin > 0
                ? std::nullopt
-               : std::optional(PlanWarning{
-                   word("no-spare-node"), Severity::Info,
-                   Text::tr(
-                       "While a node is out, one more failure breaks an availability rule.")});
+               : std::optional(PlanWarning{word("no-spare-node"), Severity::Info,
+                                           Text::tr("While a node is offline, one more failure "
+                                                    "would break an availability rule.")});
 }
 
 std::optional<PlanWarning> aboutMargin(const Plan& plan)
@@ -44,27 +43,26 @@ std::optional<PlanWarning> aboutMargin(const Plan& plan)
     }
     const int majority = quorum::majorityOf(plan.voters);
     if (plan.voters == 1) {
-        return PlanWarning{
-            word("single-node"), Severity::Warning,
-            Text::tr("The cluster has one node: nothing works while it is out.")};
+        return PlanWarning{word("single-node"), Severity::Warning,
+                           Text::tr("The cluster has only one node and will be unavailable while "
+                                    "that node is offline.")};
     }
     const int left = plan.voters - 1;
     if (left < majority + plan.policy.reserve) {
         return PlanWarning{
             word("gate-will-refuse"), Severity::Warning,
-            Text::tr(
-                "%1 voters need %2 ready and a reserve of %3: the gate will let no node leave.")
+            Text::tr("The quorum check will not let any node go offline: the cluster has %1 voters "
+                     "and needs %2 for quorum, plus a reserve of %3.")
                 .arg(plan.voters)
                 .arg(majority)
                 .arg(plan.policy.reserve)};
     }
     if (left == majority) {
-        return PlanWarning{
-            word("no-spare-voter"), Severity::Info,
-            Text::tr(
-                "While a node is out, one more failure stops the cluster (%1 voters, %2 needed).")
-                .arg(plan.voters)
-                .arg(majority)};
+        return PlanWarning{word("no-spare-voter"), Severity::Info,
+                           Text::tr("While a node is offline, one more failure would stop the "
+                                    "cluster (%1 voters, %2 needed for quorum).")
+                               .arg(plan.voters)
+                               .arg(majority)};
     }
     return std::nullopt;
 }
@@ -79,9 +77,8 @@ std::optional<PlanWarning> aboutManual(const Plan& plan)
     }
     return PlanWarning{
         word("manual-steps"), Severity::Warning,
-        Text::tr(
-            "%1 of %2 steps are done by hand: someone has to be there for the whole run.")
-            .arg(count)
+        Text::tr("%n of %1 steps are manual. An operator must be present for the whole run.",
+                 "%n of %1 steps is manual. An operator must be present for the whole run.", count)
             .arg(plan.steps.size())};
 }
 
@@ -95,12 +92,14 @@ void addConsents(const Plan& plan, std::vector<PlanWarning>& out)
         });
     };
     if (any(&act::Drain::unmanagedToo)) {
-        out.push_back({word("unmanaged-pods-lost"), Severity::Warning,
-                       Text::tr("Pods that nothing starts again elsewhere are deleted.")});
+        out.push_back(
+            {word("unmanaged-pods-lost"), Severity::Warning,
+             Text::tr(
+                 "Unmanaged pods will be deleted and will not be recreated on another node.")});
     }
     if (any(&act::Drain::localDataToo)) {
         out.push_back({word("local-data-lost"), Severity::Warning,
-                       Text::tr("Data that pods keep on their node (emptyDir) is lost.")});
+                       Text::tr("Data that pods store on their node (emptyDir) will be lost.")});
     }
 }
 
@@ -108,31 +107,30 @@ void addRisks(const Plan& plan, std::vector<PlanWarning>& out)
 {
     if (plan.hasOutage()) {
         out.push_back({word("outage"), Severity::Warning,
-                       Text::tr("This plan has an outage: nodes are stopped without a quorum "
-                                      "check, and all of them may be down at once.")});
+                       Text::tr("This plan causes an outage. Nodes will be stopped without a "
+                                "quorum check, and all of them may be down at the same time.")});
     }
     if (plan.isDowngrade()) {
         out.push_back({word("downgrade"), Severity::Warning,
-                       Text::tr("This plan installs an older version, %1.")
+                       Text::tr("This plan downgrades the cluster to %1.")
                            .arg(plan.targetVersion.toString())});
     }
     const auto held = std::ranges::find_if(plan.obligations, [](const ObligationSpec& obligation) {
         return !obligation.ifConnectionLost.isEmpty();
     });
     if (held != plan.obligations.end()) {
-        out.push_back(
-            {word("held-connection"), Severity::Warning,
-             Text::tr("For a part of the run, a lost connection cannot be reopened. Make "
-                            "sure that you have a second way into each node, and do not close "
-                            "Quorate or let this computer sleep.")});
+        out.push_back({word("held-connection"), Severity::Warning,
+                       Text::tr("During part of the run, a lost connection cannot be reopened. "
+                                "Make sure that you have another way to access each node. Do not "
+                                "close Quorate or let this computer sleep.")});
     }
     const Window& window = plan.window;
     const TimePoint start = std::max(window.earliestStart.value_or(plan.plannedAt), plan.plannedAt);
     if (window.latestEnd && start + plan.expectedDuration() > *window.latestEnd) {
         out.push_back(
             {word("window-too-short"), Severity::Warning,
-             Text::tr("The run is expected to take %1, but the maintenance window lasts %2. "
-                            "It will pause before work that would not finish in time.")
+             Text::tr("The run is expected to take %1, but the maintenance window lasts only %2. "
+                      "The run will pause before any work that would not finish in time.")
                  .arg(toDurationText(plan.expectedDuration()),
                       toDurationText(std::max(*window.latestEnd - start, Millis(0))))});
     }
@@ -161,26 +159,26 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
     }
     if (!hasLease) {
         out.push_back({word("no-lease"), Severity::Warning,
-                       Text::tr("This system cannot hold a maintenance lease. Make sure that "
-                                      "nobody else changes the cluster.")});
+                       Text::tr("This system does not support a maintenance lease. Make sure that "
+                                "no other operator changes the cluster during the run.")});
     }
     if (plan.voters % 2 == 0 && countsVoters(plan.cluster.rules)) {
-        out.push_back(
-            {word("even-voters"), Severity::Warning,
-             Text::tr("%1 voters survive no more failures than %2: plan an odd number.")
-                 .arg(plan.voters)
-                 .arg(plan.voters - 1)});
+        out.push_back({word("even-voters"), Severity::Warning,
+                       Text::tr("A cluster of %1 voters tolerates no more failures than a cluster "
+                                "of %2. An odd number of voters is recommended.")
+                           .arg(plan.voters)
+                           .arg(plan.voters - 1)});
     }
     if (!isLeaderKnown && plan.voters > 1) {
         out.push_back(
             {word("leader-unknown"), Severity::Warning,
-             Text::tr("No leader is known: it may be taken out before the others.")});
+             Text::tr(
+                 "The leader is unknown, so it may be taken offline before the other nodes.")});
     }
     if (hasMixedVersions(plan)) {
-        out.push_back(
-            {word("mixed-versions"), Severity::Warning,
-             Text::tr(
-                 "The nodes run different versions now; bring them to one as soon as possible.")});
+        out.push_back({word("mixed-versions"), Severity::Warning,
+                       Text::tr("The nodes currently run different versions. Move them to the same "
+                                "version as soon as possible.")});
     }
     addConsents(plan, out);
     if (const auto warning = aboutManual(plan)) {
@@ -188,7 +186,8 @@ std::vector<PlanWarning> warningsFor(const Plan& plan, const std::vector<NodeId>
     }
     if (!left.empty()) {
         out.push_back({word("on-target-already"), Severity::Info,
-                       Text::tr("Left alone, since they run %1 already: %2.")
+                       Text::tr("%n nodes already run %1 and will be skipped: %2.",
+                                "%n node already runs %1 and will be skipped: %2.", left.size())
                            .arg(plan.targetVersion.toString(), nameList(left))});
     }
     return out;

@@ -24,7 +24,7 @@ namespace {
 struct Refusal {
     int line;
     int column;
-    QString text;
+    Text text;
 };
 
 struct Place {
@@ -76,8 +76,7 @@ QByteArray decodedBinary(const Node& node)
     const auto out =
         QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
     if (!out) {
-        throw Refusal{node.line, node.column,
-                      Text::tr("what !!binary stands for is not base64")};
+        throw Refusal{node.line, node.column, Text::tr("the !!binary value is not valid base64")};
     }
     return out.decoded;
 }
@@ -102,10 +101,10 @@ public:
     {
         const auto found = m_anchors.find(anchor);
         if (!m_limits.aliases) {
-            refuse(mark, Text::tr("an alias (*name) is not allowed; write the value out"));
+            refuse(mark, Text::tr("aliases (*name) are not allowed; write the value in full"));
         }
         if (found == m_anchors.end()) {
-            refuse(mark, Text::tr("an alias (*name) must not stand inside its own anchor"));
+            refuse(mark, Text::tr("an alias (*name) cannot be used inside its own anchor"));
         }
         if (int(m_levels.size()) + found->second.depth > m_limits.depthMax) {
             refuse(mark, Text::tr("nested deeper than %1 levels").arg(m_limits.depthMax));
@@ -157,7 +156,7 @@ private:
         int depth = 0;
     };
 
-    [[noreturn]] static void refuse(const YAML::Mark& mark, const QString& text)
+    [[noreturn]] static void refuse(const YAML::Mark& mark, const Text& text)
     {
         const Place place = placeOf(mark);
         throw Refusal{place.line, place.column, text};
@@ -179,7 +178,7 @@ private:
             return;
         }
         if (!m_limits.tags) {
-            refuse(mark, Text::tr("a tag (!name) is not allowed"));
+            refuse(mark, Text::tr("tags (!name) are not allowed"));
         }
         const QString own = ownTag(tag);
         const bool fits = kind == Kind::Map ? own == QLatin1String("map")
@@ -187,16 +186,15 @@ private:
                               ? own == QLatin1String("seq")
                               : own == QLatin1String("str") || own == QLatin1String("binary");
         if (!fits) {
-            refuse(
-                mark,
-                Text::tr("the tag \"%1\" is not allowed here; remove it").arg(own.left(60)));
+            refuse(mark,
+                   Text::tr("the tag \"%1\" is not allowed here; remove it").arg(own.left(60)));
         }
     }
 
     Node makeNode(Kind kind, const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor)
     {
         if (anchor != YAML::NullAnchor && !m_limits.aliases) {
-            refuse(mark, Text::tr("an anchor (&name) is not allowed"));
+            refuse(mark, Text::tr("anchors (&name) are not allowed"));
         }
         checkTag(kind, mark, tag);
         count(1, mark);
@@ -242,7 +240,7 @@ private:
         if (mergeAt) {
             const int line = node.entries[*mergeAt].line;
             const int column = node.entries[*mergeAt].column;
-            if (const QString wrong = mergeMaps(node, *mergeAt); !wrong.isEmpty()) {
+            if (const Text wrong = mergeMaps(node, *mergeAt); !wrong.isEmpty()) {
                 throw Refusal{line, column, wrong};
             }
         }
@@ -273,7 +271,7 @@ private:
     void refuseKeyKind(const Node& node) const
     {
         if (expectsKey() && node.kind != Kind::Scalar) {
-            throw Refusal{node.line, node.column, Text::tr("a field's name must be a text")};
+            throw Refusal{node.line, node.column, Text::tr("a field name must be a string")};
         }
     }
 
@@ -293,7 +291,7 @@ private:
             refuseKeyKind(node);
             if (!level.keys.insert(node.text).second) {
                 throw Refusal{node.line, node.column,
-                              Text::tr("\"%1\" is given twice").arg(node.text.left(60))};
+                              Text::tr("\"%1\" appears more than once").arg(node.text.left(60))};
             }
             if (m_limits.aliases && !node.quoted && node.text == QLatin1String("<<")) {
                 level.mergeAt = level.node.entries.size();
@@ -340,7 +338,7 @@ Node build(const QByteArray& text, const Limits& limits)
     Node root = builder.take();
     if (root.kind != Kind::Map) {
         throw Refusal{root.line, root.column,
-                      Text::tr("the file must be a list of fields (name: value)")};
+                      Text::tr("the file must contain fields (name: value)")};
     }
     Silent rest;
     if (!limits.moreDocuments && parser.HandleNextDocument(rest)) {
@@ -357,13 +355,12 @@ Refusal explained(Refusal refusal, const QByteArray& text, int reach)
         QStringLiteral("^([\\t\\p{Z}\\p{Cf}-]*)([\\w-]+:[\\p{Z}\\p{Cf}]?)?"));
     const QList<QByteArray> lines = text.split('\n');
     if (lines.value(refusal.line - 1).startsWith("```")) {
-        return {refusal.line, 1, Text::tr("a Markdown code fence is not part of the file")};
+        return {refusal.line, 1, Text::tr("remove the Markdown code fence")};
     }
     for (const int line : {refusal.line, refusal.line - reach, refusal.line + reach}) {
         const QString head = structure.match(QString::fromUtf8(lines.value(line - 1))).captured();
         for (int at = 0; at < head.size(); ++at) {
-            const QString name =
-                head[at] == u'\t' ? Text::tr("a tab") : oddSpaceName(head[at]);
+            const Text name = head[at] == u'\t' ? Text::tr("a tab") : oddSpaceName(head[at]);
             if (!name.isEmpty()) {
                 return {line, at + 1,
                         Text::tr("%1 is not allowed here; use ordinary spaces").arg(name)};
@@ -388,14 +385,13 @@ const Node* Node::find(const QString& key) const
 Result<Node> parse(const QByteArray& text, const QString& fileName, const QString& code,
                    const Limits& limits)
 {
-    const auto refused = [&](int line, int column, const QString& why) {
+    const auto refused = [&](int line, int column, const Text& why) {
         return fail(ErrorKind::Validation, code,
-                    QStringLiteral("%1:%2:%3: %4").arg(fileName).arg(line).arg(column).arg(why),
-                    Text::tr("Correct the file at this place"));
+                    Text::layout("%1:%2:%3: %4").arg(fileName).arg(line).arg(column).arg(why),
+                    Text::tr("Correct the file and try again"));
     };
     if (text.size() > limits.bytesMax) {
-        return refused(1, 1,
-                       Text::tr("the file is larger than %1 bytes").arg(limits.bytesMax));
+        return refused(1, 1, Text::tr("the file is larger than %1 bytes").arg(limits.bytesMax));
     }
     const QByteArray plain = asPlainUtf8(text);
     const auto refusedFor = [&](const Refusal& cause, int reach) {
@@ -408,13 +404,11 @@ Result<Node> parse(const QByteArray& text, const QString& fileName, const QStrin
         return refusedFor(refusal, 0);
     } catch (const YAML::Exception& error) {
         const Place place = placeOf(error.mark);
-        return refusedFor(
-            {place.line, place.column,
-             Text::tr("not valid YAML: %1").arg(QString::fromStdString(error.msg))},
-            1);
+        return refusedFor({place.line, place.column,
+                           Text::tr("not valid YAML: %1").arg(QString::fromStdString(error.msg))},
+                          1);
     } catch (const std::exception& error) {
-        return refused(1, 1,
-                       Text::tr("not readable: %1").arg(QString::fromUtf8(error.what())));
+        return refused(1, 1, Text::tr("cannot be read: %1").arg(QString::fromUtf8(error.what())));
     }
 }
 

@@ -5,7 +5,7 @@
 
 namespace quorate::procedure::yaml {
 
-QString mergeMaps(Node& node, std::size_t at)
+Text mergeMaps(Node& node, std::size_t at)
 {
     Node merged = std::move(node.entries[at].value);
     node.entries.erase(node.entries.begin() + std::ptrdiff_t(at));
@@ -19,14 +19,14 @@ QString mergeMaps(Node& node, std::size_t at)
     }
     for (Node& map : maps) {
         if (map.kind != Kind::Map) {
-            return QStringLiteral("<< takes a map, or a list of maps");
+            return Text::tr("<< requires a map or a list of maps");
         }
         for (Entry& entry : map.entries) {
             const auto [own, isNew] = known.emplace(entry.key, known.size());
             if (isNew) {
                 node.entries.push_back(std::move(entry));
             } else if (own->second < at) { // YAML says this field wins, but kubectl disagrees
-                return Text::tr("\"%1\" stands before << and comes with it too; put << first")
+                return Text::tr("\"%1\" appears before << and also in the merged map; put << first")
                     .arg(entry.key.left(60));
             }
         }

@@ -7,7 +7,7 @@ namespace quorate::procedure::yaml {
 
 /// Replaces the merge entry (`<<`) at index `at` with the fields of its maps; private to `parse`.
 /// Earlier maps override later ones. A field of `node` overrides them all, but must come after `<<`
-/// to do so. Returns an error message, or an empty string.
-[[nodiscard]] QString mergeMaps(Node& node, std::size_t at);
+/// to do so. Returns an error message, or an empty text.
+[[nodiscard]] Text mergeMaps(Node& node, std::size_t at);
 
 } // namespace quorate::procedure::yaml

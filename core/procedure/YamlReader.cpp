@@ -18,25 +18,47 @@ const Node& emptyNode()
 
 QString shown(const QString& text) { return QStringLiteral("\"%1\"").arg(text.left(60)); }
 
+Text missing(const Text& expected) { return Text::tr("missing; expected %1").arg(expected); }
+
+Text mismatch(const Node& value, const Text& expected)
+{
+    return value.kind == Kind::Scalar && !value.text.isEmpty()
+                   && value.text.size() <= MapReader::kTextMax
+               ? Text::tr("expected %1, but found %2").arg(expected, shown(value.text))
+               : Text::tr("expected %1").arg(expected);
+}
+
+Text wholeNumber(qint64 min, qint64 max)
+{
+    return Text::tr("a whole number from %1 to %2").arg(min, max);
+}
+
+bool isHex(const QString& text, int bytes)
+{
+    static const QRegularExpression digits(
+        QRegularExpression::anchoredPattern(QStringLiteral("[0-9a-f]*")));
+    return text.size() == qsizetype{bytes} * 2 && digits.match(text).hasMatch();
+}
+
 } // namespace
 
-QString oneOf(const QStringList& allowed)
+Text oneOf(const QStringList& allowed)
 {
     if (allowed.size() < 2) {
         return allowed.join(QString());
     }
-    return allowed.mid(0, allowed.size() - 1).join(QStringLiteral(", ")) + QStringLiteral(" or ")
-           + allowed.last();
+    //: The end of a list of allowed values: "sh, bare or none".
+    return Text::tr("%1 or %2")
+        .arg(allowed.first(allowed.size() - 1).join(QStringLiteral(", ")), allowed.last());
 }
 
-void Report::reject(int line, int column, const QString& field, const QString& text)
+void Report::reject(int line, int column, const QString& field, const Text& text)
 {
     if (error) {
         return;
     }
     const QString place = QStringLiteral("%1:%2:%3").arg(fileName).arg(line).arg(column);
-    const QString what = field.isEmpty() ? text : QStringLiteral("%1: %2").arg(field, text);
-    error = makeError(ErrorKind::Validation, code, QStringLiteral("%1: %2").arg(place, what), cure);
+    error = makeError(ErrorKind::Validation, code, Text::join({place, field, text}, ": "), cure);
 }
 
 MapReader::MapReader(Report& report, const Node& node, QString path, const QStringList& fields)
@@ -46,13 +68,13 @@ MapReader::MapReader(Report& report, const Node& node, QString path, const QStri
 {
     if (node.kind != Kind::Map) {
         m_report.reject(node.line, node.column, m_path,
-                        Text::tr("must be a map (name: value)"));
+                        Text::tr("expected %1").arg(Text::tr("a map (name: value)")));
         return;
     }
     for (const Entry& entry : node.entries) {
         if (!fields.contains(entry.key)) {
             m_report.reject(entry.line, entry.column, this->path(entry.key.left(60)),
-                            Text::tr("unknown field; it may be ") + oneOf(fields));
+                            Text::tr("unknown field; expected %1").arg(oneOf(fields)));
         }
     }
 }
@@ -62,28 +84,28 @@ QString MapReader::path(const QString& key) const
     return m_path.isEmpty() ? key : m_path + QLatin1Char('.') + key;
 }
 
-void MapReader::reject(const QString& key, const QString& text)
+void MapReader::reject(const QString& key, const Text& text)
 {
     const Node* value = m_node.find(key);
     const Node& at = value != nullptr ? *value : m_node;
     m_report.reject(at.line, at.column, path(key), text);
 }
 
-const Node* MapReader::scalar(const QString& key, bool isRequired, const QString& expected)
+const Node* MapReader::scalar(const QString& key, bool isRequired, const Text& expected)
 {
     const Node* value = m_node.find(key);
     if (value == nullptr) {
         if (isRequired) {
-            reject(key, Text::tr("missing; it must be ") + expected);
+            reject(key, missing(expected));
         }
         return nullptr;
     }
     if (value->kind != Kind::Scalar) {
-        reject(key, Text::tr("must be ") + expected);
+        reject(key, mismatch(*value, expected));
         return nullptr;
     }
     if (value->text.size() > kTextMax) {
-        reject(key, Text::tr("longer than %1 characters").arg(kTextMax));
+        reject(key, Text::tr("must have at most %1 characters").arg(kTextMax));
         return nullptr;
     }
     return value;
@@ -91,7 +113,7 @@ const Node* MapReader::scalar(const QString& key, bool isRequired, const QString
 
 QString MapReader::text(const QString& key)
 {
-    const Node* value = scalar(key, true, Text::tr("a text"));
+    const Node* value = scalar(key, true, Text::tr("a string"));
     if (value == nullptr) {
         return {};
     }
@@ -103,7 +125,7 @@ QString MapReader::text(const QString& key)
 
 QString MapReader::textOr(const QString& key, const QString& fallback)
 {
-    const Node* value = scalar(key, false, Text::tr("a text"));
+    const Node* value = scalar(key, false, Text::tr("a string"));
     return value != nullptr ? value->text : fallback;
 }
 
@@ -111,14 +133,14 @@ QString MapReader::idText(const QString& key)
 {
     static const QRegularExpression form(
         QRegularExpression::anchoredPattern(QStringLiteral("[a-z][a-z0-9-]{0,63}")));
-    const QString expected =
-        Text::tr("small letters, digits and dashes, starting with a letter");
+    const Text expected =
+        Text::tr("up to 64 lowercase letters, digits and hyphens, starting with a letter");
     const Node* value = scalar(key, true, expected);
     if (value == nullptr) {
         return {};
     }
     if (!form.match(value->text.trimmed()).hasMatch()) {
-        reject(key, Text::tr("%1 must be %2 (at most 64)").arg(shown(value->text), expected));
+        reject(key, mismatch(*value, expected));
     }
     return value->text.trimmed();
 }
@@ -132,7 +154,7 @@ bool MapReader::flagOr(const QString& key, bool fallback)
     const QString word = value->text.toLower();
     const bool isTrue = word == QLatin1String("true");
     if (value->quoted || (!isTrue && word != QLatin1String("false"))) {
-        reject(key, Text::tr("%1 must be true or false").arg(shown(value->text)));
+        reject(key, mismatch(*value, Text::tr("true or false")));
     }
     return isTrue;
 }
@@ -140,9 +162,7 @@ bool MapReader::flagOr(const QString& key, bool fallback)
 qint64 MapReader::integer(const QString& key, qint64 min, qint64 max)
 {
     if (!has(key)) {
-        reject(
-            key,
-            Text::tr("missing; it must be a whole number from %1 to %2").arg(min).arg(max));
+        reject(key, missing(wholeNumber(min, max)));
         return min;
     }
     return integerOr(key, min, min, max);
@@ -152,14 +172,14 @@ qint64 MapReader::integerOr(const QString& key, qint64 fallback, qint64 min, qin
 {
     static const QRegularExpression form(
         QRegularExpression::anchoredPattern(QStringLiteral("-?(0|[1-9][0-9]{0,17})")));
-    const QString expected = Text::tr("a whole number from %1 to %2").arg(min).arg(max);
+    const Text expected = wholeNumber(min, max);
     const Node* value = scalar(key, false, expected);
     if (value == nullptr) {
         return fallback;
     }
     const qint64 read = value->text.toLongLong();
     if (value->quoted || !form.match(value->text).hasMatch() || read < min || read > max) {
-        reject(key, Text::tr("%1 must be %2").arg(shown(value->text), expected));
+        reject(key, mismatch(*value, expected));
         return fallback;
     }
     return read;
@@ -167,7 +187,8 @@ qint64 MapReader::integerOr(const QString& key, qint64 fallback, qint64 min, qin
 
 double MapReader::number(const QString& key, double min, double max)
 {
-    const QString expected = Text::tr("a number from %1 to %2").arg(min).arg(max);
+    const Text expected =
+        Text::tr("a number from %1 to %2").arg(QString::number(min), QString::number(max));
     const Node* value = scalar(key, true, expected);
     if (value == nullptr) {
         return min;
@@ -175,7 +196,7 @@ double MapReader::number(const QString& key, double min, double max)
     bool isNumber = false;
     const double read = value->text.toDouble(&isNumber);
     if (!isNumber || !std::isfinite(read) || read < min || read > max) {
-        reject(key, Text::tr("%1 must be %2").arg(shown(value->text), expected));
+        reject(key, mismatch(*value, expected));
         return min;
     }
     return read;
@@ -184,7 +205,7 @@ double MapReader::number(const QString& key, double min, double max)
 Millis MapReader::duration(const QString& key)
 {
     if (!has(key)) {
-        reject(key, Text::tr("missing; it must be a time such as \"15 min\""));
+        reject(key, missing(Text::tr("a duration such as \"15 min\"")));
         return Millis(0);
     }
     return durationOr(key, Millis(0));
@@ -192,15 +213,15 @@ Millis MapReader::duration(const QString& key)
 
 Millis MapReader::durationOr(const QString& key, Millis fallback)
 {
-    const QString expected = Text::tr(
-        "a time: a whole number and h, min, s or ms, such as \"15 min\", at most 168 h");
+    const Text expected = Text::tr(
+        "a duration such as \"15 min\" (a whole number with h, min, s or ms; at most 168 h)");
     const Node* value = scalar(key, false, expected);
     if (value == nullptr) {
         return fallback;
     }
     const auto read = durationFrom(value->text.simplified());
     if (!read) {
-        reject(key, Text::tr("%1 must be %2").arg(shown(value->text), expected));
+        reject(key, mismatch(*value, expected));
     }
     return read.value_or(fallback);
 }
@@ -208,7 +229,7 @@ Millis MapReader::durationOr(const QString& key, Millis fallback)
 QString MapReader::choice(const QString& key, const QStringList& allowed)
 {
     if (!has(key)) {
-        reject(key, Text::tr("missing; it may be ") + oneOf(allowed));
+        reject(key, missing(oneOf(allowed)));
         return allowed.value(0);
     }
     return choiceOr(key, allowed, allowed.value(0));
@@ -226,7 +247,7 @@ QString MapReader::choiceOr(const QString& key, const QStringList& allowed, cons
         }
     }
     reject(key,
-           Text::tr("%1 is not known; it may be %2").arg(shown(value->text), oneOf(allowed)));
+           Text::tr("unknown value \"%1\"; expected %2").arg(value->text.left(60), oneOf(allowed)));
     return fallback;
 }
 
@@ -235,7 +256,8 @@ Version MapReader::version(const QString& key)
     const QString written = text(key).simplified();
     const auto read = Version::parseVendor(written);
     if (!read) {
-        reject(key, Text::tr("%1 must be a version such as 14.2.0").arg(shown(written)));
+        reject(key,
+               Text::tr("expected a version such as 14.2.0, but found %1").arg(shown(written)));
     }
     return read.value_or(Version{});
 }
@@ -245,7 +267,7 @@ VersionRange MapReader::range(const QString& key)
     const QString written = text(key).simplified();
     const auto read = VersionRange::parse(written);
     if (!read || !(read->from < read->below)) {
-        reject(key, Text::tr("%1 must be a range of versions such as \">=14.0.0 <14.2.0\"")
+        reject(key, Text::tr("expected a version range such as \">=14.0.0 <14.2.0\", but found %1")
                         .arg(shown(written)));
         return {};
     }
@@ -257,7 +279,7 @@ TimePoint MapReader::time(const QString& key)
     const QString written = text(key).simplified();
     const auto read = fromIso(written);
     if (!read || !fromIso(toIso(*read))) { // the UTC offset may push the date out of range
-        reject(key, Text::tr("%1 must be a time such as 2026-11-21T10:04:05.123Z")
+        reject(key, Text::tr("expected a time such as 2026-11-21T10:04:05.123Z, but found %1")
                         .arg(shown(written)));
     }
     return read.value_or(TimePoint{});
@@ -266,13 +288,28 @@ TimePoint MapReader::time(const QString& key)
 QByteArray MapReader::hex(const QString& key, int bytes)
 {
     const QString written = text(key).simplified();
-    static const QRegularExpression digits(
-        QRegularExpression::anchoredPattern(QStringLiteral("[0-9a-f]*")));
-    if (written.size() != bytes * 2 || !digits.match(written).hasMatch()) {
+    if (!isHex(written, bytes)) {
         reject(key, Text::tr("must be %1 hexadecimal digits").arg(bytes * 2));
         return {};
     }
     return QByteArray::fromHex(written.toLatin1());
+}
+
+QByteArrayList MapReader::digests(const QString& key)
+{
+    constexpr int kBytes = 32;
+    const Node* value = m_node.find(key);
+    if (value != nullptr && value->kind != Kind::Sequence) {
+        return {hex(key, kBytes)};
+    }
+    QByteArrayList out;
+    for (const QString& each : texts(key)) {
+        if (!isHex(each, kBytes)) {
+            reject(key, Text::tr("must be %1 hexadecimal digits").arg(kBytes * 2));
+        }
+        out.append(QByteArray::fromHex(each.toLatin1()));
+    }
+    return out;
 }
 
 QStringList MapReader::texts(const QString& key)
@@ -282,25 +319,24 @@ QStringList MapReader::texts(const QString& key)
         if (item.kind != Kind::Scalar || item.text.isEmpty() || item.text.size() > kTextMax) {
             m_report.reject(item.line, item.column,
                             QStringLiteral("%1[%2]").arg(path(key)).arg(out.size()),
-                            Text::tr("must be a text"));
+                            Text::tr("expected %1").arg(Text::tr("a string")));
         }
         out.append(item.text);
     }
     return out;
 }
 
-const Node& MapReader::child(const QString& key, Kind kind, bool isRequired,
-                             const QString& expected)
+const Node& MapReader::child(const QString& key, Kind kind, bool isRequired, const Text& expected)
 {
     const Node* value = m_node.find(key);
     if (value == nullptr) {
         if (isRequired) {
-            reject(key, Text::tr("missing; it must be ") + expected);
+            reject(key, missing(expected));
         }
         return emptyNode();
     }
     if (value->kind != kind) {
-        reject(key, Text::tr("must be ") + expected);
+        reject(key, mismatch(*value, expected));
         return emptyNode();
     }
     return *value;

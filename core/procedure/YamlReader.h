@@ -16,11 +16,11 @@ namespace quorate::procedure::yaml {
 struct Report {
     QString fileName;
     QString code; ///< the error code: "bad-procedure", "bad-plan"
-    QString cure;
+    Text cure;
     std::optional<Error> error;
 
     /// Remembers "FILE:LINE:COLUMN: FIELD: TEXT" unless there is an error already.
-    void reject(int line, int column, const QString& field, const QString& text);
+    void reject(int line, int column, const QString& field, const Text& text);
 };
 
 /// Reads the fields of one map. On an error it records it in the report and returns a default, so
@@ -37,6 +37,9 @@ public:
 
     QString text(const QString& key); ///< required, not empty
     QString textOr(const QString& key, const QString& fallback);
+    /// A text for people. It is translated if the file comes with Quorate.
+    Text prose(const QString& key) { return Text::fromData(text(key).trimmed()); }
+    Text proseOrEmpty(const QString& key) { return has(key) ? prose(key) : Text(); }
     QString idText(const QString& key); ///< lowercase letters, digits, dashes; starts with a letter
     bool flagOr(const QString& key, bool fallback);
     qint64 integer(const QString& key, qint64 min, qint64 max);
@@ -50,6 +53,8 @@ public:
     VersionRange range(const QString& key);
     TimePoint time(const QString& key);
     QByteArray hex(const QString& key, int bytes);
+    /// One SHA-256 or a list of them; empty if the field is absent.
+    QByteArrayList digests(const QString& key);
     QStringList texts(const QString& key);
 
     /// The value of a required map or sequence field; an empty node on error.
@@ -59,11 +64,11 @@ public:
     const Node& mapOrEmpty(const QString& key);
     const Node& sequenceOrEmpty(const QString& key);
 
-    void reject(const QString& key, const QString& text);
+    void reject(const QString& key, const Text& text);
 
 private:
-    const Node* scalar(const QString& key, bool isRequired, const QString& expected);
-    const Node& child(const QString& key, Kind kind, bool isRequired, const QString& expected);
+    const Node* scalar(const QString& key, bool isRequired, const Text& expected);
+    const Node& child(const QString& key, Kind kind, bool isRequired, const Text& expected);
 
     Report& m_report;
     const Node& m_node;
@@ -71,6 +76,6 @@ private:
 };
 
 /// "a, b or c": a field's allowed values.
-QString oneOf(const QStringList& allowed);
+Text oneOf(const QStringList& allowed);
 
 } // namespace quorate::procedure::yaml

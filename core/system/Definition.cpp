@@ -40,16 +40,18 @@ public:
 
     Definition read(const yaml::Node& root)
     {
-        yaml::MapReader in(m_report, root, {},
-                           fields({"format", "id", "title", "ssh", "settings", "poll", "observe",
-                                   "rules", "package", "actions", "logs", "tls-endpoints", "tested",
-                                   "https", "licences", "sessions", "certificate", "console"}));
+        yaml::MapReader in(
+            m_report, root, {},
+            fields({"format", "id", "title", "ssh", "settings", "poll", "observe", "rules",
+                    "package", "actions", "logs", "tls-endpoints", "tested", "https", "licences",
+                    "sessions", "certificate", "console", "former-sha256"}));
         in.integer(word("format"), 1, 1);
         m_out.id = in.idText(word("id"));
         if (systemKindFrom(m_out.id)) {
-            in.reject(word("id"), Text::tr("\"%1\" is taken").arg(m_out.id));
+            in.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(m_out.id));
         }
         m_out.title = in.text(word("title"));
+        m_out.formerSha256 = in.digests(word("former-sha256"));
         m_out.isTestedOnStandIns = !in.choiceOr(word("tested"), {word("stand-ins")}, {}).isEmpty();
         readSsh(in);
         readSettings(in);
@@ -104,7 +106,7 @@ private:
             return {};
         }
         if (m_out.shell == Shell::None) {
-            in.reject(word(key), Text::tr("needs SSH, but ssh.shell is none"));
+            in.reject(word(key), Text::tr("requires SSH, but ssh.shell is none"));
         }
         rejectSecrets(in, word(key), in.text(word(key)));
         return in.text(word(key)).trimmed();
@@ -117,11 +119,11 @@ private:
         const QString key = word(in.has(word("requests")) ? "requests" : "request");
         for (const Request& request : requestsOf(read).value_or(Requests{})) {
             if (request.isRelative() && !m_out.https) {
-                in.reject(key, Text::tr("a url that starts with / needs the field https"));
+                in.reject(key, Text::tr("a URL that starts with / requires the field \"https\""));
             } else if (!request.save.isEmpty() && !maySave) {
                 in.reject(key, Text::tr("only the requests of an action can save a file"));
             } else if (request.isPoll && in.path({}).startsWith(word("poll."))) {
-                in.reject(key, Text::tr("the answer of a poll cannot be a poll"));
+                in.reject(key, Text::tr("a poll cannot contain another poll"));
             }
             rejectSecrets(in, key, request.expressions().join(u'\n'));
             rejectSecrets(in, key, request.isRelative() ? QString() : request.templates());
@@ -133,9 +135,11 @@ private:
     {
         for (const Setting& setting : m_out.settings) {
             if (setting.isSecret && mentionsVariable(text, variableName(setting.id))) {
-                in.reject(key, Text::tr("the secret \"%1\" can only be sent in a request "
-                                              "whose url starts with /")
-                                   .arg(setting.id));
+                in.reject(
+                    key,
+                    Text::tr(
+                        "the secret \"%1\" can only be sent in a request whose URL starts with /")
+                        .arg(setting.id));
             }
         }
     }
@@ -148,7 +152,7 @@ private:
     Instruction instruction(yaml::MapReader& in, bool maySave = false)
     {
         if (in.has(word("run")) && hasRequests(in)) {
-            in.reject(word("request"), Text::tr("give either run or request, not both"));
+            in.reject(word("request"), Text::tr("specify either \"run\" or \"request\", not both"));
         }
         return hasRequests(in) ? requests(in, maySave) : Instruction{script(in, "run")};
     }
@@ -168,11 +172,11 @@ private:
         }
         if (in.has(word("hold"))) {
             yaml::MapReader hold = section(in, "hold", fields({"fallback-port", "advice"}));
-            m_out.hold = Hold{port(hold, "fallback-port", {}), hold.textOr(word("advice"), {})};
+            m_out.hold = Hold{port(hold, "fallback-port", {}),
+                              Text::fromData(hold.textOr(word("advice"), {}).trimmed())};
         }
         if ((m_out.sudo || m_out.hold) && m_out.shell != Shell::Posix) {
-            in.reject(word(m_out.sudo ? "sudo" : "hold"),
-                      Text::tr("needs ssh.shell to be sh"));
+            in.reject(word(m_out.sudo ? "sudo" : "hold"), Text::tr("requires ssh.shell to be sh"));
         }
     }
 
@@ -201,8 +205,9 @@ private:
         for (const Request& request : requestsOf(https.signIn).value_or(Requests{})) {
             if (!request.isRelative() || !request.node.isEmpty()
                 || !request.expressions().isEmpty()) {
-                in.reject(word("requests"), Text::tr("each needs a url that starts with /, "
-                                                           "and takes neither node nor jq"));
+                in.reject(word("requests"),
+                          Text::tr("each request must have a URL that starts with /, and cannot "
+                                   "use \"node\" or jq expressions"));
             }
         }
         https.token = in.text(word("token"));
@@ -214,7 +219,8 @@ private:
         }
         for (const QString& status : in.texts(word("renew-on")) + fields({"401"})) {
             if (!matches(R"([34]\d\d)", status)) {
-                in.reject(word("renew-on"), Text::tr("must list statuses from 300 to 499"));
+                in.reject(word("renew-on"),
+                          Text::tr("must list HTTP status codes from 300 to 499"));
             }
             https.renewOn.append(status.toInt());
         }
@@ -229,7 +235,7 @@ private:
         yaml::MapReader in = section(parent, key, fields({"run", "request", "requests", "jq"}));
         Query read{instruction(in), in.text(word("jq"))};
         if (read.source.isEmpty()) {
-            in.reject(word("run"), Text::tr("missing; give run or request"));
+            in.reject(word("run"), Text::tr("missing; specify \"run\" or \"request\""));
         }
         return read;
     }
@@ -248,16 +254,21 @@ private:
         }
         yaml::MapReader in =
             section(parent, "certificate", fields({"request", "requests", "instructions"}));
-        m_out.certificateSteps = in.texts(word("instructions"));
+        const QRegularExpression variable(word(R"(\$(?|\{([a-z]\w*)\}|([a-z]\w*)))"));
+        for (QString step : in.texts(word("instructions"))) { // "$port" becomes "{port}"
+            m_out.certificateSteps.append(Text::fromData(step.replace(variable, word("{\\1}"))));
+        }
         m_out.replaceCertificate = hasRequests(in) ? requests(in) : Instruction{};
         if (!std::ranges::all_of(requestsOf(m_out.replaceCertificate).value_or(Requests{}),
                                  &Request::isRelative)) {
-            in.reject(word("requests"),
-                      Text::tr("each needs a url that starts with /, because of the key"));
+            in.reject(
+                word("requests"),
+                Text::tr("these requests send the private key, so each URL must start with /"));
         } else if (hasRequests(in) != m_out.certificateSteps.isEmpty()) {
-            in.reject(word("instructions"), Text::tr("give either requests or instructions"));
+            in.reject(word("instructions"),
+                      Text::tr("specify either \"requests\" or \"instructions\""));
         } else if (!m_out.https && m_out.tlsEndpoints.isEmpty()) {
-            parent.reject(word("certificate"), Text::tr("needs https or tls-endpoints"));
+            parent.reject(word("certificate"), Text::tr("requires \"https\" or \"tls-endpoints\""));
         }
     }
 
@@ -275,21 +286,21 @@ private:
             const QString id = one.idText(word("id"));
             const bool isSecret = one.flagOr(word("secret"), false);
             if (taken.contains(id) || id.startsWith(QLatin1String("q-"))) {
-                one.reject(word("id"), Text::tr("\"%1\" is taken").arg(id));
+                one.reject(word("id"), Text::tr("\"%1\" is reserved or already in use").arg(id));
             } else if (isSecret && (one.has(word("default")) || !in.has(word("https")))) {
                 one.reject(word("secret"),
-                           Text::tr("needs the field https, and cannot have a default"));
+                           Text::tr("requires the field \"https\", and cannot have a default"));
             } else if (!isSecret
                        && matches(".*(password|passwd|passphrase|secret|token|private-?key|"
                                   "api-?key).*|key",
                                   id)) {
                 one.reject(word("id"),
                            Text::tr("looks like a secret, but settings are stored in plain "
-                                          "text; read secrets from a file on the node"));
+                                    "text; read secrets from a file on the node"));
             }
             taken.append(id);
             m_out.settings.push_back(
-                {id, one.text(word("title")), one.textOr(word("default"), {}), isSecret});
+                {id, one.prose(word("title")), one.textOr(word("default"), {}), isSecret});
             if (!isSecret) {
                 m_out.settingIds.append(id);
             }
@@ -313,14 +324,13 @@ private:
                                 fields({"run", "request", "requests"}));
             m_out.answers[entry.key] = instruction(one);
             if (m_out.answers[entry.key].isEmpty()) {
-                one.reject(word("run"), Text::tr("missing; give run or request"));
+                one.reject(word("run"), Text::tr("missing; specify \"run\" or \"request\""));
             } else if (m_out.isSshOnDemand && one.has(word("run"))) {
-                one.reject(word("run"), Text::tr("needs SSH, but ssh.on-demand is true"));
+                one.reject(word("run"), Text::tr("requires SSH, but ssh.on-demand is true"));
             }
         }
         if (m_out.answers.empty() || m_out.answers.size() > kAnswersMax) {
-            in.reject(word("answers"),
-                      Text::tr("must have 1 to %1 entries").arg(kAnswersMax));
+            in.reject(word("answers"), Text::tr("must have 1 to %1 entries").arg(kAnswersMax));
         }
         // Read directly, because a program may be longer than other texts.
         const yaml::Node* program = in.node().find(word("jq"));
@@ -333,9 +343,9 @@ private:
     {
         QString text = in.text(word(key));
         if (text.size() > kRoleMax || text != text.simplified() || text.contains(u',')) {
-            in.reject(word(key),
-                      Text::tr("must be a name of at most %1 characters, without commas")
-                          .arg(kRoleMax));
+            in.reject(
+                word(key),
+                Text::tr("must be a name of at most %1 characters, without commas").arg(kRoleMax));
         }
         return text;
     }
@@ -366,7 +376,7 @@ private:
             yaml::MapReader one(m_report, item, QStringLiteral("rules[%1]").arg(m_out.rules.size()),
                                 fields({"majority", "at-least", "role", "exactly-one"}));
             if (one.has(word("exactly-one")) && ownerRule(m_out.rules) != nullptr) {
-                one.reject(word("exactly-one"), Text::tr("may be given only once"));
+                one.reject(word("exactly-one"), Text::tr("can appear only once"));
             }
             m_out.rules.push_back(rule(one));
         }
@@ -380,7 +390,7 @@ private:
         const QRegularExpression form(in.textOr(word(key), {}));
         if (!form.isValid()) {
             in.reject(word(key),
-                      Text::tr("is not a regular expression: %1").arg(form.errorString()));
+                      Text::tr("is not a valid regular expression: %1").arg(form.errorString()));
         } else if (in.has(word(key)) && form.captureCount() < 1) {
             in.reject(word(key), Text::tr("must have a group in parentheses"));
         } else if (in.has(word(key)) && !form.namedCaptureGroups().contains(group)) {
@@ -409,7 +419,7 @@ private:
         }
         const Millis limit = in.durationOr(word("check-timeout"), Seconds(out.checkSeconds));
         if (limit < Seconds(1) || limit > std::chrono::hours(24)) {
-            in.reject(word("check-timeout"), Text::tr("must be 1 s to 24 h"));
+            in.reject(word("check-timeout"), Text::tr("must be between 1 s and 24 h"));
         }
         out.checkSeconds = int(limit / Seconds(1));
     }
@@ -434,28 +444,26 @@ private:
             restarts.indexOf(in.choiceOr(word("restarts"), restarts, restarts.first())), 0));
         out.backup = in.textOr(word("backup"), {});
         if (isGate && out.check.isEmpty()) {
-            in.reject(word("run"), Text::tr("missing; give run, request or check"));
+            in.reject(word("run"), Text::tr("missing; specify \"run\", \"request\" or \"check\""));
         } else if (entry.key == kVerifyFallbackPort
                    && (!isGate || out.check.isRequest || !m_out.hold)) {
             in.reject(
                 word("check"),
-                Text::tr("must be a command, in a health gate of a system with ssh.hold"));
+                Text::tr("must be a command, in a check-only action of a system with ssh.hold"));
         } else if (m_out.shell == Shell::Posix && !isGate && !out.run.isRequest && !out.isJob) {
             in.reject(word("check"),
-                      Text::tr("must be a command, because the action is one"));
+                      Text::tr("must be a command, because the action runs a command"));
         } else if (out.restarts != act::Command::Restarts::Nothing && !out.takesNodeAway) {
             in.reject(word("takes-node-away"),
                       Text::tr("must be true for an action that restarts something"));
         } else if (out.restarts == act::Command::Restarts::Service && m_out.jq.isEmpty()) {
             in.reject(
                 word("restarts"),
-                Text::tr(
-                    "cannot be service together with observe, which does not report restarts"));
+                Text::tr("cannot be \"service\" with \"observe\", which does not report restarts"));
         } else if (in.has(word("backup"))
                    && (!out.isJob || !matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}", out.backup))) {
-            in.reject(
-                word("backup"),
-                Text::tr("must be a plain file name, in an action that runs in a shell"));
+            in.reject(word("backup"),
+                      Text::tr("must be a plain file name, in an action that runs in a shell"));
         }
         for (const Request& request : requestsOf(out.run).value_or(Requests{})) {
             out.backup = out.backup.isEmpty() ? request.save : out.backup;
@@ -476,8 +484,7 @@ Result<Definition> parseDefinition(const QByteArray& yamlText, const QString& fi
     if (!root) {
         return fail(root.error());
     }
-    yaml::Report report{fileName, code, Text::tr("Correct the file at this place"),
-                        std::nullopt};
+    yaml::Report report{fileName, code, Text::tr("Correct the file and try again"), std::nullopt};
     Definition definition = DefinitionReader(report).read(*root);
     if (report.error) {
         return fail(*report.error);

@@ -13,7 +13,7 @@ namespace quorate::systems {
 /// A value that differs between clusters of one system.
 struct Setting {
     QString id{};
-    QString title{};
+    Text title{};
     QString defaultValue{};
     bool isSecret = false; ///< kept in the keychain, and only sent to a node's own HTTPS port
 };
@@ -48,7 +48,7 @@ struct Https {
 /// For a procedure that stops the SSH server.
 struct Hold {
     QString fallbackPort{};
-    QString advice{};
+    Text advice{};
 };
 
 /// The health gate that runs over a new connection to Hold::fallbackPort.
@@ -80,7 +80,7 @@ struct Definition : procedure::SystemActions {
     Query licences{};
     Query sessions{};
     Instruction replaceCertificate{};
-    QStringList certificateSteps{}; ///< for a person, instead of `replaceCertificate`
+    TextList certificateSteps{}; ///< for a person, instead of `replaceCertificate`
     QString console{};
 
     [[nodiscard]] bool signsIn() const { return https && !https->signIn.isEmpty(); }

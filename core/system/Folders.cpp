@@ -76,13 +76,14 @@ std::vector<Result<procedure::Procedure>> readProcedures(const Definition& defin
         auto read = readPlainFile(path, kYamlBytesMax).and_then([&](const QByteArray& text) {
             return procedure::parseProcedure(text, path, own);
         });
-        const bool isForeign = read ? read->system.id != definition.id
-                                    : read.error().message.contains(QLatin1String(": system: "));
+        const bool isForeign =
+            read ? read->system.id != definition.id
+                 : read.error().message.english().contains(QLatin1String(": system: "));
         if (isForeign) {
             read = fail(ErrorKind::Validation, QStringLiteral("bad-procedure"),
-                        Text::tr("%1: system: must be \"%2\", the id of its definition")
+                        Text::tr("%1: system: must be \"%2\", the ID of its definition")
                             .arg(path, definition.id),
-                        Text::tr("Correct the file at this place"));
+                        Text::tr("Correct the file and try again"));
         }
         procedures.push_back(std::move(read));
     }
@@ -93,15 +94,15 @@ Result<QString> createDefinition(const QString& home, const QString& id, const Q
 {
     if (!anySystemFrom(id) || systemKindFrom(id)) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-system-id"),
-                    Text::tr("\"%1\" cannot be the id of a system").arg(id),
-                    Text::tr("Use small letters, digits and dashes, starting with a letter; "
-                                   "mss, cm and generic are reserved"));
+                    Text::tr("\"%1\" is not a valid system ID").arg(id),
+                    Text::tr("Use lowercase letters, digits and hyphens, starting with a letter. "
+                             "The IDs mss, cm and generic are reserved"));
     }
     const QString folder = ownFolder(home) + u'/' + id;
     if (QFileInfo::exists(folder)) {
         return fail(ErrorKind::Conflict, QStringLiteral("system-exists"),
                     Text::tr("%1 already exists").arg(folder),
-                    Text::tr("Edit it, or choose another id"));
+                    Text::tr("Edit the existing definition, or choose another ID"));
     }
     QDir().mkpath(folder); // if this fails, so does the first file
     const QString source = from.isEmpty() ? QString(kTemplateFolder) : from;

@@ -20,13 +20,11 @@ constexpr int kReplyValuesMax = 2'000'000;
 constexpr qsizetype kExactDigits = 15; ///< a double holds every integer of this length
 constexpr qsizetype kJqMessageMax = 300;
 
-Error unreadable(const QString& why)
+Error unreadable(const Text& why)
 {
-    return makeError(
-        ErrorKind::Protocol, QStringLiteral("bad-observation"),
-        Text::tr("The jq program of the system definition failed: %1")
-            .arg(why.left(kJqMessageMax)),
-        Text::tr("Test the definition against this host to see the raw answers"));
+    return makeError(ErrorKind::Protocol, QStringLiteral("bad-observation"),
+                     Text::tr("The jq program of the system definition failed: %1").arg(why),
+                     Text::tr("Test the definition against this host to see the raw responses"));
 }
 
 QString firstError(const QJsonObject& reply)
@@ -128,10 +126,10 @@ Async<bool> Jq::compile()
             const int line = definition->jqLine + std::max(match.captured(2).toInt(), 1) - 1;
             return fail(
                 ErrorKind::Validation, QStringLiteral("bad-system"),
-                Text::tr("%1/system.yaml:%2:1: poll.jq: %3")
+                Text::layout("%1/system.yaml:%2:1: poll.jq: %3")
                     .arg(definition->folder, QString::number(line),
                          (match.hasMatch() ? match.captured(1) : error).left(kJqMessageMax)),
-                Text::tr("Correct the file at this place"));
+                Text::tr("Correct the file and try again"));
         });
 }
 
@@ -143,7 +141,7 @@ Async<QJsonObject> Jq::run(const QJsonObject& answers, const QString& node,
         [](const QJsonObject& reply) -> Result<QJsonObject> {
             const QJsonArray outputs = reply[QLatin1String("outputs")].toArray();
             if (const QString error = firstError(reply); !error.isEmpty()) {
-                return fail(unreadable(error.section(u'\n', 0, 0)));
+                return fail(unreadable(error.section(u'\n', 0, 0).left(kJqMessageMax)));
             }
             if (outputs.size() != 1 || !outputs.first().isObject()) {
                 return fail(unreadable(
@@ -244,8 +242,7 @@ void Jq::sendNext()
                 [this] { abort(Text::tr("it ran out of memory or crashed")); });
         m_process->start(helperProgram(), {QStringLiteral("--jq")});
         if (!m_process->waitForStarted()) {
-            abort(
-                Text::tr("quorate-helper is missing beside the program; reinstall Quorate"));
+            abort(Text::tr("quorate-helper is missing from the program folder; reinstall Quorate"));
             return;
         }
     }
@@ -265,7 +262,7 @@ void Jq::read()
     }
 }
 
-void Jq::abort(const QString& why)
+void Jq::abort(const Text& why)
 {
     QProcess* process = std::exchange(m_process, nullptr);
     process->disconnect(this);

@@ -47,7 +47,7 @@ private:
                                              qint64 replyBytesMax);
     void sendNext();
     void read();
-    void abort(const QString& why);
+    void abort(const Text& why);
     void finish(Result<QJsonObject> reply);
 
     DefinitionPtr m_definition;

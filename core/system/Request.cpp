@@ -23,8 +23,7 @@ Variables readTexts(yaml::MapReader& in, const char* key, const char* namePatter
     Variables texts;
     for (const yaml::Entry& entry : in.mapOrEmpty(word(key)).entries) {
         if (!hasForm(entry.key, namePattern) || entry.value.kind != yaml::Kind::Scalar) {
-            in.reject(word(key), Text::tr("must give a text for each name, and names must "
-                                                "match %1")
+            in.reject(word(key), Text::tr("must map each name to a string, and names must match %1")
                                      .arg(word(namePattern)));
         }
         texts[entry.key] = entry.value.text;
@@ -38,28 +37,29 @@ void checkRequest(yaml::MapReader& in, const Request& request)
     if (request.isPoll) {
         for (const char* key : {"url", "method", "body", "headers", "basic", "pages", "save"}) {
             if (in.has(word(key))) {
-                in.reject(word(key), Text::tr("cannot be combined with poll"));
+                in.reject(word(key), Text::tr("cannot be combined with \"poll\""));
             }
         }
     } else if (!hasForm(request.url, R"(/\S*|(https?://|\$)\S+)")) {
         in.reject(word("url"), Text::tr("must start with /, http://, https:// or a variable, "
-                                              "and contain no spaces"));
+                                        "and contain no spaces"));
     }
     if (!request.until.isEmpty() && (!reads || in.has(word("expect")))) {
-        in.reject(word("until"),
-                  Text::tr("repeats the request, so it needs GET or HEAD and no expect"));
+        in.reject(word("until"), Text::tr("repeats the request, so it requires GET or HEAD and "
+                                          "cannot be combined with \"expect\""));
     }
     if (in.has(word("timeout")) && request.until.isEmpty()) {
-        in.reject(word("timeout"), Text::tr("needs until"));
+        in.reject(word("timeout"), Text::tr("requires \"until\""));
     }
     if (request.isBase64 && request.save.isEmpty()) {
-        in.reject(word("base64"), Text::tr("needs save"));
+        in.reject(word("base64"), Text::tr("requires \"save\""));
     }
     if (in.has(word("save"))
         && (!hasForm(request.save, "[A-Za-z0-9][A-Za-z0-9._-]{0,63}") || in.has(word("until"))
             || in.has(word("pages")))) {
-        in.reject(word("save"),
-                  Text::tr("must be a plain file name, in a request without until or pages"));
+        in.reject(
+            word("save"),
+            Text::tr("must be a plain file name, in a request without \"until\" or \"pages\""));
     }
 }
 
@@ -161,7 +161,7 @@ Instruction readRequests(yaml::Report& report, yaml::MapReader& parent)
     const std::vector<yaml::Node> nodes =
         isList ? parent.sequence(key).items : std::vector{parent.map(key)};
     if (nodes.empty() || (isList && parent.has(word("request")))) {
-        parent.reject(key, Text::tr("give either request or a list of requests"));
+        parent.reject(key, Text::tr("specify either \"request\" or a list of \"requests\""));
     }
     QString text = kSequenceHead;
     int index = 0;
@@ -176,7 +176,7 @@ Instruction readRequests(yaml::Report& report, yaml::MapReader& parent)
     }
     if (text.size() > yaml::MapReader::kTextMax) {
         parent.reject(key,
-                      Text::tr("longer than %1 characters").arg(yaml::MapReader::kTextMax));
+                      Text::tr("must have at most %1 characters").arg(yaml::MapReader::kTextMax));
     }
     return {text, true};
 }

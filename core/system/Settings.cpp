@@ -14,7 +14,7 @@ Result<Variables> settingVariables(const Definition& definition, const Variables
         if (setting.isSecret && given.contains(setting.id)) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),
                         Text::tr("The setting \"%1\" is a secret").arg(setting.id),
-                        Text::tr("Enter it as a secret, so that it goes to the keychain"));
+                        Text::tr("Enter it as a secret, so that it is stored in the keychain"));
         }
         if (setting.isSecret) {
             continue;
@@ -30,8 +30,8 @@ Result<Variables> settingVariables(const Definition& definition, const Variables
                 Text::tr("The system %1 has no setting \"%2\"")
                     .arg(definition.id, id.left(kShownIdMax)),
                 known.isEmpty()
-                    ? Text::tr("Connect without it")
-                    : Text::tr("Its settings are %1").arg(known.join(QStringLiteral(", "))));
+                    ? Text::tr("Connect without this setting")
+                    : Text::tr("Choose one of these: %1").arg(known.join(QStringLiteral(", "))));
         }
         if (value.size() > procedure::yaml::MapReader::kTextMax) {
             return fail(ErrorKind::Validation, QStringLiteral("bad-setting"),

@@ -3,7 +3,9 @@
 format: 1
 id: cm-online
 title: CipherTrust Manager, online in place (practice)
-former-sha256: 18838abec3dcdcf5af60bf5c9f7369f29cddf7fed36edd54f062fc013e17867d
+former-sha256:
+  - 18838abec3dcdcf5af60bf5c9f7369f29cddf7fed36edd54f062fc013e17867d
+  - f2097c90f8f15b952592b72719ccb08f3a5961d484f8881089c6c2dff32f917d
 system: cm
 source:
   document: CipherTrust Manager Administration, 2.11
@@ -16,59 +18,59 @@ versions:
 users:
   cut-off: false
   impact: >-
-    The cluster serves throughout. The first node locks the shared database for under 30 s, when any node may answer
-    with errors; clients of the node being upgraded must do without it for 10 minutes or more.
+    The cluster stays available. The first node locks the shared database for less than 30 s, and any node may return
+    errors during that time. Each node is unavailable to its clients for 10 minutes or more.
 needs-package: true
 wants-backup: true
-stabilisation: 2 min # peers.md section 8: etcd voters
+stabilisation: 2 min
 undo: >-
-  Until the first node has installed the package nothing needs to be undone. After that there is no way back for a
-  cluster but to build it anew on the old version and restore the backup taken by this run; a backup of the new version
-  can never be restored on the old one.
+  No rollback is needed until the first node has installed the package. After that, the only way to roll back is to
+  rebuild the cluster on the old version and restore the backup from this run. A backup of the new version cannot be
+  restored on the old one.
 
 checks:
   - id: all-nodes-ready
     severity: error
-    title: Every node is up and operating normally
-    cure: Put it right first; remove obsolete members before anything else.
+    title: All nodes are operating normally
+    cure: Remove any obsolete members, then repair the nodes that are not ready.
   - id: quorum-margin
     severity: error
-    title: One node may leave
-    cure: Bring back the nodes that are missing, or lower the reserve.
+    title: The cluster tolerates one node going offline
+    cure: Return the missing nodes to service, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on members and leader
-    cure: Remove obsolete members and re-join those that are not active.
+    cure: Remove obsolete members, and rejoin inactive ones.
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the cluster
-    cure: Wait until the other work has ended.
+    title: No other operation is in progress
+    cure: Wait for the other operation to finish.
   - id: node-conditions
     severity: error
     title: No node reports an error
-    cure: Read the node's own message and put it right before going on.
+    cure: Correct the error that the node reports.
   - id: verification-passed
     severity: error
-    title: What was installed last was verified
-    cure: Do not install over it; ask the vendor.
+    title: The last installation passed verification
+    cure: Do not install over it. Contact the vendor.
   - id: versions-supported
     severity: error
-    title: One minor version at a time, by a tested path
-    cure: Upgrade the whole cluster to the minor version in between first.
+    title: The upgrade path is tested (one minor version at a time)
+    cure: Upgrade the whole cluster to the intermediate minor version first.
   - id: package-staged-everywhere
     severity: error
-    title: The package lies on every node, verified
-    cure: Stage the package again; it must have the same SHA-256 on every node.
+    title: The package is staged and verified on every node
+    cure: Stage the package. Its SHA-256 must be the same on every node.
   - id: disk-free
     severity: error
-    title: 12 GB are free beside the package
-    cure: Free space on the node, for example by removing old packages, backups and logs.
+    title: 12 GB of disk space is free in addition to the package
+    cure: Free up disk space on the node, for example by removing old packages, backups and logs.
     parameters:
       bytes-min: 12000000000 # the document: 12 GB, not counting the package
   - id: backup-recent
     severity: error
-    title: Backup and backup key are downloaded
-    cure: Take the backup again; without its key it cannot be read.
+    title: The backup and its key are downloaded
+    cure: Create the backup again. It cannot be restored without its key.
   - id: odd-voters
     severity: warning
     title: The number of voters is odd
@@ -77,13 +79,13 @@ checks:
   - id: mixed-versions
     severity: warning
     title: All nodes run the same version
-    cure: Expected when an upgrade is taken up again; finish it soon, mixed versions misbehave.
+    cure: This is expected if you are continuing an upgrade. Finish it soon, because mixed versions can cause errors.
 
 steps:
   - once:
       steps:
         - do: take-backup
-          title: Take and download a backup and its key
+          title: Create and download a backup and its key
           expected: 2 min
           warn-after: 10 min
           limit: 30 min
@@ -92,11 +94,11 @@ steps:
       parallel: 1
       steps:
         - do: checks
-          title: Check the cluster again
+          title: Check the cluster
           expected: 10 s
           limit: 2 min
         - do: gate
-          title: May the node leave?
+          title: Quorum check
           expected: 5 s
           limit: 2 min
         - do: install-package
@@ -107,7 +109,7 @@ steps:
           limit: 60 min
           point-of-no-return: true
         - do: gate
-          title: Look again right before the restart
+          title: Quorum check before the restart
           when: reboot-needed
           expected: 5 s
           limit: 2 min
@@ -116,16 +118,16 @@ steps:
           when: reboot-needed
           expected: 5 min
           warn-after: 10 min # the document: out for 10 minutes or more
-          limit: 15 min      # peers.md section 8
+          limit: 15 min
         - do: wait-back
-          title: Wait until the node operates normally
+          title: Wait for the node to be ready
           expected: 4 min
           warn-after: 10 min
           limit: 15 min
   - once:
       steps:
         - do: wait-all-ready
-          title: Wait until all nodes are ready
+          title: Wait for all nodes to be ready
           expected: 2 min
           warn-after: 10 min
           limit: 15 min

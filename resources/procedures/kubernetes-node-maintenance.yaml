@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Takes the control-plane nodes of a Kubernetes cluster out one at a time, so that somebody can work on them.
+# Takes the control-plane nodes of a Kubernetes cluster out one at a time, so that an operator can work on them.
 format: 1
 id: kubernetes-node-maintenance
 title: Kubernetes node maintenance, one node at a time
+former-sha256:
+  - 788a0dfbc8ad03cccd8c611702347214607b2f7c3a77d25f674b8180e5038aa6
 system: generic
 platform: kubernetes
 source:
@@ -13,64 +15,64 @@ versions:
     to: ">=1.20.0 <2.0.0"
 users:
   cut-off: false
-  impact: Pods move from the node to others; how much of that users notice is decided by the workloads and their disruption budgets.
+  impact: Pods move to other nodes. The effect on users depends on the workloads and their disruption budgets.
 needs-package: false
-stabilisation: 2 min # peers.md section 8: etcd voters
+stabilisation: 2 min
 undo: >-
-  Until the work on a node begins, uncordoning it undoes everything but the moved pods. What was done on the node is
-  for whoever did it to undo.
+  Until work on a node begins, uncordoning it reverts everything except the moved pods. Any work done on the node must
+  be rolled back manually.
 
 parameters:
   - id: instructions
     type: text
-    title: What is to be done on each node
-    default: Do your work on {node}; restart it if the work needs that.
+    title: Instructions for each node
+    default: Perform the maintenance work on {node}, and restart it if necessary.
   - id: command
     type: text
-    title: A command to run on each node instead
+    title: Command to run on each node (replaces the instructions)
     default: ""
   - id: unmanaged-pods
     type: flag
-    title: Also delete pods that nothing starts again elsewhere
+    title: Delete unmanaged pods (they are not recreated)
     default: false
   - id: local-data
     type: flag
-    title: Also delete pods whose data on the node (emptyDir) is lost
+    title: Delete pods with local data (emptyDir data is lost)
     default: false
   - id: pod-grace
     type: duration
-    title: Time for each pod to end, in place of what it asks for
+    title: Grace period for each pod (overrides the pod's own)
     default: ""
   - id: drain-limit
     type: duration
-    title: Time for the whole drain of a node
+    title: Timeout for draining a node
     default: 10 min
 
 obligations:
   - id: node-cordoned
-    title: A node takes no new work (cordoned)
+    title: Node is cordoned
 
 checks:
   - id: all-nodes-ready
     severity: error
     title: Every control-plane node is ready
-    cure: Bring the node back first; maintenance may only begin, and go on, with every control-plane node ready.
+    cure: Return the node to service. Maintenance can start or continue only when every control-plane node is ready.
   - id: quorum-margin
     severity: error
-    title: One node may leave
-    cure: Bring back the nodes that are missing, or lower the reserve.
+    title: The cluster tolerates one node going offline
+    cure: Return the missing nodes to service, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on members and leader
-    cure: Look at the network between the nodes; wait until each names the same members.
+    cure: Check the network between the nodes, and wait until they all report the same members.
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the cluster
-    cure: Wait until the other work has ended, and uncordon what was left cordoned.
+    title: No other operation is in progress
+    cure: Wait for the other operation to finish, and uncordon any nodes that are still cordoned.
   - id: node-conditions
     severity: error
     title: No node reports an error
-    cure: Read the node's own message and put it right before going on.
+    cure: Correct the error that the node reports.
   - id: odd-voters
     severity: warning
     title: The number of voters is odd
@@ -83,20 +85,20 @@ steps:
       parallel: 1
       steps:
         - do: checks
-          title: Check the cluster again
+          title: Check the cluster
           expected: 10 s
           limit: 2 min
         - do: gate
-          title: May the node leave?
+          title: Quorum check
           expected: 5 s
           limit: 2 min
         - do: cordon
-          title: Let the node take no new work
+          title: Cordon the node
           expected: 5 s
           limit: 2 min
           opens: node-cordoned
         - do: drain
-          title: Move its pods to other nodes
+          title: Drain the node
           unmanaged-too: $unmanaged-pods
           local-data-too: $local-data
           grace: $pod-grace
@@ -108,14 +110,14 @@ steps:
             attempts-max: 2 # what a disruption budget blocks, a third try does not move either
             pause: 5 s
         - do: gate
-          title: Look again right before the work
+          title: Quorum check before the maintenance work
           expected: 5 s
           limit: 2 min
         - do: manual
-          title: Do your work on the node
+          title: Perform the maintenance work
           only-without: command
           instructions: "{instructions}"
-          question: Is the work on {node} done, and the node switched on again?
+          question: Is the work on {node} complete, and is the node running?
           takes-node-away: true
           expected: 15 min
           limit: 30 min
@@ -123,22 +125,22 @@ steps:
           title: Run the command on the node
           only-with: command
           instructions: "Sign in to {node} and run: {command}"
-          question: Did the command on {node} end without an error, and is the node switched on again?
+          question: Did the command succeed on {node}, and is the node running?
           takes-node-away: true
           expected: 15 min
           limit: 30 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait for the node to be ready
           expected: 4 min
           warn-after: 10 min
-          limit: 15 min # peers.md section 8, node wait after reboot
+          limit: 15 min
         - do: resume
-          title: Let the node take work again
+          title: Uncordon the node
           expected: 5 s
           limit: 5 min
           closes: node-cordoned
         - do: wait-back
-          title: Be sure of the node before the next one
+          title: Verify that the node is stable
           expected: 2 min
           warn-after: 10 min
           limit: 15 min

@@ -3,7 +3,9 @@
 format: 1
 id: mss-appliance
 title: MSS appliance, one node at a time (practice)
-former-sha256: 3dc3bf877dc2474acf5a8c21709e67b298fca5ed47320ea7da79400a6e4f26a2
+former-sha256:
+  - 3dc3bf877dc2474acf5a8c21709e67b298fca5ed47320ea7da79400a6e4f26a2
+  - 8d7b9c989424324623f579c468a6a5f021d932ddd65af13610d294ae7f6adbfe
 system: mss
 source:
   document: Management and Security Server 14, Deployment Guide
@@ -13,13 +15,13 @@ versions:
     to: ">=14.0.0 <15.0.0"
 users:
   cut-off: true
-  impact: Users cannot work with the cluster from the first node to the end of the update; plan a maintenance window.
+  impact: Users cannot work with the cluster at any time during the upgrade. Schedule a maintenance window.
 needs-package: true
 wants-backup: false
-stabilisation: 2 min # peers.md section 8: etcd voters
+stabilisation: 2 min
 undo: >-
-  Until the first node has installed the package nothing needs to be undone. After that the only way back is the
-  snapshot of each machine taken before; a node is never set back to an older version on its own.
+  No rollback is needed until the first node has installed the package. After that, the only way to roll back is to
+  restore the snapshot of every node. Never roll back a single node to an older version.
 
 obligations:
   - id: ssh-started
@@ -29,60 +31,60 @@ checks:
   - id: all-nodes-ready
     severity: error
     title: Every node is ready
-    cure: Bring the node back first; the update may only begin, and go on, with every node ready.
+    cure: Return the node to service. The upgrade can start or continue only when every node is ready.
   - id: quorum-margin
     severity: error
-    title: One node may leave
-    cure: Bring back the nodes that are missing, or lower the reserve.
+    title: The cluster tolerates one node going offline
+    cure: Return the missing nodes to service, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on members and leader
-    cure: Look at the network between the nodes; wait until each names the same members and the same leader.
+    cure: Check the network between the nodes, and wait until they all report the same members and leader.
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the cluster
-    cure: Wait until the other work has ended; switch off automatic updates.
+    title: No other operation is in progress
+    cure: Wait for the other operation to finish, and disable automatic updates.
   - id: node-conditions
     severity: error
     title: No node reports an error
-    cure: Read the node's own message and put it right before going on.
+    cure: Correct the error that the node reports.
   - id: activations-current
     severity: warning
     title: No activation file is obsolete
-    cure: Remove the older files (Products & services); left in place they can cut users off after the upgrade.
+    cure: Remove the older files on the Products tab, or users may be disconnected after the upgrade.
     before-each-node: false
   - id: verification-passed
     severity: error
-    title: What was installed last was verified
-    cure: Repair the node or set it back to its snapshot; do not install over it.
+    title: The last installation passed verification
+    cure: Repair the node or restore its snapshot. Do not install over it.
   - id: versions-supported
     severity: error
-    title: The step between the versions is supported
-    cure: Upgrade to a version in between first.
+    title: The upgrade path is supported
+    cure: Upgrade to an intermediate version first.
   - id: package-staged-everywhere
     severity: error
-    title: The package lies on every node, verified
-    cure: Stage the package again; it must have the same SHA-256 on every node.
+    title: The package is staged and verified on every node
+    cure: Stage the package. Its SHA-256 must be the same on every node.
   - id: disk-free
     severity: error
-    title: Enough disk space for the installation
-    cure: Free space on the node, for example by removing old packages and logs.
+    title: There is enough disk space for the installation
+    cure: Free up disk space on the node, for example by removing old packages and logs.
     parameters:
       bytes-min: 1000000000 # our own choice; the document names none
-      package-copies: 2     # peers.md section 8: twice the package
+      package-copies: 2     # twice the package
   - id: odd-voters
     severity: warning
     title: The number of voters is odd
-    cure: Add or remove a node after the update.
+    cure: Add or remove a node after the upgrade.
     before-each-node: false
   - id: mixed-versions
     severity: warning
     title: All nodes run the same version
-    cure: Expected when an update is taken up again; otherwise find out why.
+    cure: This is expected if you are continuing an upgrade. Otherwise, find out why the versions differ.
   - id: snapshot-taken
     severity: warning
-    title: Snapshots of the machines were taken
-    cure: Take a snapshot of every machine; it is the only way back.
+    title: Every node has a snapshot
+    cure: Take a snapshot of every node. Snapshots are the only way to roll back.
     before-each-node: false
 
 steps:
@@ -91,15 +93,15 @@ steps:
       parallel: 1
       steps:
         - do: checks
-          title: Check the cluster again
+          title: Check the cluster
           expected: 10 s
           limit: 2 min
         - do: look-for-updates
-          title: Look for online updates
+          title: Check for online updates
           expected: 30 s
           limit: 5 min
         - do: gate
-          title: May the node leave?
+          title: Quorum check
           expected: 5 s
           limit: 2 min
         - do: drain
@@ -120,7 +122,7 @@ steps:
           limit: 60 min
           point-of-no-return: true
         - do: gate
-          title: Look again right before the restart
+          title: Quorum check before the restart
           when: reboot-needed
           expected: 5 s
           limit: 2 min
@@ -128,27 +130,27 @@ steps:
           title: Restart the node
           when: reboot-needed
           expected: 5 min
-          warn-after: 10 min # peers.md section 8
+          warn-after: 10 min
           limit: 15 min      # the document: up to 15 minutes
         - do: resume
-          title: Let the node work again
+          title: Return the node to service
           expected: 10 s
           limit: 5 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait for the node to be ready
           expected: 4 min
           warn-after: 10 min
           limit: 15 min
-        # Updates can appear after updates: look again until nothing is left, at most three times.
+        # Updates can appear after updates: check again until none are left, at most three times.
         - repeat:
             times-max: 3
             steps:
               - do: look-for-updates
-                title: Look for online updates again
+                title: Check for further online updates
                 expected: 30 s
                 limit: 5 min
               - do: gate
-                title: May the node leave again?
+                title: Quorum check before further updates
                 when: updates-available
                 limit: 2 min
               - do: install-updates
@@ -157,7 +159,7 @@ steps:
                 warn-after: 30 min
                 limit: 60 min
               - do: gate
-                title: Look again right before the restart
+                title: Quorum check before the restart
                 when: reboot-needed
                 limit: 2 min
               - do: reboot
@@ -166,12 +168,12 @@ steps:
                 warn-after: 10 min
                 limit: 15 min
               - do: wait-back
-                title: Wait until the node is back
+                title: Wait for the node to be ready
                 when: restarted-since-gate
                 warn-after: 10 min
                 limit: 15 min
         - do: wait-back
-          title: Be sure of the node before the next one
+          title: Verify that the node is stable
           expected: 2 min
           warn-after: 10 min
           limit: 15 min
@@ -189,13 +191,13 @@ steps:
           warn-after: 10 min
           limit: 15 min
         - do: wait-all-ready
-          title: Wait until all nodes are ready
+          title: Wait for all nodes to be ready
           expected: 5 min
           warn-after: 10 min
           limit: 15 min # the document: up to 15 minutes
         - do: stop-service
           service: ssh
-          title: Stop SSH again
+          title: Stop SSH
           expected: 10 s
           limit: 5 min
           closes: ssh-started

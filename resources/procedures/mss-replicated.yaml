@@ -3,7 +3,9 @@
 format: 1
 id: mss-replicated
 title: MSS before 14, one server at a time (practice)
-former-sha256: 1b123f3c1739abe36481cd9184a847faf9a5fe2145e6f7b15474872d3b550479
+former-sha256:
+  - 1b123f3c1739abe36481cd9184a847faf9a5fe2145e6f7b15474872d3b550479
+  - 34e01210208501f86e09fe0e0e094c5bd3871b1679a3404100cdf98d3890399a
 system: mss
 source:
   document: Enabling and Configuring Replication, technical note 7021590
@@ -14,79 +16,79 @@ versions:
 users:
   cut-off: true
   impact: >-
-    Users of a server cannot work with it while it is upgraded. From the first server to the last, what is changed on one
-    of them does not reach the others.
+    Users cannot work with a server while it is being upgraded. Until all servers are upgraded, changes on one server are
+    not replicated to the others.
 needs-package: true
 wants-backup: false
-stabilisation: 2 min # peers.md section 8
+stabilisation: 2 min
 undo: >-
-  Until the first server has installed the package, putting the replication together again undoes everything. After that
-  the only way back is the snapshot of each machine taken before.
+  Until the first server has installed the package, restoring replication reverts everything. After that, the only way
+  to roll back is to restore the snapshot of every server.
 
 obligations:
   - id: replication-apart
-    title: The replication is taken apart
+    title: Replication is disabled
 
 checks:
   - id: all-nodes-ready
     severity: error
     title: Every server is ready
-    cure: Bring the server back first; the upgrade may only begin, and go on, with every server ready.
+    cure: Return the server to service. The upgrade can start or continue only when every server is ready.
   - id: quorum-margin
     severity: error
-    title: One server may leave
-    cure: Bring back the servers that are missing, or lower the reserve.
+    title: The cluster tolerates one server going offline
+    cure: Return the missing servers to service, or lower the reserve.
   - id: no-disagreements
     severity: error
-    title: The servers agree on who belongs together
-    cure: Look at the network between the servers.
+    title: The servers agree on the members
+    cure: Check the network between the servers.
   - id: no-foreign-work
     severity: error
-    title: Nothing else is at work on the servers
-    cure: Wait until the other work has ended.
+    title: No other operation is in progress
+    cure: Wait for the other operation to finish.
   - id: node-conditions
     severity: error
     title: No server reports an error
-    cure: Read the server's own message and put it right before going on.
+    cure: Correct the error that the server reports.
   - id: activations-current
     severity: warning
     title: No activation file is obsolete
-    cure: Remove the older files (Products & services); left in place they can cut users off after the upgrade.
+    cure: Remove the older files on the Products tab, or users may be disconnected after the upgrade.
     before-each-node: false
   - id: verification-passed
     severity: error
-    title: What was installed last was verified
-    cure: Repair the server or set it back to its snapshot; do not install over it.
+    title: The last installation passed verification
+    cure: Repair the server or restore its snapshot. Do not install over it.
   - id: versions-supported
     severity: error
-    title: The step between the versions is supported
-    cure: Upgrade to a version in between first.
+    title: The upgrade path is supported
+    cure: Upgrade to an intermediate version first.
   - id: package-staged-everywhere
     severity: error
-    title: The package lies on every server, verified
-    cure: Stage the package again; it must have the same SHA-256 on every server.
+    title: The package is staged and verified on every server
+    cure: Stage the package. Its SHA-256 must be the same on every server.
   - id: disk-free
     severity: error
-    title: Enough disk space for the installation
-    cure: Free space on the server, for example by removing old packages and logs.
+    title: There is enough disk space for the installation
+    cure: Free up disk space on the server, for example by removing old packages and logs.
     parameters:
       bytes-min: 1000000000 # our own choice; the document names none
-      package-copies: 2     # peers.md section 8: twice the package
+      package-copies: 2     # twice the package
   - id: mixed-versions
     severity: warning
     title: All servers run the same version
-    cure: Expected when an upgrade is taken up again; otherwise find out why.
+    cure: This is expected if you are continuing an upgrade. Otherwise, find out why the versions differ.
   - id: snapshot-taken
     severity: warning
-    title: Snapshots of the machines were taken
-    cure: Take a snapshot of every machine; it is the only way back.
+    title: Every node has a snapshot
+    cure: Take a snapshot of every node. Snapshots are the only way to roll back.
     before-each-node: false
 
 steps:
   - once:
       steps:
         - do: split-replication
-          title: Take the replication apart, the replicas first
+          title: Disable replication (replicas first)
           expected: 10 s
           limit: 5 min
           opens: replication-apart
@@ -95,11 +97,11 @@ steps:
       parallel: 1
       steps:
         - do: checks
-          title: Check the servers again
+          title: Check the servers
           expected: 10 s
           limit: 2 min
         - do: gate
-          title: May the server leave?
+          title: Quorum check
           expected: 5 s
           limit: 2 min
         - do: drain
@@ -114,7 +116,7 @@ steps:
           limit: 60 min
           point-of-no-return: true
         - do: gate
-          title: Look again right before the restart
+          title: Quorum check before the restart
           when: reboot-needed
           expected: 5 s
           limit: 2 min
@@ -122,26 +124,26 @@ steps:
           title: Restart the server
           when: reboot-needed
           expected: 5 min
-          warn-after: 10 min # peers.md section 8
+          warn-after: 10 min
           limit: 15 min
         - do: resume
-          title: Let the server work again
+          title: Return the server to service
           expected: 10 s
           limit: 5 min
         - do: wait-back
-          title: Wait until the server is back
+          title: Wait for the server to be ready
           expected: 4 min
           warn-after: 10 min
           limit: 15 min
   - once:
       steps:
         - do: wait-all-ready
-          title: Wait until all servers are ready
+          title: Wait for all servers to be ready
           expected: 2 min
           warn-after: 10 min
           limit: 15 min
         - do: restore-replication
-          title: Put the replication together again, the primary first
+          title: Restore replication (primary first)
           expected: 10 s
           limit: 5 min
           closes: replication-apart

@@ -14,7 +14,7 @@ users:
   impact: Clients of the node that restarts have to reconnect to another node.
 needs-package: true
 stabilisation: $stabilisation
-undo: Describe here until when and how the upgrade can be undone.
+undo: Describe how the upgrade can be rolled back, and up to which point.
 
 parameters:
   - id: stabilisation
@@ -31,7 +31,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Return the missing nodes to service, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -50,16 +50,16 @@ checks:
     cure: Stage the package on every node.
 
 steps:
-  # The nodes take turns, and the leader goes last. A step that exceeds its limit pauses the run.
+  # The nodes take turns, and the leader goes last. A step that times out pauses the run.
   - each:
       steps:
         - {do: checks, title: Check the cluster, limit: 2 min}
-        # An action that takes the node away needs a gate before it and a wait-back after it.
-        - {do: gate, title: Check that the node may leave, limit: 2 min}
+        # An action that takes the node offline needs a quorum check (gate) before it and a wait-back after it.
+        - {do: gate, title: Quorum check, limit: 2 min}
         # If your system has a leader, define an action with "hands-over: true" and run it here:
         # - {do: run, action: hand-over, when: leader, title: Hand over to another node, limit: 2 min}
         - {do: run, action: install, when: not-on-target, title: Install the package, limit: 15 min}
-        - {do: wait-back, title: Wait until the node is back, limit: 10 min}
+        - {do: wait-back, title: Wait for the node to be ready, limit: 10 min}
   - once:
       steps:
-        - {do: checks, title: Check the cluster one last time, limit: 2 min}
+        - {do: checks, title: Final cluster check, limit: 2 min}

@@ -2,7 +2,7 @@
 # A starting point: one systemd service that runs on several hosts, at least one of which must stay ready.
 # The manual page "Describe your own system" explains every field. After each change, run
 #   quoratectl system check FOLDER
-#   quoratectl system try FOLDER HOST --accept-system
+#   quoratectl system test FOLDER HOST --accept-system
 format: 1
 id: "@ID@"
 title: "@ID@"
@@ -41,7 +41,7 @@ poll:
        instance: ($unit.InvocationID | select(. != "") // null),
        services: [{id: $settings.unit, running: ($unit.ActiveState == "active")}]}
 
-# A node leaves only if every rule holds without it. The other rules are "majority: voters" and "exactly-one: primary".
+# A node goes offline only if every rule is met without it. The other rules are "majority: voters" and "exactly-one: primary".
 rules:
   - at-least: 1
 
@@ -56,12 +56,12 @@ package:
 logs: journalctl -q --no-pager -o short-unix --since "-${seconds}s" -u "${service:-$unit}"
 
 # "run" stops at the first command that fails. "check" is repeated until it succeeds; make it print why it fails.
-# Unless it says otherwise, an action takes the node away and is never run twice.
+# Unless it says otherwise, an action takes the node offline and is never run twice.
 actions:
   restart:
     run: systemctl restart "$unit"
     check: systemctl -q is-active "$unit" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    restarts: service # the node is back only when "instance" has changed
+    restarts: service # the node has recovered only when "instance" has changed
 
   install:
     run: |
@@ -70,13 +70,13 @@ actions:
       # Some packages restart their service and some do not.
       [ "$(systemctl show -p InvocationID --value "$unit")" != "$before" ] || systemctl restart "$unit"
     check: systemctl -q is-active "$unit" || { journalctl -q --no-pager -n 10 -u "$unit"; exit 1; }
-    installs: true # the node is back only when it reports the package's version
+    installs: true # the node has recovered only when it reports the package's version
     restarts: service
 
   # Actions with the following names also appear in the node menu.
   reboot:
     run: systemctl reboot
-    restarts: host # the node is back only when its boot ID has changed
+    restarts: host # the node has recovered only when its boot ID has changed
 
   start-service:
     run: systemctl start --no-block "$service"

@@ -10,12 +10,11 @@
 namespace quorate::ctl {
 namespace {
 
-QString verdictOf(const Observation& observation)
+Text verdictOf(const Observation& observation)
 {
     const NodeSelf& self = observation.self;
-    QStringList parts{self.state == NodeState::Ready
-                          ? Text::tr("%1 is ready").arg(self.name)
-                          : Text::tr("%1 is not ready").arg(self.name)};
+    TextList parts{self.state == NodeState::Ready ? Text::tr("%1 is ready").arg(self.name)
+                                                  : Text::tr("%1 is not ready").arg(self.name)};
     if (!self.version.isNull()) {
         parts.append(Text::tr("it runs version %1").arg(self.version.toString()));
     }
@@ -26,7 +25,7 @@ QString verdictOf(const Observation& observation)
         parts.append(Text::tr("its roles are %1").arg(self.roles.join(QStringLiteral(", "))));
     }
     std::ranges::transform(self.conditions, std::back_inserter(parts), &Condition::text);
-    return parts.join(QStringLiteral("; "));
+    return Text::join(parts, "; ");
 }
 
 void printTrial(const platform::Trial& trial)
@@ -34,14 +33,14 @@ void printTrial(const platform::Trial& trial)
     for (auto it = trial.answers.begin(); it != trial.answers.end(); ++it) {
         const QJsonValue answer = *it;
         if (answer[QLatin1String("ok")].isUndefined()) { // from the platform that `observe` names
-            printHead(Text::tr("Answer %1").arg(it.key()));
+            printHead(Text::tr("Response %1").arg(it.key()));
             printLines(QString::fromUtf8(QJsonDocument(answer.toObject()).toJson()).trimmed());
             continue;
         }
         const QJsonValue status = answer[QLatin1String("status")];
         printHead(status.isNull()
-                      ? Text::tr("Answer %1: no response").arg(it.key())
-                      : Text::tr("Answer %1: status %2").arg(it.key()).arg(status.toInt()));
+                      ? Text::tr("Response %1: none received").arg(it.key())
+                      : Text::tr("Response %1: status %2").arg(it.key()).arg(status.toInt()));
         for (const char* part : {"text", "error"}) {
             if (const QString text = answer[QLatin1String(part)].toString().trimmed();
                 !text.isEmpty()) {
@@ -50,10 +49,10 @@ void printTrial(const platform::Trial& trial)
         }
     }
     if (!trial.output.isEmpty()) {
-        printHead(Text::tr("Result of jq"));
+        printHead(Text::tr("jq result"));
         printLines(QString::fromUtf8(QJsonDocument(trial.output).toJson()).trimmed());
     }
-    printHead(QStringLiteral("Verdict"));
+    printHead(Text::tr("Verdict"));
     print(trial.observation ? verdictOf(*trial.observation) : trial.observation.error().message);
 }
 
@@ -122,8 +121,9 @@ private:
                  {QStringLiteral("output"), trial.output},
                  {QStringLiteral("valid"), trial.observation.has_value()},
                  {QStringLiteral("ready"), isReady},
-                 {QStringLiteral("verdict"), trial.observation ? verdictOf(*trial.observation)
-                                                               : trial.observation.error().message},
+                 {QStringLiteral("verdict"), (trial.observation ? verdictOf(*trial.observation)
+                                                                : trial.observation.error().message)
+                                                 .english()},
                  {QStringLiteral("sessions"),
                   sessions && *sessions ? QJsonValue(sessionsJson(**sessions)) : QJsonValue()},
                  {QStringLiteral("medianPollMs"), median}});
@@ -137,8 +137,8 @@ private:
             }
         }
         if (sessions && !*sessions) {
-            printError(Text::tr("The active sessions cannot be read: %1")
-                           .arg(sessions->error().message));
+            printError(
+                Text::tr("The active sessions cannot be read: %1").arg(sessions->error().message));
         }
         m_session.end(isReady ? kDone : kRefused);
     }

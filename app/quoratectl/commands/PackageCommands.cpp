@@ -17,19 +17,22 @@ void showPackage(Session& session, const Package& package)
     for (const VersionRange& range : package.manifest.from) {
         from.append(range.toString());
     }
-    printHead(package.id().value, QStringLiteral(" · ") + displayName(package.manifest.system));
-    print(Text::tr("  version    %1").arg(package.manifest.version.toString()));
+    const auto printField = [](const Text& label, const QString& value) {
+        constexpr qsizetype kLabelWidth = 12;
+        print(QStringLiteral("  %1 %2").arg(label.translated().leftJustified(kLabelWidth), value));
+    };
+    printHead(package.id().value, Text::layout(" · %1").arg(displayName(package.manifest.system)));
+    printField(Text::tr("version"), package.manifest.version.toString());
     if (package.files.empty()) {
-        print(Text::tr("  for        %1").arg(from.join(QStringLiteral(", "))));
+        printField(Text::tr("upgrades"), from.join(QStringLiteral(", ")));
     }
     for (const VendorFile& file : package.files) {
-        print(Text::tr("  file       %1").arg(file.name));
+        printField(Text::tr("file"), file.name);
     }
-    print(Text::tr("  size       %1").arg(toBytesText(package.sizeBytes)));
-    print(QStringLiteral("  SHA-256    %1").arg(QString::fromLatin1(package.sha256.toHex())));
-    print((package.files.empty() ? Text::tr("  signed by  %1")
-                                 : Text::tr("  proof      %1"))
-              .arg(package.signedBy));
+    printField(Text::tr("size"), toBytesText(package.sizeBytes));
+    printField(QStringLiteral("SHA-256"), QString::fromLatin1(package.sha256.toHex()));
+    printField(package.files.empty() ? Text::tr("signed by") : Text::tr("verified by"),
+               package.signedBy);
 }
 
 /// Prints one line per 10% of progress, to keep logs readable.
@@ -59,10 +62,9 @@ void showStaged(Session& session, const Package& package, const std::vector<Stag
         }
         printJson({{QStringLiteral("package"), toJson(package)}, {QStringLiteral("staged"), list}});
     } else {
-        print((staged.size() == 1 ? Text::tr("%1 is on %2 node and verified there")
-                                  : Text::tr("%1 is on %2 nodes and verified there"))
-                  .arg(package.id().value)
-                  .arg(staged.size()));
+        print(Text::tr("%1 is staged and verified on %n nodes",
+                       "%1 is staged and verified on %n node", staged.size())
+                  .arg(package.id().value));
     }
     session.end(kDone);
 }
@@ -132,7 +134,7 @@ void listPackages(Session& session)
 {
     session.withFreshStatus([&session](service::ClusterService&, const service::StatusPtr& status) {
         QJsonArray list;
-        std::vector<QStringList> rows;
+        std::vector<TextList> rows;
         for (const NodeRecord& record : status->snapshot->nodes) {
             if (!record.isReachable()) {
                 continue;
@@ -144,14 +146,14 @@ void listPackages(Session& session)
                 rows.push_back(
                     {record.name, staged.id.value, staged.version.toString(),
                      staged.sizeBytes > 0 ? toBytesText(staged.sizeBytes) : QStringLiteral("-"),
-                     staged.verified ? QStringLiteral("verified") : staged.problem});
+                     staged.verified ? Text::tr("verified") : staged.problem});
             }
         }
         if (session.arguments().json()) {
             printJson({{QStringLiteral("packages"), list}});
         } else {
-            printTable({QStringLiteral("NODE"), QStringLiteral("PACKAGE"),
-                        QStringLiteral("VERSION"), QStringLiteral("SIZE"), QStringLiteral("STATE")},
+            printTable({Text::tr("NODE"), Text::tr("PACKAGE"), Text::tr("VERSION"),
+                        Text::tr("SIZE"), Text::tr("STATE")},
                        rows);
         }
         session.end(status->nodesReachable > 0 ? kDone : kCouldNotTell);
@@ -165,15 +167,19 @@ Commands packageCommands()
     return {
         {"package inspect",
          "FILE...",
-         Text::tr("Verify a package and show what it is"),
+         Text::tr("Verify a package and show its details"),
          {kSha256Option, kKeyringOption, kPackageVersionOption},
          inSession(inspectPackage)},
         {"package stage",
          "FILE...",
-         Text::tr("Put a package on every node"),
+         Text::tr("Stage a package on every node"),
          {kSha256Option, kKeyringOption, kPackageVersionOption},
          inSession(stagePackage)},
-        {"package list", "", Text::tr("List the packages on the nodes"), {}, inSession(listPackages)},
+        {"package list",
+         "",
+         Text::tr("List the packages that are staged on the nodes"),
+         {},
+         inSession(listPackages)},
     };
 }
 

@@ -10,9 +10,9 @@ inline const OptionSpec kSha256Option{
 inline const OptionSpec kKeyringOption{
     "--keyring", "FILE", Text::tr("the vendor's PGP key or certificate, for a detached signature")};
 inline const OptionSpec kPackageVersionOption{
-    "--package-version", "VERSION", Text::tr("the package's version, if its file name does not tell it")};
+    "--package-version", "VERSION", Text::tr("the package version, if it is not in the file name")};
 inline const OptionSpec kPackageOption{"--package", "FILE",
-                                           Text::tr("the package file (may be repeated)")};
+                                       Text::tr("the package file (may be repeated)")};
 
 /// Verifies `paths` with the session's --sha256, --keyring and --package-version.
 [[nodiscard]] Async<Package> inspectGiven(Session& session, const QStringList& paths,

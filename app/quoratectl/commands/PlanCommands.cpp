@@ -26,7 +26,8 @@ Result<std::map<QString, QString>> parametersOf(const Arguments& arguments)
             return fail(usage(Text::tr("--param needs NAME=VALUE, not \"%1\"").arg(given)));
         }
         if (!parameters.try_emplace(given.left(equals), given.mid(equals + 1)).second) {
-            return fail(usage(Text::tr("--param %1 is given twice").arg(given.left(equals))));
+            return fail(
+                usage(Text::tr("--param %1 is specified more than once").arg(given.left(equals))));
         }
     }
     return parameters;
@@ -38,8 +39,7 @@ Result<int> reserveOf(const Arguments& arguments)
     const QString text = arguments.value("--reserve", QStringLiteral("0"));
     const int reserve = text.toInt(&isNumber);
     if (!isNumber || reserve < 0) {
-        return fail(
-            usage(Text::tr("--reserve needs a number of voters, not \"%1\"").arg(text)));
+        return fail(usage(Text::tr("--reserve needs a number of voters, not \"%1\"").arg(text)));
     }
     return reserve;
 }
@@ -70,10 +70,9 @@ void writePlan(Session& session, const procedure::Plan& plan)
     } else if (path.isEmpty()) {
         printLines(QString::fromUtf8(text).trimmed());
     } else {
-        print(Text::tr("%1: %2 steps, about %3, hash %4")
-                  .arg(path)
-                  .arg(plan.steps.size())
-                  .arg(toDurationText(plan.expectedDuration()), procedure::planHash(plan)));
+        print(Text::tr("%1: %n steps, about %2, hash %3", "%1: %n step, about %2, hash %3",
+                       plan.steps.size())
+                  .arg(path, toDurationText(plan.expectedDuration()), procedure::planHash(plan)));
         for (const procedure::PlanWarning& warning : plan.warnings) {
             print((warning.severity == Severity::Info ? Text::tr("  note %1: %2")
                                                       : Text::tr("  warning %1: %2"))
@@ -92,10 +91,10 @@ Result<std::optional<TimePoint>> windowEndOf(const Arguments& arguments, const c
     const QString text = arguments.value(option).trimmed();
     const QDateTime at = QDateTime::fromString(text, Qt::ISODate);
     if (!at.isValid() || !text.contains(u':')) {
-        return fail(usage(Text::tr("%1 needs a date and a time, not \"%2\"")
-                              .arg(QLatin1String(option), text),
-                          Text::tr("Write it like \"2027-03-31 22:00\" for local time, or "
-                                         "2027-03-31T22:00Z for UTC")));
+        return fail(usage(
+            Text::tr("%1 needs a date and a time, not \"%2\"").arg(QLatin1String(option), text),
+            Text::tr(
+                "For example, \"2027-03-31 22:00\" for local time or 2027-03-31T22:00Z for UTC")));
     }
     return TimePoint(Millis(at.toMSecsSinceEpoch()));
 }
@@ -149,23 +148,23 @@ void withPlanRequest(Session& session, const std::function<void(const service::P
 void showMethods(Session& session, const std::vector<procedure::Method>& methods)
 {
     const auto word = [](const std::optional<bool>& trait) {
-        return !trait ? QStringLiteral("-") : *trait ? QStringLiteral("yes") : QStringLiteral("no");
+        return !trait ? Text(QStringLiteral("-")) : *trait ? Text::tr("yes") : Text::tr("no");
     };
     const auto flag = [](const std::optional<bool>& trait) {
         return trait ? QJsonValue(*trait) : QJsonValue();
     };
     QJsonArray list;
-    std::vector<QStringList> rows;
-    QStringList reasons;
+    std::vector<TextList> rows;
+    TextList reasons;
     for (const procedure::Method& each : methods) {
         const std::optional<bool> fits =
             each.needsInput ? std::nullopt : std::optional(each.fits());
-        const QString reason = each.refusal ? describe(*each.refusal) : QString();
+        const Text reason = each.refusal ? describe(*each.refusal) : Text();
         list.append(
             QJsonObject{{QStringLiteral("id"), each.id.value},
-                        {QStringLiteral("title"), each.title},
+                        {QStringLiteral("title"), each.title.english()},
                         {QStringLiteral("fits"), flag(fits)},
-                        {QStringLiteral("reason"), reason},
+                        {QStringLiteral("reason"), reason.english()},
                         {QStringLiteral("servesUsers"), each.servesUsers},
                         {QStringLiteral("keepsCluster"), flag(each.keepsCluster)},
                         {QStringLiteral("skipsVersions"), flag(each.skipsVersions)},
@@ -176,15 +175,14 @@ void showMethods(Session& session, const std::vector<procedure::Method>& methods
                         word(each.skipsVersions),
                         each.duration ? toDurationText(*each.duration) : QStringLiteral("-")});
         if (each.refusal) {
-            reasons.append(each.id.value + QLatin1String(": ") + reason);
+            reasons.append(Text::layout("%1: %2").arg(each.id.value, reason));
         }
     }
     if (session.arguments().json()) {
         printJson({{QStringLiteral("methods"), list}});
     } else {
-        printTable({QStringLiteral("ID"), QStringLiteral("FITS"), QStringLiteral("USERS SERVED"),
-                    QStringLiteral("CLUSTER KEPT"), QStringLiteral("SKIPS VERSIONS"),
-                    QStringLiteral("DURATION")},
+        printTable({Text::tr("ID"), Text::tr("APPLICABLE"), Text::tr("SERVES USERS"),
+                    Text::tr("KEEPS CLUSTER"), Text::tr("SKIPS VERSIONS"), Text::tr("DURATION")},
                    rows);
         std::ranges::for_each(reasons, print);
     }
@@ -207,7 +205,7 @@ QJsonArray parametersJson(const procedure::Procedure& procedure)
         list.append(
             QJsonObject{{QStringLiteral("id"), one.id},
                         {QStringLiteral("type"), procedure::parameterTypeWords().at(int(one.type))},
-                        {QStringLiteral("title"), one.title},
+                        {QStringLiteral("title"), one.title.english()},
                         {QStringLiteral("default"), one.defaultValue}});
     }
     return list;
@@ -231,19 +229,18 @@ void showSummary(Session& session, const simulate::Summary& summary)
                    {QStringLiteral("durationExpectedMs"), double(summary.durationExpected.count())},
                    {QStringLiteral("durationP90Ms"), double(summary.durationP90.count())},
                    {QStringLiteral("violations"), violations},
-                   {QStringLiteral("sentence"), summary.sentence}});
+                   {QStringLiteral("sentence"), summary.sentence.english()}});
     } else {
         print(summary.sentence);
-        print(
-            Text::tr(
-                "%1 succeeded, %2 waited for a person, %3 failed; about %4, nine of ten within %5")
-                .arg(summary.succeeded)
-                .arg(summary.waitedForPerson)
-                .arg(summary.failed)
-                .arg(toDurationText(summary.durationExpected),
-                     toDurationText(summary.durationP90)));
+        print(Text::tr("Succeeded: %1. Needed an operator: %2. Failed: %3. Duration: about %4 "
+                       "(90th percentile: %5)")
+                  .arg(summary.succeeded)
+                  .arg(summary.waitedForPerson)
+                  .arg(summary.failed)
+                  .arg(toDurationText(summary.durationExpected),
+                       toDurationText(summary.durationP90)));
         for (const simulate::Violation& one : summary.violations) {
-            printLines(QStringLiteral("VIOLATION %1 (seed %2)\n%3")
+            printLines(Text::tr("VIOLATION %1 (seed %2)\n%3")
                            .arg(one.invariant)
                            .arg(one.seed)
                            .arg(one.trace));
@@ -266,16 +263,16 @@ void listProcedures(Session& session)
 {
     const auto show = [&session](const std::vector<SystemKind>& systems) {
         QJsonArray list;
-        std::vector<QStringList> rows;
+        std::vector<TextList> rows;
         for (const SystemKind& system : systems) {
             for (const procedure::Procedure& one :
                  session.services().upgrades().procedures(system)) {
                 list.append(QJsonObject{
                     {QStringLiteral("id"), one.id.value},
-                    {QStringLiteral("title"), one.title},
+                    {QStringLiteral("title"), one.title.english()},
                     {QStringLiteral("system"), toString(one.system)},
                     {QStringLiteral("cutsUsersOff"), one.cutsUsersOff},
-                    {QStringLiteral("userImpact"), one.userImpact},
+                    {QStringLiteral("userImpact"), one.userImpact.english()},
                     {QStringLiteral("needsPackage"), one.needsPackage},
                     {QStringLiteral("parameters"), parametersJson(one)},
                     {QStringLiteral("source"),
@@ -286,8 +283,7 @@ void listProcedures(Session& session)
         if (session.arguments().json()) {
             printJson({{QStringLiteral("procedures"), list}});
         } else {
-            printTable({QStringLiteral("ID"), QStringLiteral("SYSTEM"), QStringLiteral("TITLE")},
-                       rows);
+            printTable({Text::tr("ID"), Text::tr("SYSTEM"), Text::tr("TITLE")}, rows);
         }
         for (const Error& error : session.services().upgrades().procedureErrors()) {
             reportError(error, QStringLiteral("quoratectl: "));
@@ -335,8 +331,8 @@ void simulatePlan(Session& session)
     options.seed =
         session.arguments().value("--seed", QString::number(options.seed)).toULongLong(&seedGood);
     if (!runsGood || !seedGood || options.runs < 1) {
-        session.endWith(
-            usage(Text::tr("--runs and --seed are whole numbers, --runs at least 1")));
+        session.endWith(usage(
+            Text::tr("--runs and --seed must be whole numbers, and --runs must be at least 1")));
         return;
     }
     session.whenReady<simulate::Summary>(
@@ -349,39 +345,42 @@ void simulatePlan(Session& session)
 Commands planCommands()
 {
     const OptionSpec parameterOption{"--param", "NAME=VALUE",
-                                         Text::tr("of the procedure (may be repeated)")};
+                                     Text::tr("set a procedure parameter (may be repeated)")};
     return {
         {"procedures",
          "",
-         Text::tr("List the procedures of the cluster's system, or all"),
+         Text::tr("List all procedures, or those for one cluster"),
          {},
          inSession(listProcedures)},
         {"methods",
          "",
-         Text::tr("Compare the cluster's procedures, and say why one does not fit"),
+         Text::tr("Compare the cluster's procedures and show which ones apply"),
          {kPackageOption, parameterOption, kSha256Option, kKeyringOption, kPackageVersionOption},
          inSession(compareMethods)},
         {"plan",
          "",
-         Text::tr("Make a plan"),
-         {{"--procedure", "ID", Text::tr("how to upgrade (see: procedures)")},
+         Text::tr("Create a plan"),
+         {{"--procedure", "ID", Text::tr("the procedure to use (see: quoratectl procedures)")},
           kPackageOption,
           kOutputOption,
-          {"--reserve", "N", Text::tr("voters that must stay ready beyond the majority (default 0)")},
-          {"--backup-folder", "DIR", Text::tr("where backups are downloaded to")},
+          {"--reserve", "N",
+           Text::tr("voters that must stay ready in addition to the quorum (default 0)")},
+          {"--backup-folder", "DIR", Text::tr("the folder to download backups to")},
           parameterOption,
-          {"--earliest-start", "TIME", Text::tr("start of the maintenance window; the run waits until then")},
-          {"--latest-end", "TIME", Text::tr("end of the window; no node is started that would finish later")},
-          {"--nodes", "A,B", Text::tr("only these nodes; for procedures that install nothing")},
+          {"--earliest-start", "TIME",
+           Text::tr("start of the maintenance window; the run waits until then")},
+          {"--latest-end", "TIME",
+           Text::tr("end of the maintenance window; no node is started that would finish later")},
+          {"--nodes", "A,B", Text::tr("only these nodes (for procedures that install nothing)")},
           kSha256Option,
           kKeyringOption,
           kPackageVersionOption},
          inSession(makePlan)},
         {"simulate",
          "PLAN",
-         Text::tr("Try a plan on a model cluster with faults"),
-         {{"--runs", "N", Text::tr("simulated runs (default 200)")},
-          {"--seed", "S", Text::tr("of the simulated faults (default 1)")}},
+         Text::tr("Simulate a plan on a model cluster with random faults"),
+         {{"--runs", "N", Text::tr("number of simulated runs (default 200)")},
+          {"--seed", "S", Text::tr("random seed for the faults (default 1)")}},
          inSession(simulatePlan)},
     };
 }

@@ -52,8 +52,8 @@ Result<void> review(Session& session, const systems::Definition& definition)
     if (all.isAccepted(definition)) {
         return {};
     }
-    printError(Text::tr("The definition in %1 runs these commands on your hosts:")
-                   .arg(definition.folder));
+    printError(
+        Text::tr("The definition in %1 runs these commands on your hosts:").arg(definition.folder));
     printErrorLines(systems::commandsText(definition));
     if (session.arguments().has("--accept-system")) {
         return all.accept(definition);
@@ -61,7 +61,7 @@ Result<void> review(Session& session, const systems::Definition& definition)
     return fail(ErrorKind::Precondition, QStringLiteral("system-not-accepted"),
                 Text::tr("The definition of %1 is new or has changed, so nothing was run")
                     .arg(definition.id),
-                Text::tr("Review the commands above, then repeat with --accept-system"));
+                Text::tr("Review the commands above, then try again with --accept-system"));
 }
 
 /// Accepts a folder, its system.yaml, or the id of a system.
@@ -107,7 +107,7 @@ QStringList syntaxErrors(const systems::Definition& definition)
         shell.start(QStringLiteral("sh"),
                     {QStringLiteral("-n"), QStringLiteral("-c"), script.text});
         if (shell.waitForFinished() && shell.exitCode() != 0) {
-            errors.append(Text::tr("%1/system.yaml: %2: %3")
+            errors.append(QStringLiteral("%1/system.yaml: %2: %3")
                               .arg(definition.folder, field,
                                    QString::fromUtf8(shell.readAllStandardError()).simplified()));
         }
@@ -124,51 +124,60 @@ QStringList syntaxErrors(const systems::Definition& definition)
 void reportCheck(Session& session, const systems::Definition& definition,
                  const Result<QStringList>& ofJq)
 {
-    QStringList problems = ofJq ? *ofJq : QStringList{describe(ofJq.error())};
-    problems += syntaxErrors(definition);
+    TextList problems = ofJq ? verbatim(*ofJq) : TextList{describe(ofJq.error())};
+    problems += verbatim(syntaxErrors(definition));
     QStringList procedures;
     for (const auto& read : systems::readProcedures(definition)) {
         if (!read) {
             log::failure(read.error());
             problems.append(describe(read.error()));
         } else if (procedures.contains(read->id.value)) {
-            problems.append(
-                Text::tr("Two procedures have the id \"%1\"").arg(read->id.value));
+            problems.append(Text::tr("Two procedures have the ID \"%1\"").arg(read->id.value));
         } else {
             procedures.append(read->id.value);
         }
     }
-    for (const QString& problem : problems) {
+    for (const Text& problem : problems) {
         printError(problem);
     }
     if (session.arguments().json()) {
         printJson({{QStringLiteral("id"), definition.id},
                    {QStringLiteral("sha256"), QString::fromLatin1(definition.sha256.toHex())},
                    {QStringLiteral("procedures"), QJsonArray::fromStringList(procedures)},
-                   {QStringLiteral("problems"), QJsonArray::fromStringList(problems)}});
+                   {QStringLiteral("problems"), QJsonArray::fromStringList(english(problems))}});
     } else if (problems.isEmpty()) {
         print(procedures.isEmpty()
                   ? Text::tr("The definition of %1 is valid. It has no procedures yet.")
                         .arg(definition.id)
-                  : Text::tr("The definition of %1 is valid, and so are its procedures: %2")
+                  : Text::tr("The definition of %1 and its procedures are valid: %2")
                         .arg(definition.id, procedures.join(QStringLiteral(", "))));
     }
     session.end(problems.isEmpty() ? kDone : kRefused);
 }
 
+std::pair<QString, Text> stateOf(Session& session, const Result<systems::DefinitionPtr>& definition)
+{
+    if (!definition) {
+        return {QStringLiteral("invalid"), Text::tr("invalid")};
+    }
+    if ((*definition)->isShipped) {
+        return {QStringLiteral("shipped"), Text::tr("shipped")};
+    }
+    if (session.services().systems().isAccepted(**definition)) {
+        return {QStringLiteral("accepted"), Text::tr("accepted")};
+    }
+    return {QStringLiteral("not-accepted"), Text::tr("not accepted")};
+}
+
 void listSystems(Session& session)
 {
     QJsonArray list;
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     bool allValid = true;
     bool anyUntested = false;
     for (const auto& [id, folder, definition] : session.services().systems().list()) {
         const bool isShipped = definition && (*definition)->isShipped;
-        const QString state = !definition ? QStringLiteral("invalid")
-                              : isShipped ? QStringLiteral("shipped")
-                              : session.services().systems().isAccepted(**definition)
-                                  ? QStringLiteral("accepted")
-                                  : QStringLiteral("not-accepted");
+        const auto [state, shown] = stateOf(session, definition);
         const QString title = definition ? (*definition)->title : QString();
         const bool isUntested = definition && (*definition)->isTestedOnStandIns;
         anyUntested = anyUntested || isUntested;
@@ -177,7 +186,7 @@ void listSystems(Session& session)
                                 {QStringLiteral("title"), title},
                                 {QStringLiteral("state"), state},
                                 {QStringLiteral("folder"), isShipped ? QString() : folder}});
-        rows.push_back({id, title, isUntested ? state + QLatin1String(" *") : state,
+        rows.push_back({id, title, isUntested ? Text::layout("%1 *").arg(shown) : shown,
                         isShipped ? QString() : folder});
         if (!definition) {
             allValid = false;
@@ -187,13 +196,12 @@ void listSystems(Session& session)
     if (session.arguments().json()) {
         printJson({{QStringLiteral("systems"), list}});
     } else {
-        printTable({QStringLiteral("ID"), QStringLiteral("TITLE"), QStringLiteral("STATE"),
-                    QStringLiteral("FOLDER")},
-                   rows, false);
+        printTable({Text::tr("ID"), Text::tr("TITLE"), Text::tr("STATE"), Text::tr("FOLDER")},
+                   rows);
         if (anyUntested) {
-            print(Text::tr("* Tested only against stand-ins, never against the product "
-                                 "itself. Such a cluster starts read-only."));
-            print(Text::tr("  Begin with: quoratectl system try ID HOST"));
+            print(Text::tr("* Tested only against stand-ins, not against the real product. These "
+                           "clusters start in read-only mode."));
+            print(Text::tr("  Start with: quoratectl system test ID HOST"));
         }
     }
     session.end(allValid ? kDone : kRefused);
@@ -222,9 +230,8 @@ void newSystem(Session& session)
             {{QStringLiteral("id"), arguments.positional(0)}, {QStringLiteral("folder"), *folder}});
     } else {
         printData(*folder);
-        printError(
-            Text::tr("Edit system.yaml in this folder, then run: quoratectl system check %1")
-                .arg(arguments.positional(0)));
+        printError(Text::tr("Edit system.yaml in this folder, then run: quoratectl system check %1")
+                       .arg(arguments.positional(0)));
     }
     session.end(kDone);
 }
@@ -250,8 +257,7 @@ void trySystem(Session& session)
     bool isNumber = false;
     const int repeats = arguments.value("--repeat", QStringLiteral("0")).toInt(&isNumber);
     if (!isNumber || repeats < 0 || repeats > kRepeatsMax) {
-        session.endWith(
-            usage(Text::tr("--repeat needs a number from 0 to %1").arg(kRepeatsMax)));
+        session.endWith(usage(Text::tr("--repeat needs a number from 0 to %1").arg(kRepeatsMax)));
         return;
     }
     const auto definition = definitionAt(session, arguments.positional(0));
@@ -323,11 +329,10 @@ void sayIfUntested(Session& session, const service::ClusterService& cluster)
             : nullptr;
     if (definition && definition->isTestedOnStandIns && cluster.status()->readOnly) {
         printError(service::standInNotice(*definition));
-        printError(
-            Text::tr("The cluster is read-only. First compare the verdict of \"quoratectl "
-                           "system try %1 HOST\" with the product's own console. "
-                           "To allow changes: quoratectl --cluster %2 cluster read-only off")
-                .arg(definition->id, cluster.status()->identity.id.value));
+        printError(Text::tr("The cluster is read-only. First compare the verdict of \"quoratectl "
+                            "system test %1 HOST\" with the product's own console. To allow "
+                            "changes, run: quoratectl --cluster %2 cluster read-only off")
+                       .arg(definition->id, cluster.status()->identity.id.value));
     }
 }
 
@@ -344,7 +349,7 @@ Result<ClusterFile> clusterOfArguments(Session& session)
     const Arguments& arguments = session.arguments();
     if (!arguments.has("--system") || arguments.positionals().isEmpty()) {
         return fail(
-            usage(Text::tr("To connect hosts over SSH, give --system ID and every HOST"),
+            usage(Text::tr("To connect to hosts over SSH, specify --system ID and every HOST"),
                   Text::tr("See quoratectl system list")));
     }
     return session.services()
@@ -381,12 +386,12 @@ Result<void> acceptKnownSystem(Session& session)
     if (!profile || !*profile || !factsOf((*profile)->file.platform).usesSsh) {
         return arguments.has("--accept-system") && !arguments.has("--cluster") && all.size() > 1
                    ? fail(usage(Text::tr(
-                       "--accept-system needs --cluster, because several clusters are known")))
+                       "--accept-system needs --cluster when more than one cluster is known")))
                    : Result<void>();
     }
     if (arguments.has("--accept-system") && session.services().runs().activeRun((*profile)->id)) {
-        printError(Text::tr("The unfinished run keeps the commands of its plan. To use "
-                                  "changed actions, cancel it and plan again."));
+        printError(Text::tr("The unfinished run still uses the commands in its plan. To use the "
+                            "changed actions, cancel the run and plan again."));
     }
     return acceptSystem(session, (*profile)->file.system.id);
 }
@@ -397,7 +402,7 @@ Commands systemCommands()
         {"system list", "", Text::tr("List the system definitions"), {}, inSession(listSystems)},
         {"system new",
          "ID",
-         Text::tr("Create a system definition of your own"),
+         Text::tr("Create your own system definition"),
          {{"--copy", "ID", Text::tr("start from a copy of this system instead of the template")}},
          inSession(newSystem)},
         {"system check",
@@ -407,11 +412,11 @@ Commands systemCommands()
          inSession(checkSystem)},
         {"system try",
          "DIR HOST",
-         Text::tr("Poll one host, and show the raw answers, the result of jq and the verdict"),
+         Text::tr("Poll one host and show the raw responses, the jq result and the verdict"),
          {kSshConfigOption,
           kSettingOption,
           kHostsCaOption,
-          {"--repeat", "N", Text::tr("poll N more times, and print the median time")}},
+          {"--repeat", "N", Text::tr("poll N more times and print the median time")}},
          inSession(trySystem)},
     };
 }
