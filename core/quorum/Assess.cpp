@@ -45,105 +45,100 @@ bool isGivenUp(const PeerWords& words)
     return words.mostSayDown() && words.ready == 0;
 }
 
-/// ": etcd does not answer": the first problem that the node itself reports.
-QString troubleOf(const NodeSelf& self)
+/// The first problem that the node itself reports.
+Text troubleOf(const NodeSelf& self)
 {
     const auto found = std::ranges::find_if(self.conditions, [](const Condition& condition) {
         return condition.severity != Severity::Info && !condition.text.isEmpty();
     });
-    return found == self.conditions.end() ? QString() : QStringLiteral(": ") + found->text;
+    return found == self.conditions.end() ? Text() : found->text;
 }
 
+/// The details appear only in the node's own verdict, not when it is listed with others.
 struct Said {
     Predicate predicate{};
-    QString addition{}; ///< appended to the node's own verdict
-    Predicate aside{};  ///< appended when the node is listed with others
+    Text detail{};
+    Text peers{}; ///< a clause on what its peers see
 };
 
 Said tellOwnWord(const Evidence& evidence, const Observation& answer, VoterReason reason)
 {
     const NodeSelf& self = answer.self;
     if (reason == VoterReason::CannotReach) {
-        return {{Text::tr("cannot be asked itself, only its cluster"),
-                 Text::tr("cannot be asked themselves, only their cluster")}};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 can only be queried through its cluster"),
+                 QT_TRANSLATE_NOOP("Text", "%1 can only be queried through their cluster")}};
     }
     if (reason == VoterReason::NoMajority) {
-        return {{Text::tr("answers, but has no contact with a majority"),
-                 Text::tr("answer, but have no contact with a majority")}};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 responds but has no contact with a majority"),
+                 QT_TRANSLATE_NOOP("Text", "%1 respond but have no contact with a majority")}};
     }
     if (reason != VoterReason::IsolatedFromPeers) {
-        return {predicateOf(self.state, self.stateText),
-                self.state == NodeState::NotReady ? troubleOf(self) : QString()};
+        return {predicateOf(self.state, self.state == NodeState::Unrecognised
+                                            ? self.stateText.english()
+                                            : QString()),
+                self.state == NodeState::NotReady ? troubleOf(self) : Text()};
     }
     if (wordsAbout(evidence, answer.node).mostSayDown()) {
-        return {{Text::tr("calls itself ready, but its peers report it as down"),
-                 Text::tr("call themselves ready, but their peers report them as down")}};
+        return {
+            {QT_TRANSLATE_NOOP("Text", "%1 reports ready, but its peers report it as down"),
+             QT_TRANSLATE_NOOP("Text", "%1 report ready, but their peers report them as down")}};
     }
-    return {{Text::tr("calls itself ready, but has no contact with a majority"),
-             Text::tr("call themselves ready, but have no contact with a majority")}};
+    return {{QT_TRANSLATE_NOOP("Text", "%1 reports ready but has no contact with a majority"),
+             QT_TRANSLATE_NOOP("Text", "%1 report ready but have no contact with a majority")}};
 }
 
 Said tellPeersWord(const Evidence& evidence, const PeerWords& words, VoterReason reason)
 {
     if (reason == VoterReason::PeersSayBusy) {
         return {words.work == NodeState::Unrecognised
-                    ? Predicate{Text::tr("is at work"), Text::tr("are at work")}
+                    ? Predicate{QT_TRANSLATE_NOOP("Text", "%1 is busy"),
+                                QT_TRANSLATE_NOOP("Text", "%1 are busy")}
                     : predicateOf(words.work, {}),
-                Text::tr(", as its peers report")};
+                Text::tr("reported by its peers")};
     }
-    const Predicate down{Text::tr("is down"), Text::tr("are down")};
-    if (words.peers == 1) {
-        return {down, Text::tr(", by the word of %1 alone")
-                          .arg(evidence.nameOf(words.sayDown.front()))};
-    }
-    return {down, Text::tr(", as %1 report").arg(joined(evidence.namesOf(words.sayDown)))};
+    return {{QT_TRANSLATE_NOOP("Text", "%1 is down"), QT_TRANSLATE_NOOP("Text", "%1 are down")},
+            (words.peers == 1 ? Text::tr("reported only by %1") : Text::tr("reported by %1"))
+                .arg(Text::list(evidence.namesOf(words.sayDown)))};
 }
 
-Said tellGrace(const PeerWords& words)
+Text peersWait(const PeerWords& words)
 {
-    const QString limit = words.graceEndsAt
-                              ? QStringLiteral("until ") + clockText(*words.graceEndsAt)
-                              : Text::tr("before they give it up");
-    return {same(Text::tr("cannot be reached")),
-            Text::tr("; its peers wait ") + limit,
-            {Text::tr(" (its peers wait %1)").arg(limit),
-             Text::tr(" (their peers wait %1)").arg(limit)}};
+    return words.graceEndsAt
+               ? Text::tr("its peers will wait for it until %1").arg(clockText(*words.graceEndsAt))
+               : Text::tr("its peers are still waiting for it");
 }
 
 Said tellSilence(const NodeRecord* record, const PeerWords& words)
 {
-    QString peersWait; // if peers still see the node: when their grace time ends
-    if (words.ready > 0 && words.graceEndsAt) {
-        peersWait = Text::tr("; its peers wait until ") + clockText(*words.graceEndsAt);
-    }
+    const Text waiting = words.ready > 0 && words.graceEndsAt ? peersWait(words) : Text();
     if (!record || (record->address.isEmpty() && !record->last && !record->attemptedAt)) {
-        return {{Text::tr("is not in the cluster file"),
-                 Text::tr("are not in the cluster file")},
-                Text::tr(", so Quorate cannot ask it")};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 is not in the cluster file"),
+                 QT_TRANSLATE_NOOP("Text", "%1 are not in the cluster file")},
+                Text::tr("Quorate cannot query it")};
     }
     if (!record->last) {
         return record->error ? Said{silenceOf(record->error).predicate,
-                                    Text::tr(" and has not answered yet") + peersWait}
-                             : Said{{Text::tr("has not answered yet"),
-                                     Text::tr("have not answered yet")}};
+                                    Text::tr("no status received yet"), waiting}
+                             : Said{{QT_TRANSLATE_NOOP("Text", "%1 has not responded yet"),
+                                     QT_TRANSLATE_NOOP("Text", "%1 have not responded yet")}};
     }
     if (!record->error) {
-        const QString since = clockText(record->last->observedAt);
-        return {{Text::tr("has not answered since ") + since,
-                 Text::tr("have not answered since ") + since}};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 has not responded since %2"),
+                 QT_TRANSLATE_NOOP("Text", "%1 have not responded since %2"),
+                 clockText(record->last->observedAt)}};
     }
-    QString addition;
+    Said said{silenceOf(record->error).predicate};
     if (record->failingSince) {
-        addition = QStringLiteral(" since ") + clockText(*record->failingSince);
+        said.detail = Text::tr("since %1").arg(clockText(*record->failingSince));
     }
     if (words.ready > 0 && words.down > 0) {
-        addition += Text::tr("; its peers do not agree about it");
+        said.peers = Text::tr("its peers disagree about its state");
     } else if (words.down > 0) {
-        addition += Text::tr("; its peers do not hear it either");
+        said.peers = Text::tr("its peers cannot reach it either");
     } else if (words.ready > 0) {
-        addition += peersWait.isEmpty() ? Text::tr("; its peers still see it") : peersWait;
+        said.peers = waiting.isEmpty() ? Text::tr("its peers can still reach it") : waiting;
     }
-    return {silenceOf(record->error).predicate, addition};
+    return said;
 }
 
 } // namespace
@@ -182,16 +177,17 @@ Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judge
             said = tellPeersWord(evidence, words, judgement.reason);
         } else {
             verdict.graceEndsAt = words.graceEndsAt;
-            said = judgement.reason == VoterReason::InGrace ? tellGrace(words)
-                                                            : tellSilence(voter.record, words);
+            said = judgement.reason == VoterReason::InGrace
+                       ? Said{silenceOf({}).predicate, {}, peersWait(words)}
+                       : tellSilence(voter.record, words);
         }
     }
-    if (judgement.mayServeElsewhere) {
-        said.aside = {Text::tr(" (it may serve elsewhere)"),
-                      Text::tr(" (they may serve elsewhere)")};
-    }
-    verdict.text = QStringLiteral("%1 %2%3").arg(verdict.name, said.predicate.one, said.addition);
-    out.predicate = {said.predicate.one + said.aside.one, said.predicate.many + said.aside.many};
+    const Text state = said.predicate.about({verdict.name});
+    const Text detailed =
+        said.detail.isEmpty() ? state : Text::layout("%1 (%2)").arg(state, said.detail);
+    verdict.text = Text::join({detailed, said.peers}, "; ");
+    out.predicate = said.predicate;
+    out.mayServeElsewhere = judgement.mayServeElsewhere;
     return out;
 }
 
@@ -218,7 +214,7 @@ ClusterState stateOf(const detail::Evidence& evidence, const Assessment& a)
 void addReasons(const detail::Evidence& evidence, Assessment& a)
 {
     if (a.voters == 0) {
-        a.reasons.append(Text::tr("No node is known"));
+        a.reasons.append(Text::tr("No nodes are known"));
     }
     for (const VoterVerdict& verdict : a.verdicts) {
         if (verdict.state != VoterState::Ready) {
@@ -232,13 +228,14 @@ void addReasons(const detail::Evidence& evidence, Assessment& a)
             }
         }
     } else if (a.voters > 1 && !a.proofMissing.isEmpty()) {
-        a.reasons.append(Text::tr("Nothing proves who votes"));
+        a.reasons.append(Text::tr("The list of voters is not verified"));
     } else if (a.state == ClusterState::AtRisk && a.ready == a.voters) {
         a.reasons.append(
-            Text::tr("%1 voters need %2 ready: none may fail").arg(a.voters).arg(a.majority));
+            Text::tr("Quorum needs all %1 voters, so the cluster tolerates no failures")
+                .arg(a.voters));
     }
     if (evidence.leaderExpected && !a.leader && a.voters > 1) {
-        a.reasons.append(Text::tr("No node names a leader at the moment"));
+        a.reasons.append(Text::tr("No node currently reports a leader"));
     }
     for (const Disagreement& disagreement : a.disagreements) {
         if (disagreement.severity == Severity::Error) {

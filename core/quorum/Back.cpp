@@ -28,18 +28,19 @@ void readVersion(const Observation& answer, const BackCriteria& criteria, const 
         criteria.bootIdBefore.isEmpty()
         || (!answer.self.bootId.isEmpty() && answer.self.bootId != criteria.bootIdBefore);
     if (!restarted) {
-        reading.missing.append(answer.self.bootId.isEmpty()
-                                   ? name
-                                         + Text::tr(" does not say which start of it this is")
-                                   : name + Text::tr(" has not restarted yet"));
+        reading.missing.append((answer.self.bootId.isEmpty()
+                                    ? Text::tr("%1 does not report a boot ID")
+                                    : Text::tr("%1 has not restarted yet"))
+                                   .arg(name));
     }
     // A service that is down has no running version.
     const bool isDown = answer.self.version.isNull() && answer.self.state == NodeState::NotReady;
     if (!criteria.version || answer.self.version == *criteria.version || isDown) {
         return;
     }
-    reading.missing.append(Text::tr("version is %1, expected %2")
-                               .arg(answer.self.version.toString(), criteria.version->toString()));
+    reading.missing.append(
+        Text::tr("%1 is running %2 instead of %3")
+            .arg(name, answer.self.version.toString(), criteria.version->toString()));
     const bool settled =
         answer.self.state == NodeState::Ready || answer.self.state == NodeState::Drained;
     reading.wrongVersion = restarted && settled;
@@ -49,9 +50,9 @@ void readTroubles(const Observation& answer, const QString& name, BackReading& r
 {
     if (answer.self.verification == QLatin1String("failed")) {
         reading.failed = true;
-        reading.missing.append(Text::tr("the verification on %1 failed").arg(name));
+        reading.missing.append(Text::tr("verification failed on %1").arg(name));
     } else if (answer.self.verification == QLatin1String("running")) {
-        reading.missing.append(Text::tr("the verification on %1 is still running").arg(name));
+        reading.missing.append(Text::tr("verification is still running on %1").arg(name));
     }
     for (const Condition& condition : answer.self.conditions) {
         if (condition.severity == Severity::Error) {
@@ -66,7 +67,7 @@ void readServices(const Evidence& evidence, const detail::Known& node, const QSt
                   BackReading& reading)
 {
     for (const QString& service : detail::missingServices(evidence, node)) {
-        reading.missing.append(Text::tr("%1 does not run on %2").arg(service, name));
+        reading.missing.append(Text::tr("%1 is not running on %2").arg(service, name));
     }
 }
 
@@ -74,20 +75,19 @@ void readPeers(const Evidence& evidence, const Observation& answer, const QStrin
                BackReading& reading)
 {
     if (!evidence.isVoter(answer.node) || answer.self.learner || !answer.self.voter) {
-        reading.missing.append(answer.self.learner
-                                   ? name + Text::tr(" is still a learner, not a voter yet")
-                                   : name + Text::tr(" is not a voter yet"));
+        reading.missing.append((answer.self.learner ? Text::tr("%1 is still a learner, not a voter")
+                                                    : Text::tr("%1 is not a voter yet"))
+                                   .arg(name));
     }
     if (evidence.members.size() < 2 || detail::hasDefinition(evidence)) {
         return;
     }
     const detail::PeerWords words = detail::wordsAbout(evidence, answer.node);
     if (words.peers == 0) {
-        reading.missing.append(Text::tr("no peer of %1 answers").arg(name));
+        reading.missing.append(Text::tr("no peer of %1 is responding").arg(name));
     } else if (2 * words.ready <= words.peers || words.down > 0) {
-        reading.missing.append(Text::tr("its peers do not see it as ready yet (%1 of %2)")
-                                   .arg(words.ready)
-                                   .arg(words.peers));
+        reading.missing.append(Text::tr("the peers of %1 do not all see it as ready yet (%2 of %3)")
+                                   .arg(name, words.ready, words.peers));
     }
 }
 
@@ -109,16 +109,17 @@ void readLag(const Evidence& evidence, const Observation& answer, const BackCrit
         return; // no other node reports a log position
     }
     if (!answer.self.appliedIndex) {
-        reading.missing.append(name + Text::tr(" does not say how far it has caught up"));
+        reading.missing.append(Text::tr("%1 does not report its replication progress").arg(name));
         return;
     }
     const qint64 behind = *reference - *answer.self.appliedIndex;
     if (behind > criteria.appliedLagMax) {
-        reading.missing.append(
-            Text::tr("%1 is %2 entries behind %3")
-                .arg(name)
-                .arg(behind)
-                .arg(isLeaders ? Text::tr("the leader") : Text::tr("the others")));
+        reading.missing.append((isLeaders
+                                    ? Text::tr("%1 is %n entries behind the leader",
+                                               "%1 is %n entry behind the leader", behind)
+                                    : Text::tr("%1 is %n entries behind the other nodes",
+                                               "%1 is %n entry behind the other nodes", behind))
+                                   .arg(name));
     }
 }
 
@@ -132,7 +133,7 @@ BackReading readBack(const Reading& look, const BackCriteria& criteria)
     const Observation* answer = known.answer;
     BackReading reading;
     if (!answer && !known.record && !evidence.members.contains(criteria.node)) {
-        reading.missing.append(name + Text::tr(" is not a node of this cluster"));
+        reading.missing.append(Text::tr("%1 is not a node of this cluster").arg(name));
         return reading;
     }
     const detail::Judgement judgement = detail::judge(evidence, known);

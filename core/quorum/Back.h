@@ -17,13 +17,13 @@ struct BackCriteria {
     Millis greenInterval = Seconds(10);
 };
 
-/// One reading checked against the criteria, with a text for each unmet one ("version is 14.1.0,
-/// expected 14.2.0").
+/// One reading checked against the criteria, with a text for each unmet one ("node-2 has not
+/// restarted yet").
 struct BackReading {
     bool green = false;
     bool wrongVersion = false; ///< ready, but not on the target version; never a success
     bool failed = false;       ///< verification failed or an error condition: waiting will not help
-    QStringList missing{};
+    TextList missing{};
 };
 
 /// The readings so far. Pure: feed each fresh observation once.

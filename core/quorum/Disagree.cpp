@@ -13,7 +13,7 @@ using List = std::vector<Disagreement>;
 void unlisted(const Evidence& evidence, const NodeId& member, List& list)
 {
     list.push_back({DisagreementKind::Membership, Severity::Warning,
-                    Text::tr("%1 is a member of the cluster, but is not in the cluster file")
+                    Text::tr("%1 is a cluster member but is not in the cluster file")
                         .arg(evidence.nameOf(member))});
 }
 
@@ -21,13 +21,14 @@ void membership(const Evidence& evidence, List& list)
 {
     for (const Observation* answer : evidence.odd) {
         if (evidence.members.contains(answer->node)) {
-            list.push_back({DisagreementKind::Membership, Severity::Warning,
-                            Text::tr("%1 names other voters or learners than most nodes do")
-                                .arg(evidence.nameOf(answer->node))});
+            list.push_back(
+                {DisagreementKind::Membership, Severity::Warning,
+                 Text::tr("%1 reports a different list of voters or learners from most other nodes")
+                     .arg(evidence.nameOf(answer->node))});
         } else if (answer->viewOf(answer->node)) {
             list.push_back(
                 {DisagreementKind::StaleMember, Severity::Warning,
-                 Text::tr("%1 counts itself as a member, but the other nodes do not")
+                 Text::tr("%1 reports itself as a member, but the other nodes do not list it")
                      .arg(evidence.nameOf(answer->node))});
         }
     }
@@ -43,17 +44,16 @@ void membership(const Evidence& evidence, List& list)
         const bool inFile = !record.address.isEmpty() || record.last || record.attemptedAt;
         if (!role) {
             if (inFile && (!answer || !answer->viewOf(record.id))) {
-                list.push_back(
-                    {DisagreementKind::Membership, Severity::Info,
-                     Text::tr("%1 is in the cluster file, but is not a member of the cluster")
-                         .arg(evidence.nameOf(record.id))});
+                list.push_back({DisagreementKind::Membership, Severity::Info,
+                                Text::tr("%1 is in the cluster file but is not a cluster member")
+                                    .arg(evidence.nameOf(record.id))});
             }
         } else if (!inFile) {
             unlisted(evidence, record.id, list);
         } else if (answer && answer->self.learner && evidence.isVoter(record.id)) {
             list.push_back(
                 {DisagreementKind::Membership, Severity::Warning,
-                 Text::tr("%1 calls itself a learner, but the nodes count it as a voter")
+                 Text::tr("%1 reports itself as a learner, but the cluster lists it as a voter")
                      .arg(evidence.nameOf(record.id))});
         }
     }
@@ -83,23 +83,26 @@ void leaders(const Evidence& evidence, List& list)
         const auto name = [&evidence](const NodeId& node) { return evidence.nameOf(node); };
         if (!named) {
             if (answer->self.state == NodeState::Ready) {
-                list.push_back({DisagreementKind::Leader, Severity::Warning,
-                                Text::tr("%1 names no leader, others name %2")
-                                    .arg(name(answer->node), name(*evidence.leader))});
+                list.push_back(
+                    {DisagreementKind::Leader, Severity::Warning,
+                     Text::tr("%1 reports no leader, but other nodes report %2 as leader")
+                         .arg(name(answer->node), name(*evidence.leader))});
             }
         } else if (answer->cluster.term < term) {
             list.push_back(
                 {DisagreementKind::Leader, Severity::Warning,
-                 Text::tr("%1 names %2 as leader of term %3; %4 leads since term %5")
+                 Text::tr("%1 reports %2 as leader in term %3, but %4 is the leader in term %5")
                      .arg(name(answer->node), name(*named))
                      .arg(answer->cluster.term)
                      .arg(name(*evidence.leader))
                      .arg(term)});
         } else {
-            list.push_back({DisagreementKind::Leader, Severity::Error,
-                            Text::tr("Two leaders in term %1: %2 names %3, others name %4")
-                                .arg(term)
-                                .arg(name(answer->node), name(*named), name(*evidence.leader))});
+            list.push_back(
+                {DisagreementKind::Leader, Severity::Error,
+                 Text::tr(
+                     "There are two leaders in term %1: %2 reports %3, and other nodes report %4")
+                     .arg(term)
+                     .arg(name(answer->node), name(*named), name(*evidence.leader))});
         }
     }
 }
@@ -110,31 +113,32 @@ void reachability(const Evidence& evidence, List& list)
         const Observation* answer = voter.answer;
         const bool isReady = answer && answer->self.state == NodeState::Ready;
         const PeerWords words = wordsOfDown(evidence, voter.id);
-        const auto whoReports = [&](const char* text) { // %1 "report" %2
-            return QString::fromLatin1(text).arg(joined(evidence.namesOf(words.sayDown))
-                                                     + (words.sayDown.size() == 1
-                                                            ? QStringLiteral(" reports")
-                                                            : QStringLiteral(" report")),
-                                                 evidence.nameOf(voter.id));
+        const auto named = [&](const Text& text) {
+            return text.arg(Text::list(evidence.namesOf(words.sayDown)), evidence.nameOf(voter.id));
         };
         if (!answer) {
             if (words.down > 0 && words.ready > 0) {
-                list.push_back({DisagreementKind::Reachability, Severity::Warning,
-                                whoReports("%1 %2 as down, but other peers still see it")});
+                list.push_back(
+                    {DisagreementKind::Reachability, Severity::Warning,
+                     named(Text::tr("%1 report %2 as down, but other peers can still reach it",
+                                    "%1 reports %2 as down, but other peers can still reach it",
+                                    words.sayDown.size()))});
             }
         } else if (answer->cluster.majority == std::optional(true)) {
             // The node just passed a quorum read, so it votes whatever its peers last saw.
         } else if (isReady && words.down > 0) {
-            list.push_back({DisagreementKind::Reachability,
-                            words.mostSayDown() ? Severity::Error : Severity::Warning,
-                            whoReports("%1 %2 as down, but %2 answers and calls itself ready")});
+            list.push_back(
+                {DisagreementKind::Reachability,
+                 words.mostSayDown() ? Severity::Error : Severity::Warning,
+                 named(Text::tr("%1 report %2 as down, but %2 responds and reports ready",
+                                "%1 reports %2 as down, but %2 responds and reports ready",
+                                words.sayDown.size()))});
         }
         if (isReady && !answer->cluster.majority && lacksMajority(evidence, *answer)) {
             list.push_back(
                 {DisagreementKind::Reachability, Severity::Error,
-                 Text::tr(
-                     "%1 calls itself ready, but has no contact with a majority, while "
-                     "others that it does not see are ready: the cluster may be partitioned")
+                 Text::tr("%1 reports ready but has no contact with a majority, while nodes that "
+                          "it cannot reach are ready; the cluster may be partitioned")
                      .arg(evidence.nameOf(voter.id))});
         }
     }
@@ -144,16 +148,16 @@ void learners(const Evidence& evidence, List& list)
 {
     for (const auto& [id, role] : evidence.members.butWorkers()) {
         if (role == Role::Learner) {
-            list.push_back({DisagreementKind::Learner, Severity::Info,
-                            Text::tr("%1 is a learner: it follows, but does not vote yet")
-                                .arg(evidence.nameOf(id))});
+            list.push_back(
+                {DisagreementKind::Learner, Severity::Info,
+                 Text::tr("%1 is a learner and does not vote yet").arg(evidence.nameOf(id))});
         }
     }
 }
 
 void inventory(const Evidence& evidence, List& list)
 {
-    for (const QString& text : evidence.inventoryConflicts) {
+    for (const Text& text : evidence.inventoryConflicts) {
         list.push_back({DisagreementKind::Membership, Severity::Error, text});
     }
     std::vector<NodeId> leading;
@@ -164,8 +168,8 @@ void inventory(const Evidence& evidence, List& list)
     }
     if (leading.size() > 1) {
         list.push_back({DisagreementKind::Leader, Severity::Error,
-                        Text::tr("%1 claim the leading role at the same time")
-                            .arg(joined(evidence.namesOf(leading)))});
+                        Text::tr("%1 each claim to be the leader")
+                            .arg(Text::list(evidence.namesOf(leading)))});
     }
 }
 
@@ -192,13 +196,13 @@ void versions(const Evidence& evidence, bool planned, List& list)
     if (groups.size() < 2) {
         return;
     }
-    QStringList parts;
+    TextList parts;
     for (const auto& [version, nodes] : groups) {
         parts.append(
-            Text::tr("%1 on %2").arg(version.toString(), joined(evidence.namesOf(nodes))));
+            Text::tr("%1 on %2").arg(version.toString(), Text::list(evidence.namesOf(nodes))));
     }
     list.push_back({DisagreementKind::MixedVersions, planned ? Severity::Info : Severity::Warning,
-                    Text::tr("Mixed versions: ") + parts.join(QStringLiteral("; "))});
+                    Text::tr("Mixed versions: %1").arg(Text::join(parts, "; "))});
 }
 
 void evenVoters(const Evidence& evidence, List& list)
@@ -209,7 +213,8 @@ void evenVoters(const Evidence& evidence, List& list)
         return;
     }
     list.push_back({DisagreementKind::EvenVoters, Severity::Warning,
-                    Text::tr("%1 voters survive no more failures than %2 would")
+                    Text::tr("An even number of voters adds no fault tolerance: %1 tolerate no "
+                             "more failures than %2")
                         .arg(count)
                         .arg(count - 1)});
 }

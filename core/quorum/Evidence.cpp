@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Evidence.h"
 
-#include "core/quorum/Rules.h"
-
 #include "core/domain/Act.h"
 #include "core/quorum/Rules.h"
 
@@ -48,11 +46,11 @@ Roles rolesIn(const Observation& answer)
 }
 
 /// What is needed to prove who votes; empty if any answer has that proof.
-QString missingProof(const std::vector<const Observation*>& answers)
+Text missingProof(const std::vector<const Observation*>& answers)
 {
     const bool anyKnows = std::ranges::any_of(
         answers, [](const Observation* answer) { return answer->cluster.proofMissing.isEmpty(); });
-    return anyKnows || answers.empty() ? QString() : answers.front()->cluster.proofMissing;
+    return anyKnows || answers.empty() ? Text() : answers.front()->cluster.proofMissing;
 }
 
 struct Camp {
@@ -341,7 +339,7 @@ PeerWords wordsAbout(const Evidence& evidence, const NodeId& about)
             break;
         case PeerState::Busy:
             ++words.busy;
-            words.work = std::min(words.work, nodeStateFrom(view->stateText));
+            words.work = std::min(words.work, nodeStateFrom(view->stateText.english()));
             break;
         case PeerState::Grace:
             ++words.grace;

@@ -30,12 +30,12 @@ struct Evidence {
     bool leaderExpected = false;        ///< terms are reported, so there should be a leader
     std::vector<NodeId> haveMajority{}; ///< voters that have just proved contact with a majority
     std::vector<NodeId> lackMajority{}; ///< voters that answer, but just failed to prove it
-    QString proofMissing{}; ///< ClusterView::proofMissing of the answers behind `members`
+    Text proofMissing{}; ///< ClusterView::proofMissing of the answers behind `members`
     /// The silent voters could form a majority on their own. Even if the answering nodes cannot
     /// reach them either, this may be a partition with us on the smaller side.
     bool othersMayServe = false;
-    bool anyCalledDown = false;       ///< some fresh answer reports a member as down
-    QStringList inventoryConflicts{}; ///< see Rules.h
+    bool anyCalledDown = false;    ///< some fresh answer reports a member as down
+    TextList inventoryConflicts{}; ///< see Rules.h
 
     [[nodiscard]] const Observation* freshOf(const NodeId& node) const;
     [[nodiscard]] Known known(const NodeId& node) const;
@@ -84,6 +84,7 @@ Judgement judge(const Evidence& evidence, const Known& voter);
 struct Judged {
     VoterVerdict verdict{};
     Predicate predicate{};
+    bool mayServeElsewhere = false;
 };
 Judged tell(const Evidence& evidence, const Known& voter, const Judgement& judgement);
 

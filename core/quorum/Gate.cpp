@@ -44,7 +44,7 @@ public:
     explicit Finding(GateRule rule)
         : m_rule(rule)
     {}
-    void add(Verdict verdict, const QString& text)
+    void add(Verdict verdict, const Text& text)
     {
         if (verdict == Verdict::No && m_verdict != Verdict::No) {
             m_texts.clear(); // a definite No replaces the uncertain findings
@@ -54,16 +54,15 @@ public:
             m_texts.append(text);
         }
     }
-    [[nodiscard]] GateReason finish(const QString& textOnYes) const
+    [[nodiscard]] GateReason finish(const Text& textOnYes) const
     {
-        return {m_rule, m_verdict,
-                m_texts.isEmpty() ? textOnYes : m_texts.join(QStringLiteral("; "))};
+        return {m_rule, m_verdict, m_texts.isEmpty() ? textOnYes : Text::join(m_texts, "; ")};
     }
 
 private:
     GateRule m_rule;
     Verdict m_verdict = Verdict::Yes;
-    QStringList m_texts;
+    TextList m_texts;
 };
 
 bool lacksFreshInput(VoterReason reason)
@@ -109,13 +108,12 @@ GateReason freshness(const Case& c)
     Finding finding(GateRule::Freshness);
     const auto missing = [&](const NodeId& node) {
         const NodeRecord* record = c.evidence.snapshot->node(node);
-        const QString last = record && record->last
-                                 ? Text::tr("its last answer is of ")
-                                       + detail::clockText(record->last->observedAt)
-                                 : Text::tr("it has not answered yet");
-        finding.add(
-            Verdict::Unknown,
-            Text::tr("%1 gives no fresh answer (%2)").arg(c.evidence.nameOf(node), last));
+        const QString name = c.evidence.nameOf(node);
+        finding.add(Verdict::Unknown,
+                    record && record->last
+                        ? Text::tr("%1 has not responded since %2")
+                              .arg(name, detail::clockText(record->last->observedAt))
+                        : Text::tr("%1 has not responded yet").arg(name));
     };
     // The target node must have answered directly. For the others, peer reports are enough.
     if (!c.evidence.freshOf(c.request.leaving) && !isSeenWorker(c.evidence, c.request.leaving)) {
@@ -126,7 +124,7 @@ GateReason freshness(const Case& c)
             missing(voter.id);
         }
     });
-    return finding.finish(Text::tr("all answers are at most %1 old")
+    return finding.finish(Text::tr("all responses are at most %1 old")
                               .arg(toDurationText(c.evidence.policy.freshnessMax)));
 }
 
@@ -135,18 +133,18 @@ GateReason nodeKnown(const Case& c)
     Finding finding(GateRule::NodeKnown);
     if (c.evidence.membersKnown ? !c.evidence.members.contains(c.request.leaving)
                                 : !c.evidence.snapshot->node(c.request.leaving)) {
-        finding.add(Verdict::No, c.name + Text::tr(" is not a member of this cluster"));
+        finding.add(Verdict::No, Text::tr("%1 is not a member of this cluster").arg(c.name));
     } else if (!c.evidence.membersKnown) {
         finding.add(Verdict::Unknown, c.evidence.fresh.empty()
-                                          ? Text::tr("no node gives a fresh answer")
-                                          : Text::tr("no node says who the members are"));
+                                          ? Text::tr("no node has responded recently")
+                                          : Text::tr("no node reports the cluster's members"));
     }
     if (!c.assessment.rules.empty()) {
         return finding.finish(Text::tr("%1 is a node of this cluster").arg(c.name));
     }
-    return finding.finish(c.name
-                          + (c.leaving ? Text::tr(" is a voter")
-                                       : Text::tr(" is a member that does not vote")));
+    return finding.finish(
+        (c.leaving ? Text::tr("%1 is a voter") : Text::tr("%1 is a non-voting member"))
+            .arg(c.name));
 }
 
 /// True if the node or its peers report it as busy. Learners and workers count too.
@@ -174,21 +172,21 @@ GateReason nobodyElse(const Case& c)
             return;
         }
         if (isCordoned(voter)) {
-            finding.add(Verdict::No, c.evidence.nameOf(voter.id) + Text::tr(" is cordoned"));
+            finding.add(Verdict::No, Text::tr("%1 is cordoned").arg(c.evidence.nameOf(voter.id)));
         }
         for (const QString& service : detail::missingServices(c.evidence, voter)) {
             finding.add(
                 Verdict::No,
-                Text::tr("%1 does not run on %2").arg(service, c.evidence.nameOf(voter.id)));
+                Text::tr("%1 is not running on %2").arg(service, c.evidence.nameOf(voter.id)));
         }
     });
     for (const auto& [node, role] : c.evidence.members.butWorkers()) {
         if (role != detail::Role::Voter && node != c.request.leaving
             && isOtherMemberOut(c.evidence, node)) {
-            finding.add(Verdict::No, c.evidence.nameOf(node) + Text::tr(" is out"));
+            finding.add(Verdict::No, Text::tr("%1 is out of service").arg(c.evidence.nameOf(node)));
         }
     }
-    return finding.finish(Text::tr("nobody else is out"));
+    return finding.finish(Text::tr("no other node is out of service"));
 }
 
 GateReason keepsMajority(const Case& c)
@@ -198,41 +196,37 @@ GateReason keepsMajority(const Case& c)
     const int needed = c.needed();
     if (c.cost == 0) {
         return finding.finish((c.leaving
-                                   ? Text::tr("%1 isn't a ready voter now, so none is lost")
-                                   : Text::tr("%1 doesn't vote, so no voter is lost"))
+                                   ? Text::tr("%1 is not a ready voter, so quorum is not affected")
+                                   : Text::tr("%1 does not vote, so quorum is not affected"))
                                   .arg(c.name));
     }
     if (c.isOnlyNode() && c.request.outageAccepted) {
         return finding.finish(
-            Text::tr("%1 is the only node; that the service stops was accepted").arg(c.name));
+            Text::tr("%1 is the only node, and the outage was accepted").arg(c.name));
     }
     const int after = a.ready - c.cost;
-    const auto right = [&] {
+    const auto withNeed = [&](const Text& left) {
         const int reserve = needed - a.majority;
-        return (needed == 1 ? Text::tr("%1 is needed") : Text::tr("%1 are needed"))
-                   .arg(needed)
-               + (reserve > 0 ? Text::tr(", %1 of them in reserve").arg(reserve) : QString());
-    };
-    const auto left = [after] {
-        return after == 0 ? Text::tr("no voter would remain")
-                          : (after == 1 ? Text::tr("only %1 voter would remain")
-                                        : Text::tr("only %1 voters would remain"))
-                                .arg(after);
+        return reserve > 0 ? Text::tr("%1 (quorum needs %2, plus a reserve of %3)")
+                                 .arg(left, a.majority, reserve)
+                           : Text::tr("%1 (quorum needs %2)").arg(left, a.majority);
     };
     if (after < needed && after + a.unknown >= needed) {
-        finding.add(Verdict::Unknown, Text::tr("%1 for certain, %2").arg(left(), right()));
+        finding.add(Verdict::Unknown,
+                    withNeed(after == 0 ? Text::tr("no voter is certain to remain")
+                                        : Text::tr("only %n voters are certain to remain",
+                                                   "only %n voter is certain to remain", after)));
     } else if (after < needed) {
-        finding.add(Verdict::No, QStringLiteral("%1, %2").arg(left(), right()));
+        finding.add(Verdict::No,
+                    withNeed(after == 0 ? Text::tr("no voter would remain")
+                                        : Text::tr("only %n voters would remain",
+                                                   "only %n voter would remain", after)));
     } else if (c.failsWorstCase()) {
         finding.add(Verdict::No,
-                    Text::tr("nothing proves that nobody else votes, and then the %1 ready "
-                                   "voters may be just enough")
+                    Text::tr("there may be other voters, so quorum may need all %1 ready voters")
                         .arg(a.ready));
     }
-    return finding.finish((after == 1 ? Text::tr("%1 voter remains, %2")
-                                      : Text::tr("%1 voters remain, %2"))
-                              .arg(after)
-                              .arg(right()));
+    return finding.finish(withNeed(Text::tr("%n voters remain", "%n voter remains", after)));
 }
 
 GateReason leaderLast(const Case& c)
@@ -244,19 +238,17 @@ GateReason leaderLast(const Case& c)
         if (leads) {
             std::vector<NodeId> others;
             std::ranges::copy_if(c.request.stillToLeave, std::back_inserter(others), isOther);
-            finding.add(Verdict::No, Text::tr("%1 leads; %2 %3")
-                                         .arg(c.name, detail::joined(c.evidence.namesOf(others)),
-                                              others.size() == 1 ? Text::tr("goes first")
-                                                                 : Text::tr("go first")));
+            finding.add(Verdict::No, Text::tr("%1 is the leader, so %2 must go first")
+                                         .arg(c.name, Text::list(c.evidence.namesOf(others))));
         } else if (!c.assessment.leader && c.evidence.leaderExpected) {
             finding.add(Verdict::Unknown,
-                        Text::tr("no node names the leader, which has to go last"));
+                        Text::tr("no node reports a leader, and the leader must go last"));
         }
     }
-    const QString text = !leads ? Text::tr("%1 does not lead")
-                         : c.isOnlyNode()
-                             ? Text::tr("%1 is the only node")
-                             : Text::tr("%1 leads; another node is elected when it leaves");
+    const Text text = !leads ? Text::tr("%1 is not the leader")
+                      : c.isOnlyNode()
+                          ? Text::tr("%1 is the only node")
+                          : Text::tr("%1 is the leader, so a new leader will be elected");
     return finding.finish(text.arg(c.name));
 }
 
@@ -271,85 +263,79 @@ GateReason noConflict(const Case& c)
     return finding.finish(Text::tr("the nodes agree"));
 }
 
-QString gateSentence(const Case& c, Verdict verdict)
+/// What taking a ready voter out of service means for the cluster.
+TextList absenceEffect(const Case& c)
 {
     const Assessment& a = c.assessment;
-    QString text = a.proofMissing.isEmpty()
-                       ? Text::tr("%1 of %2 ready, needs %3. ")
-                             .arg(a.ready)
-                             .arg(a.voters)
-                             .arg(a.majority)
-                       : Text::tr("%1 of %2 known voters ready. ").arg(a.ready).arg(a.voters);
-    if (verdict != Verdict::Yes && (c.cost == 0 || verdict == Verdict::Unknown)) {
-        return text.trimmed();
-    }
-    if (c.cost == 0) {
-        return text
-               + Text::tr("%1 is not one of the ready voters: the count stays.").arg(c.name);
-    }
-    QString span;
-    if (c.request.permanent) {
-        span = Text::tr(" (until somebody starts it again)");
-    } else if (c.request.expected > Millis(0)) {
-        span = Text::tr(" (about %1)").arg(toDurationText(c.request.expected));
-    }
-    const QString verb = c.request.verb.isEmpty() ? Text::tr("is out") : c.request.verb;
     const int margin = a.ready - c.cost - a.majority;
-    if (!a.proofMissing.isEmpty() && c.request.drainOnly && a.voters > 1) {
-        return text + Text::tr("While %1 %2%3 it goes on voting.").arg(c.name, verb, span);
-    }
-    if ((margin < 0 || c.failsWorstCase()) && a.voters > 1) {
+    const bool keepsVote = !a.proofMissing.isEmpty() && c.request.drainOnly && a.voters > 1;
+    if (!keepsVote && (margin < 0 || c.failsWorstCase()) && a.voters > 1) {
         // Voters that we cannot judge may be ready after all.
-        return text
-               + Text::tr("If %1 %2 now%3, the cluster %4 its majority and %5.")
-                     .arg(c.name, verb, span,
-                          margin + a.unknown < 0 ? QStringLiteral("loses")
-                                                 : Text::tr("may lose"),
-                          margin + a.unknown < 0 ? QStringLiteral("stops")
-                                                 : QStringLiteral("stop"));
+        return {(margin + a.unknown < 0
+                     ? Text::tr("Without %1, the cluster will lose quorum and stop")
+                     : Text::tr("Without %1, the cluster may lose quorum and stop"))
+                    .arg(c.name)};
     }
-    text += Text::tr("While %1 %2%3 ").arg(c.name, verb, span);
-    if (a.voters == 1) {
-        return text + Text::tr("there is no service.");
-    }
-    if (margin == 0) {
-        return text + Text::tr("one more failure stops the cluster.");
-    }
-    return text
-           + Text::tr("%1 more %2 may fail without stopping the cluster.")
-                 .arg(detail::countWord(margin),
-                      margin == 1 ? QStringLiteral("node") : QStringLiteral("nodes"));
+    const Text absence =
+        c.request.permanent
+            ? Text::tr("%1 will be out of service until it is started again").arg(c.name)
+        : c.request.expected > Millis(0) ? Text::tr("%1 will be out of service for about %2")
+                                               .arg(c.name, toDurationText(c.request.expected))
+                                         : Text::tr("%1 will be out of service").arg(c.name);
+    return {absence,
+            keepsVote       ? Text::tr("It keeps its vote")
+            : a.voters == 1 ? Text::tr("During that time, the service is unavailable")
+            : margin == 0
+                ? Text::tr("During that time, one more failure will stop the cluster")
+                : Text::tr("During that time, the cluster tolerates %n more failures",
+                           "During that time, the cluster tolerates %n more failure", margin)};
 }
 
-QString cureFor(GateRule rule, const Case& c)
+Text gateSentence(const Case& c, Verdict verdict)
+{
+    const Assessment& a = c.assessment;
+    const bool isProven = a.proofMissing.isEmpty();
+    TextList parts{a.voters == 1 && isProven ? Text::tr("%1 of 1 node ready").arg(a.ready)
+                                             : detail::votersReady(a.ready, a.voters, isProven)};
+    if (isProven && a.voters > 1) {
+        parts.append(detail::quorumNeeds(a.majority));
+    }
+    if (c.cost > 0 && verdict != Verdict::Unknown) {
+        parts += absenceEffect(c);
+    } else if (verdict == Verdict::Yes) {
+        parts.append(Text::tr("%1 is not a ready voter, so quorum is not affected").arg(c.name));
+    }
+    return Text::sentences(parts);
+}
+
+Text cureFor(GateRule rule, const Case& c)
 {
     switch (rule) {
-    case GateRule::Freshness: return Text::tr("Wait until every node answers again.");
+    case GateRule::Freshness: return Text::tr("Wait until every node responds.");
     case GateRule::NodeKnown:
         return c.evidence.fresh.empty()
-                   ? Text::tr("Wait until the nodes answer again.")
-                   : Text::tr("Check the node's name and the members of the cluster.");
+                   ? Text::tr("Wait until the nodes respond.")
+                   : Text::tr("Check the node name and the cluster's member list.");
     case GateRule::NobodyElseLeaving:
-        return Text::tr("Wait until every other node is ready, or bring it back first.");
+        return Text::tr(
+            "Wait until every other node is ready, or return the affected node to service first.");
     case GateRule::KeepsMajority:
         if (c.isOnlyNode()) {
-            return Text::tr("It is the only node: the service would stop. Use a plan, or do "
-                                  "it on the node itself.");
+            return Text::tr("This is the only node, so the service would stop. Use a plan, or "
+                            "perform the action on the node itself.");
         }
         if (c.failsWorstCase()) {
-            return Text::tr("Connect with %1 to prove who votes.")
-                .arg(c.assessment.proofMissing);
+            return Text::tr("Required to verify the voters: %1.").arg(c.assessment.proofMissing);
         }
-        return c.assessment.rules.empty()
-                   ? Text::tr("Bring another voter back first.")
-                   : Text::tr("Restore that role on another node first.");
+        return c.assessment.rules.empty() ? Text::tr("Return another voter to service first.")
+                                          : Text::tr("Restore that role on another node first.");
     case GateRule::LeaderLast:
         if (!c.assessment.leader) {
             return Text::tr("Wait until the nodes have elected a leader.");
         }
-        return Text::tr("Do the other nodes of the plan first.");
+        return Text::tr("Complete the other nodes in the plan first.");
     case GateRule::NoConflict:
-        return Text::tr("Wait until the nodes agree, or settle it on the nodes.");
+        return Text::tr("Wait until the nodes agree, or resolve the conflict on the nodes.");
     }
     return {};
 }
@@ -360,25 +346,9 @@ const GateReason* reasonOf(const GateVerdict& gate, GateRule rule, Verdict verdi
     return found != gate.reasons.end() && found->verdict == verdict ? &*found : nullptr;
 }
 
-/// "drain node-3": the requested act in plain words.
-QString wantedText(const Case& c)
+Text refuse(const Case& c, const GateVerdict& gate)
 {
-    static const std::pair<QString, QString> verbs[] = {
-        {QStringLiteral("restarts"), Text::tr("restart %1")},
-        {Text::tr("is drained"), Text::tr("drain %1")},
-        {Text::tr("is shut down"), Text::tr("shut %1 down")},
-        {Text::tr("is updated"), Text::tr("update %1")}};
-    for (const auto& [verb, wanted] : verbs) {
-        if (c.request.verb == verb) {
-            return wanted.arg(c.name);
-        }
-    }
-    return Text::tr("take %1 out").arg(c.name);
-}
-
-QString refuse(const Case& c, const GateVerdict& gate)
-{
-    QStringList texts;
+    TextList texts;
     const GateReason* first = nullptr;
     for (const GateReason& reason : gate.reasons) {
         if (reason.verdict == Verdict::No) {
@@ -386,19 +356,22 @@ QString refuse(const Case& c, const GateVerdict& gate)
             texts.append(reason.text);
         }
     }
-    return Text::tr("Can't %1: %2. %3")
-        .arg(wantedText(c), texts.join(QStringLiteral("; ")), cureFor(first->rule, c));
+    return Text::sentences(
+        {Text::tr("Cannot take %1 out of service: %2").arg(c.name, Text::join(texts, "; ")),
+         cureFor(first->rule, c)});
 }
 
 /// Several rules often return Unknown for the same cause, so only one reason is reported.
-QString couldNotTell(const Case& c, const GateVerdict& gate)
+Text couldNotTell(const Case& c, const GateVerdict& gate)
 {
     for (const GateRule rule :
          {GateRule::NodeKnown, GateRule::NobodyElseLeaving, GateRule::Freshness,
           GateRule::LeaderLast, GateRule::NoConflict, GateRule::KeepsMajority}) {
         if (const GateReason* reason = reasonOf(gate, rule, Verdict::Unknown)) {
-            return Text::tr("Can't tell whether it is safe to %1: %2. %3")
-                .arg(wantedText(c), reason->text, cureFor(rule, c));
+            return Text::sentences(
+                {Text::tr("Cannot verify that it is safe to take %1 out of service: %2")
+                     .arg(c.name, reason->text),
+                 cureFor(rule, c)});
         }
     }
     return {};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/quorum/Membership.h"
 
+#include "core/quorum/Words.h"
 #include <algorithm>
 
 namespace quorate::quorum {
@@ -8,21 +9,14 @@ namespace {
 
 constexpr int kVotersMax = 7; ///< etcd's advice; more voters only cost
 
-MemberMoment momentOf(const QString& when, int voters, int ready)
+MemberMoment momentOf(const Text& when, int voters, int ready)
 {
     MemberMoment moment{.when = when, .voters = voters, .ready = ready};
     moment.majority = majorityOf(voters);
-    const QString rest = moment.margin() < 0    ? Text::tr("The cluster has stopped.")
-                         : moment.margin() == 0 ? Text::tr("One failure stops the cluster.")
-                         : moment.margin() == 1
-                             ? Text::tr("One node may fail without stopping the cluster.")
-                             : Text::tr("%1 nodes may fail without stopping the cluster.")
-                                   .arg(moment.margin());
-    moment.sentence = Text::tr("%1 of %2 voters ready, %3 needed. %4")
-                          .arg(ready)
-                          .arg(voters)
-                          .arg(moment.majority)
-                          .arg(rest);
+    moment.sentence = Text::sentences(
+        {detail::votersReady(ready, voters, true), detail::quorumNeeds(moment.majority),
+         moment.margin() < 0 ? Text::tr("Quorum is lost")
+                             : detail::toleranceText(moment.margin(), ready < voters)});
     return moment;
 }
 
@@ -32,12 +26,16 @@ public:
     explicit Cautions(std::vector<MemberCheck>& out)
         : m_out(out)
     {}
-    void add(const QString& title, Verdict verdict, const QString& text)
+    void add(const Text& title, Verdict verdict, const Text& text)
     {
         m_out.push_back({title, verdict, text});
     }
+    void warnOfLoss(const Text& text)
+    {
+        m_out.push_back({Text::tr("Data"), Verdict::Unknown, text, true});
+    }
     /// Adds Yes with `good` or No with `bad`, depending on `isGood`.
-    void decide(const QString& title, bool isGood, const QString& good, const QString& bad)
+    void decide(const Text& title, bool isGood, const Text& good, const Text& bad)
     {
         add(title, isGood ? Verdict::Yes : Verdict::No, isGood ? good : bad);
     }
@@ -60,75 +58,74 @@ QString notReadyNames(const Assessment& assessment, const std::optional<NodeId>&
 void checkLeaving(Cautions cautions, const MemberMoment& after, const QString& name, bool isKnown,
                   bool isReady)
 {
-    cautions.decide(Text::tr("It is a member"), isKnown,
-                    Text::tr("%1 is a voter").arg(name),
+    cautions.decide(Text::tr("Membership"), isKnown, Text::tr("%1 is a voter").arg(name),
                     Text::tr("%1 is not a voter of this cluster").arg(name));
-    cautions.decide(
-        Text::tr("The majority stays"), after.voters > 0 && after.margin() >= 0,
-        Text::tr("%1 of %2 would be ready, %3 needed")
-            .arg(after.ready)
-            .arg(after.voters)
-            .arg(after.majority),
-        Text::tr("Without %1 only %2 of %3 voters would be ready, and %4 are needed")
-            .arg(name)
-            .arg(after.ready)
-            .arg(after.voters)
-            .arg(after.majority));
-    cautions.add(QStringLiteral("Data"), Verdict::Unknown,
-                 isReady
-                     ? Text::tr("What only %1 holds is lost, and it must be reset before it "
-                                      "can be used again")
-                           .arg(name)
-                     : Text::tr("%1 must not come back as it is: reset it before it is "
-                                      "switched on again")
-                           .arg(name));
+    cautions.decide(Text::tr("Quorum"), after.voters > 0 && after.margin() >= 0,
+                    Text::tr("%1 of %2 voters would be ready (quorum needs %3)")
+                        .arg(after.ready)
+                        .arg(after.voters)
+                        .arg(after.majority),
+                    Text::tr("Without %1, only %2 of %3 voters would be ready (quorum needs %4)")
+                        .arg(name)
+                        .arg(after.ready)
+                        .arg(after.voters)
+                        .arg(after.majority));
+    cautions.warnOfLoss(
+        (isReady
+             ? Text::tr(
+                 "Data stored only on %1 will be lost. The node must be reset before it can rejoin")
+             : Text::tr(
+                 "%1 must not rejoin with its current data. Reset it before you start it again"))
+            .arg(name));
 }
 
 void checkNewcomer(Cautions cautions, const Candidate& newcomer, const QString& notReady)
 {
     const QString name = newcomer.name.isEmpty() ? newcomer.id.value : newcomer.name;
-    cautions.decide(Text::tr("All members are healthy"), notReady.isEmpty(),
-                    Text::tr("Every member that stays is ready"),
+    cautions.decide(Text::tr("Member health"), notReady.isEmpty(),
+                    Text::tr("All remaining members are ready"),
                     Text::tr("Not ready: %1").arg(notReady));
-    cautions.decide(Text::tr("The newcomer answers"), newcomer.ready,
-                    Text::tr("%1 is ready").arg(name),
+    cautions.decide(Text::tr("New node"), newcomer.ready, Text::tr("%1 is ready").arg(name),
                     Text::tr("%1 is not ready").arg(name));
     if (newcomer.learns) {
-        cautions.add(QStringLiteral("Data"), Verdict::Yes,
-                     Text::tr("%1 is a learner: it gets the cluster's data, and votes once "
-                                    "it has all of it")
+        cautions.add(Text::tr("Data"), Verdict::Yes,
+                     Text::tr("%1 is a learner. It receives the cluster's data and will vote once "
+                              "it has caught up")
                          .arg(name));
         return;
     }
     if (newcomer.sameProducts) {
-        cautions.decide(Text::tr("Same products"), *newcomer.sameProducts,
+        cautions.decide(Text::tr("Products"), *newcomer.sameProducts,
                         Text::tr("%1 has the same products and version").arg(name),
-                        Text::tr("%1 has other products or another version; install the same "
-                                       "ones there first")
-                            .arg(name));
+                        newcomer.difference.isEmpty()
+                            ? Text::tr("%1 cannot join: its products or version differ from the "
+                                       "cluster's. Install the same ones on it and try again")
+                                  .arg(name)
+                            : Text::tr("%1 cannot join: %2").arg(name, newcomer.difference));
     } else {
         cautions.add(
-            Text::tr("Same products"), Verdict::Unknown,
-            Text::tr("Nobody here can tell what %1 has; it must be the same").arg(name));
+            Text::tr("Products"), Verdict::Unknown,
+            Text::tr("Quorate cannot verify the products on %1. They must match the cluster's")
+                .arg(name));
     }
-    cautions.add(QStringLiteral("Data"), Verdict::Unknown,
-                 Text::tr("%1 loses its own data and gets the cluster's").arg(name));
-    cautions.add(
-        QStringLiteral("Time"), Verdict::Yes,
-        Text::tr("It votes after 5 to 15 minutes; until then it counts for nothing"));
+    cautions.warnOfLoss(
+        Text::tr("The data on %1 will be replaced with the cluster's data").arg(name));
+    cautions.add(Text::tr("Duration"), Verdict::Yes,
+                 Text::tr("The node becomes a voter after 5 to 15 minutes and does not count "
+                          "towards quorum until then"));
 }
 
 } // namespace
 
-QString MemberForecast::refusal() const
+Text MemberForecast::refusal() const
 {
-    QStringList texts;
+    TextList texts;
     for (const MemberCheck& check : checks) {
         if (check.verdict == Verdict::No) {
             texts.append(check.text);
         }
     }
-    return texts.join(QStringLiteral(". "));
+    return Text::join(texts, ". ");
 }
 
 MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
@@ -140,11 +137,11 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
     Cautions cautions(forecast.checks);
     int voters = assessment.voters;
     int ready = assessment.ready;
-    forecast.moments.push_back(momentOf(QStringLiteral("now"), voters, ready));
+    forecast.moments.push_back(momentOf(Text::tr("Now"), voters, ready));
     if (!assessment.proofMissing.isEmpty()) {
-        cautions.add(
-            Text::tr("Who votes"), Verdict::No,
-            Text::tr("Nothing proves who votes: %1 is needed").arg(assessment.proofMissing));
+        cautions.add(Text::tr("Voters"), Verdict::No,
+                     Text::tr("The list of voters is not verified. Required to verify it: %1")
+                         .arg(assessment.proofMissing));
     }
     if (leaving) {
         const VoterVerdict* verdict = assessment.verdictOf(*leaving);
@@ -154,28 +151,26 @@ MemberForecast forecastMembers(const ClusterSnapshot& snapshot, TimePoint now,
         voters -= verdict == nullptr ? 0 : 1;
         ready -= isReady ? 1 : 0;
         forecast.moments.push_back(
-            momentOf(Text::tr("after %1 was removed").arg(name), voters, ready));
+            momentOf(Text::tr("After removing %1").arg(name), voters, ready));
         checkLeaving(cautions, forecast.moments.back(), name, verdict != nullptr, isReady);
     }
     if (newcomer) {
         checkNewcomer(cautions, *newcomer, notReadyNames(assessment, leaving));
         forecast.moments.push_back(
-            momentOf(Text::tr("after %1 has joined")
+            momentOf(Text::tr("After adding %1")
                          .arg(newcomer->name.isEmpty() ? newcomer->id.value : newcomer->name),
                      ++voters, ++ready));
     }
     const bool isOdd = voters % 2 == 1;
-    cautions.add(
-        Text::tr("Odd number"), isOdd ? Verdict::Yes : Verdict::Unknown,
-        isOdd
-            ? Text::tr("%1 voters at the end").arg(voters)
-            : Text::tr(
-                  "%1 voters at the end are no safer than %2: add or remove another one afterwards")
-                  .arg(voters)
-                  .arg(voters - 1));
+    cautions.add(Text::tr("Cluster size"), isOdd ? Verdict::Yes : Verdict::Unknown,
+                 isOdd ? Text::tr("The cluster will have %n voters",
+                                  "The cluster will have %n voter", voters)
+                       : Text::tr("The cluster will have %1 voters, which tolerate no more "
+                                  "failures than %2. Add or remove another voter afterwards")
+                             .arg(voters, voters - 1));
     if (voters > kVotersMax) {
-        cautions.add(QStringLiteral("Size"), Verdict::No,
-                     Text::tr("More than %1 voters only cost time").arg(kVotersMax));
+        cautions.add(Text::tr("Size limit"), Verdict::No,
+                     Text::tr("More than %1 voters only slow the cluster down").arg(kVotersMax));
     }
     return forecast;
 }

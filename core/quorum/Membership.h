@@ -14,34 +14,36 @@ struct Candidate {
     bool ready = false;
     std::optional<bool> sameProducts{}; ///< and the same version; nullopt: not reported
     bool learns = false; ///< already receives the cluster's data; only needs promotion to voter
+    Text difference{};   ///< if the products differ, a clause that says how; may be empty
     bool operator==(const Candidate&) const = default;
 };
 
 /// The state of the cluster after one step of a membership change, assuming nothing fails.
 struct MemberMoment {
-    QString when{}; ///< "after node-3 was removed"
+    Text when{}; ///< "After removing node-3"
     int voters = 0;
     int ready = 0;
     int majority = 0;
     [[nodiscard]] int margin() const { return ready - majority; }
-    QString sentence{}; ///< "2 of 2 voters ready, 2 needed. One failure stops the cluster."
+    Text sentence{}; ///< as Sentence::text
     bool operator==(const MemberMoment&) const = default;
 };
 
 /// The result of checking one caution from the vendor's documentation. No: the change is refused.
 /// Unknown: it cannot be checked from here, or a person must decide.
 struct MemberCheck {
-    QString title{};
+    Text title{};
     Verdict verdict = Verdict::Yes;
-    QString text{};
+    Text text{};
+    bool isRisk = false; ///< data will be lost
     bool operator==(const MemberCheck&) const = default;
 };
 
 struct MemberForecast {
     std::vector<MemberMoment> moments{}; ///< the current state first
     std::vector<MemberCheck> checks{};
-    [[nodiscard]] QString
-    refusal() const; ///< the texts of the checks that say No; empty if allowed
+    /// The texts of the checks that say No, without a final full stop; empty if allowed.
+    [[nodiscard]] Text refusal() const;
     bool operator==(const MemberForecast&) const = default;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/base/Text.h"
 #include "core/domain/ClusterSnapshot.h"
 
 #include <vector>
@@ -35,7 +36,7 @@ struct VoterVerdict {
     QString name{};
     VoterState state = VoterState::Unknown;
     VoterReason reason = VoterReason::NeverSeen;
-    QString text{}; ///< one sentence: "node-2 cannot be reached; its peers wait until 10:41:20"
+    Text text{}; ///< one sentence without a full stop: "node-2 is restarting"
     std::optional<TimePoint> graceEndsAt{};
     bool operator==(const VoterVerdict&) const = default;
 };
@@ -45,6 +46,7 @@ struct VoterVerdict {
 /// how many nodes may fail. Lost only if the silent voters could not form a majority.
 enum class ClusterState { Quorate, AtRisk, Lost, Unknown };
 QString toString(ClusterState state); ///< "quorate", "at-risk", "lost", "unknown"
+Text displayName(ClusterState state); ///< "Healthy"
 
 enum class DisagreementKind {
     Membership,
@@ -60,7 +62,7 @@ QString toString(DisagreementKind kind); ///< "membership", "mixed-versions"
 struct Disagreement {
     DisagreementKind kind = DisagreementKind::Membership;
     Severity severity = Severity::Warning;
-    QString text{};
+    Text text{};
     bool operator==(const Disagreement&) const = default;
 };
 
@@ -75,9 +77,9 @@ struct Policy {
 
 /// The quorum sentence in two parts: the bold head and the rest. The same text everywhere.
 struct Sentence {
-    QString head{}; ///< "3 of 3 voters ready"
-    QString tail{}; ///< ", 2 needed. One node may fail without stopping the cluster."
-    [[nodiscard]] QString text() const { return head + tail; }
+    Text head{}; ///< "3 of 3 voters ready"
+    Text rest{}; ///< "Quorum needs 2. The cluster tolerates 1 failure."
+    [[nodiscard]] Text text() const { return Text::sentences({head, rest}); }
     bool operator==(const Sentence&) const = default;
 };
 
@@ -98,13 +100,13 @@ struct Assessment {
     int majority = 0;
     int margin = 0; ///< ready − majority; may be negative; at most 0 if `proofMissing` is set
     /// What is needed to prove who votes. If set, there may be unreported voters.
-    QString proofMissing{};
+    Text proofMissing{};
     ClusterState state = ClusterState::Unknown;
     std::vector<VoterVerdict> verdicts{}; ///< one for each voter, in the snapshot's order
     std::optional<NodeId> leader{};       ///< according to most fresh views of the highest term
     std::vector<Disagreement> disagreements{};
     Sentence sentence{};
-    QStringList reasons{};                  ///< why it is not plainly quorate; empty when it is
+    TextList reasons{};                     ///< why it is not plainly quorate; empty when it is
     std::optional<TimePoint> oldestInput{}; ///< the oldest answer that was used
     /// Empty where a majority of voters is the only rule. Otherwise every node counts as a voter,
     /// `majority` is nodesNeeded, and `margin` is that of the tightest rule.
@@ -131,6 +133,7 @@ struct VoterCount {
 
 enum class Verdict { Yes, No, Unknown };
 QString toString(Verdict verdict);
+Text displayName(Verdict verdict); ///< "Passed"
 
 enum class GateRule {
     Freshness,
@@ -145,13 +148,12 @@ QString toString(GateRule rule); ///< "nobody-else-leaving"
 struct GateReason {
     GateRule rule = GateRule::KeepsMajority;
     Verdict verdict = Verdict::Yes;
-    QString text{}; ///< "2 voters remain, 2 are needed", "node-3 is out"
+    Text text{}; ///< a clause: "node-3 is out of service"
     bool operator==(const GateReason&) const = default;
 };
 
 struct GateRequest {
     NodeId leaving{};
-    QString verb{};         ///< "restarts", "is drained": for the sentence
     Millis expected{0};     ///< how long it will be out; 0: not known
     bool permanent = false; ///< shutdown: it does not come back by itself
     bool drainOnly = false; ///< only its work moves away; an etcd member keeps its vote
@@ -165,10 +167,10 @@ struct GateRequest {
 struct GateVerdict {
     Verdict verdict = Verdict::Unknown;
     std::vector<GateReason> reasons{}; ///< every rule, in the order of GateRule
-    /// "3 of 3 ready, needs 2. While node-2 restarts (about 12 min) one more failure stops the
-    /// cluster."
-    QString sentence{};
-    QString refusal{}; ///< why not, one or two sentences with what to do; empty on Yes
+    /// "3 of 3 voters ready. Quorum needs 2. node-2 will be out of service for about 12 min. One
+    /// more failure during that time will stop the cluster."
+    Text sentence{};
+    Text refusal{}; ///< why not, and what to do; empty on Yes
     bool operator==(const GateVerdict&) const = default;
 };
 

@@ -43,19 +43,18 @@ RuleCount countRule(const Evidence& evidence, const std::vector<Judgement>& judg
     return count;
 }
 
-QString roleText(const RuleCount& count)
+Text roleText(const RuleCount& count)
 {
-    return count.rule.role.isEmpty() ? QStringLiteral("nodes") : count.rule.role;
+    return count.rule.role.isEmpty() ? Text::tr("Nodes") : Text(count.rule.role);
 }
 
-QString marginText(int margin)
+Text marginText(int margin)
 {
-    return margin == 0   ? Text::tr("One more failure breaks an availability rule.")
-           : margin == 1 ? Text::tr("One more node may fail.")
-                         : Text::tr("Another %1 nodes may fail.").arg(margin);
+    return margin == 0 ? Text::tr("One more failure will break an availability rule")
+                       : toleranceText(margin, true);
 }
 
-QString readyText(const Assessment& a)
+Text readyText(const Assessment& a)
 {
     return Text::tr("%1 of %2 nodes ready").arg(a.ready).arg(a.voters);
 }
@@ -86,9 +85,14 @@ void countRules(const Evidence& evidence, const std::vector<Judgement>& judgemen
     }
 }
 
-QStringList findInventoryConflicts(const Evidence& evidence)
+TextList findInventoryConflicts(const Evidence& evidence)
 {
-    QStringList texts;
+    TextList texts;
+    const auto add = [&texts](const Text& text) {
+        if (!texts.contains(text)) {
+            texts.append(text);
+        }
+    };
     if (!hasDefinition(evidence)) {
         return texts;
     }
@@ -100,42 +104,41 @@ QStringList findInventoryConflicts(const Evidence& evidence)
         if (first == nullptr) {
             first = view.clusterKey.isEmpty() ? nullptr : answer;
         } else if (!view.clusterKey.isEmpty() && view.clusterKey != first->cluster.clusterKey) {
-            texts.append(Text::tr("%1 and %2 belong to different clusters")
-                             .arg(evidence.nameOf(first->node), name));
+            add(Text::tr("%1 and %2 belong to different clusters")
+                    .arg(evidence.nameOf(first->node), name));
         }
         if (const QString& key = answer->self.memberKey; members.contains(key)) {
-            texts.append(Text::tr("%1 and %2 are the same node")
-                             .arg(evidence.nameOf(members.value(key)), name));
+            add(Text::tr("%1 and %2 are the same node")
+                    .arg(evidence.nameOf(members.value(key)), name));
         } else if (!key.isEmpty()) {
             members.insert(key, answer->node);
         }
         if (view.voters && *view.voters < std::ssize(view.members)) {
-            texts.append(Text::tr("%1 hosts are connected, but the number of voters is %2")
-                             .arg(view.members.size())
-                             .arg(*view.voters));
+            add(Text::tr("%1 hosts are connected, but the reported number of voters is %2")
+                    .arg(view.members.size())
+                    .arg(*view.voters));
         }
     }
-    texts.removeDuplicates();
     return texts;
 }
 
-QString ruleText(const Evidence& evidence, const RuleCount& count)
+Text ruleText(const Evidence& evidence, const RuleCount& count)
 {
     if (!isOwnerRule(count)) {
         return Text::tr("%1: %2 ready, %3 needed")
             .arg(roleText(count), QString::number(holdersOf(count)), QString::number(count.needed));
     }
-    const QString owners = joined(evidence.namesOf(count.holders));
+    const Text owners = Text::list(evidence.namesOf(count.holders));
     if (holdersOf(count) > 1) {
         return Text::tr("%1: claimed by %2 at the same time").arg(roleText(count), owners);
     }
     return owners.isEmpty() ? Text::tr("%1: no node reports this role").arg(roleText(count))
-                            : QStringLiteral("%1: %2").arg(roleText(count), owners);
+                            : Text::layout("%1: %2").arg(roleText(count), owners);
 }
 
-QStringList brokenRules(const Evidence& evidence, const Assessment& a)
+TextList brokenRules(const Evidence& evidence, const Assessment& a)
 {
-    QStringList texts;
+    TextList texts;
     for (const RuleCount& count : a.rules) {
         if (count.margin < 0) {
             texts.append(ruleText(evidence, count));
@@ -144,28 +147,26 @@ QStringList brokenRules(const Evidence& evidence, const Assessment& a)
     return texts;
 }
 
-Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const QString& out)
+Sentence rulesSentence(const Evidence& evidence, const Assessment& a, const Text& out)
 {
-    QStringList counts;
+    TextList counts;
     for (const RuleCount& count : a.rules) {
         counts.append(ruleText(evidence, count));
     }
-    const QString verdict =
-        a.state == ClusterState::Lost ? Text::tr("An availability rule is broken.")
-        : a.margin < 0 ? Text::tr("It is not known whether the availability rules hold.")
-                       : marginText(a.margin);
-    return {readyText(a), QStringLiteral(" (%1)%2. %3")
-                              .arg(counts.join(QStringLiteral("; ")),
-                                   out.isEmpty() ? out : QStringLiteral(", ") + out, verdict)};
+    const Text verdict = a.state == ClusterState::Lost ? Text::tr("An availability rule is broken")
+                         : a.margin < 0
+                             ? Text::tr("It is unknown whether the availability rules are met")
+                             : marginText(a.margin);
+    return {readyText(a), Text::sentences({Text::join(counts, "; ").capitalized(), out, verdict})};
 }
 
 RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const GateRequest& request,
                           bool isReady)
 {
     const QString name = evidence.nameOf(request.leaving);
-    QStringList all;
-    QStringList refusing;
-    QStringList unclear;
+    TextList all;
+    TextList refusing;
+    TextList unclear;
     int margin = a.voters;
     const Observation* own = evidence.freshOf(request.leaving);
     const bool owns =
@@ -193,21 +194,22 @@ RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a, const G
                                  QString::number(count.needed + reserve)));
         }
     }
-    const QString head = readyText(a) + QStringLiteral(". ");
+    const auto sentence = [&a](const Text& rest) { return Text::sentences({readyText(a), rest}); };
     if (a.voters == 1 && request.outageAccepted) {
-        const QString text = Text::tr("There is no service while %1 is out.").arg(name);
-        return {Verdict::Yes, text, head + text};
+        const Text text = Text::tr("The service is unavailable while %1 is offline").arg(name);
+        return {Verdict::Yes, text, sentence(text)};
     }
     if (!refusing.isEmpty() || !unclear.isEmpty()) {
         return {refusing.isEmpty() ? Verdict::Unknown : Verdict::No,
-                (refusing.isEmpty() ? unclear : refusing).join(QStringLiteral("; ")),
-                head.trimmed()};
+                Text::join(refusing.isEmpty() ? unclear : refusing, "; "), sentence({})};
     }
-    const QString rest =
+    const Text rest =
         margin > 0
-            ? Text::tr("While %1 is out, the availability rules tolerate another failure.")
-            : Text::tr("While %1 is out, one more failure breaks an availability rule.");
-    return {Verdict::Yes, all.join(QStringLiteral("; ")), head + rest.arg(name)};
+            ? Text::tr(
+                "While %1 is out of service, the availability rules tolerate another failure")
+            : Text::tr(
+                "While %1 is out of service, one more failure will break an availability rule");
+    return {Verdict::Yes, Text::join(all, "; "), sentence(rest.arg(name))};
 }
 
 } // namespace quorate::quorum::detail

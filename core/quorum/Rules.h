@@ -13,20 +13,20 @@ namespace quorate::quorum::detail {
 void countRules(const Evidence& evidence, const std::vector<Judgement>& judgements, Assessment& a);
 
 /// Reasons to doubt that the hosts are the members of one cluster, each listed once.
-[[nodiscard]] QStringList findInventoryConflicts(const Evidence& evidence);
+[[nodiscard]] TextList findInventoryConflicts(const Evidence& evidence);
 
 /// "primary: host-1", "replica in sync: 2 ready, 1 needed".
-[[nodiscard]] QString ruleText(const Evidence& evidence, const RuleCount& count);
-[[nodiscard]] QStringList brokenRules(const Evidence& evidence, const Assessment& a);
+[[nodiscard]] Text ruleText(const Evidence& evidence, const RuleCount& count);
+[[nodiscard]] TextList brokenRules(const Evidence& evidence, const Assessment& a);
 /// `out` says which nodes are not ready, and may be empty.
 [[nodiscard]] Sentence rulesSentence(const Evidence& evidence, const Assessment& a,
-                                     const QString& out);
+                                     const Text& out);
 
 /// Whether every rule still holds without one node.
 struct RulesWithout {
     Verdict verdict = Verdict::Yes;
-    QString text{};     ///< the rules in the way, or all of them
-    QString sentence{}; ///< as GateVerdict::sentence
+    Text text{};     ///< the rules in the way, or all of them
+    Text sentence{}; ///< as GateVerdict::sentence
 };
 [[nodiscard]] RulesWithout rulesWithout(const Evidence& evidence, const Assessment& a,
                                         const GateRequest& request, bool isReady);

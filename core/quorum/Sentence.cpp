@@ -11,129 +11,152 @@
 namespace quorate::quorum::detail {
 namespace {
 
+/// Voters of which the same is said.
 struct Group {
     Predicate predicate;
     bool planned = false;
-    QStringList names;
+    bool mayServeElsewhere = false;
+    bool inGrace = false;
+    std::optional<TimePoint> graceEndsAt;
+    bool operator==(const Group&) const = default;
 };
 
-/// "node-2 and node-3 are down, node-4 is restarting (planned)": all voters that are not ready.
-/// Empty if there are none.
-QString whoIsOut(const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
+Text groupText(const Group& group, const QStringList& names)
 {
-    std::vector<Group> groups;
+    const qsizetype count = names.size();
+    Text text = group.predicate.about(names);
+    if (group.mayServeElsewhere) {
+        text = Text::tr("%1 (they may still be serving other clients)",
+                        "%1 (it may still be serving other clients)", count)
+                   .arg(text);
+    } else if (group.graceEndsAt) {
+        text = Text::tr("%1 (their peers will wait until %2)", "%1 (its peers will wait until %2)",
+                        count)
+                   .arg(text, clockText(*group.graceEndsAt));
+    } else if (group.inGrace) {
+        text = Text::tr("%1 (their peers are still waiting)", "%1 (its peers are still waiting)",
+                        count)
+                   .arg(text);
+    }
+    return group.planned ? Text::tr("%1 (planned)").arg(text) : text;
+}
+
+/// "node-2 and node-3 are down. node-4 is restarting (planned).": all voters that are not ready.
+/// Empty if there are none.
+Text whoIsOut(const std::vector<Judged>& judged, const std::vector<NodeId>& planned)
+{
+    using Named = std::pair<Group, QStringList>;
+    std::vector<Named> groups;
     for (const Judged& one : judged) {
         if (one.verdict.state == VoterState::Ready) {
             continue;
         }
-        const bool isPlanned = std::ranges::find(planned, one.verdict.node) != planned.end();
-        auto group = std::ranges::find_if(groups, [&](const Group& g) {
-            return g.predicate == one.predicate && g.planned == isPlanned;
-        });
+        const bool inGrace = one.verdict.reason == VoterReason::InGrace;
+        const Group own{
+            one.predicate, std::ranges::find(planned, one.verdict.node) != planned.end(),
+            one.mayServeElsewhere, inGrace, inGrace ? one.verdict.graceEndsAt : std::nullopt};
+        auto group = std::ranges::find(groups, own, &Named::first);
         if (group == groups.end()) {
-            group = groups.insert(groups.end(), Group{one.predicate, isPlanned, {}});
+            group = groups.insert(groups.end(), Named{own, {}});
         }
-        group->names.append(one.verdict.name);
+        group->second.append(one.verdict.name);
     }
-    QStringList parts;
-    for (const Group& group : groups) {
-        parts.append(QStringLiteral("%1 %2%3").arg(
-            joined(group.names),
-            group.names.size() == 1 ? group.predicate.one : group.predicate.many,
-            group.planned ? QStringLiteral(" (planned)") : QString()));
+    TextList parts;
+    for (const auto& [group, names] : groups) {
+        parts.append(groupText(group, names));
     }
-    const bool allAlone =
-        std::ranges::all_of(groups, [](const Group& g) { return g.names.size() == 1; });
-    return allAlone ? joined(parts) : parts.join(QStringLiteral(", "));
+    return Text::sentences(parts);
 }
 
 /// For when every node fails. Names the cause if it is the same for all and is not just silence.
-QString whyNone(const std::vector<NodeRecord>& nodes)
+Text whyNone(const std::vector<NodeRecord>& nodes)
 {
-    QSet<QString> causes;
+    QSet<const char*> causes;
     for (const NodeRecord& record : nodes) {
         if (record.error || !record.address.isEmpty()) {
             causes.insert(silenceOf(record.error).ofAll);
         }
     }
-    return causes.size() == 1 ? *causes.cbegin() : silenceOf({}).ofAll;
+    return Text::tr(causes.size() == 1 ? *causes.cbegin() : silenceOf({}).ofAll);
 }
 
 /// The sentence for when there is no fresh answer. It claims nothing about the cluster's state.
 Sentence cutOff(const Evidence& evidence)
 {
+    const auto withUnknown = [](const Text& head, const Text& detail) {
+        return Sentence{head,
+                        Text::sentences({detail, Text::tr("The state of the cluster is unknown")})};
+    };
     const auto& nodes = evidence.snapshot->nodes;
     if (nodes.empty()) {
-        return {Text::tr("No node is known"),
-                Text::tr(", so nothing can be said about the cluster.")};
+        return withUnknown(Text::tr("No nodes are known"), {});
     }
     const bool allFail = std::ranges::all_of(nodes, [](const NodeRecord& r) {
         return r.error.has_value() || (!r.last && !r.attemptedAt && r.address.isEmpty());
     });
     std::optional<TimePoint> since; // when the last node fell silent
+    std::optional<TimePoint> heard; // the newest answer from a reachable node
     for (const NodeRecord& record : nodes) {
         if (record.last) {
             since = std::max(since,
                              std::optional(record.failingSince.value_or(record.last->observedAt)));
         }
-    }
-    std::optional<TimePoint> heard; // the newest answer from a reachable node
-    for (const NodeRecord& record : nodes) {
         if (record.isReachable()) {
             heard = std::max(heard, std::optional(record.last->observedAt));
         }
     }
     if (heard) {
-        return {Text::tr("The last answers are old"),
-                Text::tr(": they are from %1. It is not known how the cluster is now.")
-                    .arg(clockText(*heard))};
+        return withUnknown(Text::tr("The status is out of date"),
+                           Text::tr("The last response was at %1").arg(clockText(*heard)));
     }
-    const QString head = allFail ? whyNone(nodes) : Text::tr("No node has answered");
     if (!since) {
-        return {allFail ? head : head + QStringLiteral(" yet"),
-                Text::tr(". It is not known how the cluster is.")};
+        return withUnknown(allFail ? whyNone(nodes) : Text::tr("No node has responded yet"), {});
     }
-    return {head, Text::tr(" since %1. This says nothing about the cluster itself.")
-                      .arg(clockText(*since))};
+    return withUnknown(allFail ? whyNone(nodes) : Text::tr("No node is responding"),
+                       Text::tr("No status has been received since %1").arg(clockText(*since)));
 }
 
-Sentence ofOne(const Assessment& a, const QString& out)
+Sentence ofOne(const Assessment& a, const Text& out)
 {
-    const QString head = Text::tr("%1 of 1 node ready").arg(a.ready);
-    if (a.ready == 1) {
-        return {head,
-                Text::tr(". It is the only node: while it is out there is no service.")};
-    }
-    const QString consequence =
-        a.state == ClusterState::Lost
-            ? Text::tr(". It is the only node: there is no service.")
+    const Text consequence =
+        a.ready == 1
+            ? Text::tr("This is the only node, so the service stops whenever it is offline")
+        : a.state == ClusterState::Lost
+            ? Text::tr("This is the only node, so the service is unavailable")
         : a.state == ClusterState::AtRisk // it just proved a majority of one
-            ? Text::tr(". It is the only node: it serves for now, but is not ready.")
-            : Text::tr(". It is the only node: it is not known whether there is service.");
-    return {head, QStringLiteral(": ") + out + consequence};
+            ? Text::tr("This is the only node, and it is still serving for now")
+            : Text::tr("This is the only node, so it is unknown whether the service is available");
+    return {Text::tr("%1 of 1 node ready").arg(a.ready), Text::sentences({out, consequence})};
 }
 
-QString howManyMayFail(const Assessment& a)
+/// The sentences that follow the count of several voters.
+TextList ofSeveral(const Evidence& evidence, const Assessment& a, const Text& out)
 {
-    const bool somebodyOut = a.ready < a.voters;
-    const QString more = somebodyOut ? QStringLiteral(" more") : QString();
-    if (a.margin == 0) {
-        // A voter that we cannot judge may be ready after all.
-        return Text::tr("One%1 failure %2 the cluster.")
-            .arg(more, a.unknown > 0 ? Text::tr("may stop") : QStringLiteral("stops"));
+    const Text needed = quorumNeeds(a.majority);
+    if (a.state == ClusterState::Lost) {
+        return {Text::tr("Quorum is lost"), out,
+                Text::tr("Service will resume when %n more voters are ready",
+                         "Service will resume when %n more voter is ready", a.majority - a.ready)};
     }
-    return Text::tr("%1%2 %3 may fail without stopping the cluster.")
-        .arg(capital(countWord(a.margin)), more,
-             a.margin == 1 ? QStringLiteral("node") : QStringLiteral("nodes"));
-}
-
-/// Less than a majority answers us, but one node has just proved that a majority exists.
-QString provedElsewhere(const Evidence& evidence, const QString& out)
-{
-    const QString name = evidence.nameOf(evidence.haveMajority.front());
-    return Text::tr("; %1. The cluster serves, for %2 has contact with a majority; how many "
-                          "may fail is not known.")
-        .arg(out, name);
+    if (a.state == ClusterState::Unknown) {
+        return {needed, out, Text::tr("It is unknown whether the cluster has quorum")};
+    }
+    if (a.margin < 0 && !evidence.haveMajority.empty()) {
+        return {needed, out,
+                Text::tr("%1 has contact with a majority, so the cluster is serving, but its fault "
+                         "tolerance is unknown")
+                    .arg(evidence.nameOf(evidence.haveMajority.front()))};
+    }
+    if (!a.proofMissing.isEmpty()) {
+        return {
+            out,
+            Text::tr("There may be other voters, so assume that the cluster tolerates no failures"),
+            Text::tr("Required to verify the voters: %1").arg(a.proofMissing)};
+    }
+    // A voter that we cannot judge may be ready after all.
+    return {needed, out,
+            a.margin == 0 && a.unknown > 0 ? Text::tr("One more failure may stop the cluster")
+                                           : toleranceText(a.margin, a.ready < a.voters)};
 }
 
 } // namespace
@@ -144,11 +167,11 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     if (evidence.fresh.empty() || a.voters == 0) {
         return cutOff(evidence);
     }
-    const QString out = whoIsOut(judged, planned);
-    if (const QStringList& conflicts = evidence.inventoryConflicts; !conflicts.isEmpty()) {
-        return {Text::tr("These hosts do not match one cluster"),
-                Text::tr(": %1. Connect again with each member listed once.")
-                    .arg(conflicts.first())};
+    const Text out = whoIsOut(judged, planned);
+    if (const TextList& conflicts = evidence.inventoryConflicts; !conflicts.isEmpty()) {
+        return {Text::tr("These hosts do not form one cluster"),
+                Text::sentences(
+                    {conflicts.first(), Text::tr("Reconnect and list each member exactly once")})};
     }
     if (!a.rules.empty()) {
         return rulesSentence(evidence, a, out);
@@ -156,43 +179,13 @@ Sentence makeSentence(const Evidence& evidence, const Assessment& a,
     if (a.voters == 1 && conditionOf(*evidence.fresh.front(), kManagedControlPlane) != nullptr) {
         return {a.ready == 1 ? Text::tr("The provider's control plane is ready")
                              : Text::tr("The provider's control plane is not ready"),
-                Text::tr(". Its voters cannot be seen from here.")};
+                Text::tr("Its voters are not visible to Quorate.")};
     }
     if (a.voters == 1) {
         return ofOne(a, out);
     }
-    const QString head = (a.proofMissing.isEmpty() ? Text::tr("%1 of %2 voters ready")
-                                                   : Text::tr("%1 of %2 known voters ready"))
-                             .arg(a.ready)
-                             .arg(a.voters);
-    const QString needed = Text::tr(", %1 needed").arg(a.majority);
-    const int lacking = a.majority - a.ready;
-    switch (a.state) {
-    case ClusterState::Quorate:
-    case ClusterState::AtRisk:
-        if (a.margin < 0 && !evidence.haveMajority.empty()) {
-            return {head, needed + provedElsewhere(evidence, out)};
-        }
-        if (!a.proofMissing.isEmpty()) {
-            return {head, (out.isEmpty() ? out : QStringLiteral(", ") + out)
-                              + Text::tr(". Nothing proves that nobody else votes, so none "
-                                               "may fail. Connect with %1 to prove it.")
-                                    .arg(a.proofMissing)};
-        }
-        return {head, QStringLiteral("%1%2. %3")
-                          .arg(needed, out.isEmpty() ? out : QStringLiteral(", ") + out,
-                               howManyMayFail(a))};
-    case ClusterState::Lost:
-        return {
-            head,
-            Text::tr(
-                "%1: the cluster has lost its majority. %2. It serves again when %3 more %4 ready.")
-                .arg(needed, out, countWord(lacking),
-                     lacking == 1 ? Text::tr("voter is") : Text::tr("voters are"))};
-    case ClusterState::Unknown: break;
-    }
-    return {head, Text::tr("%1: it is not known whether the cluster has its majority. %2.")
-                      .arg(needed, out)};
+    return {votersReady(a.ready, a.voters, a.proofMissing.isEmpty()),
+            Text::sentences(ofSeveral(evidence, a, out))};
 }
 
 } // namespace quorate::quorum::detail

@@ -3,66 +3,87 @@
 
 #include "core/quorum/Quorum.h"
 
-#include <array>
-
 namespace quorate::quorum {
 namespace detail {
 
-Predicate same(const QString& text) { return {text, text}; }
+Text Predicate::about(const QStringList& names) const
+{
+    return Text::tr(names.size() == 1 ? one : many).arg(Text::list(names), detail);
+}
 
 Predicate predicateOf(NodeState state, const QString& word)
 {
     switch (state) {
-    case NodeState::Ready: return {Text::tr("is ready"), Text::tr("are ready")};
+    case NodeState::Ready:
+        return {QT_TRANSLATE_NOOP("Text", "%1 is ready"),
+                QT_TRANSLATE_NOOP("Text", "%1 are ready")};
     case NodeState::Draining:
-        return {Text::tr("is being drained"), Text::tr("are being drained")};
-    case NodeState::Drained: return {Text::tr("is drained"), Text::tr("are drained")};
+        return {QT_TRANSLATE_NOOP("Text", "%1 is draining"),
+                QT_TRANSLATE_NOOP("Text", "%1 are draining")};
+    case NodeState::Drained:
+        return {QT_TRANSLATE_NOOP("Text", "%1 is drained"),
+                QT_TRANSLATE_NOOP("Text", "%1 are drained")};
     case NodeState::Updating:
-        return {Text::tr("is updating"), Text::tr("are updating")};
+        return {QT_TRANSLATE_NOOP("Text", "%1 is updating"),
+                QT_TRANSLATE_NOOP("Text", "%1 are updating")};
     case NodeState::Restarting:
-        return {Text::tr("is restarting"), Text::tr("are restarting")};
+        return {QT_TRANSLATE_NOOP("Text", "%1 is restarting"),
+                QT_TRANSLATE_NOOP("Text", "%1 are restarting")};
     case NodeState::Starting:
-        return {Text::tr("is starting"), Text::tr("are starting")};
-    case NodeState::Joining: return {Text::tr("is joining"), Text::tr("are joining")};
+        return {QT_TRANSLATE_NOOP("Text", "%1 is starting"),
+                QT_TRANSLATE_NOOP("Text", "%1 are starting")};
+    case NodeState::Joining:
+        return {QT_TRANSLATE_NOOP("Text", "%1 is joining"),
+                QT_TRANSLATE_NOOP("Text", "%1 are joining")};
     case NodeState::NotReady:
-        return {Text::tr("is not ready"), Text::tr("are not ready")};
-    case NodeState::Stopped: return {Text::tr("is stopped"), Text::tr("are stopped")};
+        return {QT_TRANSLATE_NOOP("Text", "%1 is not ready"),
+                QT_TRANSLATE_NOOP("Text", "%1 are not ready")};
+    case NodeState::Stopped:
+        return {QT_TRANSLATE_NOOP("Text", "%1 is stopped"),
+                QT_TRANSLATE_NOOP("Text", "%1 are stopped")};
     case NodeState::Unrecognised: break;
     }
     const QString shown = word.left(40); // text from a node may be of any length
-    return {Text::tr("reports the unknown state \"%1\"").arg(shown),
-            Text::tr("report the unknown state \"%1\"").arg(shown)};
+    return {QT_TRANSLATE_NOOP("Text", "%1 reports the unknown state \"%2\""),
+            QT_TRANSLATE_NOOP("Text", "%1 report the unknown state \"%2\""), shown};
 }
 
 Silence silenceOf(const std::optional<Error>& error)
 {
     if (error && error->code == QLatin1String("prompt-declined")) {
-        return {{Text::tr("is not connected because a login prompt was not answered"),
-                 Text::tr("are not connected because a login prompt was not answered")},
-                Text::tr("No node is connected because a login prompt was not answered")};
+        return {{QT_TRANSLATE_NOOP("Text",
+                                   "%1 is not connected because a sign-in prompt was not answered"),
+                 QT_TRANSLATE_NOOP(
+                     "Text", "%1 are not connected because a sign-in prompt was not answered")},
+                QT_TRANSLATE_NOOP(
+                    "Text", "No node is connected because a sign-in prompt was not answered")};
     }
     if (error && error->kind == ErrorKind::Unauthorized) {
-        return {{Text::tr("does not accept our credentials"),
-                 Text::tr("do not accept our credentials")},
-                Text::tr("No node accepts our credentials")};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 does not accept your credentials"),
+                 QT_TRANSLATE_NOOP("Text", "%1 do not accept your credentials")},
+                QT_TRANSLATE_NOOP("Text", "No node accepts your credentials")};
     }
     if (error && error->code.startsWith(QLatin1String("host-key"))) {
-        return {{Text::tr("presents an untrusted host key"),
-                 Text::tr("present untrusted host keys")},
-                Text::tr("No node presents a trusted host key")};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 presents an untrusted host key"),
+                 QT_TRANSLATE_NOOP("Text", "%1 present untrusted host keys")},
+                QT_TRANSLATE_NOOP("Text", "No node presents a trusted host key")};
     }
     if (error && error->code == QLatin1String("bad-observation")) {
-        return {{Text::tr("gives an answer that its system definition cannot read"),
-                 Text::tr("give answers that their system definition cannot read")},
-                Text::tr("No node gives an answer that the system definition can read")};
+        return {{QT_TRANSLATE_NOOP("Text",
+                                   "%1 sends a response that the system definition cannot parse"),
+                 QT_TRANSLATE_NOOP("Text",
+                                   "%1 send responses that the system definition cannot parse")},
+                QT_TRANSLATE_NOOP("Text",
+                                  "No node sends a response that the system definition can parse")};
     }
     if (error && error->kind == ErrorKind::Tls) {
-        return {{Text::tr("shows a certificate that is not trusted"),
-                 Text::tr("show certificates that are not trusted")},
-                Text::tr("No node shows a certificate that is trusted")};
+        return {{QT_TRANSLATE_NOOP("Text", "%1 presents an untrusted certificate"),
+                 QT_TRANSLATE_NOOP("Text", "%1 present untrusted certificates")},
+                QT_TRANSLATE_NOOP("Text", "No node presents a trusted certificate")};
     }
-    return {same(Text::tr("cannot be reached")),
-            Text::tr("Quorate cannot reach any node")};
+    return {{QT_TRANSLATE_NOOP("Text", "%1 cannot be reached"),
+             QT_TRANSLATE_NOOP("Text", "%1 cannot be reached")},
+            QT_TRANSLATE_NOOP("Text", "Quorate cannot reach any node")};
 }
 
 QString clockText(TimePoint time)
@@ -71,36 +92,48 @@ QString clockText(TimePoint time)
     return toIso(time).mid(11, 8) + QStringLiteral(" UTC");
 }
 
-QString joined(const QStringList& parts)
+Text votersReady(int ready, int voters, bool isProven)
 {
-    if (parts.size() < 2) {
-        return parts.join(QString());
-    }
-    return parts.mid(0, parts.size() - 1).join(QStringLiteral(", ")) + QStringLiteral(" and ")
-           + parts.last();
+    return (isProven ? Text::tr("%1 of %2 voters ready") : Text::tr("%1 of %2 known voters ready"))
+        .arg(ready, voters);
 }
 
-QString countWord(int count)
-{
-    static const std::array<QString, 8> words{QStringLiteral("no"),   QStringLiteral("one"),
-                                              QStringLiteral("two"),  QStringLiteral("three"),
-                                              QStringLiteral("four"), QStringLiteral("five"),
-                                              QStringLiteral("six"),  QStringLiteral("seven")};
-    if (count >= 0 && count < static_cast<int>(words.size())) {
-        return words[static_cast<std::size_t>(count)];
-    }
-    return QString::number(count);
-}
+Text quorumNeeds(int majority) { return Text::tr("Quorum needs %1").arg(majority); }
 
-QString capital(QString text)
+Text toleranceText(int margin, bool isDegraded)
 {
-    if (!text.isEmpty()) {
-        text[0] = text.at(0).toUpper();
+    if (margin == 0) {
+        return isDegraded ? Text::tr("One more failure will stop the cluster")
+                          : Text::tr("A single failure will stop the cluster");
     }
-    return text;
+    return isDegraded ? Text::tr("The cluster tolerates %n more failures",
+                                 "The cluster tolerates %n more failure", margin)
+                      : Text::tr("The cluster tolerates %n failures",
+                                 "The cluster tolerates %n failure", margin);
 }
 
 } // namespace detail
+
+Text displayName(ClusterState state)
+{
+    switch (state) {
+    case ClusterState::Quorate: return Text::tr("Healthy");
+    case ClusterState::AtRisk: return Text::tr("At risk");
+    case ClusterState::Lost: return Text::tr("Quorum lost");
+    case ClusterState::Unknown: break;
+    }
+    return Text::tr("Unknown");
+}
+
+Text displayName(Verdict verdict)
+{
+    switch (verdict) {
+    case Verdict::Yes: return Text::tr("Passed");
+    case Verdict::No: return Text::tr("Failed");
+    case Verdict::Unknown: break;
+    }
+    return Text::tr("Unknown");
+}
 
 QString toString(VoterState state)
 {

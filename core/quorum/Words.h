@@ -9,32 +9,33 @@
 
 namespace quorate::quorum::detail {
 
-/// A phrase in singular and plural: "is down" / "are down".
+/// A statement about one node or several. The sources are marked with QT_TRANSLATE_NOOP; "%1"
+/// stands for the names and "%2" for `detail`. Cheap to create and compare.
 struct Predicate {
-    QString one{};
-    QString many{};
+    const char* one = "";
+    const char* many = "";
+    QString detail{};
+    [[nodiscard]] Text about(const QStringList& names) const;
     bool operator==(const Predicate&) const = default;
 };
 
 /// What a node in this state is doing. `word` is the raw state, shown if it is unrecognised.
 Predicate predicateOf(NodeState state, const QString& word);
-/// Uses the same text for singular and plural.
-Predicate same(const QString& text);
 
 /// Why we get no data from a node. One that responds but rejects us is not called unreachable.
 struct Silence {
     Predicate predicate{};
-    QString ofAll{}; ///< the sentence for when it is true of every node
+    const char* ofAll = ""; ///< the source of the sentence for when it is true of every node
 };
 [[nodiscard]] Silence silenceOf(const std::optional<Error>& error);
 
 /// "10:41:20 UTC": absolute, so that a text stays the same from one reading to the next.
 QString clockText(TimePoint time);
-/// "a", "a and b", "a, b and c".
-QString joined(const QStringList& parts);
-/// "one" … "seven", then digits. Seven: the most voters that are supported (etcd).
-QString countWord(int count);
-/// Capitalises the first letter.
-QString capital(QString text);
+/// "3 of 3 voters ready". Unless `isProven`, there may be more voters.
+Text votersReady(int ready, int voters, bool isProven);
+/// "Quorum needs 2".
+Text quorumNeeds(int majority);
+/// "The cluster tolerates 1 failure", for a cluster that has quorum.
+Text toleranceText(int margin, bool isDegraded);
 
 } // namespace quorate::quorum::detail

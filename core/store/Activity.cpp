@@ -25,7 +25,7 @@ QByteArray hashOf(const ActivityEntry& entry, const QByteArray& previous)
     add(entry.actor.toUtf8());
     add(entry.cluster ? '=' + entry.cluster->value.toUtf8() : QByteArray());
     add(entry.kind.toUtf8());
-    add(entry.text.toUtf8());
+    add(entry.text.english().toUtf8());
     add(previous);
     return hash.result();
 }
@@ -37,7 +37,7 @@ ActivityEntry entryOf(const QSqlQuery& query)
                         .actor = query.value(2).toString(),
                         .cluster = std::nullopt,
                         .kind = query.value(4).toString(),
-                        .text = query.value(5).toString(),
+                        .text = detail::toText(query.value(7), query.value(5)),
                         .hash = query.value(6).toByteArray()};
     if (!query.value(3).isNull()) {
         entry.cluster = ClusterId{query.value(3).toString()};
@@ -48,13 +48,13 @@ ActivityEntry entryOf(const QSqlQuery& query)
 } // namespace
 
 Result<void> Activity::addActivity(const QString& actor, const std::optional<ClusterId>& cluster,
-                                   const QString& kind, const QString& text)
+                                   const QString& kind, const Text& text)
 {
     qCInfo(log::change).noquote() << QStringLiteral("[%1 by %2%3] %4")
                                          .arg(kind, actor,
                                               cluster ? QLatin1String(", ") + cluster->value
                                                       : QString(),
-                                              text);
+                                              text.english());
     QSqlDatabase connection = m_file.database();
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto last = detail::execute(
@@ -79,10 +79,10 @@ Result<void> Activity::addActivity(const QString& actor, const std::optional<Clu
         const QVariant clusterValue =
             cluster ? QVariant(cluster->value) : QVariant(QMetaType::fromType<QString>());
         return m_file.write(
-            QStringLiteral("INSERT INTO activity (sequence, at, actor, cluster, kind, text, hash) "
-                           "VALUES (?, ?, ?, ?, ?, ?, ?)"),
-            {entry.sequence, detail::toNumber(entry.at), actor, clusterValue, kind, text,
-             hashOf(entry, previous)});
+            QStringLiteral("INSERT INTO activity (sequence, at, actor, cluster, kind, text, hash, "
+                           "text_source) VALUES (?, ?, ?, ?, ?, ?, ?, ?)"),
+            {entry.sequence, detail::toNumber(entry.at), actor, clusterValue, kind, text.english(),
+             hashOf(entry, previous), detail::sourceOf(text)});
     });
 }
 
@@ -91,8 +91,8 @@ Result<std::vector<ActivityEntry>> Activity::activity(int countMax)
     QSqlDatabase connection = m_file.database();
     auto query = m_file.statements().execute( // polled every second, even by an idle window
         connection,
-        QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash FROM activity "
-                       "ORDER BY sequence DESC LIMIT ?"),
+        QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash, text_source FROM "
+                       "activity ORDER BY sequence DESC LIMIT ?"),
         {countMax});
     if (!query) {
         return fail(std::move(query).error());
@@ -108,10 +108,9 @@ Result<std::vector<ActivityEntry>> Activity::activity(int countMax)
 Result<void> Activity::verifyActivity()
 {
     QSqlDatabase connection = m_file.database();
-    auto query = detail::execute(
-        connection,
-        QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, hash FROM activity "
-                       "ORDER BY sequence"));
+    auto query = detail::execute(connection,
+                                 QStringLiteral("SELECT sequence, at, actor, cluster, kind, text, "
+                                                "hash, '' FROM activity ORDER BY sequence"));
     if (!query) {
         return fail(std::move(query).error());
     }
@@ -123,7 +122,7 @@ Result<void> Activity::verifyActivity()
             return fail(
                 ErrorKind::Storage, QStringLiteral("activity-broken"),
                 Text::tr(
-                    "The activity log was changed: entry %1 does not follow from the one before")
+                    "The activity log has been altered: entry %1 does not match the hash chain")
                     .arg(expected),
                 Text::tr("Compare it with a backup of %1").arg(connection.databaseName()));
         }

@@ -12,7 +12,7 @@ struct ActivityEntry {
     QString actor{};
     std::optional<ClusterId> cluster{};
     QString kind{};    ///< "act", "run", "trust", "connect", "setting"
-    QString text{};    ///< one sentence, no secrets
+    Text text{};       ///< one sentence, no secrets
     QByteArray hash{}; ///< links the hash chain
     bool operator==(const ActivityEntry&) const = default;
 };
@@ -35,7 +35,7 @@ public:
 
     [[nodiscard]] Result<void> addActivity(const QString& actor,
                                            const std::optional<ClusterId>& cluster,
-                                           const QString& kind, const QString& text);
+                                           const QString& kind, const Text& text);
     [[nodiscard]] Result<std::vector<ActivityEntry>> activity(int countMax); ///< newest first
     [[nodiscard]] Result<void> verifyActivity();
 

@@ -26,12 +26,12 @@ QString nextConnectionName()
     return QStringLiteral("quorate-store-%1").arg(++counter);
 }
 
-Error openError(const QString& path, const QString& reason)
+Error openError(const QString& path, const Text& reason)
 {
-    return makeError(ErrorKind::Storage, QStringLiteral("store-unavailable"),
-                     Text::tr("Cannot open the store %1: %2").arg(path, reason),
-                     Text::tr("Check that the folder exists and can be written, or choose "
-                                    "another one with --home"));
+    return makeError(
+        ErrorKind::Storage, QStringLiteral("store-unavailable"),
+        Text::tr("Cannot open the database %1: %2").arg(path, reason),
+        Text::tr("Check that the folder exists and is writable, or use another data folder"));
 }
 
 /// The write-ahead log is checkpointed and reused after this many pages. SQLite's default of 1000
@@ -63,7 +63,7 @@ Result<void> makePrivateFile(const QString& path)
         return fail(openError(path, file.errorString()));
     }
     if (!os::makePrivate(path)) {
-        return fail(openError(path, Text::tr("its rights cannot be limited to its owner")));
+        return fail(openError(path, Text::tr("its permissions cannot be restricted to its owner")));
     }
     return {};
 }
@@ -102,7 +102,7 @@ Result<void> Database::open(const QString& path)
         return fail(openError(path, database.lastError().text()));
     }
     if (auto ready = prepare(database); !ready) {
-        return fail(std::move(ready).error().withContext(Text::tr("opening the store")));
+        return fail(std::move(ready).error().withContext(Text::tr("opening the database")));
     }
     m_file = os::fileIdentity(path);
     return {};
@@ -116,8 +116,8 @@ Result<void> Database::checkPlace() const
         return {};
     }
     return fail(ErrorKind::Storage, QStringLiteral("store-gone"),
-                Text::tr("The store %1 was deleted or moved away").arg(path),
-                Text::tr("Put the folder back where it was"));
+                Text::tr("The database %1 was deleted or moved").arg(path),
+                Text::tr("Move the folder back to its original location"));
 }
 
 QString Database::copyMark() const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/Ids.h"
+#include "core/base/Text.h"
 #include "core/base/Time.h"
 
 namespace quorate::store {
@@ -15,8 +16,8 @@ struct Incident {
     QString name{};         ///< the node's name at the time
     QString from{};         ///< "ready", "down"; empty: nothing was known
     QString to{};
-    QString seenBy{};    ///< "node-1 and node-3", "this console"
-    QString plannedBy{}; ///< what we had ordered: "Reboot"; empty: unplanned
+    Text seenBy{};    ///< "node-1 and node-3", "this computer"
+    Text plannedBy{}; ///< what we had ordered: "Reboot"; empty: unplanned
     bool operator==(const Incident&) const = default;
 };
 

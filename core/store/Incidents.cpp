@@ -17,11 +17,12 @@ Result<void> Incidents::addIncident(const Incident& incident)
     return detail::inTransaction(connection, [&]() -> Result<void> {
         auto written = m_file.write(
             QStringLiteral("INSERT INTO incidents (cluster, at, known_until, node, name, "
-                           "state_before, state, seen_by, planned_by) "
-                           "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"),
+                           "state_before, state, seen_by, planned_by, seen_by_source, "
+                           "planned_by_source) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"),
             {incident.cluster.value, detail::toNumber(incident.at),
              detail::toNumber(incident.knownUntil), incident.node.value, incident.name,
-             incident.from, incident.to, incident.seenBy, incident.plannedBy});
+             incident.from, incident.to, incident.seenBy.english(), incident.plannedBy.english(),
+             detail::sourceOf(incident.seenBy), detail::sourceOf(incident.plannedBy)});
         return written ? m_file.write(QStringLiteral("DELETE FROM incidents WHERE at < ?"),
                                       {detail::toNumber(incident.at - kIncidentsMax)})
                        : written;
@@ -34,7 +35,8 @@ Result<std::vector<Incident>> Incidents::incidents(TimePoint since)
     auto query = detail::execute(
         connection,
         QStringLiteral("SELECT cluster, at, known_until, node, name, state_before, state, seen_by, "
-                       "planned_by FROM incidents WHERE at >= ? ORDER BY at, number"),
+                       "planned_by, seen_by_source, planned_by_source FROM incidents WHERE at >= ? "
+                       "ORDER BY at, number"),
         {detail::toNumber(since)});
     if (!query) {
         return fail(std::move(query).error());
@@ -48,8 +50,10 @@ Result<std::vector<Incident>> Incidents::incidents(TimePoint since)
                         .name = query->value(4).toString(),
                         .from = query->value(5).toString(),
                         .to = query->value(6).toString(),
-                        .seenBy = query->value(7).toString(),
-                        .plannedBy = query->value(8).toString()});
+                        .seenBy = detail::toText(query->value(QStringLiteral("seen_by_source")),
+                                                 query->value(7)),
+                        .plannedBy = detail::toText(
+                            query->value(QStringLiteral("planned_by_source")), query->value(8))});
     }
     return list;
 }

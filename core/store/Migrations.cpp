@@ -43,6 +43,16 @@ QString runSummaryTable()
                           "REFERENCES runs(id), summary BLOB NOT NULL)");
 }
 
+/// The activity log's hash chain covers only the English text.
+QStringList textSourceColumns()
+{
+    return {
+        QStringLiteral("ALTER TABLE runs ADD COLUMN plan_sources BLOB"),
+        QStringLiteral("ALTER TABLE activity ADD COLUMN text_source TEXT NOT NULL DEFAULT ''"),
+        QStringLiteral("ALTER TABLE incidents ADD COLUMN seen_by_source TEXT NOT NULL DEFAULT ''"),
+        QStringLiteral(
+            "ALTER TABLE incidents ADD COLUMN planned_by_source TEXT NOT NULL DEFAULT ''")};
+}
 /// Never edit a step that was released; add one. Times are milliseconds since 1970, UTC.
 const std::vector<QStringList>& migrations()
 {
@@ -111,6 +121,8 @@ const std::vector<QStringList>& migrations()
         {openActTable()},
         // 8: summaries of ended runs
         {runSummaryTable()},
+        // 9: the sources of stored texts, for translation
+        textSourceColumns(),
     };
     return steps;
 }
@@ -159,9 +171,10 @@ Result<void> refuseForeign(QSqlDatabase& database, int present)
     if (*application == kApplicationId || (present == 0 && *application == 0 && *tables == 0)) {
         return {};
     }
-    return fail(ErrorKind::Storage, QStringLiteral("store-foreign"),
-                Text::tr("%1 is a database of another program").arg(database.databaseName()),
-                Text::tr("Choose another folder with --home"));
+    return fail(
+        ErrorKind::Storage, QStringLiteral("store-foreign"),
+        Text::tr("The database %1 belongs to another application").arg(database.databaseName()),
+        Text::tr("Use another data folder"));
 }
 
 } // namespace
@@ -188,20 +201,19 @@ Result<void> migrate(QSqlDatabase& database)
     }
     if (*present < 0) {
         return fail(ErrorKind::Storage, QStringLiteral("store-damaged"),
-                    Text::tr("The store %1 has a nonexistent schema (%2)")
+                    Text::tr("The database %1 has an invalid schema version (%2)")
                         .arg(database.databaseName())
                         .arg(*present),
-                    Text::tr("Restore it from a backup, or use another folder with --home"));
+                    Text::tr("Restore it from a backup, or use another data folder"));
     }
     if (*present > schemaNewest()) {
-        return fail(
-            ErrorKind::Storage, QStringLiteral("store-newer"),
-            Text::tr(
-                "The store %1 was written by a newer Quorate (schema %2, this one knows %3)")
-                .arg(database.databaseName())
-                .arg(*present)
-                .arg(schemaNewest()),
-            Text::tr("Use that version, or another folder with --home"));
+        return fail(ErrorKind::Storage, QStringLiteral("store-newer"),
+                    Text::tr("The database %1 was written by a newer version of Quorate (schema "
+                             "%2; this version supports %3)")
+                        .arg(database.databaseName())
+                        .arg(*present)
+                        .arg(schemaNewest()),
+                    Text::tr("Use the newer version, or use another data folder"));
     }
     for (int schema = *present + 1; schema <= schemaNewest(); ++schema) {
         if (auto done = applyStep(database, schema); !done) {

@@ -72,11 +72,10 @@ Result<ClusterProfile> profileOf(const QSqlQuery& row)
     const QString id = row.value(0).toString();
     auto file = ClusterFile::parse(row.value(1).toByteArray(), QStringLiteral("/"));
     if (!file) {
-        return fail(makeError(ErrorKind::Storage, QStringLiteral("store-damaged"),
-                              Text::tr("The stored cluster %1 cannot be read: %2")
-                                  .arg(id, file.error().message),
-                              Text::tr("Restore the store from a backup, or choose another "
-                                             "folder with --home")));
+        return fail(makeError(
+            ErrorKind::Storage, QStringLiteral("store-damaged"),
+            Text::tr("The saved cluster %1 cannot be read: %2").arg(id, file.error().message),
+            Text::tr("Restore the database from a backup, or use another data folder")));
     }
     // Schema 4 stored the environment only in the cluster file.
     file->environment = environmentFrom(row.value(9).toString()).value_or(file->environment);
@@ -122,8 +121,8 @@ Result<ClusterProfile> Profiles::profile(const ClusterId& id)
     }
     if (!query->next()) {
         return fail(ErrorKind::NotFound, QStringLiteral("cluster-removed"),
-                    Text::tr("Another program has removed the cluster %1").arg(id.value),
-                    Text::tr("Connect it again"));
+                    Text::tr("The cluster %1 was removed by another process").arg(id.value),
+                    Text::tr("Connect to it again"));
     }
     return profileOf(*query);
 }

@@ -2,6 +2,8 @@
 #include "core/store/Sql.h"
 
 #include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QSqlError>
 #include <QStorageInfo>
 
@@ -82,6 +84,19 @@ Result<void> transact(const Execute& execute, const std::function<Result<void>()
 
 } // namespace
 
+QString sourceOf(const Text& text)
+{
+    const QJsonValue source = text.toJson();
+    return source.isObject()
+               ? QString::fromUtf8(QJsonDocument(source.toObject()).toJson(QJsonDocument::Compact))
+               : QString();
+}
+
+Text toText(const QVariant& source, const QVariant& english)
+{
+    return Text::fromJson(QJsonDocument::fromJson(source.toByteArray()).object(),
+                          english.toString());
+}
 Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QString& doing)
 {
     const QString native = error.nativeErrorCode();
@@ -89,32 +104,32 @@ Error sqlError(const QSqlDatabase& database, const QSqlError& error, const QStri
     Error result;
     if (native == QLatin1String(kSqliteBusy) || native == QLatin1String(kSqliteLocked)) {
         result = makeError(ErrorKind::Storage, QStringLiteral("store-busy"),
-                           Text::tr("Another program holds the store %1").arg(path),
-                           Text::tr("End the other program, or try again in a moment"));
+                           Text::tr("The database %1 is locked by another process").arg(path),
+                           Text::tr("Close the other program, or try again in a moment"));
     } else if (native == QLatin1String(kPostgresForbidden)) {
-        result = makeError(ErrorKind::Forbidden, QStringLiteral("store-forbidden"),
-                           Text::tr("The database %1 denies access: %2")
-                               .arg(path, error.databaseText().section(u'\n', 0, 0)),
-                           QStringLiteral("Ask its owner to open it once with Quorate and then to "
-                                          "grant you SELECT on its tables; importing also needs "
-                                          "INSERT, UPDATE and DELETE"));
+        result = makeError(
+            ErrorKind::Forbidden, QStringLiteral("store-forbidden"),
+            Text::tr("Access to the database %1 was denied: %2")
+                .arg(path, error.databaseText().section(u'\n', 0, 0)),
+            Text::tr("Ask its owner to open it once with Quorate and then grant you SELECT on its "
+                     "tables. Importing also requires INSERT, UPDATE and DELETE"));
     } else if (native == QLatin1String(kSqliteFull) || isDiskFull(path)) {
         return makeError(ErrorKind::Storage, QStringLiteral("store-disk-full"),
-                         Text::tr("The disk of the store %1 is full").arg(path),
-                         Text::tr("Free some space"));
+                         Text::tr("The disk that holds the database %1 is full").arg(path),
+                         Text::tr("Free up disk space"));
     } else if (native == QLatin1String(kSqliteCorrupt)
                || native == QLatin1String(kSqliteNotADatabase)) {
         return makeError(
             ErrorKind::Storage, QStringLiteral("store-failed"),
-            Text::tr("The store %1 is damaged (%2)").arg(path, error.databaseText()),
-            Text::tr("Restore the file from a backup. Without a backup, rename it and "
-                           "connect your clusters again; their history stays in the renamed file"));
+            Text::tr("The database %1 is damaged (%2)").arg(path, error.databaseText()),
+            Text::tr("Restore the file from a backup. If you have no backup, rename the file and "
+                     "reconnect your clusters. Their history stays in the renamed file"));
     } else {
         const QString reason =
             error.databaseText().isEmpty() ? error.driverText() : error.databaseText();
         result = makeError(ErrorKind::Storage, QStringLiteral("store-failed"),
-                           Text::tr("The store %1 failed: %2").arg(path, reason),
-                           Text::tr("Check the disk and the rights of the folder"));
+                           Text::tr("An error occurred in the database %1: %2").arg(path, reason),
+                           Text::tr("Check the disk and the folder's permissions"));
     }
     return result.withContext(doing);
 }

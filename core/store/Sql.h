@@ -48,4 +48,8 @@ private:
 inline qint64 toNumber(TimePoint time) { return time.time_since_epoch().count(); }
 inline TimePoint toTime(const QVariant& value) { return TimePoint(Millis(value.toLongLong())); }
 
+/// A Text takes two columns: its English, and this source, which is empty for a verbatim text.
+[[nodiscard]] QString sourceOf(const Text& text);
+[[nodiscard]] Text toText(const QVariant& source, const QVariant& english);
+
 } // namespace quorate::store::detail

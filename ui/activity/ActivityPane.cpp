@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/activity/ActivityPane.h"
 
-#include "core/base/VisibleText.h"
 #include "ui/cluster/ScopeLabel.h"
 #include "ui/cluster/StateWords.h"
 #include "ui/common/Format.h"
@@ -16,6 +15,16 @@
 namespace quorate::ui {
 namespace {
 
+/// ActivityEntry::kind for display.
+QString kindName(const QString& kind)
+{
+    return kind == u"act"       ? ActivityPane::tr("Action")
+           : kind == u"run"     ? ActivityPane::tr("Run")
+           : kind == u"trust"   ? ActivityPane::tr("Trust")
+           : kind == u"connect" ? ActivityPane::tr("Connection")
+           : kind == u"setting" ? ActivityPane::tr("Setting")
+                                : kind;
+}
 SnapshotTableModel<ActivityRow>* makeModel(QObject* parent)
 {
     using Row = ActivityRow;
@@ -31,14 +40,15 @@ SnapshotTableModel<ActivityRow>* makeModel(QObject* parent)
     columns.push_back(
         {.info = {.id = QStringLiteral("cluster"), .title = ActivityPane::tr("Cluster")},
          .text = [](const Row& row) { return row.cluster; }});
-    columns.push_back({.info = {.id = QStringLiteral("who"), .title = ActivityPane::tr("Who")},
+    columns.push_back({.info = {.id = QStringLiteral("who"), .title = ActivityPane::tr("User")},
                        .text = [](const Row& row) { return row.actor; }});
-    columns.push_back({.info = {.id = QStringLiteral("kind"), .title = ActivityPane::tr("Kind")},
-                       .text = [](const Row& row) { return shownWord(row.kind); }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("text"), .title = ActivityPane::tr("What"), .stretch = true},
-         .text = [](const Row& row) { return row.text; },
-         .toolTip = [](const Row& row) { return row.text; }});
+    columns.push_back({.info = {.id = QStringLiteral("kind"), .title = ActivityPane::tr("Type")},
+                       .text = [](const Row& row) { return kindName(row.kind); }});
+    columns.push_back({.info = {.id = QStringLiteral("text"),
+                                .title = ActivityPane::tr("Description"),
+                                .stretch = true},
+                       .text = [](const Row& row) { return row.text; },
+                       .toolTip = [](const Row& row) { return row.text; }});
     return new SnapshotTableModel<Row>(
         std::move(columns), [](const Row& row) { return row.id; }, parent);
 }
@@ -73,8 +83,8 @@ ActivityPane::ActivityPane(const UiContext& context, QWidget* parent)
     m_table->rememberLayout(context.settings, QStringLiteral("activity"));
     m_table->sortByColumn(0, Qt::DescendingOrder);
     m_table->setEmptyText(
-        tr("Nothing has been done yet."),
-        tr("Every change that is made from here is listed with its time and name."));
+        tr("No activity yet."),
+        tr("Every change made with Quorate on this computer is listed with its time and user."));
     card->add(m_table, 1);
     column->addWidget(card, 1);
     connect(m_filter, &FilterBar::textChanged, this, [this](const QString& text) {
@@ -95,9 +105,10 @@ void ActivityPane::showEvent(QShowEvent* event)
 {
     Pane::showEvent(event);
     const auto intact = m_context.activity.verify();
-    m_notice->setNotice(Glyph::Triangle, Tone::Warn,
-                        intact ? QString()
-                               : sentences({intact.error().message, intact.error().cure}));
+    m_notice->setNotice(
+        Glyph::Triangle, Tone::Warn,
+        intact ? QString()
+               : Text::sentences({intact.error().message, intact.error().cure}).translated());
 }
 
 void ActivityPane::focusFilter() { m_filter->focusField(); }
@@ -126,8 +137,8 @@ void ActivityPane::fill()
             name = service != nullptr ? clusterName(m_context.clusters, service->status()->identity)
                                       : entry.cluster->value;
         }
-        rows.push_back(
-            {QString::number(entry.sequence), entry.at, entry.actor, name, entry.kind, entry.text});
+        rows.push_back({QString::number(entry.sequence), entry.at, entry.actor, name, entry.kind,
+                        entry.text.translated()});
     }
     m_model->setRows(std::move(rows));
     m_filter->setCounts(m_table->proxy()->rowCount(), m_model->rowCount());

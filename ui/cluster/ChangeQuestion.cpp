@@ -3,14 +3,8 @@
 
 #include "core/base/Log.h"
 
-#include <QCoreApplication>
-
 namespace quorate::ui {
 namespace {
-
-struct ChangeWords {
-    Q_DECLARE_TR_FUNCTIONS(ChangeQuestion)
-};
 
 void send(const UiContext& context, QObject* receiver, const ChangeQuestion& question,
           const std::function<void(const Result<int>&)>& ended)
@@ -41,21 +35,28 @@ void askChange(const UiContext& context, QObject* receiver, const ChangeQuestion
     const service::ChangePreview preview = cluster->previewChange(question.change);
     if (!preview.refusal.isEmpty()) {
         qCWarning(log::gate).noquote()
-            << QStringLiteral("%1: no. %2").arg(question.change.title, preview.refusal);
+            << QStringLiteral("%1: no. %2")
+                   .arg(question.change.title.english(), preview.refusal.english());
         context.dialogs.showMessage(
             {.tone = Tone::Warn,
-             .title = ChangeWords::tr("%1 is refused").arg(question.change.title),
-             .text = ChangeWords::tr("%1 Nothing was sent.").arg(preview.refusal)},
+             .title = question.change.title.translated(),
+             .text =
+                 Text::sentences({preview.refusal, Text::tr("No changes were made")}).translated()},
             [] {});
         return;
     }
     Confirmation asked;
-    asked.title = question.change.title;
+    asked.title = question.change.title.translated();
     asked.action = question.action;
-    asked.quorumSentence = preview.sentence;
+    asked.quorumSentence = preview.sentence.translated();
     asked.quorumTone = Tone::Plain;
-    asked.consequence = question.change.consequence;
-    asked.whatIsSent = preview.whatIsSent;
+    asked.consequence = question.change.consequence.translated();
+    asked.whatIsSent = preview.whatIsSent.translated();
+    asked.risks = translated(question.change.risks);
+    asked.table.head = translated(question.change.table.head);
+    for (const TextList& row : question.change.table.rows) {
+        asked.table.rows.push_back(translated(row));
+    }
     asked.destructive = question.change.destructive;
     if (preview.needsTypedName) {
         asked.typedName = cluster->status()->identity.name;

@@ -17,10 +17,11 @@ struct EvidenceWords {
 QString evidenceText(const service::EvidenceIdentity& identity)
 {
     if (identity.sha256.isEmpty()) {
-        return EvidenceWords::tr("Evidence is not signed here. %1.").arg(identity.reason);
+        return EvidenceWords::tr("Evidence created on this computer is not signed. %1")
+            .arg(Text::sentences({identity.reason}).translated());
     }
-    return EvidenceWords::tr("Evidence is signed here by \"%1\". To verify it, compare this "
-                             "fingerprint (SHA-256):\n%2")
+    return EvidenceWords::tr("Evidence created on this computer is signed by \"%1\". To verify it, "
+                             "compare this SHA-256 fingerprint:\n%2")
         .arg(identity.subject, net::fingerprintText(identity.sha256));
 }
 

@@ -3,8 +3,8 @@
 
 #include "core/base/Async.h"
 #include "core/base/Log.h"
-#include "core/domain/PlatformFacts.h"
 #include "core/base/VisibleText.h"
+#include "core/domain/PlatformFacts.h"
 #include "core/platform/LeaseRefusal.h"
 #include "ui/cluster/NodeDoorActions.h"
 #include "ui/cluster/StateWords.h"
@@ -28,8 +28,9 @@ std::vector<Consent> consentsFor(const Act& act, const ClusterIdentity& identity
     if (!std::holds_alternative<act::Drain>(act) || !factsOf(identity.platform).drainMovesPods) {
         return {};
     }
-    return {{kUnmanaged, NodeActions::tr("Also delete pods that won't be recreated elsewhere")},
-            {kLocalData, NodeActions::tr("Also delete pods whose data on the node is lost")}};
+    return {{kUnmanaged,
+             NodeActions::tr("Also delete pods that will not be recreated on another node")},
+            {kLocalData, NodeActions::tr("Also delete pods with local data, which will be lost")}};
 }
 
 Act withConsents(Act act, const QStringList& given)
@@ -41,6 +42,32 @@ Act withConsents(Act act, const QStringList& given)
     return act;
 }
 
+/// The title of a failed quorum check.
+QString refusalTitle(const service::ActPreview& preview)
+{
+    return (preview.gate.verdict == quorum::Verdict::No
+                ? NodeActions::tr("%1: quorum check failed")
+                : NodeActions::tr("%1: quorum check inconclusive"))
+        .arg(preview.title.translated());
+}
+
+void showRefusal(const UiContext& context, const service::ActPreview& preview)
+{
+    QStringList rules;
+    for (const auto& reason : preview.gate.reasons) {
+        rules.append(Text::join({displayName(reason.verdict), reason.text}, ": ").translated());
+    }
+    qCWarning(log::gate).noquote()
+        << QStringLiteral("%1: %2. %3")
+               .arg(preview.title.english(), toString(preview.gate.verdict),
+                    preview.gate.refusal.english());
+    const Text text = Text::sentences({preview.gate.refusal, Text::tr("No changes were made")});
+    context.dialogs.showMessage({.tone = Tone::Warn,
+                                 .title = refusalTitle(preview),
+                                 .text = localTimes(text.translated(), context.clock.now()),
+                                 .details = rules.join(QLatin1Char('\n'))},
+                                [] {});
+}
 } // namespace
 
 NodeActions::NodeActions(const UiContext& context, QObject* parent)
@@ -52,7 +79,7 @@ NodeActions::NodeActions(const UiContext& context, QObject* parent)
     m_heading->setEnabled(false);
     addAction(QStringLiteral("cordonAction"), tr("&Cordon…"), act::Cordon{});
     addAction(QStringLiteral("drainAction"), tr("&Drain…"), act::Drain{});
-    addAction(QStringLiteral("resumeAction"), tr("&Resume"), act::Resume{});
+    addAction(QStringLiteral("resumeAction"), tr("&Return to service…"), act::Resume{});
     addAction(QStringLiteral("rebootAction"), tr("Re&boot…"), act::Reboot{});
     addAction(QStringLiteral("shutdownAction"), tr("&Shut down…"), act::Shutdown{});
     addAction(QStringLiteral("clearLogsAction"), tr("Clear lo&gs…"), act::ClearLogs{});
@@ -143,24 +170,25 @@ void NodeActions::loseNode()
 QString NodeActions::whyNot(const Act& act, const platform::Capabilities& able) const
 {
     if (m_cluster == nullptr || m_node.isEmpty()) {
-        return tr("Choose a node first");
+        return tr("Select a node first");
     }
     if (m_cluster->status()->readOnly) {
-        return tr("This cluster is read-only; switch that off in the Cluster menu");
+        return tr("Read-only mode is on. Turn it off in the Cluster menu");
     }
     if (const auto found = able.forbidden.find(actName(act)); found != able.forbidden.end()) {
-        return found->second;
+        return found->second.translated();
     }
     if (!able.acts.empty() && !able.can(act) && !able.isByHand(act)) {
-        return tr("This cannot be done from here on this cluster; do it on the node itself");
+        return tr(
+            "Quorate cannot perform this action on this cluster. Perform it on the node itself");
     }
     const auto lease = platform::leaseRefusal(able);
-    return lease ? lease->message : QString();
+    return lease ? lease->message.translated() : QString();
 }
 
 void NodeActions::refreshEnabled()
 {
-    m_heading->setText(m_node.isEmpty() ? tr("No node chosen") : captionOf(nodeName()));
+    m_heading->setText(m_node.isEmpty() ? tr("No node selected") : captionOf(nodeName()));
     const platform::Capabilities able =
         m_cluster != nullptr ? m_cluster->platform().capabilities() : platform::Capabilities{};
     for (qsizetype index = 0; index < static_cast<qsizetype>(m_acts.size()); ++index) {
@@ -197,11 +225,11 @@ void NodeActions::refreshStop()
             }
         }
     }
-    m_stopWaiting->setText(isByHand ? tr("Stop &waiting") : tr("Stop the &drain"));
-    m_stopWaiting->setToolTip(
-        isByHand ? tr("Nothing was sent to the node: nothing has to be undone")
-                 : tr("Pods that have moved stay where they are, and the node takes no new work "
-                      "until it is resumed"));
+    m_stopWaiting->setText(isByHand ? tr("Stop &waiting") : tr("Stop &draining"));
+    m_stopWaiting->setToolTip(isByHand
+                                  ? tr("Nothing was sent to the node, so there is nothing to undo")
+                                  : tr("Pods that have already moved stay where they are. The node "
+                                       "accepts no new work until you return it to service"));
     m_stopWaiting->setData(canStop);
     m_stopWaiting->setVisible(canStop);
     m_stopWaiting->setEnabled(canStop);
@@ -211,9 +239,9 @@ void NodeActions::refreshStop()
 void NodeActions::onActChanged(const service::ActProgress& progress)
 {
     refreshStop();
-    if (progress.byHand && !progress.ended && progress.message != m_told) {
-        m_told = progress.message;
-        Q_EMIT started(progress.message);
+    if (progress.byHand && !progress.ended && progress.message.translated() != m_told) {
+        m_told = progress.message.translated();
+        Q_EMIT started(m_told);
     }
 }
 
@@ -241,49 +269,32 @@ void NodeActions::ask(const Act& act)
     const NodeId node{m_node};
     const service::ActPreview preview = m_cluster->preview(node, act);
     if (preview.gate.verdict != quorum::Verdict::Yes) {
-        QStringList rules;
-        for (const auto& reason : preview.gate.reasons) {
-            rules.append(
-                QStringLiteral("%1: %2").arg(quorum::toString(reason.verdict), reason.text));
-        }
-        qCWarning(log::gate).noquote()
-            << QStringLiteral("%1: %2. %3")
-                   .arg(preview.title, toString(preview.gate.verdict), preview.gate.refusal);
-        const QString title = preview.gate.verdict == quorum::Verdict::No
-                                  ? tr("%1: not possible now").arg(preview.title)
-                                  : tr("%1: can't tell whether it is safe").arg(preview.title);
-        m_context.dialogs.showMessage(
-            {.tone = Tone::Warn,
-             .title = title,
-             .text = localTimes(tr("%1 Nothing was sent.").arg(preview.gate.refusal),
-                                m_context.clock.now()),
-             .details = rules.join(QLatin1Char('\n'))},
-            [] {});
-        Q_EMIT finished(title, Tone::Warn);
+        showRefusal(m_context, preview);
+        Q_EMIT finished(refusalTitle(preview), Tone::Warn);
         return;
     }
     Confirmation question;
     // Nodes in different clusters can have the same name.
-    question.title = tr("%1 (%2)").arg(
-        preview.title, clusterName(m_context.clusters, m_cluster->status()->identity));
-    question.action = preview.byHand ? tr("Start watching") : preview.title;
-    question.quorumSentence = preview.gate.sentence;
+    question.title = QStringLiteral("%1 (%2)").arg(
+        preview.title.translated(), clusterName(m_context.clusters, m_cluster->status()->identity));
+    question.action = preview.byHand ? tr("Start monitoring") : preview.title.translated();
+    question.quorumSentence = preview.gate.sentence.translated();
     question.quorumTone = m_cluster->status()->assessment.margin > 1 ? Tone::Ok : Tone::Warn;
-    question.consequence = preview.consequence;
-    question.whatIsSent = preview.byHand
-                              ? tr("Nothing. You do it on %1, and Quorate watches.").arg(nodeName())
-                              : QStringLiteral("%1 → %2").arg(actName(act), m_node);
+    question.consequence = preview.consequence.translated();
+    question.whatIsSent =
+        preview.byHand
+            ? tr("Nothing. You perform the action on %1, and Quorate monitors it.").arg(nodeName())
+            : QStringLiteral("%1 → %2").arg(actName(act), m_node);
     question.typedName = preview.needsTypedName ? nodeName() : QString();
     question.consents = consentsFor(act, m_cluster->status()->identity);
     question.destructive = takesVoterAway(act);
     question.now = [this, node, act, id = m_cluster->status()->identity.id] {
         const auto* service = m_context.clusters.service(id);
         if (service == nullptr) {
-            return std::pair(QString(), tr("The cluster is no longer known here."));
+            return std::pair(QString(), tr("The cluster has been removed from Quorate."));
         }
         const auto gate = service->preview(node, act).gate;
-        return std::pair(gate.sentence,
-                         gate.verdict == quorum::Verdict::Yes ? QString() : gate.refusal);
+        return std::pair(gate.sentence.translated(), gate.refusal.translated());
     };
     // The answer applies to the node in the question, even if the selection has changed since.
     m_context.dialogs.askConfirmation(question,
@@ -301,22 +312,21 @@ void NodeActions::send(const ClusterId& cluster, const NodeId& node, const Act& 
     if (service == nullptr) {
         return;
     }
-    // Translate now: with more text appended, the phrase could be ambiguous.
-    const QString what = QStringLiteral("%1: %2").arg(
-        clusterName(m_context.clusters, service->status()->identity),
-        visibleText(QStringLiteral("%1 %2").arg(actTitle(act), node.value)));
-    Q_EMIT started(tr("%1: under way").arg(what));
+    const QString what =
+        QStringLiteral("%1: %2").arg(clusterName(m_context.clusters, service->status()->identity),
+                                     visibleText(actTitleOn(act, node.value).translated()));
+    Q_EMIT started(tr("%1: in progress").arg(what));
     deliver(service->perform(node, act), this, [this, what](Result<OperationStatus> outcome) {
         if (outcome) {
             Q_EMIT finished(tr("%1: done").arg(what), Tone::Ok);
             return;
         }
-        if (outcome.error().kind == ErrorKind::Cancelled) { // cancelled by the operator
-            Q_EMIT finished(tr("%1: %2").arg(what, outcome.error().message), Tone::Warn);
-            return;
+        const bool isCancelled = outcome.error().kind == ErrorKind::Cancelled; // by the operator
+        if (!isCancelled) {
+            m_context.dialogs.showError(outcome.error(), [] {});
         }
-        m_context.dialogs.showError(outcome.error(), [] {});
-        Q_EMIT finished(tr("%1: %2").arg(what, outcome.error().message), Tone::Bad);
+        Q_EMIT finished(QStringLiteral("%1: %2").arg(what, outcome.error().message.translated()),
+                        isCancelled ? Tone::Warn : Tone::Bad);
     });
 }
 

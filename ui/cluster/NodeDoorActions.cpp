@@ -21,7 +21,7 @@ NodeDoorActions::NodeDoorActions(const UiContext& context, NodeActions& actions,
 {
     const std::pair<QString, QString> texts[] = {
         {QStringLiteral("consoleAction"), tr("&Web console")},
-        {QStringLiteral("sshAction"), tr("SS&H window")},
+        {QStringLiteral("sshAction"), tr("SS&H terminal")},
         {QStringLiteral("logsAction"), tr("&Logs")}};
     for (const auto& [name, text] : texts) {
         const auto kind = static_cast<Kind>(m_actions.size());
@@ -76,9 +76,9 @@ void openInBrowser(Dialogs& dialogs, const QUrl& url)
     if (!QDesktopServices::openUrl(url)) {
         dialogs.showMessage(
             {.tone = Tone::Warn,
-             .title = NodeDoorActions::tr("No web browser was found"),
+             .title = NodeDoorActions::tr("No web browser found"),
              .text =
-                 NodeDoorActions::tr("Open this address by hand: %1").arg(url.toDisplayString()),
+                 NodeDoorActions::tr("Open this address manually: %1").arg(url.toDisplayString()),
              .details = {}},
             [] {});
     }
@@ -92,8 +92,8 @@ void NodeDoorActions::openShell(const QUrl& url)
     const QString program = command.isEmpty() ? QString() : command.takeFirst();
     if (program.isEmpty() || !QProcess::startDetached(program, command)) {
         m_context.dialogs.showMessage({.tone = Tone::Warn,
-                                       .title = tr("No terminal program was found"),
-                                       .text = tr("Connect by hand: ssh %1").arg(url.authority()),
+                                       .title = tr("No terminal application found"),
+                                       .text = tr("Connect manually: ssh %1").arg(url.authority()),
                                        .details = {}},
                                       [] {});
     }

@@ -11,23 +11,15 @@
 namespace quorate::ui {
 namespace {
 
-Version commonVersion(const ClusterSnapshot& snapshot)
+Version newestVersion(const ClusterSnapshot& snapshot)
 {
-    std::map<Version, int> counts;
+    Version newest;
     for (const NodeRecord& record : snapshot.nodes) {
-        if (record.last && !record.last->self.version.isNull()) {
-            ++counts[record.last->self.version];
+        if (record.last) {
+            newest = std::max(newest, record.last->self.version);
         }
     }
-    Version best;
-    int most = 0;
-    for (const auto& [version, count] : counts) {
-        if (count >= most) {
-            most = count;
-            best = version;
-        }
-    }
-    return best;
+    return newest;
 }
 
 /// Looks up verdicts. They are in snapshot order, so the next verdict is usually the one wanted.
@@ -54,7 +46,9 @@ QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRul
     const NodeSelf& self = record.last->self;
     QStringList roles;
     if (countsVoters(rules)) {
-        roles.append(self.learner ? QObject::tr("learner") : self.voter ? QObject::tr("voter") : QObject::tr("no voter"));
+        roles.append(self.learner ? QObject::tr("learner")
+                     : self.voter ? QObject::tr("voter")
+                                  : QObject::tr("non-voter"));
     }
     // Show every owner: there should be only one, and the user must see it if there are two.
     if (isLeader || (ownerRule(rules) != nullptr && record.isReachable() && self.leader)) {
@@ -68,17 +62,17 @@ QString rolesText(const NodeRecord& record, bool isLeader, const AvailabilityRul
 }
 
 void showAnswer(const ClusterIdentity& cluster, const NodeRecord& record,
-                const quorum::VoterVerdict* verdict, const Version& common, TimePoint now,
+                const quorum::VoterVerdict* verdict, const Version& newest, TimePoint now,
                 NodeRow& row)
 {
     row.state = markOf(record, verdict);
-    row.stateDetail = verdict != nullptr ? verdict->text : QString();
+    row.stateDetail = verdict != nullptr ? localTimes(verdict->text.translated(), now) : QString();
     row.address = record.address;
     if (record.last) {
         const NodeSelf& self = record.last->self;
         row.role = rolesText(record, row.leader, cluster.rules);
         row.version = self.version;
-        row.versionDiffers = !self.version.isNull() && self.version != common;
+        row.versionDiffers = !self.version.isNull() && self.version < newest;
         row.diskFreeBytes = self.diskFreeBytes;
         row.diskLow =
             self.diskFreeBytes && *self.diskFreeBytes < kDiskLowBytes && !usesSsh(cluster);
@@ -96,15 +90,16 @@ StateMark workerMark(PeerState state, bool cordoned)
 {
     switch (state) {
     case PeerState::Ready:
-        return {Glyph::Check, Tone::Ok, cordoned ? QObject::tr("Ready, cordoned") : QObject::tr("Ready")};
+        return {Glyph::Check, Tone::Ok,
+                cordoned ? QObject::tr("Ready, cordoned") : QObject::tr("Ready")};
     case PeerState::Busy: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
     case PeerState::Joining: return {Glyph::Turning, Tone::Accent, QObject::tr("Joining")};
     case PeerState::Leaving: return {Glyph::Turning, Tone::Accent, QObject::tr("Leaving")};
     case PeerState::Down: return {Glyph::Cross, Tone::Bad, QObject::tr("Down")};
-    case PeerState::Grace: return {Glyph::Ring, Tone::Unknown, QObject::tr("In grace")};
+    case PeerState::Grace: return {Glyph::Ring, Tone::Unknown, QObject::tr("Overdue")};
     case PeerState::Unknown: break;
     }
-    return {Glyph::Ring, Tone::Unknown, QObject::tr("Not heard from lately")};
+    return {Glyph::Ring, Tone::Unknown, QObject::tr("No recent status")};
 }
 
 /// Caches the texts that worker rows share; there may be thousands of rows.
@@ -131,7 +126,7 @@ void showWorker(const PeerView& view, const Observation& by, WorkerWords& words,
                 NodeRow& row)
 {
     row.state = words.markOf(view);
-    row.stateDetail = troublesOf(view);
+    row.stateDetail = troublesOf(view).translated();
     row.role = view.roles.isEmpty() ? words.role() : view.roles;
     row.version = view.version.value_or(Version{});
     row.address = view.address;
@@ -202,7 +197,7 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
          .text =
              [](const NodeRow& row) {
                  return row.peers.asked == 0
-                            ? QObject::tr("not known")
+                            ? QObject::tr("unknown")
                             : QObject::tr("%1 of %2").arg(row.peers.seeing).arg(row.peers.asked);
              },
          .sortValue = [](const NodeRow& row) { return QVariant(row.peers.seeing); },
@@ -211,7 +206,10 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
                  return row.peers.seeing < row.peers.asked ? Tone::Warn : Tone::Plain;
              }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("age"), .title = QObject::tr("Age"), .numeric = true, .ageing = true},
+        {.info = {.id = QStringLiteral("age"),
+                  .title = QObject::tr("Age"),
+                  .numeric = true,
+                  .ageing = true},
          .text =
              [](const NodeRow& row) {
                  return row.answeredAt ? durationText(row.age) : QObject::tr("unknown");
@@ -220,17 +218,19 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
          .tone =
              [](const NodeRow& row) { return row.age > Seconds(10) ? Tone::Unknown : Tone::Muted; },
          .ageMs = [](const NodeRow& row) { return qint64(row.age.count()); }});
-    columns.push_back(
-        {.info = {.id = QStringLiteral("started"), .title = QObject::tr("Started"), .shownAtFirst = false},
-         .text =
-             [](const NodeRow& row) {
-                 return row.startedAt ? dateTimeText(*row.startedAt) : QString();
-             },
-         .sortValue =
-             [](const NodeRow& row) {
-                 return QVariant(row.startedAt ? qint64(row.startedAt->time_since_epoch().count())
-                                               : qint64(0));
-             }});
+    columns.push_back({.info = {.id = QStringLiteral("started"),
+                                .title = QObject::tr("Started"),
+                                .shownAtFirst = false},
+                       .text =
+                           [](const NodeRow& row) {
+                               return row.startedAt ? dateTimeText(*row.startedAt) : QString();
+                           },
+                       .sortValue =
+                           [](const NodeRow& row) {
+                               return QVariant(
+                                   row.startedAt ? qint64(row.startedAt->time_since_epoch().count())
+                                                 : qint64(0));
+                           }});
 }
 
 } // namespace
@@ -238,7 +238,7 @@ void addFigureColumns(std::vector<NodeColumn>& columns)
 std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint now)
 {
     const std::vector<NodeRecord>& nodes = status.snapshot->nodes;
-    const Version common = commonVersion(*status.snapshot);
+    const Version newest = newestVersion(*status.snapshot);
     const std::vector<PeerCount> peers = reportsPeers(*status.snapshot)
                                              ? seenByPeers(*status.snapshot)
                                              : std::vector<PeerCount>(nodes.size());
@@ -255,7 +255,7 @@ std::vector<NodeRow> nodeRows(const service::ClusterStatus& status, TimePoint no
         if (const PeerView* view = workers.views[node]) {
             showWorker(*view, *workers.by, words, now, row);
         } else {
-            showAnswer(status.identity, nodes[node], verdicts.of(nodes[node].id), common, now, row);
+            showAnswer(status.identity, nodes[node], verdicts.of(nodes[node].id), newest, now, row);
         }
     }
     return rows;
@@ -270,7 +270,9 @@ std::vector<NodeRow> withLastKnown(std::vector<NodeRow> rows, const service::Clu
         if (last == nullptr) {
             continue;
         }
-        row.state.word = QObject::tr("%1 (was %2)").arg(row.state.word, last->state);
+        row.state.word =
+            QObject::tr("%1 (last state: %2)")
+                .arg(row.state.word, service::storedStateName(last->state).translated());
         row.answeredAt = last->at;
         row.age = std::chrono::floor<std::chrono::seconds>(now - last->at);
         row.version = Version::parseVendor(last->version).value_or(Version{});

@@ -17,7 +17,7 @@ struct NodeRow {
     QString stateDetail; ///< the verdict's sentence: the tool tip
     QString role;        ///< "voter, leader"
     Version version;
-    bool versionDiffers = false; ///< from most of the others
+    bool versionDiffers = false; ///< it is behind the newest node
     QString address;
     std::optional<qint64> diskFreeBytes;
     bool diskLow = false;

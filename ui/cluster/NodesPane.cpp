@@ -43,12 +43,12 @@ QPushButton* makeActionButton(QAction* action, QWidget* parent)
 void addUpdates(std::vector<KeyValueItem>& items, const NodeSelf& self)
 {
     items.push_back({NodesPane::tr("Updates"), !self.updatesAvailable
-                                                   ? NodesPane::tr("not looked for yet")
+                                                   ? NodesPane::tr("not checked yet")
                                                : *self.updatesAvailable ? NodesPane::tr("available")
                                                                         : NodesPane::tr("none")});
-    items.push_back({NodesPane::tr("Reboot needed"), self.rebootNeeded.value_or(false)
-                                                         ? NodesPane::tr("yes")
-                                                         : NodesPane::tr("no")});
+    items.push_back({NodesPane::tr("Reboot required"), self.rebootNeeded.value_or(false)
+                                                           ? NodesPane::tr("yes")
+                                                           : NodesPane::tr("no")});
 }
 
 std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterVerdict* verdict,
@@ -57,26 +57,26 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
     const StateMark mark = markOf(record, verdict);
     std::vector<KeyValueItem> items{
         {NodesPane::tr("State"), mark.word, TextStyle::Body, mark.tone, mark.glyph},
-        {NodesPane::tr("Why"),
-         verdict != nullptr ? localTimes(verdict->text, now) : NodesPane::tr("It does not vote.")},
+        {NodesPane::tr("Details"), verdict != nullptr ? localTimes(verdict->text.translated(), now)
+                                                      : NodesPane::tr("This node is not a voter")},
         {NodesPane::tr("Address"), record.address, TextStyle::Fixed},
     };
     if (record.error) {
-        items.push_back(
-            {NodesPane::tr("Last try"), describe(*record.error), TextStyle::Body, Tone::Warn});
+        items.push_back({NodesPane::tr("Last error"), describe(*record.error).translated(),
+                         TextStyle::Body, Tone::Warn});
     }
     if (!record.last) {
-        items.push_back({NodesPane::tr("Last answer"),
+        items.push_back({NodesPane::tr("Last response"),
                          before != nullptr
                              ? NodesPane::tr("%1 ago").arg(durationText(now - before->at))
-                             : NodesPane::tr("not since Quorate was started")});
+                             : NodesPane::tr("none since Quorate started")});
         return items;
     }
     const NodeSelf& self = record.last->self;
-    items.push_back({NodesPane::tr("Last answer"),
+    items.push_back({NodesPane::tr("Last response"),
                      NodesPane::tr("%1 ago").arg(durationText(now - record.last->observedAt))});
     items.push_back({NodesPane::tr("Version"),
-                     self.version.isNull() ? NodesPane::tr("not known") : self.version.toString()});
+                     self.version.isNull() ? NodesPane::tr("unknown") : self.version.toString()});
     if (!self.roles.isEmpty() && record.isReachable()) {
         items.push_back({NodesPane::tr("Roles"), self.roles.join(QStringLiteral(", "))});
     }
@@ -89,8 +89,9 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
                                                          bytesText(*self.diskTotalBytes))});
     }
     if (self.cordoned) {
-        items.push_back({NodesPane::tr("Work"), NodesPane::tr("cordoned: it takes no new work"),
-                         TextStyle::Body, Tone::Warn, Glyph::Triangle});
+        items.push_back({NodesPane::tr("Scheduling"),
+                         NodesPane::tr("cordoned, accepts no new work"), TextStyle::Body,
+                         Tone::Warn, Glyph::Triangle});
     }
     if (self.updatesAvailable || self.rebootNeeded) { // some platforms report neither
         addUpdates(items, self);
@@ -112,7 +113,7 @@ std::vector<KeyValueItem> factsOf(const NodeRecord& record, const quorum::VoterV
         }
     }
     for (const Condition& condition : self.conditions) {
-        items.push_back({NodesPane::tr("Condition"), condition.text, TextStyle::Body,
+        items.push_back({NodesPane::tr("Condition"), condition.text.translated(), TextStyle::Body,
                          condition.severity == Severity::Error ? Tone::Bad : Tone::Warn});
     }
     return items;
@@ -153,16 +154,16 @@ std::vector<KeyValueItem> peersOf(const ClusterSnapshot& snapshot, const NodeId&
         }
         if (!other.isReachable()) {
             items.push_back(
-                {other.name, NodesPane::tr("cannot be asked"), TextStyle::Body, Tone::Unknown});
+                {other.name, NodesPane::tr("unreachable"), TextStyle::Body, Tone::Unknown});
             continue;
         }
         const PeerView* view = other.last->viewOf(node);
         if (view == nullptr) {
-            items.push_back(
-                {other.name, NodesPane::tr("does not know it"), TextStyle::Body, Tone::Warn});
+            items.push_back({other.name, NodesPane::tr("does not list this node"), TextStyle::Body,
+                             Tone::Warn});
             continue;
         }
-        QString text = shownWord(view->stateText);
+        QString text = displayState(view->stateText).translated();
         if (view->lastContactAt) {
             text = dotted({text, NodesPane::tr("last contact %1 ago")
                                      .arg(durationText(now - *view->lastContactAt))});
@@ -211,7 +212,8 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
         }
     }
     m_table->rememberLayout(context.settings, QStringLiteral("nodes"));
-    m_table->setEmptyText(tr("No node fits the filter."), tr("Clear the filter to see all nodes."));
+    m_table->setEmptyText(tr("No nodes match the filter."),
+                          tr("Clear the filter to see all nodes."));
     tableCard->add(m_table, 1);
     row->add(tableCard, 5);
     row->add(makeDetail(), 3);
@@ -237,7 +239,7 @@ NodesPane::NodesPane(const UiContext& context, NodeActions& actions, QWidget* pa
 QWidget* NodesPane::makeDetail()
 {
     const Theme& theme = m_context.theme;
-    m_detailCard = new Card(theme, tr("No node chosen"), this, Card::Padding::Bare);
+    m_detailCard = new Card(theme, tr("No node selected"), this, Card::Padding::Bare);
     m_detailCard->setObjectName(QStringLiteral("nodeDetail"));
     m_facts = new KeyValueList(theme, m_detailCard);
     m_peers = new KeyValueList(theme, m_detailCard);
@@ -256,7 +258,7 @@ QWidget* NodesPane::makeDetail()
         connect(action, &QAction::changed, this, &NodesPane::refreshWhyNot);
     }
     m_detailCard->add(m_facts);
-    m_peersTitle = new TextLabel(theme, TextStyle::CardTitle, tr("What its peers say"),
+    m_peersTitle = new TextLabel(theme, TextStyle::CardTitle, tr("As seen by its peers"),
                                  m_detailCard, Tone::Muted);
     m_detailCard->add(m_peersTitle);
     m_detailCard->add(m_peers);
@@ -308,7 +310,7 @@ void NodesPane::refreshDetail()
     const NodeRecord* record =
         cluster() != nullptr ? cluster()->status()->snapshot->node(id) : nullptr;
     if (record == nullptr) {
-        m_detailCard->setTitle(tr("No node chosen"));
+        m_detailCard->setTitle(tr("No node selected"));
         m_facts->setItems({});
         m_peers->setItems({});
         return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewFacts.h"
 
+#include "core/service/change/ChangeErrors.h"
 #include "core/service/cluster/ConfirmedVoters.h"
 #include "ui/cluster/NodeTable.h"
 #include "ui/common/Format.h"
@@ -15,6 +16,7 @@ namespace {
 
 constexpr int kEventsMax = 50; ///< the activity pane shows the rest
 constexpr std::chrono::hours kHistorySpan{24};
+constexpr std::chrono::minutes kHistorySpanMin{10};
 
 bool hear(const NodeRecord& from, const NodeRecord& to)
 {
@@ -39,30 +41,36 @@ void addConnection(std::vector<AttentionItem>& items, const service::ClusterStat
         && needsReconnect(*status.connectionError)) {
         items.push_back(
             item("trust", bad,
-                 sentences({status.connectionError->message, status.connectionError->cure}),
+                 Text::sentences({status.connectionError->message, status.connectionError->cure})
+                     .translated(),
                  QObject::tr("Reconnect…")));
         return;
     }
     switch (status.connection) {
     case ConnectionState::NeedsPassword:
-        items.push_back(item("sign-in", bad, QObject::tr("The password is missing or was not accepted."),
+        items.push_back(item("sign-in", bad,
+                             QObject::tr("The password is missing or was rejected."),
                              QObject::tr("Sign in…")));
         break;
     case ConnectionState::NeedsTrust:
         items.push_back(item("trust", bad,
-                             status.connectionError ? status.connectionError->message
+                             status.connectionError ? status.connectionError->message.translated()
                                                     : QObject::tr("A certificate is not trusted."),
-                             QObject::tr("Look at it…")));
+                             QObject::tr("Review certificate…")));
         break;
     case ConnectionState::Disconnected:
-        items.push_back(
-            item("refresh", {Glyph::Ring, Tone::Unknown, {}},
-                 QObject::tr("No node can be reached from here. Check this workstation's network first."),
-                 QObject::tr("Try again")));
+        items.push_back(item(
+            "refresh", {Glyph::Ring, Tone::Unknown, {}},
+            status.practice
+                ? QObject::tr("The practice cluster is not responding. It may have been stopped.")
+                : QObject::tr("Quorate cannot reach any node. Check this computer's network "
+                              "connection first."),
+            QObject::tr("Refresh")));
         break;
     case ConnectionState::Partly: // even a single node's certificate needs a decision
         if (status.connectionError && status.connectionError->kind == ErrorKind::Tls) {
-            items.push_back(item("trust", bad, status.connectionError->message, QObject::tr("Look at it…")));
+            items.push_back(item("trust", bad, status.connectionError->message.translated(),
+                                 QObject::tr("Review certificate…")));
         }
         break;
     case ConnectionState::Connecting:
@@ -76,7 +84,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         if (verdict.state != quorum::VoterState::Ready) {
             const NodeRecord* record = status.snapshot->node(verdict.node);
             const StateMark mark = record != nullptr ? markOf(*record, &verdict) : StateMark{};
-            items.push_back(item("nodes", mark, verdict.text));
+            items.push_back(item("nodes", mark, verdict.text.translated()));
         }
     }
     for (const NodeRecord& record : status.snapshot->nodes) {
@@ -86,7 +94,7 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
         const quorum::VoterVerdict* verdict = status.assessment.verdictOf(record.id);
         for (const Condition& condition : record.last->self.conditions) {
             if (verdict != nullptr && verdict->state != quorum::VoterState::Ready
-                && verdict->text.contains(condition.text)) {
+                && verdict->text.english().contains(condition.text.english())) {
                 continue; // listed above, as the reason
             }
             const StateMark mark = condition.severity == Severity::Error
@@ -95,13 +103,15 @@ void addNodes(std::vector<AttentionItem>& items, const service::ClusterStatus& s
                                        ? StateMark{Glyph::Triangle, Tone::Warn, {}}
                                        : StateMark{Glyph::Info, Tone::Muted, {}};
             items.push_back(
-                item("nodes", mark, QStringLiteral("%1: %2").arg(record.name, condition.text)));
+                item("nodes", mark,
+                     QStringLiteral("%1: %2").arg(record.name, condition.text.translated())));
         }
         const auto disk = record.last->self.diskFreeBytes;
         if (disk && *disk < kDiskLowBytes && !usesSsh(status.identity)) {
             items.push_back(
                 item("nodes", {Glyph::Triangle, Tone::Warn, {}},
-                     QObject::tr("%1: %2 free, an upgrade needs 12 GB").arg(record.name, bytesText(*disk))));
+                     QObject::tr("%1 has %2 of free disk space; an upgrade requires 12 GB")
+                         .arg(record.name, bytesText(*disk))));
         }
     }
 }
@@ -134,18 +144,20 @@ void addPackages(std::vector<AttentionItem>& items, const service::ClusterStatus
         if (count > 0 && count < reachable) {
             items.push_back(
                 item("upgrade", {Glyph::Ring, Tone::Unknown, {}},
-                     QObject::tr("%1 of %2 nodes hold package %3").arg(count).arg(reachable).arg(id.value),
+                     QObject::tr("Package %1 is staged on %2 of %3 nodes")
+                         .arg(id.value, QString::number(count), QString::number(reachable)),
                      QObject::tr("Stage…")));
         } else if (count > 0 && count == reachable && status.assessment.unknown == 0) {
             items.push_back(item("upgrade", {Glyph::Package, Tone::Accent, {}},
-                                 QObject::tr("All nodes hold package %1").arg(id.value), QObject::tr("Upgrade…")));
+                                 QObject::tr("Package %1 is staged on all nodes").arg(id.value),
+                                 QObject::tr("Upgrade…")));
         }
     }
 }
 
 QString roleText(const quorum::RuleCount& count)
 {
-    return count.rule.role.isEmpty() ? QObject::tr("ready nodes") : count.rule.role;
+    return count.rule.role.isEmpty() ? QObject::tr("Ready nodes") : count.rule.role;
 }
 
 QString ruleText(const quorum::RuleCount& count)
@@ -212,15 +224,14 @@ QString ringCaption(const service::ClusterStatus& status)
         QStringList lines;
         for (const quorum::RuleCount& count : assessment.rules) {
             const bool isUnknown = count.holders.empty() && assessment.unknown > 0;
-            lines.append(isUnknown ? QObject::tr("%1: not known").arg(roleText(count)) : ruleText(count));
+            lines.append(isUnknown ? QObject::tr("%1: unknown").arg(roleText(count))
+                                   : ruleText(count));
         }
         return lines.join(u'\n');
     }
-    QString caption = QObject::tr("needs %1 of %2").arg(assessment.majority).arg(assessment.voters);
-    caption += QStringLiteral(" · ");
-    caption +=
-        assessment.leader ? QObject::tr("leader %1").arg(assessment.leader->value) : QObject::tr("no leader known");
-    return caption;
+    return dotted({QObject::tr("Quorum: %1 of %2").arg(assessment.majority).arg(assessment.voters),
+                   assessment.leader ? QObject::tr("Leader: %1").arg(assessment.leader->value)
+                                     : QObject::tr("Leader: unknown")});
 }
 
 namespace {
@@ -243,7 +254,11 @@ StepChartData historyOf(const service::ClusterStatus& status, TimePoint now)
     StepChartData data;
     // Round up to the minute (a third of a pixel) to avoid repainting every second.
     data.end = std::chrono::ceil<std::chrono::minutes>(now);
-    data.start = data.end - kHistorySpan;
+    const TimePoint first =
+        status.history.empty()
+            ? data.end
+            : TimePoint(std::chrono::floor<std::chrono::minutes>(status.history.front().at));
+    data.start = std::clamp<TimePoint>(first, data.end - kHistorySpan, data.end - kHistorySpanMin);
     data.majority = status.assessment.majority;
     data.countsVoters = countsVoters(status.identity.rules);
     data.voters = std::max(1, status.assessment.voters);
@@ -271,22 +286,20 @@ QString historyCaption(const service::ClusterStatus& status, TimePoint now)
         dips += continues ? 0 : 1;
     }
     if (status.history.empty()) {
-        return QObject::tr("Nothing recorded yet.");
-    }
-    if (!countsVoters(status.identity.rules)) {
-        return dips == 0   ? QObject::tr("All nodes were ready whenever Quorate was monitoring them.")
-               : dips == 1 ? QObject::tr("A node was not ready once, for %1.").arg(durationText(below))
-                           : QObject::tr("A node was not ready %1 times, for %2 in total.")
-                                 .arg(dips)
-                                 .arg(durationText(below));
+        return QObject::tr("No history has been recorded yet.");
     }
     if (dips == 0) {
-        return QObject::tr("All voters were ready whenever Quorate watched.");
+        return countsVoters(status.identity.rules)
+                   ? QObject::tr("All voters were ready while monitored.")
+                   : QObject::tr("All nodes were ready while monitored.");
     }
-    return dips == 1 ? QObject::tr("Voters were not all ready once, for %1.").arg(durationText(below))
-                     : QObject::tr("%1 times not all voters were ready, %2 in all.")
-                           .arg(dips)
-                           .arg(durationText(below));
+    const Text text =
+        below < Seconds(1)
+            ? Text::tr("Degraded %n times, for less than a second in total.",
+                       "Degraded once, for less than a second.", dips)
+            : Text::tr("Degraded %n times, for %1 in total.", "Degraded once, for %1.", dips)
+                  .arg(durationText(below));
+    return text.translated();
 }
 
 QString versionsText(const ClusterSnapshot& snapshot)
@@ -298,20 +311,20 @@ QString versionsText(const ClusterSnapshot& snapshot)
         }
     }
     if (byVersion.empty()) {
-        return QObject::tr("not known");
+        return QObject::tr("unknown");
     }
     if (byVersion.size() == 1) {
         const bool all =
             byVersion.begin()->second.size() == static_cast<qsizetype>(snapshot.nodes.size());
-        return all ? QObject::tr("%1 on all").arg(byVersion.begin()->first.toString())
+        return all ? QObject::tr("%1 on all nodes").arg(byVersion.begin()->first.toString())
                    : QObject::tr("%1 on %2")
                          .arg(byVersion.begin()->first.toString(),
                               byVersion.begin()->second.join(QStringLiteral(", ")));
     }
     QStringList parts;
     for (auto it = byVersion.rbegin(); it != byVersion.rend(); ++it) {
-        parts.append(
-            QObject::tr("%1 on %2").arg(it->first.toString(), it->second.join(QStringLiteral(", "))));
+        parts.append(QObject::tr("%1 on %2")
+                         .arg(it->first.toString(), it->second.join(QStringLiteral(", "))));
     }
     return parts.join(QStringLiteral(" · "));
 }
@@ -320,10 +333,10 @@ QString leaseText(const service::ClusterStatus& status, TimePoint now)
 {
     QStringList parts;
     if (status.lease) {
-        parts.append(QObject::tr("%1, for %2")
+        parts.append(QObject::tr("held by %1 for %2")
                          .arg(status.lease->owner, durationText(now - status.lease->acquiredAt)));
     } else if (!status.leaseNamespace.isEmpty()) {
-        parts.append(QObject::tr("nobody holds it"));
+        parts.append(QObject::tr("not held"));
     }
     if (!status.leaseNamespace.isEmpty()) {
         parts.append(QObject::tr("namespace %1").arg(status.leaseNamespace));
@@ -341,21 +354,23 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status, Tim
         items.push_back(item("nodes",
                              error ? StateMark{Glyph::Cross, Tone::Bad, {}}
                                    : StateMark{Glyph::Triangle, Tone::Warn, {}},
-                             disagreement.text));
+                             disagreement.text.translated()));
     }
     if (service::assumedVoters(*status.snapshot).needsConfirmation()) {
-        items.push_back(item("voters", {Glyph::Triangle, Tone::Warn, {}},
-                             QObject::tr("Nothing proves that the listed voters are all there are."),
-                             QObject::tr("Confirm…")));
+        items.push_back(
+            item("voters", {Glyph::Triangle, Tone::Warn, {}},
+                 QObject::tr("The list of voters is not verified. There may be other voters."),
+                 QObject::tr("Confirm…")));
     }
     if (status.etcdError) {
-        items.push_back(
-            item("nodes", {Glyph::Triangle, Tone::Warn, {}},
-                 QObject::tr("Etcd can't be asked directly: %1").arg(status.etcdError->message)));
+        items.push_back(item("nodes", {Glyph::Triangle, Tone::Warn, {}},
+                             QObject::tr("Cannot query etcd directly: %1")
+                                 .arg(status.etcdError->message.translated())));
     }
     if (status.lease && !status.lease->ours) {
-        items.push_back(item("activity", {Glyph::Lock, Tone::Warn, {}},
-                             QObject::tr("%1 is changing this cluster now").arg(status.lease->owner)));
+        items.push_back(
+            item("activity", {Glyph::Lock, Tone::Warn, {}},
+                 QObject::tr("%1 holds the maintenance lease").arg(status.lease->owner)));
     }
     addPackages(items, status);
     std::ranges::stable_sort(items, {},
@@ -373,12 +388,37 @@ std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
         }
         items.push_back({need.target, Glyph::Triangle,
                          need.severity == Severity::Error ? Tone::Bad : Tone::Warn,
-                         localTimes(QStringLiteral("%1. %2").arg(need.title, need.text), now),
-                         need.action});
+                         localTimes(Text::sentences({need.title, need.text}).translated(), now),
+                         need.action.translated()});
     }
     for (AttentionItem& each : attentionOf(status, now)) {
         each.text = localTimes(each.text, now);
         items.push_back(std::move(each));
+    }
+    return items;
+}
+
+std::vector<AttentionItem> attentionOf(const product::LicenceList& list, TimePoint now)
+{
+    using product::LicenceState;
+    std::vector<AttentionItem> items;
+    for (const product::Licence& licence : list.licences) {
+        const LicenceState state = stateOf(licence, now);
+        if (state == LicenceState::Valid) {
+            continue;
+        }
+        const bool isSoon = state == LicenceState::ExpiresSoon;
+        const QString text = isSoon ? QObject::tr("The licence %1 expires soon")
+                             : state == LicenceState::Expired
+                                 ? QObject::tr("The licence %1 has expired")
+                                 : QObject::tr("The licence %1 is invalid");
+        const AttentionItem each = item("products",
+                                        isSoon ? StateMark{Glyph::Triangle, Tone::Warn, {}}
+                                               : StateMark{Glyph::Cross, Tone::Bad, {}},
+                                        text.arg(licence.name), QObject::tr("Show products"));
+        if (std::ranges::find(items, each) == items.end()) { // nodes may report it differently
+            items.push_back(each);
+        }
     }
     return items;
 }
@@ -388,17 +428,24 @@ std::vector<EventItem> eventsOf(const std::vector<store::ActivityEntry>& entries
                                 const ClusterId& cluster, TimePoint now)
 {
     std::vector<std::pair<TimePoint, EventItem>> events;
+    const Text* later = nullptr;
     for (const auto& entry : entries) {
-        if (entry.cluster == cluster && events.size() < kEventsMax) {
-            events.push_back(
-                {entry.at, {sensibleTimeText(entry.at, now), entry.text, Tone::Plain}});
+        if (entry.cluster != cluster || events.size() == kEventsMax) {
+            continue;
         }
+        if (later == nullptr || !service::isSupersededBy(entry.text, *later)) {
+            events.push_back(
+                {entry.at,
+                 {sensibleTimeText(entry.at, now), entry.text.translated(), Tone::Plain}});
+        }
+        later = &entry.text;
     }
     for (const auto& outage : outages) {
         if (outage.cluster == cluster) {
-            events.push_back({outage.start,
-                              {sensibleTimeText(outage.start, now), service::textOf(outage, now),
-                               outage.plannedBy.isEmpty() ? Tone::Warn : Tone::Plain}});
+            events.push_back(
+                {outage.start,
+                 {sensibleTimeText(outage.start, now), service::textOf(outage, now).translated(),
+                  outage.plannedBy.isEmpty() ? Tone::Warn : Tone::Plain}});
         }
     }
     std::ranges::stable_sort(events, std::ranges::greater(),

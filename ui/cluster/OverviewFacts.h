@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/product/Licence.h"
 #include "core/run/RunView.h"
 #include "core/service/alert/Attention.h"
 #include "core/service/alert/Timeline.h"
@@ -13,16 +14,16 @@ namespace quorate::ui {
 
 /// The overview's content, computed without widgets.
 [[nodiscard]] RingData ringOf(const service::ClusterStatus& status, const QString& selectedId);
-/// "needs 2 of 3 · leader node-1"
+/// "Quorum: 2 of 3 · Leader: node-1"
 [[nodiscard]] QString ringCaption(const service::ClusterStatus& status);
+/// Covers what was recorded, up to 24 hours.
 [[nodiscard]] StepChartData historyOf(const service::ClusterStatus& status, TimePoint now);
-/// "1 dip in 24 h: 11 min at margin 0." or "No dip in 24 h."
+/// "Degraded once, for 11 min."
 [[nodiscard]] QString historyCaption(const service::ClusterStatus& status, TimePoint now);
-/// "14.1.0 on all", "14.2.0 on node-3, 14.1.0 on node-1, node-2"
+/// "14.1.0 on all nodes", "14.2.0 on node-3 · 14.1.0 on node-1, node-2"
 [[nodiscard]] QString versionsText(const ClusterSnapshot& snapshot);
 /// Who holds the maintenance lease, for how long, and where it is stored: "ops1@host, for 4 min ·
 /// namespace ops". Empty if nobody holds it and it has only one possible location.
-/// namespace ops". Empty: nobody does, and there is but one place for it.
 [[nodiscard]] QString leaseText(const service::ClusterStatus& status, TimePoint now);
 /// Everything that a person should look at, worst first. Ids are link targets of the panes.
 [[nodiscard]] std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
@@ -30,6 +31,9 @@ namespace quorate::ui {
 /// As above, with the needs first. Their ids are the needs' targets.
 [[nodiscard]] std::vector<AttentionItem> attentionOf(const service::ClusterStatus& status,
                                                      const std::vector<service::Need>& needs,
+                                                     TimePoint now);
+/// The licences that have expired, expire soon or are invalid.
+[[nodiscard]] std::vector<AttentionItem> attentionOf(const product::LicenceList& list,
                                                      TimePoint now);
 /// What was done from here, and what happened to the nodes; newest first.
 [[nodiscard]] std::vector<EventItem> eventsOf(const std::vector<store::ActivityEntry>& entries,

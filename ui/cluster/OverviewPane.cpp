@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/cluster/OverviewPane.h"
 
+#include "core/platform/feature/Licences.h"
 #include "ui/cluster/NodeActions.h"
 #include "ui/cluster/NodeChoice.h"
 #include "ui/common/Format.h"
@@ -15,6 +16,14 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kTableRowsShown = 7; ///< the largest supported number of voters
+/// Reading licences runs a command on every host, and they rarely change.
+constexpr Millis kLicencesEvery = std::chrono::minutes(15);
+
+Async<product::LicenceList> askLicences(service::ClusterService& cluster)
+{
+    return platform::askOffered<platform::Licences>(
+        cluster.platform(), [](platform::Licences& of) { return of.licences(); });
+}
 
 } // namespace
 
@@ -22,6 +31,14 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     : Pane(parent)
     , m_context(context)
     , m_actions(actions)
+    , m_licences(
+          *this, context.clock, askLicences,
+          [this] {
+              if (m_licences.value()) {
+                  refresh();
+              }
+          },
+          kLicencesEvery)
 {
     auto* column = new QVBoxLayout(this);
     const int gap = context.theme.px(14);
@@ -37,8 +54,8 @@ OverviewPane::OverviewPane(const UiContext& context, NodeActions& actions, QWidg
     m_table->setAccessibleName(tr("Nodes"));
     m_table->setTable(m_model);
     m_table->rememberLayout(context.settings, QStringLiteral("overviewNodes"));
-    m_table->setEmptyText(tr("No node is known yet."),
-                          tr("Quorate is asking the nodes of the cluster file."));
+    m_table->setEmptyText(tr("No nodes are known yet."),
+                          tr("Quorate is contacting the nodes in the cluster file."));
     tableCard->add(m_table, 1);
     column->addWidget(tableCard);
     column->addWidget(makeBottomRow(), 1);
@@ -74,7 +91,7 @@ QWidget* OverviewPane::makeTopRow()
     m_ringCard->add(m_ringCaption);
     row->add(m_ringCard, 23);
 
-    m_historyCard = new Card(theme, tr("Voters ready, last 24 h"), row);
+    m_historyCard = new Card(theme, tr("Voters ready"), row);
     m_history = new StepChart(theme, m_historyCard);
     m_historyCaption = new TextLabel(theme, TextStyle::Body, {}, m_historyCard, Tone::Muted);
     m_historyCaption->setWordWrap(true);
@@ -100,17 +117,17 @@ QWidget* OverviewPane::makeBottomRow()
 {
     const Theme& theme = m_context.theme;
     auto* row = new AdaptiveRow(theme, 600, this);
-    auto* workCard = new Card(theme, tr("Work on this cluster"), row);
+    auto* workCard = new Card(theme, tr("Current work"), row);
     m_work = new KeyValueList(theme, workCard);
     m_work->setObjectName(QStringLiteral("workList"));
     workCard->add(m_work);
     workCard->content()->addStretch(1);
     auto* eventCard = new Card(theme, tr("Events"), row);
     m_events = new EventList(theme, eventCard);
-    m_events->setEmptyText(tr("Nothing has happened since Quorate began to watch."));
+    m_events->setEmptyText(tr("No events have been recorded yet."));
     eventCard->add(m_events, 1);
-    row->add(workCard, 1);
-    row->add(eventCard, 1);
+    row->add(workCard, 2);
+    row->add(eventCard, 3);
     return row;
 }
 
@@ -119,7 +136,11 @@ void OverviewPane::setRowMenu(std::function<void(QMenu&, const QStringList&)> fi
     m_table->setRowMenu(std::move(fill));
 }
 
-void OverviewPane::onOtherCluster() { m_choice->forget(); }
+void OverviewPane::onOtherCluster()
+{
+    m_choice->forget();
+    m_licences.forget();
+}
 
 void OverviewPane::refresh()
 {
@@ -136,19 +157,24 @@ void OverviewPane::refresh()
     m_ringCaption->setText(ringCaption(*status));
     const bool hasVoters = countsVoters(status->identity.rules);
     m_ringCard->setTitle(hasVoters ? tr("Quorum") : tr("Availability"));
-    m_historyCard->setTitle(hasVoters ? tr("Voters ready, last 24 h")
-                                      : tr("Nodes ready, last 24 h"));
+    m_historyCard->setTitle(hasVoters ? tr("Voters ready") : tr("Nodes ready"));
     m_historyCard->setCaption(
-        (hasVoters ? tr("majority %1") : tr("%1 needed")).arg(status->assessment.majority));
+        (hasVoters ? tr("quorum needs %1") : tr("%1 needed")).arg(status->assessment.majority));
     m_history->setData(historyOf(*status, now));
     m_historyCaption->setText(historyCaption(*status, now));
     m_versions->setText(
         tr("<b>Version</b>&nbsp; %1").arg(versionsText(*status->snapshot).toHtmlEscaped()));
-    const auto attention =
-        attentionOf(*status, m_context.attention.needsOf(status->identity.id), now);
+    auto attention = attentionOf(*status, m_context.attention.needsOf(status->identity.id), now);
+    if (status->connection == service::ConnectionState::Connected) {
+        m_licences.keepUp(cluster());
+    }
+    if (const auto& licences = m_licences.value()) {
+        const auto more = attentionOf(*licences, now);
+        attention.insert(attention.end(), more.begin(), more.end());
+    }
     const bool live = status->assessment.state != quorum::ClusterState::Unknown;
     m_attention->setEmptyText(live ? tr("No problems found.")
-                                   : tr("Not known while no node answers."));
+                                   : tr("Unknown until the nodes respond."));
     m_attention->setItems(attention);
     m_table->fitHeight(
         std::clamp(static_cast<int>(status->snapshot->nodes.size()), 1, kTableRowsShown));
@@ -174,24 +200,26 @@ void OverviewPane::refreshWork()
     const auto status = cluster()->status();
     if (const auto active = m_context.runs.activeRun(status->identity.id)) {
         const auto view = m_context.runs.view(*active);
-        items.push_back({tr("Run"), view->title, TextStyle::Body, Tone::Accent, Glyph::Turning});
+        items.push_back(
+            {tr("Run"), view->title.translated(), TextStyle::Body, Tone::Accent, Glyph::Turning});
         items.push_back({tr("Step"), tr("%1 of %2").arg(view->stepNumber).arg(view->steps.size())});
-        items.push_back({tr("Now"), view->sentence});
+        items.push_back({tr("Status"), view->sentence.translated()});
     }
     for (const auto& active : cluster()->activeActs()) {
-        items.push_back({active.node.value, dotted({actTitle(active.act), active.message}),
+        items.push_back({active.node.value,
+                         dotted({actTitle(active.act).translated(), active.message.translated()}),
                          TextStyle::Body, Tone::Accent, Glyph::Turning});
     }
     if (items.empty()) {
-        items.push_back({tr("Now"), tr("No work is under way."), TextStyle::Body, Tone::Muted});
+        items.push_back({tr("Status"), tr("Idle"), TextStyle::Body, Tone::Muted});
     }
-    for (const QString& title :
-         service::openObligations(m_context.runs.runs(), status->identity.id)) {
-        items.push_back({tr("To be undone"), title, TextStyle::Body, Tone::Warn, Glyph::Flag});
+    for (const Text& title : service::openObligations(m_context.runs.runs(), status->identity.id)) {
+        items.push_back(
+            {tr("Pending cleanup"), title.translated(), TextStyle::Body, Tone::Warn, Glyph::Flag});
     }
     if (const QString lease = leaseText(*status, m_context.clock.now()); !lease.isEmpty()) {
-        items.push_back(
-            {tr("Lease"), lease, TextStyle::Body, status->lease ? Tone::Plain : Tone::Muted});
+        items.push_back({tr("Maintenance lease"), lease, TextStyle::Body,
+                         status->lease ? Tone::Plain : Tone::Muted});
     }
     if (m_work->items() != items) {
         m_work->setItems(items);

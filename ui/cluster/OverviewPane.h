@@ -4,6 +4,7 @@
 #include "ui/cluster/NodeTable.h"
 #include "ui/cluster/OverviewFacts.h"
 #include "ui/cluster/Pane.h"
+#include "ui/cluster/Reading.h"
 
 class QMenu;
 
@@ -36,6 +37,7 @@ private:
 
     const UiContext& m_context;
     NodeActions& m_actions;
+    Reading<product::LicenceList> m_licences;
     QuorumRing* m_ring = nullptr;
     TextLabel* m_ringCaption = nullptr;
     Card* m_ringCard = nullptr;

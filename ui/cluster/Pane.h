@@ -19,8 +19,6 @@ public:
     void setCluster(service::ClusterService* cluster);
     /// Ctrl+F.
     virtual void focusFilter() {}
-    /// Whether destroying the pane would lose work in progress.
-    [[nodiscard]] virtual bool isInUse() const { return false; }
     /// Called once a second while visible, to update ages.
     void tick() { refresh(); }
 

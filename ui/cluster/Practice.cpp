@@ -2,7 +2,6 @@
 #include "ui/cluster/Practice.h"
 
 #include "core/base/Async.h"
-#include "ui/cluster/Pane.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -22,13 +21,19 @@ QString practiceProgram()
 }
 
 /// It follows the oldest node, so that an interrupted upgrade keeps its target.
-QString nextPracticeVersion(const service::ClusterService& cluster)
+Result<QString> nextPracticeVersion(const service::ClusterService& cluster)
 {
     Version oldest;
     for (const NodeRecord& node : cluster.status()->snapshot->nodes) {
-        if (node.last && (oldest.isNull() || node.last->self.version < oldest)) {
-            oldest = node.last->self.version;
+        const Version own = node.last ? node.last->self.version : Version();
+        if (!own.isNull() && (oldest.isNull() || own < oldest)) {
+            oldest = own;
         }
+    }
+    if (oldest.isNull()) {
+        return fail(ErrorKind::Precondition, QStringLiteral("practice-version-unknown"),
+                    Text::tr("No node of the practice cluster has reported its version yet"),
+                    Text::tr("Make sure that the practice cluster is running, then try again"));
     }
     return Version{.major = oldest.major, .minor = oldest.minor + 1}.toString();
 }
@@ -51,9 +56,9 @@ Async<QString> runPractice(const QString& folder, const QStringList& arguments, 
     auto* process = new QProcess(context);
     const auto failWith = [out, folder](const QString& reason) {
         out.resolve(fail(ErrorKind::Precondition, QStringLiteral("practice-not-started"),
-                         Pane::tr("The practice cluster reported an error: %1")
+                         Text::tr("The practice cluster reported an error: %1")
                              .arg(reason.trimmed().left(kPracticeErrorMax)),
-                         Pane::tr("Its logs are in %1").arg(QDir::toNativeSeparators(folder))));
+                         Text::tr("Its logs are in %1").arg(QDir::toNativeSeparators(folder))));
     };
     QObject::connect(process, &QProcess::errorOccurred, process, [process, failWith] {
         failWith(process->errorString());
@@ -74,7 +79,11 @@ Async<QString> runPractice(const QString& folder, const QStringList& arguments, 
 Async<QString> makePracticePackage(const service::ClusterService& cluster, QObject* context)
 {
     const QString folder = practiceFolderOf(cluster);
-    const QString version = nextPracticeVersion(cluster);
+    const auto next = nextPracticeVersion(cluster);
+    if (!next) {
+        return ready<QString>(next);
+    }
+    const QString& version = *next;
     const QString path = folder + QStringLiteral("/practice-") + version + QStringLiteral(".qpkg");
     if (QFileInfo::exists(path) && QFileInfo::exists(path + QStringLiteral(".p7s"))) {
         return ready<QString>(path); // a new one would differ from the copies on the nodes
@@ -89,10 +98,14 @@ Async<QString> makePracticePackage(const service::ClusterService& cluster, QObje
 Async<QString> makePracticeActivation(const service::ClusterService& cluster, QObject* context)
 {
     const QString folder = practiceFolderOf(cluster);
+    const auto version = nextPracticeVersion(cluster);
+    if (!version) {
+        return ready<QString>(version);
+    }
     return runPractice(folder,
                        {QStringLiteral("activation"), QStringLiteral("--product"),
                         QStringLiteral("host_access_for_the_cloud"), QStringLiteral("--version"),
-                        nextPracticeVersion(cluster), QStringLiteral("-o"), folder},
+                        *version, QStringLiteral("-o"), folder},
                        context);
 }
 

@@ -22,11 +22,13 @@ public:
     using Ask = std::function<Async<T>(service::ClusterService&)>;
 
     /// `onChange` is called after each request, even a failed one.
-    Reading(QWidget& pane, const Clock& clock, Ask ask, std::function<void()> onChange)
+    Reading(QWidget& pane, const Clock& clock, Ask ask, std::function<void()> onChange,
+            Millis every = kReadEvery)
         : m_pane(pane)
         , m_clock(clock)
         , m_ask(std::move(ask))
         , m_onChange(std::move(onChange))
+        , m_every(every)
     {}
 
     [[nodiscard]] const std::optional<T>& value() const { return m_value; }
@@ -38,7 +40,7 @@ public:
     {
         const TimePoint now = m_clock.now();
         if (cluster == nullptr || !m_pane.isVisible() || m_isAsking
-            || (m_askedAt && now - *m_askedAt < kReadEvery)) {
+            || (m_askedAt && now - *m_askedAt < m_every)) {
             return;
         }
         m_isAsking = true;
@@ -80,6 +82,7 @@ private:
     const Clock& m_clock;
     Ask m_ask;
     std::function<void()> m_onChange;
+    Millis m_every;
     std::optional<T> m_value;
     std::optional<Error> m_error;
     std::optional<TimePoint> m_readAt;

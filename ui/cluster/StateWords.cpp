@@ -12,7 +12,7 @@ namespace {
 
 constexpr Seconds kFreshFor{10}; ///< docs/limits.md: "late" after 10 s
 
-StateMark ownState(NodeState state, const QString& ownWord)
+StateMark ownState(NodeState state, const Text& ownWord)
 {
     switch (state) {
     case NodeState::Ready: return {Glyph::Check, Tone::Ok, QObject::tr("Ready")};
@@ -26,7 +26,8 @@ StateMark ownState(NodeState state, const QString& ownWord)
     case NodeState::Stopped: return {Glyph::Cross, Tone::Bad, QObject::tr("Stopped")};
     case NodeState::Unrecognised: break;
     }
-    return {Glyph::Ring, Tone::Unknown, ownWord.isEmpty() ? QObject::tr("Unknown") : ownWord};
+    return {Glyph::Ring, Tone::Unknown,
+            ownWord.isEmpty() ? QObject::tr("Unknown") : ownWord.translated()};
 }
 
 } // namespace
@@ -44,21 +45,23 @@ QString clusterName(service::ClusterRegistry& clusters, const ClusterIdentity& i
 
 StateMark markOf(quorum::ClusterState state)
 {
+    const QString word = displayName(state).translated();
     switch (state) {
-    case quorum::ClusterState::Quorate: return {Glyph::Dot, Tone::Ok, QObject::tr("Quorate")};
-    case quorum::ClusterState::AtRisk: return {Glyph::Triangle, Tone::Warn, QObject::tr("At risk")};
-    case quorum::ClusterState::Lost: return {Glyph::Cross, Tone::Bad, QObject::tr("Lost")};
+    case quorum::ClusterState::Quorate: return {Glyph::Dot, Tone::Ok, word};
+    case quorum::ClusterState::AtRisk: return {Glyph::Triangle, Tone::Warn, word};
+    case quorum::ClusterState::Lost: return {Glyph::Cross, Tone::Bad, word};
     case quorum::ClusterState::Unknown: break;
     }
-    return {Glyph::Ring, Tone::Unknown, QObject::tr("Unknown")};
+    return {Glyph::Ring, Tone::Unknown, word};
 }
 
 StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
 {
     using quorum::VoterReason;
     if (verdict == nullptr) {
-        return record.isReachable() ? ownState(record.last->self.state, record.last->self.stateText)
-                                    : StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Can't be reached")};
+        return record.isReachable()
+                   ? ownState(record.last->self.state, record.last->self.stateText)
+                   : StateMark{Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable")};
     }
     switch (verdict->reason) {
     case VoterReason::SaysReady: return ownState(NodeState::Ready, {});
@@ -71,21 +74,26 @@ StateMark markOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
                            : ownState(record.last->self.state, record.last->self.stateText);
     }
     case VoterReason::PeersSayDown: return {Glyph::Cross, Tone::Bad, QObject::tr("Down")};
-    case VoterReason::PeersSayBusy: return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
+    case VoterReason::PeersSayBusy:
+        return {Glyph::Turning, Tone::Accent, QObject::tr("Restarting")};
     case VoterReason::InGrace:
-        return {Glyph::Ring, Tone::Unknown, QObject::tr("Can't be reached, its peers still wait")};
-    case VoterReason::CannotReach: return {Glyph::Ring, Tone::Unknown, QObject::tr("Can't be reached")};
-    case VoterReason::Stale: return {Glyph::Ring, Tone::Unknown, QObject::tr("Not heard from lately")};
-    case VoterReason::NeverSeen: return {Glyph::Ring, Tone::Unknown, QObject::tr("No answer yet")};
+        return {Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable, peers waiting")};
+    case VoterReason::CannotReach: return {Glyph::Ring, Tone::Unknown, QObject::tr("Unreachable")};
+    case VoterReason::Stale: return {Glyph::Ring, Tone::Unknown, QObject::tr("No recent status")};
+    case VoterReason::NeverSeen:
+        return {Glyph::Ring, Tone::Unknown, QObject::tr("No response yet")};
     case VoterReason::NoMajority:
-        return {Glyph::Triangle, Tone::Bad, QObject::tr("Has no contact with a majority")};
+        return {Glyph::Triangle, Tone::Bad, QObject::tr("No contact with majority")};
     case VoterReason::IsolatedFromPeers:
-        return {Glyph::Triangle, Tone::Bad, QObject::tr("Cut off from its peers")};
+        return {Glyph::Triangle, Tone::Bad, QObject::tr("Isolated from peers")};
     }
     return {};
 }
 
-bool usesSsh(const ClusterIdentity& identity) { return factsOf(identity.platform).usesSsh; }
+bool usesSsh(const ClusterIdentity& identity)
+{
+    return quorate::factsOf(identity.platform).usesSsh;
+}
 
 bool reportsPeers(const ClusterSnapshot& snapshot)
 {
@@ -135,15 +143,18 @@ QString captionOf(const service::ClusterStatus& status, TimePoint now)
     }
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
-    case quorum::ClusterState::AtRisk:
-        return status.assessment.margin < 0 // a majority is proven, but not who is in it
-                   ? QObject::tr("at risk")
-                   : QObject::tr("margin %1").arg(status.assessment.margin);
-    case quorum::ClusterState::Lost: return QObject::tr("lost");
+        return status.assessment.voters == 1
+                   ? QObject::tr("single node")
+                   : QObject::tr("tolerates %1").arg(status.assessment.margin);
+    case quorum::ClusterState::AtRisk: return QObject::tr("at risk");
+    case quorum::ClusterState::Lost:
+        return status.assessment.rules.empty() ? QObject::tr("quorum lost")
+                                               : QObject::tr("rule broken");
     case quorum::ClusterState::Unknown: break;
     }
     const auto newest = status.snapshot->newestAnswer();
-    return newest ? QObject::tr("%1 old").arg(durationText(now - *newest)) : QObject::tr("never seen");
+    return newest ? QObject::tr("%1 old").arg(durationText(now - *newest))
+                  : QObject::tr("no response");
 }
 
 QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
@@ -152,8 +163,8 @@ QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
     QuorumBannerText text;
     text.tone = mark.tone;
     text.glyph = mark.glyph;
-    text.head = localTimes(status.assessment.sentence.head, now);
-    text.rest = localTimes(status.assessment.sentence.tail, now);
+    text.head = Text::sentences({status.assessment.sentence.head}).translated();
+    text.rest = u' ' + localTimes(status.assessment.sentence.rest.translated(), now);
     const auto answered = status.snapshot->oldestAnswer();
     const auto known = answered ? answered : status.snapshot->newestAnswer();
     if (answered && now - *answered <= kFreshFor) {
@@ -162,7 +173,7 @@ QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now)
         text.age = QObject::tr("not live · %1 old").arg(durationText(now - *known));
         text.stale = true;
     } else {
-        text.age = QObject::tr("no answer yet");
+        text.age = QObject::tr("no response yet");
         text.stale = true;
     }
     return text;

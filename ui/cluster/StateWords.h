@@ -34,7 +34,7 @@ struct StateMark {
 /// Whether the error lasts until the user reconnects a cluster over SSH.
 [[nodiscard]] bool needsReconnect(const Error& error);
 [[nodiscard]] StateMark markOf(Environment environment); ///< for the tag
-/// "margin 1", "4 min old", "lost", "sign in": the right-hand caption of the cluster list.
+/// "tolerates 1", "4 min old", "no quorum", "sign in": the right-hand caption of the cluster list.
 [[nodiscard]] QString captionOf(const service::ClusterStatus& status, TimePoint now);
 /// The quorum sentence with its glyph and age.
 [[nodiscard]] QuorumBannerText bannerOf(const service::ClusterStatus& status, TimePoint now);

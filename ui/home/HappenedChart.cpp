@@ -24,7 +24,7 @@ HappenedChart::HappenedChart(const Theme& theme, QWidget* parent)
     : ThemedWidget(theme, parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("What happened, by cluster"));
+    setAccessibleName(tr("Events by cluster"));
 }
 
 void HappenedChart::setData(const HappenedData& given)
@@ -48,7 +48,7 @@ void HappenedChart::setData(const HappenedData& given)
             }
         }
         spoken.append(QStringLiteral("%1: %2").arg(
-            lane.title, parts.isEmpty() ? tr("nothing") : parts.join(QStringLiteral(", "))));
+            lane.title, parts.isEmpty() ? tr("no events") : parts.join(QStringLiteral(", "))));
     }
     setAccessibleDescription(spoken.join(QLatin1Char('\n')));
     updateGeometry();

@@ -23,7 +23,7 @@ QString dayText(TimePoint at, TimePoint now)
     const qint64 days = dateOf(at).daysTo(dateOf(now));
     return days <= 0   ? QObject::tr("today %1").arg(clockText(at))
            : days == 1 ? QObject::tr("yesterday %1").arg(clockText(at))
-                       : QObject::tr("%1 days ago").arg(days);
+                       : Text::tr("%n days ago", "%n day ago", days).translated();
 }
 
 } // namespace
@@ -50,8 +50,8 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
         }
     }
     if (first == nullptr) {
-        return nothing(board.takenAt ? QObject::tr("No certificate of this cluster was seen")
-                                     : QObject::tr("Nobody has looked at the certificates yet"));
+        return nothing(board.takenAt ? QObject::tr("No certificates were found for this cluster")
+                                     : QObject::tr("Certificates have not been checked yet"));
     }
     const int days = certificate::daysUntil(first->endsAt, now);
     const bool hasEnded = first->endsAt <= now;
@@ -59,25 +59,25 @@ DateMark certificatesEnd(const service::Board& board, const ClusterId& cluster, 
     const auto summary = summarize(rows, now, {.waiting = board.waiting});
     const Standing standing = summary.standing();
     const QString whose = first->endsFirst.isEmpty() ? first->chain.front().name : first->endsFirst;
-    return {.text = hasEnded    ? QObject::tr("ended")
+    return {.text = hasEnded    ? QObject::tr("expired")
                     : days == 0 ? QObject::tr("today")
-                                : QObject::tr("%1 d").arg(days),
+                                : Text::tr("in %n days", "in %n day", days).translated(),
             .at = first->endsAt,
             .tone = standing == Standing::Bad       ? Tone::Bad
                     : standing == Standing::Warning ? Tone::Warn
                     : standing == Standing::Unknown ? Tone::Unknown
                                                     : Tone::Plain,
-            .toolTip = QObject::tr("%1, %2").arg(whose, dateTimeText(first->endsAt)) + QLatin1Char('\n')
-                       + summary.text};
+            .toolTip = QStringLiteral("%1, %2\n%3")
+                           .arg(whose, dateTimeText(first->endsAt), summary.text.translated())};
 }
 
 DateMark lastBackup(const std::vector<product::Backup>* backups, TimePoint now)
 {
     if (backups == nullptr) {
-        return nothing(QObject::tr("No backup of this cluster is known here"));
+        return nothing(QObject::tr("No backup information is available for this cluster"));
     }
     const auto newest = std::ranges::max_element(*backups, {}, &product::Backup::createdAt);
-    const QString state = product::judgeBackups(*backups, now).text;
+    const QString state = product::judgeBackups(*backups, now).text.translated();
     if (newest == backups->end()) {
         return {.text = QObject::tr("never"), .tone = Tone::Warn, .toolTip = state};
     }

@@ -15,35 +15,41 @@ constexpr std::chrono::hours kSpan{24};
 /// The margin history has a point every five minutes while the cluster is monitored.
 constexpr Millis kWatchedGap = std::chrono::minutes(6);
 
-/// The cluster's state in brief: "one may fail", "no spare", "majority lost".
+/// The cluster's state in brief: "Healthy (tolerates 1 failure)", "At risk", "Quorum lost".
 StateMark standing(const service::ClusterStatus& status)
 {
     StateMark mark = markOf(status.assessment.state);
     const int margin = status.assessment.margin;
     switch (status.assessment.state) {
     case quorum::ClusterState::Quorate:
-        mark.word = status.assessment.voters == 1 ? QObject::tr("single node, ready")
-                    : margin == 1                 ? QObject::tr("one may fail")
-                                                  : QObject::tr("%1 may fail").arg(margin);
+        mark.word = status.assessment.voters == 1
+                        ? QObject::tr("Healthy (single node)")
+                        : Text::tr("Healthy (tolerates %n failures)",
+                                   "Healthy (tolerates %n failure)", margin)
+                              .translated();
         return mark;
-    case quorum::ClusterState::AtRisk: mark.word = QObject::tr("no spare"); return mark;
+    case quorum::ClusterState::AtRisk: return mark;
     case quorum::ClusterState::Lost:
-        mark.word = countsVoters(status.identity.rules) ? QObject::tr("majority lost") : QObject::tr("rule broken");
+        mark.word = countsVoters(status.identity.rules) ? mark.word : QObject::tr("Rule broken");
         return mark;
     case quorum::ClusterState::Unknown: break;
     }
     if (usesSsh(status.identity) && status.connectionError
         && needsReconnect(*status.connectionError)) {
-        mark.word = QObject::tr("reconnect");
+        mark.word = QObject::tr("Reconnect required");
         return mark;
     }
     switch (status.connection) {
-    case service::ConnectionState::Connecting: mark.word = QObject::tr("being asked"); break;
-    case service::ConnectionState::NeedsPassword: mark.word = QObject::tr("sign in"); break;
-    case service::ConnectionState::NeedsTrust: mark.word = QObject::tr("certificate not trusted"); break;
-    case service::ConnectionState::Disconnected: mark.word = QObject::tr("can't be reached"); break;
+    case service::ConnectionState::Connecting: mark.word = QObject::tr("Connecting"); break;
+    case service::ConnectionState::NeedsPassword:
+        mark.word = QObject::tr("Sign-in required");
+        break;
+    case service::ConnectionState::NeedsTrust:
+        mark.word = QObject::tr("Certificate not trusted");
+        break;
+    case service::ConnectionState::Disconnected: mark.word = QObject::tr("Unreachable"); break;
     case service::ConnectionState::Connected:
-    case service::ConnectionState::Partly: mark.word = QObject::tr("not known"); break;
+    case service::ConnectionState::Partly: break;
     }
     return mark;
 }
@@ -84,28 +90,32 @@ QString workOf(const service::ClusterService& cluster, const service::RunService
 {
     if (const auto active = runs.activeRun(cluster.status()->identity.id)) {
         const auto view = runs.view(*active);
-        return QObject::tr("step %2 of %3, %1")
-            .arg(service::shortTitle(view->title))
-            .arg(view->stepNumber)
-            .arg(view->steps.size());
+        return QObject::tr("%1, step %2 of %3")
+            .arg(service::shortTitle(view->title).translated(), QString::number(view->stepNumber),
+                 QString::number(view->steps.size()));
     }
     QStringList acts;
     for (const auto& act : cluster.activeActs()) {
-        acts.append(QStringLiteral("%1 %2").arg(actTitle(act.act), act.node.value));
+        acts.append(actTitleOn(act.act, act.node.value).translated());
     }
     return acts.join(QStringLiteral(", "));
 }
 
-/// For a list of clusters in which some have other rules than a majority of voters.
-QString rulesSummary(int broken, int unknown)
+/// `hasRules`: some clusters have other rules than a majority of voters.
+Text clustersSummary(int lost, int unknown, bool hasRules)
 {
-    if (broken > 0) {
-        return broken == 1 ? QObject::tr("One cluster violates an availability rule.")
-                           : QObject::tr("%1 clusters violate an availability rule.").arg(broken);
+    if (lost > 0) {
+        return hasRules
+                   ? Text::tr("%n clusters violate an availability rule",
+                              "%n cluster violates an availability rule", lost)
+                   : Text::tr("%n clusters have lost quorum", "%n cluster has lost quorum", lost);
     }
-    return unknown == 0   ? QObject::tr("All availability rules hold.")
-           : unknown == 1 ? QObject::tr("The state of one cluster is unknown.")
-                          : QObject::tr("The state of %1 clusters is unknown.").arg(unknown);
+    if (unknown > 0) {
+        return Text::tr("The state of %n clusters is unknown", "The state of %n cluster is unknown",
+                        unknown);
+    }
+    return hasRules ? Text::tr("All availability rules are met")
+                    : Text::tr("All clusters have quorum");
 }
 
 using Row = ClusterRow;
@@ -114,7 +124,7 @@ void addStateColumns(std::vector<Column<Row>>& columns)
 {
     columns.push_back({.info = {.id = QStringLiteral("cluster"), .title = QObject::tr("Cluster")},
                        .text = [](const Row& row) { return row.name; }});
-    columns.push_back({.info = {.id = QStringLiteral("for"), .title = QObject::tr("For")},
+    columns.push_back({.info = {.id = QStringLiteral("for"), .title = QObject::tr("Environment")},
                        .text = [](const Row& row) { return row.environment.word; },
                        .tone = [](const Row& row) { return row.environment.tone; }});
     columns.push_back({.info = {.id = QStringLiteral("state"), .title = QObject::tr("State")},
@@ -206,18 +216,24 @@ SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent)
                        .text = [](const Row& row) { return row.voters; }});
     columns.push_back({.info = {.id = QStringLiteral("version"), .title = QObject::tr("Version")},
                        .text = [](const Row& row) { return row.versions; }});
+    columns.push_back(dateColumn(QStringLiteral("certificates"), QObject::tr("Certificates expire"),
+                                 &Row::certificates));
     columns.push_back(
-        dateColumn(QStringLiteral("certificates"), QObject::tr("Certificates end"), &Row::certificates));
-    columns.push_back(dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
+        dateColumn(QStringLiteral("backup"), QObject::tr("Last backup"), &Row::backup));
     columns.push_back(
         {.info = {.id = QStringLiteral("work"), .title = QObject::tr("Work"), .stretch = true},
          .text = [](const Row& row) { return row.work.isEmpty() ? QObject::tr("none") : row.work; },
          .tone = [](const Row& row) { return row.work.isEmpty() ? Tone::Muted : Tone::Accent; },
          .toolTip = [](const Row& row) { return row.work; }});
     columns.push_back(
-        {.info = {.id = QStringLiteral("age"), .title = QObject::tr("Age"), .numeric = true, .ageing = true},
+        {.info = {.id = QStringLiteral("age"),
+                  .title = QObject::tr("Age"),
+                  .numeric = true,
+                  .ageing = true},
          .text =
-             [](const Row& row) { return row.answeredAt ? durationText(row.age) : QObject::tr("never"); },
+             [](const Row& row) {
+                 return row.answeredAt ? durationText(row.age) : QObject::tr("never");
+             },
          .sortValue = [](const Row& row) { return QVariant(qint64(row.age.count())); },
          .tone =
              [](const Row& row) {
@@ -253,28 +269,18 @@ QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
     const bool warns = !needs.empty() || weakened + unknown > 0;
     text.tone = lost > 0 ? Tone::Bad : warns ? Tone::Warn : Tone::Ok;
     text.glyph = lost > 0 ? Glyph::Cross : warns ? Glyph::Triangle : Glyph::Dot;
-    text.head = needs.empty()
-                    ? (warns ? QObject::tr("Nothing is waiting for you.") : QObject::tr("Nothing needs you."))
-                : needs.size() == 1 ? QObject::tr("One thing needs you.")
-                                    : QObject::tr("%1 things need you.").arg(needs.size());
+    const Text head = !needs.empty() ? Text::tr("%n items need attention",
+                                                "%n item needs attention", needs.size())
+                      : warns        ? Text::tr("No actions are pending")
+                                     : Text::tr("Nothing needs attention");
+    const Text atRisk = weakened > 0
+                            ? Text::tr("%n clusters are at risk", "%n cluster is at risk", weakened)
+                            : Text();
+    text.head = Text::sentences({head}).translated();
     text.rest =
-        QLatin1Char(' ')
-        + (hasRules    ? rulesSummary(lost, unknown)
-           : lost == 1 ? QObject::tr("One cluster has lost its majority.")
-           : lost > 1  ? QObject::tr("%1 clusters have lost their majority.").arg(lost)
-           : unknown == 1
-               ? QObject::tr("The state of one cluster is not known; no other has lost its majority.")
-           : unknown > 1
-               ? QObject::tr("The state of %1 clusters is not known; no other has lost its majority.")
-                     .arg(unknown)
-               : QObject::tr("No cluster has lost its majority."));
-    if (weakened > 0) {
-        text.rest.prepend(QLatin1Char(' ')
-                          + (weakened == 1 ? QObject::tr("One cluster is at risk.")
-                                           : QObject::tr("%1 clusters are at risk.").arg(weakened)));
-    }
+        u' ' + Text::sentences({atRisk, clustersSummary(lost, unknown, hasRules)}).translated();
     if (oldest) {
-        text.age = QObject::tr("oldest answer %1").arg(durationText(now - *oldest));
+        text.age = QObject::tr("oldest status: %1").arg(durationText(now - *oldest));
     }
     return text;
 }
@@ -308,7 +314,7 @@ HappenedData happenedData(service::ClusterRegistry& clusters,
                                       .end = outage.end.value_or(data.end),
                                       .tone = toneOf(outage),
                                       .planned = !outage.plannedBy.isEmpty(),
-                                      .label = service::textOf(outage, data.end)});
+                                      .label = service::textOf(outage, data.end).translated()});
             }
         }
         data.lanes.push_back(std::move(lane));
@@ -322,10 +328,10 @@ std::vector<EventItem> happenedEvents(service::ClusterRegistry& clusters,
     std::vector<EventItem> items;
     for (auto outage = outages.rbegin(); outage != outages.rend(); ++outage) {
         QString text = QStringLiteral("%1: %2").arg(nameOf(clusters, outage->cluster),
-                                                    service::textOf(*outage, now));
+                                                    service::textOf(*outage, now).translated());
         if (outage->notBefore) {
-            text += QObject::tr(" (began after %1, while Quorate was not watching)")
-                        .arg(sensibleTimeText(*outage->notBefore, now));
+            text = QObject::tr("%1 (began after %2, while Quorate was not monitoring)")
+                       .arg(text, sensibleTimeText(*outage->notBefore, now));
         }
         items.push_back({sensibleTimeText(outage->start, now), text, toneOf(*outage)});
     }

@@ -32,7 +32,7 @@ struct ClusterRow {
                                     const service::RunService& runs, TimePoint now);
 [[nodiscard]] SnapshotTableModel<ClusterRow>* makeClusterTableModel(QObject* parent);
 
-/// "2 things need you. No cluster has lost its majority."
+/// "2 items need attention. No cluster has lost quorum."
 [[nodiscard]] QuorumBannerText homeBanner(const std::vector<service::Need>& needs,
                                           service::ClusterRegistry& clusters, TimePoint now);
 

@@ -31,7 +31,7 @@ HomePage::HomePage(const UiContext& context, QWidget* parent)
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(theme.px(20), theme.px(16), theme.px(20), theme.px(16));
     column->setSpacing(theme.px(14));
-    m_needsCard = new Card(theme, tr("Needs you"), page);
+    m_needsCard = new Card(theme, tr("Needs attention"), page);
     m_needs = new NeedList(theme, m_needsCard);
     m_needs->setObjectName(QStringLiteral("needList"));
     m_needsCard->add(m_needs);
@@ -94,12 +94,12 @@ QWidget* HomePage::makeClusters()
 QWidget* HomePage::makeHappened()
 {
     const Theme& theme = m_context.theme;
-    auto* card = new Card(theme, tr("What happened, last 24 h"), this);
+    auto* card = new Card(theme, tr("Events in the last 24 hours"), this);
     auto* row = new QHBoxLayout;
     m_which = new QComboBox(card);
     m_which->setObjectName(QStringLiteral("happenedCombo"));
-    m_which->setAccessibleName(tr("Which events to show"));
-    m_which->addItems({tr("Planned"), tr("Not planned"), tr("Everything")}); // order of Happened
+    m_which->setAccessibleName(tr("Events to show"));
+    m_which->addItems({tr("Planned"), tr("Unplanned"), tr("All events")}); // order of Happened
     m_which->setCurrentIndex(static_cast<int>(Happened::NotPlanned));
     row->addWidget(m_which);
     row->addStretch(1);
@@ -109,7 +109,7 @@ QWidget* HomePage::makeHappened()
     card->add(m_happened);
     m_events = new EventList(theme, card);
     m_events->setObjectName(QStringLiteral("happenedEvents"));
-    m_events->setEmptyText(tr("Nothing of this kind happened while Quorate was watching."));
+    m_events->setEmptyText(tr("No such events have been recorded."));
     card->add(m_events, 1);
     return card;
 }
@@ -138,7 +138,8 @@ void HomePage::refresh()
             nodes += static_cast<qsizetype>(service->status()->snapshot->nodes.size());
         }
     }
-    m_counts->setText(dotted({tr("%1 clusters").arg(rows.size()), tr("%1 nodes").arg(nodes)}));
+    m_counts->setText(dotted({Text::tr("%n clusters", "%n cluster", rows.size()).translated(),
+                              Text::tr("%n nodes", "%n node", nodes).translated()}));
     m_banner->setText(homeBanner(m_context.attention.needs(), m_context.clusters, now));
     std::vector<service::Need> needs = m_context.attention.needs();
     for (service::Need& need : needs) {

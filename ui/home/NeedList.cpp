@@ -41,7 +41,7 @@ QString NeedList::sinceText(TimePoint since, TimePoint now)
     const auto lasted = std::chrono::floor<std::chrono::minutes>(now - since);
     const QString at = sensibleTimeText(since, now);
     return lasted.count() < 1 ? tr("since %1").arg(at)
-                              : tr("since %1, %2").arg(at, durationText(lasted));
+                              : tr("since %1 (%2)").arg(at, durationText(lasted));
 }
 
 NeedList::NeedList(const Theme& theme, QWidget* parent)
@@ -49,7 +49,7 @@ NeedList::NeedList(const Theme& theme, QWidget* parent)
     , m_column(new QVBoxLayout(this))
 {
     m_column->setContentsMargins(0, 0, 0, 0);
-    setAccessibleName(tr("Needs you"));
+    setAccessibleName(tr("Needs attention"));
 }
 
 void NeedList::setNeeds(const std::vector<service::Need>& needs, TimePoint now)
@@ -98,21 +98,23 @@ QWidget* NeedList::makeRow(const service::Need& need)
     auto* head = new QHBoxLayout;
     head->setSpacing(theme().px(10));
     auto* pill = new StatusPill(theme(), owner);
-    pill->setStatus(glyphOf(need), need.title, toneOf(need));
+    pill->setStatus(glyphOf(need), need.title.translated(), toneOf(need));
     head->addWidget(pill);
     head->addWidget(new TextLabel(theme(), TextStyle::Strong, need.clusterName, owner));
+    const QString since = m_since.value(static_cast<int>(&need - m_needs.data()));
+    head->addWidget(new TextLabel(theme(), TextStyle::Body, since, owner, Tone::Muted));
     head->addStretch(1);
     words->addLayout(head);
-    const QString since = m_since.value(static_cast<int>(&need - m_needs.data()));
-    auto* text = new TextLabel(theme(), TextStyle::Body, dotted({need.text, since}), owner);
+    auto* text = new TextLabel(theme(), TextStyle::Body, need.text.translated(), owner);
     text->setWordWrap(true);
     words->addWidget(text);
     row->addLayout(words, 1);
-    auto* button = new QPushButton(shownWord(need.action), owner);
+    auto* button = new QPushButton(need.action.translated(), owner);
     button->setObjectName(QStringLiteral("need-%1").arg(need.id));
     button->setAccessibleName(
-        QStringLiteral("%1, %2, %3").arg(button->text(), visibleText(need.title), need.clusterName));
-    button->setAccessibleDescription(visibleText(need.text));
+        QStringLiteral("%1, %2, %3")
+            .arg(button->text(), visibleText(need.title.translated()), need.clusterName));
+    button->setAccessibleDescription(visibleText(need.text.translated()));
     if (&need == &m_needs.front()) {
         button->setProperty("kind", QStringLiteral("primary"));
     }

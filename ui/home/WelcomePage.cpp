@@ -25,32 +25,31 @@ WelcomePage::WelcomePage(const Theme& theme, bool canPractise, QWidget* parent)
     column->setSpacing(theme.px(20));
     column->addStretch(1);
     column->addWidget(new TextLabel(theme, TextStyle::Title, tr("Welcome to Quorate"), page));
-    auto* what =
-        new TextLabel(theme, TextStyle::Sentence,
-                      tr("It shows how many nodes of a cluster may fail, and upgrades them "
-                         "one by one without losing the majority. No cluster is known here "
-                         "yet."),
-                      page);
+    auto* what = new TextLabel(
+        theme, TextStyle::Sentence,
+        tr("Quorate shows how many node failures your clusters can tolerate, and upgrades them one "
+           "node at a time without losing quorum. No clusters are connected yet."),
+        page);
     what->setWordWrap(true);
     column->addWidget(what);
     m_busy = new NoticeBar(theme, page);
     m_busy->setObjectName(QStringLiteral("welcomeNotice"));
     column->addWidget(m_busy);
     auto* first = addWay(column, tr("Connect a cluster…"),
-                         tr("By its hosts over SSH, by the address of a node, or by its file."),
+                         tr("Use SSH hosts, the address of a node, or a cluster file."),
                          QStringLiteral("welcomeConnectButton"));
     first->setProperty("kind", QStringLiteral("primary"));
     connect(first, &QPushButton::clicked, this, &WelcomePage::connectRequested);
-    connect(addWay(column, tr("Open a file…"),
-                   tr("A cluster file or a kubeconfig. It can also be dropped on this window."),
+    connect(addWay(column, tr("Open file…"),
+                   tr("Open a cluster file or a kubeconfig, or drop one on this window."),
                    QStringLiteral("welcomeFileButton")),
             &QPushButton::clicked, this, &WelcomePage::fileRequested);
     m_practice = addWay(column, tr("Start a practice cluster"),
-                        tr("Three nodes on this computer, to try everything without risk."),
+                        tr("Try Quorate safely on three simulated nodes on this computer."),
                         QStringLiteral("welcomePracticeButton"));
     m_practice->parentWidget()->setVisible(canPractise);
     connect(m_practice, &QPushButton::clicked, this, &WelcomePage::practiceRequested);
-    connect(addWay(column, tr("Read the guide"), tr("F1 opens it at any time."),
+    connect(addWay(column, tr("Open the manual"), tr("Press F1 for help at any time."),
                    QStringLiteral("welcomeGuideButton")),
             &QPushButton::clicked, this, &WelcomePage::guideRequested);
     column->addStretch(2);

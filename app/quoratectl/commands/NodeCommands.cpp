@@ -13,15 +13,15 @@ namespace {
 
 constexpr int kDaySeconds = 24 * 3600; ///< the limit that act::Drain accepts
 
-void sayRefused(Session& session, const QString& title, const QString& sentence, const Error& error)
+void sayRefused(Session& session, const Text& title, const Text& sentence, const Error& error)
 {
     if (session.arguments().json()) {
         printJson({{QStringLiteral("result"), QStringLiteral("refused")},
-                   {QStringLiteral("title"), title},
-                   {QStringLiteral("sentence"), sentence},
+                   {QStringLiteral("title"), title.english()},
+                   {QStringLiteral("sentence"), sentence.english()},
                    {QStringLiteral("error"), toJson(error)}});
     }
-    printError(Text::tr("%1: refused. Nothing was sent.").arg(title));
+    printError(Text::tr("%1: refused. No changes were made.").arg(title));
     reportError(error);
     session.end(kRefused);
 }
@@ -32,23 +32,22 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
 {
     const Arguments& arguments = session.arguments();
     if (preview.needsTypedName && arguments.value("--confirm") != nodeName) {
-        const QString cure = Text::tr("Confirm with --confirm %1").arg(nodeName);
+        const Text cure = Text::tr("Confirm with --confirm %1").arg(nodeName);
         session.endWith(
             environment == Environment::Production
-                ? usage(Text::tr("This cluster is in production"), cure)
-                : usage(Text::tr("Nobody has said what this cluster is for, so it counts as "
-                                       "production"),
-                        cure
-                            + Text::tr(", or say what it is for: quoratectl cluster "
-                                             "environment NAME")));
+                ? usage(Text::tr("This is a production cluster"), cure)
+                : usage(Text::tr("This cluster has no environment set, so it counts as production"),
+                        Text::tr("Confirm with --confirm %1, or set the environment: quoratectl "
+                                 "cluster environment NAME")
+                            .arg(nodeName)));
         return false;
     }
     if (arguments.has("--yes")) {
         return true;
     }
     if (!isTerminal()) {
-        session.endWith(
-            usage(Text::tr("Cannot prompt for input here"), Text::tr("Say --yes")));
+        session.endWith(usage(Text::tr("Cannot ask for confirmation without a terminal"),
+                              Text::tr("Add --yes to confirm")));
         return false;
     }
     QTextStream in(stdin);
@@ -56,7 +55,7 @@ bool confirm(Session& session, const service::ActPreview& preview, Environment e
     if (in.readLine().trimmed() == QLatin1String("yes")) {
         return true;
     }
-    print(Text::tr("Nothing was sent."));
+    print(Text::tr("No changes were made."));
     session.end(kRefused);
     return false;
 }
@@ -67,7 +66,7 @@ void stopOnInterrupt(Session& session, service::ClusterService& cluster, const N
     auto* wish = new StopWish(cluster, node, &session);
     QObject::connect(new Signals(&session), &Signals::interrupted, &session, [&session, wish] {
         if (wish->stop() && !session.arguments().json()) {
-            print(QStringLiteral("Stopping"));
+            print(Text::tr("Stopping…"));
         }
     });
 }
@@ -77,10 +76,10 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
 {
     if (!session.arguments().json()) {
         QObject::connect(&cluster, &service::ClusterService::actChanged, &session,
-                         [last = QString()](const service::ActProgress& progress) mutable {
+                         [last = Text()](const service::ActProgress& progress) mutable {
                              if (progress.message != last && !progress.ended) {
                                  last = progress.message;
-                                 print(QStringLiteral("  ") + progress.message);
+                                 print(Text::layout("  %1").arg(progress.message));
                              }
                          });
     }
@@ -99,8 +98,8 @@ void perform(Session& session, service::ClusterService& cluster, const NodeId& n
                 }
                 if (session.arguments().json()) {
                     printJson({{QStringLiteral("result"), QStringLiteral("done")},
-                               {QStringLiteral("title"), preview.title},
-                               {QStringLiteral("sentence"), preview.gate.sentence},
+                               {QStringLiteral("title"), preview.title.english()},
+                               {QStringLiteral("sentence"), preview.gate.sentence.english()},
                                {QStringLiteral("operation"), status->id.value}});
                 } else {
                     print(Text::tr("%1: done").arg(preview.title));
@@ -124,7 +123,8 @@ void actOn(Session& session, const QString& name, const Act& act)
             if (!session.arguments().json()) {
                 printHead(preview.title);
                 print(preview.gate.sentence);
-                for (const QString& line : preview.consequence.split(u'\n', Qt::SkipEmptyParts)) {
+                for (const QString& line :
+                     preview.consequence.translated().split(u'\n', Qt::SkipEmptyParts)) {
                     print(line);
                 }
             }
@@ -161,7 +161,7 @@ void drainNode(Session& session)
         bool isNumber = false;
         const int seconds = arguments.value(option).toInt(&isNumber);
         if (!isNumber || seconds < 0 || seconds > kDaySeconds) {
-            session.endWith(usage(Text::tr("%1 needs a number of seconds, 0 to %2")
+            session.endWith(usage(Text::tr("%1 must be a number of seconds from 0 to %2")
                                       .arg(QLatin1String(option))
                                       .arg(kDaySeconds)));
             return;
@@ -184,42 +184,44 @@ Commands nodeCommands()
     return {
         {"node cordon",
          "NODE",
-         Text::tr("Let a node take no new work"),
+         Text::tr("Stop a node from accepting new work"),
          {kYesOption, kConfirmOption},
          onNode(act::Cordon{})},
         {"node uncordon",
          "NODE",
-         Text::tr("Let a cordoned node take work again"),
+         Text::tr("Allow a cordoned node to accept work again"),
          {kYesOption, kConfirmOption},
          onNode(act::Resume{})},
         {"node drain",
          "NODE",
-         Text::tr("Take a node out of service"),
+         Text::tr("Move work off a node and take it out of service"),
          {kYesOption,
           kConfirmOption,
-          {"--unmanaged-too", "", Text::tr("drain: also pods that won't be recreated elsewhere")},
-          {"--local-data-too", "", Text::tr("drain: also pods whose data on the node (emptyDir) is lost")},
-          {"--grace", "SECONDS", Text::tr("drain: time each pod gets to stop (default: what it asks for)")},
-          {"--limit", "SECONDS", Text::tr("drain: how long all of it may take (default 10 minutes)")}},
+          {"--unmanaged-too", "",
+           Text::tr("also delete pods that will not be recreated on another node")},
+          {"--local-data-too", "",
+           Text::tr("also delete pods with local data (emptyDir), which will be lost")},
+          {"--grace", "SECONDS", Text::tr("grace period for each pod (default: the pod's own)")},
+          {"--limit", "SECONDS", Text::tr("timeout for the whole drain (default: 10 minutes)")}},
          inSession(drainNode)},
         {"node resume",
          "NODE",
-         Text::tr("Let a drained node work again"),
+         Text::tr("Return a drained node to service"),
          {kYesOption, kConfirmOption},
          onNode(act::Resume{})},
         {"node reboot",
          "NODE",
-         Text::tr("Restart a node; if Quorate can't, you do it while it watches"),
+         Text::tr("Reboot a node, or monitor a manual reboot if Quorate cannot do it"),
          {kYesOption, kConfirmOption},
          onNode(act::Reboot{})},
         {"node shutdown",
          "NODE",
-         Text::tr("Shut a node down; if Quorate can't, you do it while it watches"),
+         Text::tr("Shut down a node, or monitor a manual shutdown if Quorate cannot do it"),
          {kYesOption, kConfirmOption},
          onNode(act::Shutdown{})},
         {"node clear-logs",
          "NODE",
-         Text::tr("Clear the service logs of a node"),
+         Text::tr("Clear a node's service logs"),
          {kYesOption, kConfirmOption},
          onNode(act::ClearLogs{})},
     };

@@ -23,51 +23,52 @@ int exitCodeOf(quorum::ClusterState state)
 }
 
 /// Why the node is not ready or, for a healthy node, the conditions it reports.
-QString noteOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
+Text noteOf(const NodeRecord& record, const quorum::VoterVerdict* verdict)
 {
     if (verdict != nullptr && verdict->state != quorum::VoterState::Ready) {
         return verdict->text;
     }
     if (!record.isReachable()) {
-        return record.error ? record.error->message : QString();
+        return record.error ? record.error->message : Text();
     }
-    QStringList notes;
+    TextList notes;
     for (const Condition& condition : record.last->self.conditions) {
         if (condition.severity != Severity::Info) {
             notes.append(condition.text);
         }
     }
     if (record.last->self.cordoned) {
-        notes.append(Text::tr("cordoned: it takes no new work"));
+        notes.append(Text::tr("cordoned, accepts no new work"));
     }
-    return notes.join(QStringLiteral("; "));
+    return Text::join(notes, "; ");
 }
 
-QStringList nodeRow(const NodeRecord& record, const service::ClusterStatus& status, TimePoint now)
+TextList nodeRow(const NodeRecord& record, const service::ClusterStatus& status, TimePoint now)
 {
     const quorum::Assessment& assessment = status.assessment;
     const quorum::VoterVerdict* verdict = assessment.verdictOf(record.id);
-    QString state = Text::tr("cannot be reached");
+    Text state = Text::tr("Unreachable");
     if (record.isReachable()) {
         const NodeSelf& self = record.last->self;
-        state = self.state == NodeState::Unrecognised ? self.stateText : toString(self.state);
+        state = self.state == NodeState::Unrecognised ? self.stateText : displayName(self.state);
     } else if (record.error && !status.identity.rules.empty() && !record.error->retryable) {
-        state = QStringLiteral("unknown"); // it was reached; the note says what went wrong
+        state = Text::tr("Unknown"); // it was reached; the note says what went wrong
     } else if (!record.attemptedAt) {
-        state = Text::tr("not asked yet");
+        state = Text::tr("Not polled yet");
     }
-    QString role = verdict ? QStringLiteral("voter") : QStringLiteral("-");
+    Text role = verdict ? Text::tr("voter") : Text::layout("-");
     if (assessment.leader == record.id) {
-        role = QStringLiteral("leader");
+        role = Text::tr("leader");
     }
     if (!assessment.rules.empty()) {
-        QStringList roles = record.isReachable() ? record.last->self.roles : QStringList();
+        const AvailabilityRule* owner = ownerRule(status.identity.rules);
+        TextList roles = record.isReachable() ? verbatim(record.last->self.roles) : TextList();
         if (record.isReachable() && record.last->self.leader) {
-            const AvailabilityRule* owner = ownerRule(status.identity.rules);
-            roles.prepend(owner != nullptr ? owner->role : QStringLiteral("leader"));
+            const Text leading = owner != nullptr ? Text(owner->role) : Text::tr("leader");
+            roles.removeAll(leading);
+            roles.prepend(leading);
         }
-        roles.removeDuplicates();
-        role = roles.isEmpty() ? QStringLiteral("-") : roles.join(QStringLiteral(", "));
+        role = roles.isEmpty() ? Text::layout("-") : Text::join(roles, ", ");
     }
     return {record.name.isEmpty() ? record.id.value : record.name,
             state,
@@ -81,11 +82,11 @@ QStringList nodeRow(const NodeRecord& record, const service::ClusterStatus& stat
 }
 
 /// A worker cannot be queried directly, so its row shows the cluster's view of it.
-QStringList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
+TextList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
 {
     return {view.name,
-            view.stateText,
-            view.roles.isEmpty() ? QStringLiteral("worker") : view.roles,
+            displayState(view.stateText),
+            view.roles.isEmpty() ? Text::tr("worker") : Text(view.roles),
             view.version ? view.version->toString() : QStringLiteral("-"),
             view.address.isEmpty() ? QStringLiteral("-") : view.address,
             toDurationText(now - seenAt),
@@ -95,15 +96,14 @@ QStringList workerRow(const PeerView& view, TimePoint seenAt, TimePoint now)
 void printNodes(const service::ClusterStatus& status, TimePoint now)
 {
     const WorkerViews workers = workersIn(*status.snapshot);
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const NodeRecord& record : status.snapshot->nodes) {
         const PeerView* worker = workers.views[rows.size()];
         rows.push_back(worker != nullptr ? workerRow(*worker, workers.by->observedAt, now)
                                          : nodeRow(record, status, now));
     }
-    printTable({QStringLiteral("NODE"), QStringLiteral("STATE"), QStringLiteral("ROLE"),
-                QStringLiteral("VERSION"), QStringLiteral("ADDRESS"), QStringLiteral("AGE"),
-                QStringLiteral("NOTE")},
+    printTable({Text::tr("NODE"), Text::tr("STATE"), Text::tr("ROLE"), Text::tr("VERSION"),
+                Text::tr("ADDRESS"), Text::tr("AGE"), Text::tr("NOTE")},
                rows);
 }
 
@@ -115,23 +115,24 @@ void printStatus(Session& session, const service::ClusterStatus& status)
         return;
     }
     const quorum::Sentence& sentence = status.assessment.sentence;
-    printHead(sentence.head, sentence.tail);
-    print(QStringLiteral("%1 · %2 · %3%4")
-              .arg(status.identity.name, displayName(status.identity.system),
-                   quorum::toString(status.assessment.state),
-                   status.practice ? Text::tr(" · practice cluster") : QString()));
-    for (const QString& reason : status.assessment.reasons) {
-        print(QStringLiteral("  ") + reason);
+    printHead(Text::sentences({sentence.head}), Text::layout(" %1").arg(sentence.rest));
+    print(Text::join({status.identity.name, displayName(status.identity.system),
+                      displayName(status.assessment.state),
+                      status.practice ? Text::tr("practice cluster") : Text()},
+                     " · "));
+    const auto printNote = [](const Text& note) { print(Text::layout("  %1").arg(note)); };
+    for (const Text& reason : status.assessment.reasons) {
+        printNote(reason);
     }
-    if (const QString hint = votersHint(status); !hint.isEmpty()) {
-        print(QStringLiteral("  ") + hint);
+    if (const Text hint = votersHint(status); !hint.isEmpty()) {
+        printNote(hint);
     }
     for (const quorum::Disagreement& one : status.assessment.disagreements) {
-        print(QStringLiteral("  ") + one.text);
+        printNote(one.text);
     }
     for (const auto& error : {status.connectionError, status.etcdError}) {
         if (error) {
-            print(QStringLiteral("  ") + describe(*error));
+            printNote(describe(*error));
         }
     }
     printNodes(status, now);
@@ -210,7 +211,7 @@ Commands statusCommands()
     return {
         {"status",
          "",
-         Text::tr("Show the quorum and every node; the exit code is the state"),
+         Text::tr("Show quorum and node status; the exit code reflects the cluster's state"),
          {{"--watch", "", Text::tr("keep showing changes until interrupted")}},
          inSession(showStatus)},
         {"nodes", "", Text::tr("List the nodes"), {}, inSession(listNodes)},

@@ -15,7 +15,7 @@ void showVoters(Session& session, const service::ClusterStatus& status)
     for (const quorum::VoterVerdict& verdict : status.assessment.verdicts) {
         names.append(verdict.name);
     }
-    const QString confirmed = service::assumedVoters(*status.snapshot).confirmed;
+    const Text confirmed = service::assumedVoters(*status.snapshot).confirmed;
     const bool isKnown = status.assessment.oldestInput && status.assessment.proofMissing.isEmpty();
     const QString source = !confirmed.isEmpty() ? QStringLiteral("confirmed")
                            : isKnown            ? QStringLiteral("reported")
@@ -26,12 +26,12 @@ void showVoters(Session& session, const service::ClusterStatus& status)
                    {QStringLiteral("voters"), QJsonArray::fromStringList(names)},
                    {QStringLiteral("source"), source}});
     } else if (!confirmed.isEmpty()) {
-        print(QStringLiteral("%1 (%2)").arg(list, confirmed));
+        print(Text::layout("%1 (%2)").arg(list, confirmed));
     } else if (isKnown) {
-        print(Text::tr("%1 (as the cluster reports them)").arg(list));
+        print(Text::tr("%1 (reported by the cluster)").arg(list));
     } else {
         print(Text::tr("%1 (assumed; there may be more)").arg(list));
-        if (const QString hint = votersHint(status); !hint.isEmpty()) {
+        if (const Text hint = votersHint(status); !hint.isEmpty()) {
             print(hint);
         }
     }
@@ -42,7 +42,7 @@ void clusterVoters(Session& session)
 {
     const bool withdraws = session.arguments().has("--withdraw");
     if (withdraws && !session.arguments().positionals().isEmpty()) {
-        session.endWith(usage(Text::tr("Give either the nodes or --withdraw")));
+        session.endWith(usage(Text::tr("Specify either nodes or --withdraw, not both")));
         return;
     }
     session.withCluster([&session, withdraws](service::ClusterService& cluster) {
@@ -78,21 +78,21 @@ void confirmVotersThen(Session& session, service::ClusterService& cluster, const
         });
 }
 
-QString votersHint(const service::ClusterStatus& status)
+Text votersHint(const service::ClusterStatus& status)
 {
     const service::VoterList voters = service::assumedVoters(*status.snapshot);
     return voters.needsConfirmation()
-               ? Text::tr("If you know that etcd has no other members, confirm them: "
-                                "quoratectl --cluster %1 cluster voters %2")
+               ? Text::tr("If you are sure that etcd has no other members, confirm the voters: "
+                          "quoratectl --cluster %1 cluster voters %2")
                      .arg(status.identity.id.value, voters.names.join(u' '))
-               : QString();
+               : Text();
 }
 
 Commands voterCommands()
 {
     return {{"cluster voters",
              "[NODE...]",
-             Text::tr("Show who votes, or confirm that these nodes are all the voters"),
+             Text::tr("Show the voters, or confirm that these nodes are the only voters"),
              {{"--withdraw", "", Text::tr("withdraw the confirmation")}},
              inSession(clusterVoters)}};
 }

@@ -10,6 +10,6 @@ namespace quorate::ctl {
 void confirmVotersThen(Session& session, service::ClusterService& cluster, const QStringList& names,
                        const std::function<void()>& then);
 /// How to confirm the voters; empty if they need no confirmation.
-[[nodiscard]] QString votersHint(const service::ClusterStatus& status);
+[[nodiscard]] Text votersHint(const service::ClusterStatus& status);
 
 } // namespace quorate::ctl

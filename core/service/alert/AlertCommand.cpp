@@ -34,8 +34,8 @@ QString kindText(const Need& need)
 /// Cluster, title and text in one string, for chat programs.
 QString wholeText(const Need& need)
 {
-    return need.text.isEmpty() ? headOf(need)
-                               : QStringLiteral("%1. %2").arg(headOf(need), need.text);
+    return (need.text.isEmpty() ? headOf(need) : Text::sentences({headOf(need), need.text}))
+        .english();
 }
 
 /// One run of the command. Deletes itself when the process ends.
@@ -66,7 +66,7 @@ public:
     {
         const Async<bool> answer = m_out.future();
         if (m_words.isEmpty()) {
-            end(Text::tr("it names no program"));
+            end(Text::tr("no program is specified"));
             return answer;
         }
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -95,27 +95,28 @@ private:
         listen();
         const QString said = visibleText(QString::fromUtf8(m_said).simplified());
         if (m_isLate) {
-            end(Text::tr("it had not ended after %1").arg(toDurationText(kCommandLimit)));
+            end(Text::tr("it timed out after %1").arg(toDurationText(kCommandLimit)));
         } else if (how == QProcess::NormalExit && code == 0) {
             end({});
         } else if (!said.isEmpty()) {
             end(said);
         } else {
-            end(how == QProcess::NormalExit ? Text::tr("it ended with code %1").arg(code)
+            end(how == QProcess::NormalExit ? Text::tr("it exited with code %1").arg(code)
                                             : Text::tr("it crashed"));
         }
     }
 
-    void end(const QString& problem)
+    void end(const Text& problem)
     {
         deleteLater();
-        m_out.resolve(problem.isEmpty()
-                          ? Result<bool>(true)
-                          : fail(ErrorKind::Server, QStringLiteral("alert-command"),
-                                 Text::tr("The alert command %1 failed: %2")
-                                     .arg(m_words.value(0), problem),
-                                 Text::tr("Try it in a terminal, then correct it under "
-                                                "Alerts")));
+        m_out.resolve(
+            problem.isEmpty()
+                ? Result<bool>(true)
+                : fail(
+                    ErrorKind::Server, QStringLiteral("alert-command"),
+                    Text::tr("The alert command %1 failed: %2").arg(m_words.value(0), problem),
+                    Text::tr(
+                        "Test the command in a terminal, then correct it in the alert settings")));
     }
 
     QStringList m_words;
@@ -132,7 +133,7 @@ QJsonObject alertFacts(const Need& need)
     return {{QStringLiteral("kind"), kindText(need)},
             {QStringLiteral("cluster"), need.clusterName},
             {QStringLiteral("severity"), toString(need.severity)},
-            {QStringLiteral("title"), need.title},
+            {QStringLiteral("title"), need.title.english()},
             {QStringLiteral("text"), wholeText(need)},
             {QStringLiteral("since"), need.since ? toIso(*need.since) : QString()}};
 }

@@ -17,7 +17,8 @@ constexpr Millis kCertificateKept = std::chrono::hours(60 * 24);
 /// One run can wait several times, each time for something else.
 QString eventOf(const Need& need)
 {
-    return need.kind == Need::Kind::Run ? need.id + QLatin1Char('\n') + need.text : need.id;
+    return need.kind == Need::Kind::Run ? need.id + QLatin1Char('\n') + need.text.english()
+                                        : need.id;
 }
 
 } // namespace
@@ -37,11 +38,7 @@ bool isAlert(const Need& need)
     return false;
 }
 
-QString headOf(const Need& need)
-{
-    return need.clusterName.isEmpty() ? need.title
-                                      : QStringLiteral("%1: %2").arg(need.clusterName, need.title);
-}
+Text headOf(const Need& need) { return Text::join({need.clusterName, need.title}, ": "); }
 
 bool AlertNews::isOver(const Seen& seen, TimePoint now)
 {

@@ -9,8 +9,8 @@ namespace quorate::service {
 /// unreachable cluster), a waiting run, an expiring certificate, a full or nearly full pool.
 [[nodiscard]] bool isAlert(const Need& need);
 
-/// "keys-emea: Majority lost".
-[[nodiscard]] QString headOf(const Need& need);
+/// "keys-emea: Quorum lost".
+[[nodiscard]] Text headOf(const Need& need);
 
 /// Finds the alerts that are new since the last call, so each event is reported only once. Pure.
 class AlertNews {

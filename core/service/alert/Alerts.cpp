@@ -35,19 +35,19 @@ Result<void> judgeSettings(const AlertSettings& settings)
                          && !url.host().isEmpty() && url.userInfo().isEmpty();
     if (!settings.webhook.isEmpty() && !isHttps) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-webhook"),
-                    Text::tr("\"%1\" is no https address").arg(settings.webhook),
-                    Text::tr("Give it as https://host/path, without a user or password"));
+                    Text::tr("\"%1\" is not a valid HTTPS address").arg(settings.webhook),
+                    Text::tr("Use the form https://host/path, without a user name or password"));
     }
     if (isHttps && settings.format == WebhookFormat::PagerDuty
         && settings.routingKey.size() != kRoutingKeySize) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-routing-key"),
-                    Text::tr("PagerDuty needs an integration key of 32 characters"),
+                    Text::tr("PagerDuty requires a 32-character integration key"),
                     Text::tr("Copy it from the service's Events API v2 integration"));
     }
     if (!settings.command.isEmpty() && QProcess::splitCommand(settings.command).isEmpty()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-command"),
-                    Text::tr("The command names no program"),
-                    Text::tr("Give a program and its arguments"));
+                    Text::tr("The command does not specify a program"),
+                    Text::tr("Enter a program and its arguments"));
     }
     return {};
 }
@@ -80,7 +80,7 @@ Result<bool> joined(const std::vector<Result<bool>>& answers)
     std::optional<Error> error;
     for (const Result<bool>& answer : answers) {
         if (!answer && error) {
-            error->message += QStringLiteral(". ") + answer.error().message;
+            error->message = Text::join({error->message, answer.error().message}, ". ");
         } else if (!answer) {
             error = answer.error();
         }
@@ -149,8 +149,8 @@ Async<bool> Alerts::tryOut(const AlertSettings& settings)
     Need need;
     need.id = kTrial;
     need.severity = Severity::Info;
-    need.title = Text::tr("A test of Quorate's alerts");
-    need.text = Text::tr("Nothing has happened.");
+    need.title = Text::tr("Quorate test alert");
+    need.text = Text::tr("This is only a test. No action is needed.");
     need.since = m_clock->now();
     Q_EMIT wanted(need, settings);
     return send(need, settings);
@@ -171,12 +171,12 @@ void Alerts::look()
     }
 }
 
-void Alerts::remind(const QString& text)
+void Alerts::remind(const Text& text)
 {
     Need need;
     need.kind = Need::Kind::Certificate;
-    need.title = QStringLiteral("Certificates");
-    need.text = text + QLatin1Char('.');
+    need.title = Text::tr("Certificates");
+    need.text = Text::sentences({text});
     need.since = m_clock->now();
     tell(need);
 }
@@ -209,9 +209,9 @@ std::vector<Need> Alerts::ownNeeds() const
     Need need;
     need.id = QStringLiteral("alert-not-sent");
     need.clusterName = QStringLiteral("Quorate");
-    need.title = Text::tr("An alert was not sent");
-    need.text = m_problem->message + QLatin1Char('.');
-    need.action = QStringLiteral("Alerts…");
+    need.title = Text::tr("An alert could not be sent");
+    need.text = Text::sentences({m_problem->message});
+    need.action = Text::tr("Alert settings…");
     need.target = QStringLiteral("alerts");
     return {need};
 }
@@ -265,9 +265,8 @@ Async<bool> Alerts::post(const Need& need, const AlertSettings& settings)
             Error error = std::move(answer).error();
             error.endpoint.clear();
             if (error.code == QLatin1String("certificate-unknown")) {
-                error.message = Text::tr("Its certificate is not from a trusted CA");
-                error.cure = Text::tr(
-                    "Add that CA on the Certificates tab, with More, Add a trusted CA");
+                error.message = Text::tr("Its certificate was not issued by a trusted CA");
+                error.cure = Text::tr("Add the CA on the Certificates tab");
             }
             error.message = Text::tr("The webhook at %1 failed: %2").arg(host, error.message);
             out.resolve(fail(std::move(error)));

@@ -41,7 +41,7 @@ public:
     /// Errors: Validation "bad-command", "bad-webhook"; Storage if saving fails.
     [[nodiscard]] Result<void> setSettings(const AlertSettings& settings);
     /// Sends a one-sentence reminder about a certificate that belongs to no cluster.
-    void remind(const QString& text);
+    void remind(const Text& text);
     /// Sends a test alert through every channel in `settings`, without saving them. Resolves when
     /// the command and the webhook have accepted it.
     [[nodiscard]] Async<bool> tryOut(const AlertSettings& settings);

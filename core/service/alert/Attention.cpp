@@ -16,14 +16,6 @@ namespace {
 /// network for a few seconds. Our own choice.
 constexpr Millis kSilenceMax = Seconds(60);
 
-QString sentence(QString text)
-{
-    if (!text.isEmpty() && !text.endsWith(QLatin1Char('.'))) {
-        text += QLatin1Char('.');
-    }
-    return text;
-}
-
 /// When the run began to wait: the latest start or end of a step.
 std::optional<TimePoint> waitsSince(const run::RunView& view)
 {
@@ -65,7 +57,7 @@ bool mayBeHandover(const ClusterStatus& status, const RunService& runs, TimePoin
 }
 
 /// Why hosts over SSH have to be reconnected by a person; empty if they do not.
-QString sshObstacle(const ClusterStatus& status)
+Text sshObstacle(const ClusterStatus& status)
 {
     if (!factsOf(status.identity.platform).usesSsh) {
         return {};
@@ -79,10 +71,9 @@ QString sshObstacle(const ClusterStatus& status)
         || code.startsWith(QLatin1String("certificate-"))) {
         return {}; // about the HTTPS port, as on any other platform
     }
-    return status.connection == ConnectionState::NeedsPassword ? Text::tr("SSH login failed")
-           : status.connection == ConnectionState::NeedsTrust
-               ? Text::tr("Host key not trusted")
-               : QString();
+    return status.connection == ConnectionState::NeedsPassword ? Text::tr("SSH sign-in failed")
+           : status.connection == ConnectionState::NeedsTrust  ? Text::tr("Host key not trusted")
+                                                               : Text();
 }
 
 class NeedsOfCluster {
@@ -91,7 +82,7 @@ public:
         : m_status(status)
         , m_isPlanned(isPlanned)
     {}
-    Need& add(Need::Kind kind, const QString& key, const QString& title, const QString& text)
+    Need& add(Need::Kind kind, const QString& key, const Text& title, const Text& text)
     {
         Need need;
         need.kind = kind;
@@ -99,7 +90,7 @@ public:
         need.clusterName = m_status.identity.name;
         need.id = need.cluster.value + QLatin1Char('/') + key;
         need.title = title;
-        need.text = sentence(text);
+        need.text = Text::sentences({text});
         return list.emplace_back(std::move(need));
     }
     void addRuns(const RunService& runs)
@@ -108,21 +99,21 @@ public:
         const auto view = active ? runs.view(*active) : nullptr;
         if (view != nullptr && view->attention) {
             const bool interrupted = view->attention->code == QLatin1String("interrupted");
-            const QString what = shortTitle(view->title);
+            const Text what = shortTitle(view->title);
             Need& need = add(Need::Kind::Run, QStringLiteral("run/") + active->value,
-                             interrupted ? Text::tr("%1 was interrupted").arg(what)
-                                         : Text::tr("%1 is waiting for you").arg(what),
+                             interrupted ? Text::tr("Run interrupted: %1").arg(what)
+                                         : Text::tr("Run needs attention: %1").arg(what),
                              view->attention->title);
-            need.action = Text::tr("Open the run");
+            need.action = Text::tr("Open run");
             need.target = QStringLiteral("run:") + active->value;
             need.since = waitsSince(*view);
         }
         for (const RunId& id : runs.damagedRuns(m_status.identity.id)) {
             Need& need =
                 add(Need::Kind::Run, QStringLiteral("damaged/") + id.value,
-                    Text::tr("Run %1 can't be read").arg(id.value),
-                    Text::tr("No other run can start on this cluster before it is given up"));
-            need.action = Text::tr("Look at it");
+                    Text::tr("Run %1 cannot be read").arg(id.value),
+                    Text::tr("No other run can start on this cluster until you abandon this one"));
+            need.action = Text::tr("Show run");
             need.target = QStringLiteral("upgrade");
         }
     }
@@ -131,33 +122,32 @@ public:
         if (m_status.assessment.state == quorum::ClusterState::Lost && !m_isPlanned) {
             Need& need =
                 add(Need::Kind::Quorum, QStringLiteral("lost"),
-                    m_status.assessment.rules.empty() ? Text::tr("Majority lost")
+                    m_status.assessment.rules.empty() ? Text::tr("Quorum lost")
                                                       : Text::tr("Availability rule broken"),
                     m_status.assessment.sentence.text());
             need.severity = Severity::Error;
-            need.action = Text::tr("Look at the nodes");
+            need.action = Text::tr("Show nodes");
             need.target = QStringLiteral("nodes");
         }
     }
     void addAccess(const Clock& clock)
     {
-        const QString why =
-            m_status.connectionError ? m_status.connectionError->message : QString();
-        if (const QString title = sshObstacle(m_status); !title.isEmpty()) {
+        const Text why = m_status.connectionError ? m_status.connectionError->message : Text();
+        if (const Text title = sshObstacle(m_status); !title.isEmpty()) {
             Need& need = add(Need::Kind::Access, QStringLiteral("ssh"), title, why);
-            need.action = QStringLiteral("Reconnect…");
+            need.action = Text::tr("Reconnect…");
             need.target = m_status.connection == ConnectionState::NeedsPassword
                               ? QStringLiteral("sign-in")
                               : QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::NeedsPassword) {
-            Need& need =
-                add(Need::Kind::Access, QStringLiteral("password"), Text::tr("Sign in"), why);
+            Need& need = add(Need::Kind::Access, QStringLiteral("password"),
+                             Text::tr("Sign-in required"), why);
             need.action = Text::tr("Sign in…");
             need.target = QStringLiteral("sign-in");
         } else if (m_status.connection == ConnectionState::NeedsTrust) {
             Need& need = add(Need::Kind::Access, QStringLiteral("trust"),
                              Text::tr("Certificate not trusted"), why);
-            need.action = Text::tr("Look at it…");
+            need.action = Text::tr("Review certificate…");
             need.target = QStringLiteral("trust");
         } else if (m_status.connection == ConnectionState::Disconnected && !m_isPlanned
                    && m_status.assessment.state != quorum::ClusterState::Lost // has its own need
@@ -165,12 +155,12 @@ public:
             const auto heard = m_status.snapshot->newestAnswer();
             const TimePoint askedSince = std::max(heard.value_or(TimePoint{}), clock.awakeSince());
             if (clock.now() - askedSince > kSilenceMax) {
-                Need& need =
-                    add(Need::Kind::Quorum, QStringLiteral("silent"),
-                        Text::tr("No node can be reached"),
-                        Text::tr("The cluster may be down, or only this computer cut off"));
+                Need& need = add(Need::Kind::Quorum, QStringLiteral("silent"),
+                                 Text::tr("No node can be reached"),
+                                 Text::tr("The cluster may be down, or this computer may have lost "
+                                          "its connection to it"));
                 need.since = heard;
-                need.action = Text::tr("Look at the nodes");
+                need.action = Text::tr("Show nodes");
                 need.target = QStringLiteral("nodes");
             }
         }
@@ -182,9 +172,10 @@ public:
             const QString name = node && !node->name.isEmpty() ? node->name : open.node.value;
             Need& need =
                 add(Need::Kind::Run, QStringLiteral("act/") + open.node.value,
-                    Text::tr("%1 was cut short").arg(titleOf(name, open.act)),
-                    Text::tr("Choose it again to continue: finished work is not repeated"));
-            need.action = Text::tr("Look at the nodes");
+                    Text::tr("Action interrupted: %1").arg(titleOf(name, open.act)),
+                    Text::tr(
+                        "Start the action again to continue. Completed work will not be repeated"));
+            need.action = Text::tr("Show nodes");
             need.target = QStringLiteral("nodes");
             need.since = open.at;
         }
@@ -192,14 +183,14 @@ public:
     /// An active run undoes its own obligations, so they raise no need.
     void addObligations(const std::vector<RunSummaryPtr>& runs)
     {
-        QStringList open = openObligations(runs, m_status.identity.id);
+        TextList open = openObligations(runs, m_status.identity.id);
         std::optional<RunId> leftBy;
         for (const RunSummaryPtr& view : runs) {
             if (view->cluster.id != m_status.identity.id) {
                 continue;
             }
             if (!run::isEnded(view->phase)) {
-                for (const QString& title : openTitles(*view)) {
+                for (const Text& title : openTitles(*view)) {
                     open.removeAll(title);
                 }
             } else if (!leftBy && !openTitles(*view).isEmpty()) {
@@ -207,10 +198,10 @@ public:
             }
         }
         if (!open.isEmpty()) {
-            Need& need =
-                add(Need::Kind::Obligation, QStringLiteral("open/") + open.join(QLatin1Char('/')),
-                    Text::tr("Left to undo"), open.join(QStringLiteral(", ")));
-            need.action = Text::tr("Open the run");
+            Need& need = add(Need::Kind::Obligation,
+                             QStringLiteral("open/") + english(open).join(QLatin1Char('/')),
+                             Text::tr("Pending cleanup"), Text::join(open, ", "));
+            need.action = Text::tr("Open run");
             need.target =
                 leftBy ? QStringLiteral("run:") + leftBy->value : QStringLiteral("upgrade");
         }
@@ -233,9 +224,9 @@ public:
                 continue;
             }
             Need& need = add(Need::Kind::Node, QStringLiteral("left/") + node.id.value,
-                             Text::tr("%1 takes no work").arg(node.name),
-                             Text::tr("A run ended and left it that way"));
-            need.action = Text::tr("Resume it…");
+                             Text::tr("%1 is out of service").arg(node.name),
+                             Text::tr("A run ended without returning it to service"));
+            need.action = Text::tr("Return to service…");
             need.target = QStringLiteral("resume:") + node.id.value;
             need.since = isLeft ? (*last)->endedAt : std::nullopt;
         }
@@ -256,8 +247,8 @@ public:
             return;
         }
         Need& need = add(Need::Kind::Other, QStringLiteral("versions"),
-                         Text::tr("An upgrade is unfinished"), mixed->text);
-        need.action = isLeft ? Text::tr("Open the run") : Text::tr("Look at the nodes");
+                         Text::tr("Upgrade incomplete"), mixed->text);
+        need.action = isLeft ? Text::tr("Open run") : Text::tr("Show nodes");
         need.target = isLeft ? QStringLiteral("run:") + (*last)->id.value : QStringLiteral("nodes");
         need.since = isLeft ? (*last)->endedAt : std::nullopt;
     }

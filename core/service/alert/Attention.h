@@ -16,9 +16,9 @@ struct Need {
     ClusterId cluster{};
     QString clusterName{};
     Severity severity = Severity::Warning; ///< Error: users are cut off, or state is unknown
-    QString title{};                       ///< "Upgrade waits for you"
-    QString text{};                        ///< what happened, one or two sentences
-    QString action{};                      ///< button label: "Open the run"
+    Text title{};                          ///< "Upgrade needs attention"
+    Text text{};                           ///< what happened, one or two sentences
+    Text action{};                         ///< button label: "Open run"
     QString target{};                      ///< where it leads: "run:7f3a", "certificates"
     std::optional<TimePoint> since{};
     bool operator==(const Need&) const = default;

@@ -24,10 +24,9 @@ void addRejected(const Board& board, const ClusterId& cluster, std::vector<Need>
         need.kind = Need::Kind::Certificate;
         need.cluster = cluster;
         need.clusterName = row.place.cluster;
-        need.title = Text::tr("A certificate is not trusted");
-        need.text =
-            Text::tr("%1, served by %2.").arg(row.chain.front().name, row.place.endpoint);
-        need.action = Text::tr("Look at it");
+        need.title = Text::tr("Certificate not trusted");
+        need.text = Text::tr("%1, served by %2.").arg(row.chain.front().name, row.place.endpoint);
+        need.action = Text::tr("Show certificates");
         need.target = QStringLiteral("certificates");
     }
 }
@@ -57,14 +56,15 @@ std::vector<Need> certificateNeeds(const Board& board, const ClusterId& cluster,
         need.clusterName = row.place.cluster;
         need.severity = *reached == 0 ? Severity::Error : Severity::Warning;
         const int days = certificate::daysUntil(row.endsAt, now);
-        need.title = *reached == 0 ? Text::tr("A certificate has expired")
-                     : days == 0   ? Text::tr("A certificate expires today")
-                     : days == 1   ? Text::tr("A certificate expires tomorrow")
-                                   : Text::tr("A certificate expires in %1 days").arg(days);
+        need.title = *reached == 0 ? Text::tr("Certificate expired")
+                     : days == 0   ? Text::tr("Certificate expires today")
+                     : days == 1   ? Text::tr("Certificate expires tomorrow")
+                                   : Text::tr("Certificate expires in %n days",
+                                              "Certificate expires in %n day", days);
         need.text = row.endsFirst.isEmpty()
                         ? Text::tr("%1, served by %2.").arg(own.name, row.place.endpoint)
-                        : Text::tr("%1, the authority of %2.").arg(row.endsFirst, own.name);
-        need.action = Text::tr("Look at it");
+                        : Text::tr("%1, the CA of %2.").arg(row.endsFirst, own.name);
+        need.action = Text::tr("Show certificates");
         need.target = QStringLiteral("certificates");
         needs.push_back(std::move(need));
     }

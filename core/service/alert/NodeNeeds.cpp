@@ -43,12 +43,12 @@ std::vector<Need> nodeNeeds(const ClusterStatus& status, const Timeline& timelin
         need.kind = Need::Kind::Node;
         need.cluster = status.identity.id;
         need.clusterName = status.identity.name;
-        need.title =
-            (isSilent ? Text::tr("%1 cannot be reached") : Text::tr("%1 is down"))
-                .arg(verdict.name);
-        need.text = countsRoles ? Text::tr("One more failure breaks an availability rule.")
-                                : Text::tr("One more failure stops the cluster.");
-        need.action = Text::tr("Look at the nodes");
+        need.title = (isSilent ? Text::tr("%1 cannot be reached") : Text::tr("%1 is down"))
+                         .arg(verdict.name);
+        need.text = Text::sentences(
+            {countsRoles ? Text::tr("One more failure will break an availability rule")
+                         : Text::tr("One more failure will stop the cluster")});
+        need.action = Text::tr("Show nodes");
         need.target = QStringLiteral("nodes");
         need.since = outage->start;
     }

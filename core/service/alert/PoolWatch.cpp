@@ -30,10 +30,10 @@ std::vector<Need> poolNeeds(const std::vector<platform::PoolLevel>& levels,
         need.kind = Need::Kind::Pool;
         need.cluster = cluster;
         need.clusterName = clusterName;
-        need.title = isFull ? Text::tr("All licences are in use")
-                            : Text::tr("A pool is nearly full");
-        need.text = Text::tr("%1: %2 licences.").arg(level.pool).arg(level.licences);
-        need.action = Text::tr("Look at it");
+        need.title = isFull ? Text::tr("Licence pool full") : Text::tr("Licence pool nearly full");
+        need.text =
+            Text::tr("%1 has %n licences.", "%1 has %n licence.", level.licences).arg(level.pool);
+        need.action = Text::tr("Show metering");
         need.target = QStringLiteral("metering");
     }
     return needs;

@@ -38,15 +38,8 @@ int badness(const QString& state)
                                                                     : 1;
 }
 
-QString listed(const QStringList& names)
-{
-    return names.size() < 2 ? names.join(QString())
-                            : names.mid(0, names.size() - 1).join(QStringLiteral(", "))
-                                  + QStringLiteral(" and ") + names.last();
-}
-
 /// The responding peers that see the node in this state.
-QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState state)
+Text witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState state)
 {
     QStringList names;
     for (const NodeRecord& record : snapshot.nodes) {
@@ -56,10 +49,34 @@ QString witnesses(const ClusterSnapshot& snapshot, const NodeId& node, PeerState
             names.append(record.name);
         }
     }
-    return names.isEmpty() ? Text::tr("its peers") : listed(names);
+    return names.isEmpty() ? Text::tr("its peers") : Text::list(names);
 }
 
-QString console() { return Text::tr("this console"); }
+Text console() { return Text::tr("this computer"); }
+
+/// `lasts`: the outage is ongoing.
+Text nodeOutageText(const Outage& outage, bool lasts, const QString& duration)
+{
+    const auto say = [&](const Text& ongoing, const Text& over) {
+        return (lasts ? ongoing : over).arg(outage.name, duration);
+    };
+    if (outage.state == kDown) {
+        return say(Text::tr("%1 has been down for %2"), Text::tr("%1 was down for %2"));
+    }
+    if (outage.state == kCutOff) {
+        return say(Text::tr("%1 has been isolated for %2"), Text::tr("%1 was isolated for %2"));
+    }
+    if (outage.state == kSilent) {
+        return say(Text::tr("%1 has been unreachable for %2"),
+                   Text::tr("%1 was unreachable for %2"));
+    }
+    if (outage.state == toString(NodeState::Restarting)) {
+        return say(Text::tr("%1 has been restarting for %2"), Text::tr("%1 was restarting for %2"));
+    }
+    return say(Text::tr("%1 has been in the state \"%3\" for %2"),
+               Text::tr("%1 was in the state \"%3\" for %2"))
+        .arg(storedStateName(outage.state));
+}
 
 /// The node's state is unchanged, but the outage is no longer planned.
 bool isOverdue(const store::Incident& incident) { return incident.from == incident.to; }
@@ -78,7 +95,7 @@ void follow(std::optional<Outage>& outage, const store::Incident& incident)
                         .plannedBy = incident.plannedBy};
     }
     if (isOverdue(incident)) {
-        outage->plannedBy.clear();
+        outage->plannedBy = {};
     }
     outage->state = incident.to;
     outage->seenBy = incident.seenBy;
@@ -113,7 +130,7 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
                 outages.back().notBefore = incident.knownUntil;
             }
         } else if (isOverdue(incident)) {
-            outages[found->second].plannedBy.clear();
+            outages[found->second].plannedBy = {};
         } else if (badness(incident.to) > badness(outages[found->second].state)) {
             outages[found->second].state = incident.to;
             outages[found->second].seenBy = incident.seenBy;
@@ -122,33 +139,39 @@ std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents)
     return outages;
 }
 
-QString textOf(const Outage& outage, TimePoint now)
+Text storedStateName(const QString& state)
+{
+    return state == kDown     ? Text::tr("Down")
+           : state == kCutOff ? Text::tr("Isolated")
+           : state == kSilent ? Text::tr("Unreachable")
+                              : displayName(nodeStateFrom(QString(state).replace(u' ', u'-')));
+}
+
+Text textOf(const Outage& outage, TimePoint now)
 {
     const QString lasted = toDurationText(outage.end.value_or(now) - outage.start);
     const bool lasts = !outage.end;
-    QString text;
+    Text text;
     if (outage.state == kLost) {
-        text = (lasts ? Text::tr("The cluster has been without its majority for %1")
-                      : Text::tr("The cluster was without its majority for %1"))
+        text = (lasts ? Text::tr("The cluster has been without quorum for %1")
+                      : Text::tr("The cluster was without quorum for %1"))
                    .arg(lasted);
     } else if (outage.state == kRuleBroken) {
         text = (lasts ? Text::tr("An availability rule has been broken for %1")
                       : Text::tr("An availability rule was broken for %1"))
                    .arg(lasted);
     } else if (outage.isOfCluster()) {
-        text = (lasts ? Text::tr("No node has been within reach for %1")
-                      : Text::tr("No node was within reach for %1"))
+        text = (lasts ? Text::tr("All nodes have been unreachable for %1")
+                      : Text::tr("All nodes were unreachable for %1"))
                    .arg(lasted);
     } else {
-        text =
-            (lasts ? Text::tr("%1 has been %2 for %3") : Text::tr("%1 was %2 for %3"))
-                .arg(outage.name, outage.state, lasted);
+        text = nodeOutageText(outage, lasts, lasted);
     }
     if (!outage.plannedBy.isEmpty()) {
         return Text::tr("%1 (planned: %2)").arg(text, outage.plannedBy);
     }
     const bool isOwnWord = outage.seenBy == outage.name || outage.isOfCluster();
-    return isOwnWord ? text : Text::tr("%1, as seen by %2").arg(text, outage.seenBy);
+    return isOwnWord ? text : Text::tr("%1 (reported by %2)").arg(text, outage.seenBy);
 }
 
 Timeline::Timeline(ClusterRegistry& clusters, const RunService& runs, const Clock& clock, Keep keep,
@@ -242,7 +265,7 @@ void Timeline::noteOrders(const ClusterService& service, const ClusterId& id)
     }
 }
 
-void Timeline::order(const Key& key, const QString& what, bool isOfRun)
+void Timeline::order(const Key& key, const Text& what, bool isOfRun)
 {
     Order& order = m_orders[key];
     order = {
@@ -288,7 +311,7 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
     if (isBack) {
         m_orders.erase(found); // anything from now on is unplanned
     } else if (order.isOfRun && outage && m_clock.now() - order.at > kAfterOrder) {
-        outage->plannedBy.clear(); // the run ended with the node still out: needs attention
+        outage->plannedBy = {}; // the run ended with the node still out: needs attention
         m_orders.erase(found);
         record({.cluster = key.first,
                 .at = m_clock.now(),
@@ -302,7 +325,7 @@ void Timeline::judgeOrder(const Key& key, bool isBack)
     }
 }
 
-QString Timeline::plannedBy(const Key& key)
+Text Timeline::plannedBy(const Key& key)
 {
     const TimePoint now = m_clock.now();
     if (key.second.isEmpty()) { // only a single-node cluster can have a planned outage
@@ -310,7 +333,7 @@ QString Timeline::plannedBy(const Key& key)
         const StatusPtr status = service != nullptr ? service->status() : nullptr;
         return status != nullptr && status->snapshot->nodes.size() == 1
                    ? plannedBy({key.first, status->snapshot->nodes.front().id})
-                   : QString();
+                   : Text();
     }
     noteOrderOfOthers(key);
     const auto order = m_orders.find(key);
@@ -344,7 +367,7 @@ void Timeline::see(const Key& key, const QString& name, const QString& version, 
                                  .from = known.last.state,
                                  .to = seen.state,
                                  .seenBy = seen.by,
-                                 .plannedBy = isGood(seen.state) ? QString() : plannedBy(key)};
+                                 .plannedBy = isGood(seen.state) ? Text() : plannedBy(key)};
         follow(known.outage, incident);
         if (!isNew || !isGood(seen.state)) { // a good initial state is not an incident
             record(incident);
@@ -421,7 +444,7 @@ Timeline::Keep keptIn(store::Store& store)
 {
     const auto tell = [](const Result<void>& done) {
         if (!done) {
-            qWarning("%s", qUtf8Printable(describe(done.error())));
+            qWarning("%s", qUtf8Printable(describe(done.error()).english()));
         }
     };
     return {

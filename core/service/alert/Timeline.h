@@ -15,8 +15,8 @@ struct Outage {
     TimePoint start{};
     std::optional<TimePoint> end{}; ///< nullopt: ongoing
     QString state{};                ///< the worst state reached
-    QString seenBy{};
-    QString plannedBy{}; ///< empty: unplanned
+    Text seenBy{};
+    Text plannedBy{}; ///< empty: unplanned
     /// The earliest it can have begun, if we were not watching. nullopt: it began at `start`.
     std::optional<TimePoint> notBefore{};
     [[nodiscard]] bool isOfCluster() const { return name.isEmpty(); }
@@ -24,8 +24,10 @@ struct Outage {
 };
 /// Sorted by start time. `incidents` must be oldest first.
 [[nodiscard]] std::vector<Outage> outagesOf(const std::vector<store::Incident>& incidents);
-/// "node-2 was down for 12 min, as node-1 and node-3 reported".
-[[nodiscard]] QString textOf(const Outage& outage, TimePoint now);
+/// "node-2 was down for 12 min (reported by node-1 and node-3)".
+[[nodiscard]] Text textOf(const Outage& outage, TimePoint now);
+/// A node's stored state (Incident::to, LastKnown::state) for display: "not ready".
+[[nodiscard]] Text storedStateName(const QString& state);
 
 /// What happened to nodes and clusters while a window was open. Compares each status with the
 /// previous one and records the changes. Changes caused by our own runs or single acts are marked
@@ -61,7 +63,7 @@ private:
     using Key = std::pair<ClusterId, NodeId>;
     struct Seen {
         QString state{};
-        QString by{};
+        Text by{};
     };
     struct Known {
         store::LastKnown last{};
@@ -71,7 +73,7 @@ private:
         std::optional<Outage> outage{};        ///< the ongoing outage
     };
     struct Order {
-        QString what{};
+        Text what{};
         TimePoint at{};       ///< when it was last under way
         bool underWay = true; ///< as of the last check
         bool wasOut = false;  ///< the node went out; the order is done once it is back
@@ -79,12 +81,12 @@ private:
     };
     void look(const ClusterId& id);
     void noteOrders(const ClusterService& service, const ClusterId& id);
-    void order(const Key& key, const QString& what, bool isOfRun);
+    void order(const Key& key, const Text& what, bool isOfRun);
     void noteOrderOfOthers(const Key& key);
     void record(const store::Incident& incident);
     void judgeOrder(const Key& key, bool isBack);
     void see(const Key& key, const QString& name, const QString& version, const Seen& seen);
-    [[nodiscard]] QString plannedBy(const Key& key);
+    [[nodiscard]] Text plannedBy(const Key& key);
     [[nodiscard]] static std::optional<Seen> seenOf(const ClusterSnapshot& snapshot,
                                                     const quorum::VoterVerdict& verdict);
     [[nodiscard]] static std::optional<Seen> seenOf(const ClusterStatus& status);

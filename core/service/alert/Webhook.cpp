@@ -26,10 +26,10 @@ QJsonObject slackMessage(QString text)
 }
 
 /// A paragraph of an Adaptive Card. Unlike a TextBlock, a TextRun is not read as Markdown.
-QJsonObject cardParagraph(const QString& text, const QString& weight)
+QJsonObject cardParagraph(const Text& text, const QString& weight)
 {
     const QJsonObject run{{QStringLiteral("type"), QStringLiteral("TextRun")},
-                          {QStringLiteral("text"), visibleText(text)},
+                          {QStringLiteral("text"), visibleText(text.english())},
                           {QStringLiteral("weight"), weight}};
     return {{QStringLiteral("type"), QStringLiteral("RichTextBlock")},
             {QStringLiteral("inlines"), QJsonArray{run}}};
