@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 3.25)
 # Raise the version whenever the wording of run reports changes: `verify` expects the same page from the same version.
-project(quorate VERSION 0.2.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
+project(quorate VERSION 0.3.0 DESCRIPTION "Console for clustered appliances, with guided upgrades" LANGUAGES CXX)
 set(quorate_application_id org.quorate.Quorate)
 if(WIN32)
   enable_language(RC)
@@ -35,7 +35,7 @@ file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/generated/quorate_platforms.h
 
 # Bottom up: a folder may link only folders above it in this list (tests/tidy checks the includes).
 set(folders
-  core/os core/base core/domain core/language core/log
+  core/os core/base core/domain core/translation core/log
   core/quorum core/certificate core/metering core/product core/package
   core/procedure core/system core/run core/simulate core/net core/ssh
   core/platform core/store core/secret core/report

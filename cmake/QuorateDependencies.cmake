@@ -44,7 +44,13 @@ if(NOT TARGET httplib::httplib)
     target_compile_definitions(httplib::httplib INTERFACE CPPHTTPLIB_OPENSSL_SUPPORT)
   endif()
 endif()
+# Qt Linguist's tools and Qt's own translations. A cross build takes those of the build machine.
+set(qt_bins ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} /usr/lib/qt6/bin)
+find_program(QUORATE_LRELEASE NAMES lrelease6 lrelease-qt6 lrelease NAMES_PER_DIR HINTS ${qt_bins} NO_CMAKE_FIND_ROOT_PATH REQUIRED)
+find_path(QUORATE_QT_TRANSLATIONS qtbase_de.qm NO_CMAKE_FIND_ROOT_PATH
+  HINTS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS} /usr/share/qt6/translations)
 if(QUORATE_TESTS)
+  find_program(QUORATE_LUPDATE NAMES lupdate6 lupdate-qt6 lupdate NAMES_PER_DIR HINTS ${qt_bins} NO_CMAKE_FIND_ROOT_PATH REQUIRED)
   find_package(GTest REQUIRED)
 endif()
 qt_standard_project_setup()

@@ -21,16 +21,31 @@ bool isAllowed(const CommandSpec& command, const QString& option)
     return std::ranges::any_of(commonOptions(), same) || std::ranges::any_of(command.options, same);
 }
 
-/// The longest command whose words the line begins with.
+/// The command's words, and the name that the help shows instead.
+constexpr std::pair<const char*, const char*> kAliases[] = {
+    {"system try", "system test"},
+    {"product parity", "product compare"},
+    {"backup take", "backup create"},
+    {"replication set-up", "replication setup"},
+    {"replication take-apart", "replication disable"},
+    {"meter keep", "meter retention"},
+    {"cert judge", "cert verify"},
+    {"cert board", "cert list"},
+    {"cert apply", "cert replace"},
+    {"cert restore", "cert rollback"}};
+
+/// The longest command whose words the line begins with. An alias has as many words as its command.
 const CommandSpec* match(const QStringList& words)
 {
     const CommandSpec* best = nullptr;
     qsizetype bestLength = 0;
     for (const CommandSpec& command : commands()) {
-        const QStringList own = QString::fromLatin1(command.words).split(QLatin1Char(' '));
-        if (own.size() > bestLength && words.mid(0, own.size()) == own) {
-            best = &command;
-            bestLength = own.size();
+        for (const QString& name : {QString::fromLatin1(command.words), preferredName(command)}) {
+            const QStringList own = name.split(QLatin1Char(' '));
+            if (own.size() > bestLength && words.mid(0, own.size()) == own) {
+                best = &command;
+                bestLength = own.size();
+            }
         }
     }
     return best;
@@ -74,8 +89,8 @@ Result<QStringList> plainWords(const CLI::App& parser)
             optionsEnded = true;
         } else {
             const bool isLong = word.startsWith(QLatin1String("--"));
-            return fail(usage(Text::tr("There is no option %1")
-                                  .arg(isLong ? word.section(u'=', 0, 0) : word)));
+            return fail(
+                usage(Text::tr("Unknown option %1").arg(isLong ? word.section(u'=', 0, 0) : word)));
         }
     }
     return plain;
@@ -101,8 +116,7 @@ Result<QStringList> splitOptions(const QStringList& words, platform::Given& give
         parser.parse(std::move(reversed));
     } catch (const CLI::ParseError&) { // the last word is an option without its value
         const OptionSpec& last = options.at(words.last().toStdString());
-        return fail(
-            usage(Text::tr("%1 needs %2").arg(words.last(), QLatin1String(last.value))));
+        return fail(usage(Text::tr("%1 needs %2").arg(words.last(), QLatin1String(last.value))));
     }
     for (const CLI::Option* option : parser.get_options()) {
         const bool isSwitch = option->get_expected_max() == 0;
@@ -119,7 +133,15 @@ Result<QStringList> splitOptions(const QStringList& words, platform::Given& give
 
 } // namespace
 
-Error usage(const QString& message, const QString& cure)
+QString preferredName(const CommandSpec& command)
+{
+    const auto* found = std::ranges::find_if(kAliases, [&command](const auto& alias) {
+        return qstrcmp(alias.first, command.words) == 0;
+    });
+    return QString::fromLatin1(found == std::end(kAliases) ? command.words : found->second);
+}
+
+Error usage(const Text& message, const Text& cure)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("usage"), message,
                      cure.isEmpty() ? Text::tr("See quoratectl --help") : cure);
@@ -130,23 +152,25 @@ const std::vector<OptionSpec>& commonOptions()
     static const std::vector<OptionSpec> list = [] {
         std::vector<OptionSpec> all{
             {"--cluster", "FILE|ID|NAME",
-             Text::tr("the cluster: a cluster file, or one that was connected before")},
+             Text::tr("the cluster to use: a cluster file, or a connected cluster")},
             {"--home", "DIR",
-             Text::tr("folder for store, backups and your own procedures (default: the user's data folder)")},
+             Text::tr("folder for the store, backups and custom procedures (default: your data "
+                      "folder)")},
             {"--json", "", Text::tr("print JSON (docs/guide/command-line.md)")},
-            {"--no-color", "", Text::tr("no colours, also on a terminal")},
+            {"--no-color", "", Text::tr("do not use colours")},
             {"--verbose", "", Text::tr("log more detail, and copy the log to standard error")},
             {"--help", "", Text::tr("show help")},
-            {"--user", "NAME", Text::tr("who signs in to the nodes")},
+            {"--user", "NAME", Text::tr("the user name for signing in to the nodes")},
             {"--password-stdin", "",
-             Text::tr("read the password from standard input, up to its first line end")},
+             Text::tr("read the password from the first line of standard input")},
             {"--accept-certificate", "SHA256",
              Text::tr("trust this certificate from now on (may be repeated)")},
             {"--lease-namespace", "NAME",
-             Text::tr("where the maintenance lease is kept (default: the context's namespace, or as it "
-             "was)")},
+             Text::tr("the namespace of the maintenance lease (default: the saved one, or the "
+                      "context's)")},
             {"--secret", "ID=FILE",
-             Text::tr("read a secret setting of the system definition from this file (may be repeated)")},
+             Text::tr("read a secret setting of the system definition from this file (may be "
+                      "repeated)")},
             {"--accept-system", "",
              Text::tr("show the commands of a new or changed system definition, and accept them")},
         };
@@ -212,12 +236,12 @@ Result<void> Arguments::checkFiles() const
             return !word.isEmpty() && QFileInfo::exists(word) && realPath(word) == realPath(file);
         };
         if (std::ranges::any_of(read, isFile)) {
-            return fail(usage(Text::tr("%1 would be overwritten by its own output").arg(file),
-                              Text::tr("Give another name after %1").arg(option)));
+            return fail(usage(Text::tr("The output would overwrite the input file %1").arg(file),
+                              Text::tr("Choose a different file name for %1").arg(option)));
         }
         if (written.contains(realPath(file))) {
-            return fail(usage(Text::tr("%1 would be written twice").arg(file),
-                              Text::tr("Give another name after %1").arg(option)));
+            return fail(usage(Text::tr("Two outputs would be written to %1").arg(file),
+                              Text::tr("Choose a different file name for %1").arg(option)));
         }
         written.append(realPath(file));
     }
@@ -237,8 +261,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
         if (plain.isEmpty() || result.has("--help") || result.has("--version")) {
             return result;
         }
-        return fail(
-            usage(Text::tr("There is no command \"%1\"").arg(plain.join(QLatin1Char(' ')))));
+        return fail(usage(Text::tr("Unknown command \"%1\"").arg(plain.join(QLatin1Char(' ')))));
     }
     const CommandSpec& command = *result.m_command;
     result.m_positionals =
@@ -246,7 +269,7 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     for (auto it = result.m_options.cbegin(); it != result.m_options.cend(); ++it) {
         if (!isAllowed(command, it.key())) {
             return fail(
-                usage(Text::tr("%1 has no option %2").arg(result.command(), it.key())));
+                usage(Text::tr("%1 has no option %2").arg(preferredName(command), it.key())));
         }
     }
     const QString wanted = QString::fromLatin1(command.positionals);
@@ -256,8 +279,8 @@ Result<Arguments> Arguments::parse(const QStringList& words)
     const bool isTooMuch = given > most && !wanted.contains(QLatin1String("..."));
     if (!result.has("--help") && (given < least || isTooMuch)) {
         return fail(usage(most == 0
-                              ? Text::tr("%1 takes no more arguments").arg(result.command())
-                              : Text::tr("%1 needs %2").arg(result.command(), wanted)));
+                              ? Text::tr("%1 takes no more arguments").arg(preferredName(command))
+                              : Text::tr("%1 needs %2").arg(preferredName(command), wanted)));
     }
     return result.checkFiles().map([&result] { return result; });
 }

@@ -26,7 +26,7 @@ struct OptionSpec {
 };
 
 inline const OptionSpec kOutputOption{
-    "-o", "FILE", Text::tr("write it to this file; \"-\" is standard output"), Value::OutputFile};
+    "-o", "FILE", Text::tr("write to this file; \"-\" is standard output"), Value::OutputFile};
 
 using Handler = std::function<int(const Arguments&)>; ///< returns the exit code
 
@@ -35,7 +35,7 @@ enum class Home { Used, Unused }; ///< without a home, a command writes no log f
 struct CommandSpec {
     const char* words = "";            ///< "node drain"
     const char* positionals = "";      ///< "NODE"; "KIND NAME"; in brackets if optional
-    Text help{};             ///< one sentence
+    Text help{};                       ///< one sentence
     std::vector<OptionSpec> options{}; ///< besides the common ones
     Handler run{};
     Home home = Home::Used;
@@ -43,6 +43,8 @@ struct CommandSpec {
 using Commands = std::vector<CommandSpec>;
 
 const Commands& commands();
+/// The name that the help shows. Some commands have a second one; scripts may use either.
+[[nodiscard]] QString preferredName(const CommandSpec& command);
 /// The options that every command accepts, including those that platforms add.
 const std::vector<OptionSpec>& commonOptions();
 

@@ -36,8 +36,7 @@ Handler inSession(std::function<void(Session&)> start)
         options.home = arguments.home();
         options.userName = os::userName();
         options.onKeychainWait = [] {
-            printError(
-                Text::tr("Waiting for the keychain; it may be asking to be unlocked…"));
+            printError(Text::tr("Waiting for the keychain. You may need to unlock it…"));
         };
         auto services = service::Services::open(options);
         if (!services) {

@@ -6,14 +6,18 @@
 namespace quorate::ctl {
 namespace {
 
-constexpr int kHelpColumn = 32; ///< wider than every command and option
+constexpr int kHelpColumn = 34; ///< wider than every command and option
 
-QString helpLine(const QString& left, const char* help)
+QString helpLine(const QString& left, const Text& help)
 {
-    return QStringLiteral("  ") + left.leftJustified(kHelpColumn)
-           + visibleText(QString::fromUtf8(help)) + QLatin1Char('\n');
+    return QStringLiteral("  ") + left.leftJustified(kHelpColumn) + visibleText(help.translated())
+           + QLatin1Char('\n');
 }
 
+QString synopsis(const CommandSpec& command)
+{
+    return (preferredName(command) + u' ' + QLatin1String(command.positionals)).trimmed();
+}
 QString optionLines(const std::vector<OptionSpec>& options)
 {
     QString text;
@@ -29,32 +33,31 @@ QString optionLines(const std::vector<OptionSpec>& options)
 
 QString helpText()
 {
-    QString text = visibleLines(Text::tr(
-        "quoratectl: see clustered appliances as their nodes do, and upgrade them without "
-        "losing quorum.\n\nquoratectl [OPTIONS] COMMAND …\n\nCommands\n"));
+    QString text = Text::tr("quoratectl: monitor clustered appliances, and upgrade them without "
+                            "losing quorum.\n\nquoratectl [OPTIONS] COMMAND …\n\nCommands\n")
+                       .translated();
     for (const CommandSpec& command : commands()) {
-        const QString left =
-            QStringLiteral("%1 %2")
-                .arg(QLatin1String(command.words), QLatin1String(command.positionals))
-                .trimmed();
-        text += helpLine(left, command.help);
+        text += helpLine(synopsis(command), command.help);
     }
-    text += visibleLines(Text::tr("\nOptions of every command\n"));
+    text += Text::tr("\nGlobal options\n").translated();
     text += optionLines(commonOptions());
-    text += visibleLines(Text::tr(
-        "\nExit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 could not tell.\n"
-        "Of status: 0 quorate, 1 at risk, 2 lost, 3 unknown, also when it cannot be asked.\n"
-        "quoratectl COMMAND --help shows the options of a command.\n"));
-    return text;
+    return text
+           + Text::tr(
+                 "\nExit codes: 0 success, 1 refused or failed, 2 usage error, 3 outcome unknown.\n"
+                 "For status: 0 healthy, 1 at risk, 2 quorum lost, 3 unknown or unreachable.\n"
+                 "Run quoratectl COMMAND --help to see the options of a command.\n")
+                 .translated();
 }
 
 QString helpText(const CommandSpec& command)
 {
-    QString text = Text::tr("quoratectl %1 %2\n%3\n")
-                       .arg(QLatin1String(command.words), QLatin1String(command.positionals),
-                            visibleText(QString::fromLatin1(command.help)));
+    QString text =
+        QStringLiteral("quoratectl %1\n%2\n").arg(synopsis(command), command.help.translated());
+    if (preferredName(command) != QLatin1String(command.words)) {
+        text += Text::tr("Alias: %1\n").arg(QLatin1String(command.words)).translated();
+    }
     text += optionLines(command.options);
-    return text + visibleLines(Text::tr("Options of every command: quoratectl --help\n"));
+    return text + Text::tr("For global options, run quoratectl --help.\n").translated();
 }
 
 } // namespace quorate::ctl

@@ -24,7 +24,7 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
         const NodeSelf& self = record.last->self;
         if (record.isReachable()) {
             const bool known = self.state != NodeState::Unrecognised;
-            node[QStringLiteral("state")] = known ? toString(self.state) : self.stateText;
+            node[QStringLiteral("state")] = known ? toString(self.state) : self.stateText.english();
         }
         if (!self.version.isNull()) {
             node[QStringLiteral("version")] = self.version.toString();
@@ -38,7 +38,7 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
             conditions.append(
                 QJsonObject{{QStringLiteral("id"), condition.id},
                             {QStringLiteral("severity"), toString(condition.severity)},
-                            {QStringLiteral("text"), condition.text}});
+                            {QStringLiteral("text"), condition.text.english()}});
         }
     }
     node[QStringLiteral("conditions")] = conditions;
@@ -47,7 +47,7 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
         : verdict->state == quorum::VoterState::Ready ? QStringLiteral("ready")
         : verdict->state == quorum::VoterState::Down  ? QStringLiteral("down")
                                                       : QStringLiteral("unknown");
-    node[QStringLiteral("reason")] = verdict ? verdict->text : QString();
+    node[QStringLiteral("reason")] = verdict ? verdict->text.english() : QString();
     node[QStringLiteral("error")] =
         record.error ? QJsonValue(toJson(*record.error)) : QJsonValue(QJsonValue::Null);
     return node;
@@ -56,19 +56,19 @@ QJsonObject nodeJson(const NodeRecord& record, const quorum::VoterVerdict* verdi
 QJsonObject stepJson(const run::StepView& step)
 {
     return {{QStringLiteral("id"), step.id.value},
-            {QStringLiteral("title"), step.title},
+            {QStringLiteral("title"), step.title.english()},
             {QStringLiteral("node"),
              step.node ? QJsonValue(step.node->value) : QJsonValue(QJsonValue::Null)},
             {QStringLiteral("state"), run::toString(step.state)},
-            {QStringLiteral("result"), step.result},
-            {QStringLiteral("waitingFor"), step.waitingFor},
+            {QStringLiteral("result"), step.result.english()},
+            {QStringLiteral("waitingFor"), step.waitingFor.english()},
             {QStringLiteral("attempts"), step.attempts},
             {QStringLiteral("command"), step.command},
             {QStringLiteral("output"), step.output},
-            {QStringLiteral("instructions"), step.instructions},
+            {QStringLiteral("instructions"), step.instructions.english()},
             {QStringLiteral("link"), step.link},
-            {QStringLiteral("lookFor"), step.lookFor},
-            {QStringLiteral("question"), step.question},
+            {QStringLiteral("lookFor"), step.lookFor.english()},
+            {QStringLiteral("question"), step.question.english()},
             {QStringLiteral("startedAt"), timeOrNull(step.startedAt)},
             {QStringLiteral("endedAt"), timeOrNull(step.endedAt)}};
 }
@@ -79,9 +79,9 @@ QJsonValue attentionJson(const std::optional<run::Attention>& attention)
         return QJsonValue::Null;
     }
     return QJsonObject{{QStringLiteral("code"), attention->code},
-                       {QStringLiteral("title"), attention->title},
-                       {QStringLiteral("unharmed"), attention->unharmed},
-                       {QStringLiteral("next"), attention->next}};
+                       {QStringLiteral("title"), attention->title.english()},
+                       {QStringLiteral("unharmed"), attention->unharmed.english()},
+                       {QStringLiteral("next"), attention->next.english()}};
 }
 
 } // namespace
@@ -95,10 +95,10 @@ QJsonObject toJson(const Error& error)
 {
     return {{QStringLiteral("kind"), toString(error.kind)},
             {QStringLiteral("code"), error.code},
-            {QStringLiteral("message"), error.message},
-            {QStringLiteral("cure"), error.cure},
+            {QStringLiteral("message"), error.message.english()},
+            {QStringLiteral("cure"), error.cure.english()},
             {QStringLiteral("endpoint"), error.endpoint},
-            {QStringLiteral("context"), QJsonArray::fromStringList(error.context)}};
+            {QStringLiteral("context"), QJsonArray::fromStringList(english(error.context))}};
 }
 
 QJsonArray nodesJson(const service::ClusterStatus& status, TimePoint now)
@@ -134,8 +134,8 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
          assessment.oldestInput && assessment.proofMissing.isEmpty() && !isConfirmed},
         {QStringLiteral("votersConfirmed"), isConfirmed},
         {QStringLiteral("state"), quorum::toString(assessment.state)},
-        {QStringLiteral("sentence"), assessment.sentence.text()},
-        {QStringLiteral("reasons"), QJsonArray::fromStringList(assessment.reasons)}};
+        {QStringLiteral("sentence"), assessment.sentence.text().english()},
+        {QStringLiteral("reasons"), QJsonArray::fromStringList(english(assessment.reasons))}};
     const QJsonObject cluster{{QStringLiteral("id"), status.identity.id.value},
                               {QStringLiteral("name"), status.identity.name},
                               {QStringLiteral("system"), toString(status.identity.system)},
@@ -144,7 +144,7 @@ QJsonObject toJson(const service::ClusterStatus& status, TimePoint now)
     QJsonArray disagreements;
     for (const quorum::Disagreement& one : assessment.disagreements) {
         disagreements.append(QJsonObject{{QStringLiteral("severity"), toString(one.severity)},
-                                         {QStringLiteral("text"), one.text}});
+                                         {QStringLiteral("text"), one.text.english()}});
     }
     return {{QStringLiteral("cluster"), cluster},
             {QStringLiteral("quorum"), quorum},
@@ -187,7 +187,7 @@ QJsonObject toJson(const StagedPackage& package)
             {QStringLiteral("sizeBytes"), double(package.sizeBytes)},
             {QStringLiteral("sha256"), QString::fromLatin1(package.sha256.toHex())},
             {QStringLiteral("verified"), package.verified},
-            {QStringLiteral("problem"), package.problem}};
+            {QStringLiteral("problem"), package.problem.english()}};
 }
 
 QJsonObject summaryOf(const run::RunSummary& view)
@@ -195,7 +195,7 @@ QJsonObject summaryOf(const run::RunSummary& view)
     return {{QStringLiteral("id"), view.id.value},
             {QStringLiteral("cluster"), view.cluster.id.value},
             {QStringLiteral("clusterName"), view.cluster.name},
-            {QStringLiteral("title"), view.title},
+            {QStringLiteral("title"), view.title.english()},
             {QStringLiteral("phase"),
              view.isDamaged ? QStringLiteral("damaged") : run::toString(view.phase)},
             {QStringLiteral("step"), view.stepNumber},
@@ -204,7 +204,7 @@ QJsonObject summaryOf(const run::RunSummary& view)
             {QStringLiteral("startedAt"), timeOrNull(view.startedAt)},
             {QStringLiteral("endedAt"), timeOrNull(view.endedAt)},
             {QStringLiteral("planHash"), view.planHash},
-            {QStringLiteral("sentence"), view.sentence},
+            {QStringLiteral("sentence"), view.sentence.english()},
             {QStringLiteral("attention"), attentionJson(view.attention)}};
 }
 
@@ -219,15 +219,15 @@ QJsonObject toJson(const run::RunView& view)
     for (const run::CommandOffer& offer : view.offers) {
         offers.append(QJsonObject{
             {QStringLiteral("command"), run::toString(offer.command)},
-            {QStringLiteral("title"), offer.title},
-            {QStringLiteral("consequence"), offer.consequence},
+            {QStringLiteral("title"), offer.title.english()},
+            {QStringLiteral("consequence"), offer.consequence.english()},
             {QStringLiteral("asks"), offer.asks ? QJsonValue(offer.asks->id) : QJsonValue()}});
     }
     QJsonArray obligations;
     for (const run::ObligationView& obligation : view.obligations) {
         obligations.append(
             QJsonObject{{QStringLiteral("id"), obligation.id},
-                        {QStringLiteral("title"), obligation.title},
+                        {QStringLiteral("title"), obligation.title.english()},
                         {QStringLiteral("node"),
                          obligation.node ? QJsonValue(obligation.node->value) : QJsonValue()},
                         {QStringLiteral("openedAt"), timeOrNull(obligation.openedAt)},
@@ -237,12 +237,12 @@ QJsonObject toJson(const run::RunView& view)
     for (const run::CapturedValue& each : view.values) {
         values.append(QJsonObject{
             {QStringLiteral("id"), each.id},
-            {QStringLiteral("title"), each.title},
+            {QStringLiteral("title"), each.title.english()},
             {QStringLiteral("node"), each.node ? QJsonValue(each.node->value) : QJsonValue()},
             {QStringLiteral("value"), each.value}});
     }
     object[QStringLiteral("values")] = values;
-    object[QStringLiteral("advice")] = view.advice;
+    object[QStringLiteral("advice")] = view.advice.english();
     object[QStringLiteral("earliestStart")] = timeOrNull(view.window.earliestStart);
     object[QStringLiteral("latestEnd")] = timeOrNull(view.window.latestEnd);
     object[QStringLiteral("stepList")] = steps;
@@ -256,7 +256,7 @@ QJsonObject stepLine(const run::RunView& view, TimePoint now)
     QJsonObject line{{QStringLiteral("at"), toIso(now)},
                      {QStringLiteral("run"), view.id.value},
                      {QStringLiteral("phase"), run::toString(view.phase)},
-                     {QStringLiteral("sentence"), view.sentence}};
+                     {QStringLiteral("sentence"), view.sentence.english()}};
     if (const run::StepView* step = run::currentStep(view)) {
         line[QStringLiteral("step")] = stepJson(*step);
     }

@@ -6,6 +6,8 @@
 #include "core/base/VisibleText.h"
 #include "core/os/Os.h"
 
+#include <QHash>
+
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
@@ -27,6 +29,26 @@ void writeBytes(FILE* file, const QByteArray& bytes)
 }
 
 void write(FILE* file, const QByteArray& line) { writeBytes(file, line + '\n'); }
+
+/// Core's remedies suit the window too, so they name no command. This adds one, by error code.
+Text commandFor(const QString& code)
+{
+    static const QHash<QString, const char*> commands{
+        {QStringLiteral("lease-not-permitted"), "quoratectl cluster lease-namespace NAME"},
+        {QStringLiteral("lease-namespace-absent"), "quoratectl cluster lease-namespace NAME"},
+        {QStringLiteral("etcd-certificate-needed"), "--etcd-cert, --etcd-key, --etcd-ca"},
+        {QStringLiteral("bad-etcd-seal"), "--etcd-cert, --etcd-key, --etcd-ca"},
+        {QStringLiteral("no-home"), "--home DIR"},
+        {QStringLiteral("store-unavailable"), "--home DIR"},
+        {QStringLiteral("store-foreign"), "--home DIR"},
+        {QStringLiteral("store-damaged"), "--home DIR"},
+        {QStringLiteral("store-newer"), "--home DIR"},
+        {QStringLiteral("request-file-taken"), "quoratectl cert request -o FILE"},
+    };
+    return commands.contains(code)
+               ? Text::tr("On the command line: %1").arg(QLatin1String(commands[code]))
+               : Text();
+}
 
 } // namespace
 
@@ -61,15 +83,14 @@ int endedWith(int code, const QString& command)
     }
     const QString reason = qt_error_string(outputErrno);
     log::failure(makeError(ErrorKind::Storage, QStringLiteral("cannot-write-output"), reason));
-    printError(Text::tr("quoratectl: Not everything could be written to standard output: %1")
-                   .arg(reason));
+    printError(Text::tr("quoratectl: Cannot write to standard output: %1").arg(reason));
     return command == QLatin1String("status") ? kCouldNotTell : code == kDone ? kRefused : code;
 }
 
-void print(const QString& text) { write(stdout, visibleText(text).toUtf8()); }
-void printError(const QString& text) { write(stderr, visibleText(text).toUtf8()); }
-void printLines(const QString& text) { write(stdout, visibleLines(text).toUtf8()); }
-void printErrorLines(const QString& text) { write(stderr, visibleLines(text).toUtf8()); }
+void print(const Text& text) { write(stdout, visibleText(text.translated()).toUtf8()); }
+void printError(const Text& text) { write(stderr, visibleText(text.translated()).toUtf8()); }
+void printLines(const Text& text) { write(stdout, visibleLines(text.translated()).toUtf8()); }
+void printErrorLines(const Text& text) { write(stderr, visibleLines(text.translated()).toUtf8()); }
 void printJson(const QJsonObject& object) { write(stdout, visibleJson(object)); }
 
 void printData(const QString& text)
@@ -79,19 +100,20 @@ void printData(const QString& text)
 
 void printBytes(const QByteArray& bytes) { writeBytes(stdout, bytes); }
 
-void printHead(const QString& head, const QString& rest)
+void printHead(const Text& head, const Text& rest)
 {
     const bool isBold = colorsAllowed && os::isTerminal(stdout);
-    const QByteArray first = visibleText(head).toUtf8();
-    write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first) + visibleText(rest).toUtf8());
+    const QByteArray first = visibleText(head.translated()).toUtf8();
+    write(stdout, (isBold ? "\033[1m" + first + "\033[0m" : first)
+                      + visibleText(rest.translated()).toUtf8());
 }
 
-void reportError(const Error& error, const QString& lead)
+void reportError(const Error& error, const Text& lead)
 {
     // A usage error quotes the command line, which can hold secrets.
     log::failure(error.code == QLatin1String("usage") ? makeError(error.kind, error.code, {})
                                                       : error);
-    printError(lead + describe(error));
+    printError(Text::join({lead, Text::join({describe(error), commandFor(error.code)}, ". ")}, ""));
 }
 
 void sayError(const Error& error, bool json)
@@ -104,13 +126,13 @@ void sayError(const Error& error, bool json)
 
 bool hasOutputFailed() { return outputErrno != 0; }
 
-void printTable(QStringList head, std::vector<QStringList> rows, bool translated)
+void printTable(const TextList& titles, const std::vector<TextList>& cellTexts)
 {
-    std::ranges::transform(head, head.begin(), shownWord);
-    for (QStringList& row : rows) {
-        for (QString& cell : row) {
-            cell = translated ? visibleText(cell) : visibleText(cell);
-        }
+    const QStringList head = translated(titles);
+    std::vector<QStringList> rows;
+    for (const TextList& texts : cellTexts) {
+        QStringList& row = rows.emplace_back(translated(texts));
+        std::ranges::transform(row, row.begin(), visibleText);
     }
     std::vector<qsizetype> widths;
     std::ranges::transform(head, std::back_inserter(widths),

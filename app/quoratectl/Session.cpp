@@ -57,12 +57,11 @@ Session::Session(Arguments arguments, service::Services& services)
     : m_arguments(std::move(arguments))
     , m_services(services)
 {
-    connect(&services.clusters(), &service::ClusterRegistry::waiting, this,
-            [](const QString& what) {
-                if (!what.isEmpty()) {
-                    printError(QStringLiteral("quoratectl: ") + what);
-                }
-            });
+    connect(&services.clusters(), &service::ClusterRegistry::waiting, this, [](const Text& what) {
+        if (!what.isEmpty()) {
+            printError(Text::layout("quoratectl: %1").arg(what));
+        }
+    });
 }
 
 std::vector<QByteArray> Session::acceptedFingerprints() const
@@ -145,9 +144,9 @@ void Session::withCluster(std::function<void(service::ClusterService&)> use)
         } else if (all.size() == 1) {
             useId(all.front());
         } else {
-            endWith(usage(all.empty() ? Text::tr("No cluster was connected yet")
-                                      : Text::tr("Several clusters are known"),
-                          Text::tr("Name one with --cluster FILE, ID or NAME")));
+            endWith(usage(all.empty() ? Text::tr("No cluster is connected")
+                                      : Text::tr("More than one cluster is connected"),
+                          Text::tr("Choose one with --cluster FILE, ID or NAME")));
         }
         return;
     }
@@ -175,7 +174,8 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         return;
     }
     if (reference.isEmpty()) {
-        endWith(usage(Text::tr("connect needs FILE or ADDRESS, or %1").arg(accessOptions())));
+        endWith(usage(Text::tr("connect needs FILE, ADDRESS or one of these options: %1")
+                          .arg(accessOptions())));
         return;
     }
     const auto named = known(reference);
@@ -196,7 +196,7 @@ void Session::connectReference(const QString& reference, std::function<void(cons
         if (reference.contains(QLatin1Char('/')) || reference.endsWith(QLatin1String(".json"))) {
             endWith(makeError(
                 ErrorKind::Validation, QStringLiteral("no-cluster-file"),
-                Text::tr("There is no cluster file %1").arg(withoutPassword(reference))));
+                Text::tr("The cluster file %1 does not exist").arg(withoutPassword(reference))));
             return;
         }
         connectAddress(reference, std::move(use));
@@ -233,8 +233,8 @@ Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments)
         line.chop(1);
     }
     if (line.isEmpty()) {
-        return fail(usage(Text::tr("Standard input holds no password"),
-                          Text::tr("Write it there, followed by a newline")));
+        return fail(usage(Text::tr("No password was given on standard input"),
+                          Text::tr("Send the password, followed by a newline")));
     }
     auto secret = std::make_shared<Secret>(line);
     wipeBytes(line);
@@ -289,7 +289,7 @@ void Session::onOutcome(const service::ConnectOutcome& outcome,
         return;
     }
     if (outcome.reason) {
-        reportError(*outcome.reason, Text::tr("quoratectl: connected, but "));
+        reportError(*outcome.reason, Text::tr("quoratectl: Connected with a warning: "));
     }
     use(*outcome.cluster);
 }
@@ -302,13 +302,13 @@ bool Session::endIfNeedsInput(const service::ConnectOutcome& outcome)
         sayCertificates(outcome);
         endWith(
             outcome.reason.value_or(makeError(ErrorKind::Tls, QStringLiteral("certificate-unknown"),
-                                              Text::tr("The certificate is not known"))));
+                                              Text::tr("The certificate is not trusted"))));
         break;
     case service::ConnectOutcome::Need::Password:
         endWith(outcome.reason.value_or(
             makeError(ErrorKind::Unauthorized, QStringLiteral("password-needed"),
-                      Text::tr("There is no password for this cluster"),
-                      Text::tr("Give it with --user NAME --password-stdin"))));
+                      Text::tr("No password is saved for this cluster"),
+                      Text::tr("Sign in with --user NAME --password-stdin"))));
         break;
     }
     return true;
@@ -319,21 +319,23 @@ void Session::sayCertificates(const service::ConnectOutcome& outcome)
     const bool ofFile = outcome.reason && outcome.reason->code == QLatin1String("trust-widened");
     for (std::size_t index = 0; index < outcome.certificates.size(); ++index) {
         const net::CertificateInfo& info = outcome.certificates[index];
-        printError((ofFile ? Text::tr("The file now names a different %1:")
-                           : Text::tr("%1 shows a certificate that nobody has accepted:"))
+        printError((ofFile
+                        ? Text::tr("The cluster file now specifies a different certificate (%1):")
+                        : Text::tr("%1 presents a certificate that is not trusted yet:"))
                        .arg(outcome.hostPorts[index]));
-        printError(QStringLiteral("  subject  ") + info.subject);
-        printError(QStringLiteral("  issuer   ") + info.issuer);
-        printError(QStringLiteral("  names    ") + info.names.join(QStringLiteral(", ")));
+        printError(Text::tr("  subject  %1").arg(info.subject));
+        printError(Text::tr("  issuer   %1").arg(info.issuer));
+        printError(Text::tr("  names    %1").arg(info.names.join(QStringLiteral(", "))));
         printError(Text::tr("  valid    %1 to %2")
                        .arg(info.notBefore.toUTC().toString(Qt::ISODate),
                             info.notAfter.toUTC().toString(Qt::ISODate)));
-        printError(QStringLiteral("  key      ") + info.keyText);
-        printError(QStringLiteral("  SHA-256  ") + net::fingerprintText(info.sha256));
+        printError(Text::tr("  key      %1").arg(info.keyText));
+        printError(Text::layout("  SHA-256  %1").arg(net::fingerprintText(info.sha256)));
     }
-    printError(ofFile ? Text::tr("To accept it, repeat with --accept-certificate SHA256.")
-                      : Text::tr("Compare it with what the node itself shows, then repeat "
-                                       "with --accept-certificate SHA256."));
+    printError(
+        ofFile ? Text::tr("To trust it, run the command again with --accept-certificate SHA256.")
+               : Text::tr("Verify the fingerprint on the node, then run the command again with "
+                          "--accept-certificate SHA256."));
 }
 
 void Session::withFreshStatus(std::function<void(service::ClusterService&, service::StatusPtr)> use)
@@ -359,20 +361,21 @@ void Session::look(service::ClusterService& cluster, int left,
 QString accessOptions()
 {
     return optionsThat([](const platform::Option& option) { return option.namesCluster; })
-        .join(QStringLiteral(" or "));
+        .join(QStringLiteral(", "));
 }
 
 /// Returns an error for an option that requires access data but was given without it.
 std::optional<Error> Session::strayOption() const
 {
     const QStringList more =
-        optionsThat([](const platform::Option& option) { return *option.label != '\0'; });
+        optionsThat([](const platform::Option& option) { return !option.label.isEmpty(); });
     for (const QString& option : QStringList{QStringLiteral("--lease-namespace")} + more) {
         if (m_arguments.options().contains(option)) {
             return makeError(ErrorKind::Validation, QStringLiteral("usage"),
-                             Text::tr("%1 goes with %2").arg(option, accessOptions()),
+                             Text::tr("%1 can only be used with one of these options: %2")
+                                 .arg(option, accessOptions()),
                              Text::tr("For a connected cluster, change the namespace with "
-                                            "quoratectl cluster lease-namespace NAME"));
+                                      "quoratectl cluster lease-namespace NAME"));
         }
     }
     return std::nullopt;
@@ -394,8 +397,8 @@ void Session::connectAccess(const platform::Registration& access,
             return;
         }
     }
-    for (const QString& warning : opened->warnings) {
-        printError(QStringLiteral("quoratectl: ") + warning);
+    for (const Text& warning : opened->warnings) {
+        printError(Text::layout("quoratectl: %1").arg(warning));
     }
     const bool isAnew = wantsConnect() || m_arguments.command() == QLatin1String("connect");
     if (!isAnew) {

@@ -14,7 +14,7 @@ namespace quorate::ctl {
 /// With --password-stdin: the first line of standard input; otherwise null.
 [[nodiscard]] Result<std::shared_ptr<Secret>> readPassword(const Arguments& arguments);
 
-/// "--kubeconfig or --context": the options that identify a cluster by its access data.
+/// "--kubeconfig, --context": the options that identify a cluster by its access data.
 QString accessOptions();
 
 /// A running command: its arguments, services and exit code. Lives as long as the process.

@@ -12,27 +12,26 @@ namespace {
 
 using Typed = std::shared_ptr<const Secret>;
 
-Error notAnswered(const Prompt& prompt, const QString& cure)
+Error notAnswered(const Prompt& prompt, const Text& cure)
 {
     if (prompt.host.isEmpty()) { // a secret setting
-        return makeError(
-            ErrorKind::Precondition, QStringLiteral("secret-needed"),
-            Text::tr("No value was given for \"%1\"; give one with --secret ID=FILE")
-                .arg(prompt.text.chopped(1)));
+        return makeError(ErrorKind::Precondition, QStringLiteral("secret-needed"),
+                         Text::tr("\"%1\" has no value. Provide one with --secret ID=FILE")
+                             .arg(prompt.text.translated().chopped(1)));
     }
     if (const auto key =
-            QRegularExpression(QStringLiteral("SHA256:[A-Za-z0-9+/]+")).match(prompt.text);
+            QRegularExpression(QStringLiteral("SHA256:[A-Za-z0-9+/]+")).match(prompt.text.english());
         key.hasMatch() && prompt.kind == Prompt::Kind::Confirmation) {
         return makeError(ErrorKind::Tls, QStringLiteral("host-key-unknown"),
-                         Text::tr("The host key of %1 is not known; it is %2")
+                         Text::tr("The host key of %1 is unknown. Its fingerprint is %2")
                              .arg(prompt.host, key.captured()),
-                         Text::tr("Verify this fingerprint, then accept it on a terminal or "
-                                        "add it to your known hosts"));
+                         Text::tr("Verify the fingerprint, then accept it in an interactive "
+                                  "terminal or add it to your known_hosts file"));
     }
     return makeError(ErrorKind::Unauthorized, QStringLiteral("prompt-declined"),
-                     (prompt.isRetry ? Text::tr("%1 rejected the answer to \"%2\"")
-                                     : Text::tr("%1 asks \"%2\", and no answer was given"))
-                         .arg(prompt.host, prompt.text.simplified()),
+                     (prompt.isRetry ? Text::tr("%1 rejected the response to \"%2\"")
+                                     : Text::tr("%1 prompted \"%2\", and no response was given"))
+                         .arg(prompt.host, prompt.text.translated().simplified()),
                      cure);
 }
 
@@ -45,7 +44,7 @@ Result<Typed> answerIn(QByteArray line, const Prompt& prompt)
                                : line.isEmpty();
     if (!isComplete || isRefused) {
         wipeBytes(line);
-        return fail(notAnswered(prompt, Text::tr("Repeat the command to be asked again")));
+        return fail(notAnswered(prompt, Text::tr("Run the command again to retry")));
     }
     return std::make_shared<const Secret>(std::move(line));
 }
@@ -58,16 +57,16 @@ Async<Typed> askOnTerminal(const Prompt& prompt, QObject* owner)
             out->resolve(answerIn(std::move(line), prompt));
         })) {
         if (!prompt.host.isEmpty()) {
-            printError((prompt.isRetry ? Text::tr("That was rejected. Logging in to %1:")
-                                       : Text::tr("Logging in to %1:"))
+            printError((prompt.isRetry ? Text::tr("Authentication failed. Signing in to %1:")
+                                       : Text::tr("Signing in to %1:"))
                            .arg(prompt.host));
         }
         printErrorLines(prompt.text);
         return out->future();
     }
-    return ready<Typed>(fail(notAnswered(
-        prompt,
-        Text::tr("Run this on a terminal, or give a password with --password-stdin"))));
+    return ready<Typed>(
+        fail(notAnswered(prompt, Text::tr("Run the command in an interactive terminal, or provide "
+                                          "a password with --password-stdin"))));
 }
 
 } // namespace

@@ -144,7 +144,7 @@ Result<Manifest> readManifest(const QString& path)
     }
     const Result<QJsonObject> object = parseJsonObject(file.read(size));
     if (!object) {
-        return invalid("manifest-unreadable", object.error().message);
+        return invalid("manifest-unreadable", object.error().message.english());
     }
     JsonReader in(*object, QStringLiteral("manifest"));
     Manifest manifest;
@@ -155,7 +155,7 @@ Result<Manifest> readManifest(const QString& path)
     manifest.notes = in.stringOr("notes", {});
     manifest.payloadSizeBytes = in.integer("payloadSizeBytes");
     if (in.error()) {
-        return invalid("manifest-unreadable", in.error()->message);
+        return invalid("manifest-unreadable", in.error()->message.english());
     }
     if (!Version::parse(manifest.version)) {
         return invalid("manifest-unreadable",
@@ -227,7 +227,7 @@ Result<void> writePackage(const QString& path, const Manifest& manifest, const I
 Result<void> checkSignature(const QByteArray& signature, const QByteArray& sha256, X509* publisher)
 {
     if (signature.isEmpty()) {
-        return invalid("package-unsigned", QStringLiteral("The package came without a signature"));
+        return invalid("package-unsigned", QStringLiteral("The package has no signature"));
     }
     const auto* at = reinterpret_cast<const unsigned char*>(signature.constData());
     const CmsPtr cms(d2i_CMS_ContentInfo(nullptr, &at, static_cast<long>(signature.size())));
@@ -239,7 +239,7 @@ Result<void> checkSignature(const QByteArray& signature, const QByteArray& sha25
     CMS_SignerInfo* signer = sk_CMS_SignerInfo_value(signers, 0);
     if (CMS_SignerInfo_cert_cmp(signer, publisher) != 0) {
         return invalid("publisher-unknown",
-                       QStringLiteral("The package is signed by someone this node does not know"));
+                       QStringLiteral("The package's signer is not trusted by this node"));
     }
     // Verify only against the pinned certificate. Ignore any embedded one with the same name.
     CMS_SignerInfo_set1_signer_cert(signer, publisher);
@@ -255,10 +255,10 @@ Result<void> checkSignature(const QByteArray& signature, const QByteArray& sha25
                                  == 0;
     if (!sameHash) {
         return invalid("signature-invalid",
-                       QStringLiteral("The signature belongs to other content"));
+                       QStringLiteral("The signature does not match the package"));
     }
     if (CMS_SignerInfo_verify(signer) != 1) {
-        return invalid("signature-invalid", QStringLiteral("The signature does not verify"));
+        return invalid("signature-invalid", QStringLiteral("The signature is invalid"));
     }
     return {};
 }

@@ -29,7 +29,7 @@ Result<Settings> Settings::load(const QString& folder)
     if (!object) {
         return fail(ErrorKind::NotFound, QStringLiteral("no-sandbox"),
                     QStringLiteral("there is no practice cluster in %1").arg(settings.folder),
-                    QStringLiteral("Make one with: quorate-sandbox up --dir DIR"));
+                    QStringLiteral("Create one with: quorate-sandbox up --dir DIR"));
     }
     JsonReader in(*object, QStringLiteral("sandbox.json"));
     settings.name = in.string("name");

@@ -10,7 +10,7 @@ namespace {
 
 constexpr double kSafeIntegerMax = 9007199254740992.0; // 2^53, where a double stops being exact
 
-Error protocolError(const QString& message)
+Error protocolError(const Text& message)
 {
     return makeError(ErrorKind::Protocol, QStringLiteral("unreadable-answer"), message);
 }
@@ -19,8 +19,7 @@ Error protocolError(const QString& message)
 std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limits)
 {
     if (text.size() > limits.bytesMax) {
-        return protocolError(
-            Text::tr("The answer is larger than %1 bytes").arg(limits.bytesMax));
+        return protocolError(Text::tr("The response is larger than %1 bytes").arg(limits.bytesMax));
     }
     int depth = 0;
     int values = 1;
@@ -47,7 +46,8 @@ std::optional<Error> checkLimits(const QByteArray& text, const JsonLimits& limit
         }
         if (depth > limits.depthMax || values > limits.valuesMax) {
             return protocolError(
-                Text::tr("The answer is nested deeper than %1 or has more than %2 values")
+                Text::tr(
+                    "The response is nested more than %1 levels deep or has more than %2 values")
                     .arg(limits.depthMax)
                     .arg(limits.valuesMax));
         }
@@ -70,7 +70,7 @@ Result<QJsonObject> parseJsonObject(const QByteArray& text, const JsonLimits& li
                                       .arg(parseError.errorString())));
     }
     if (!document.isObject()) {
-        return fail(protocolError(Text::tr("The answer is JSON, but not an object")));
+        return fail(protocolError(Text::tr("The response is not a JSON object")));
     }
     return document.object();
 }
@@ -86,11 +86,10 @@ QString JsonReader::pathOf(const char* key) const
     return m_path.isEmpty() ? name : m_path + QLatin1Char('.') + name;
 }
 
-void JsonReader::reject(const char* key, const QString& expected)
+void JsonReader::reject(const char* key, const Text& expected)
 {
     if (!m_error) {
-        m_error =
-            protocolError(Text::tr("Field \"%1\": expected %2").arg(pathOf(key), expected));
+        m_error = protocolError(Text::tr("Field \"%1\": expected %2").arg(pathOf(key), expected));
     }
 }
 
@@ -103,7 +102,7 @@ void JsonReader::absorb(const JsonReader& child)
 
 bool JsonReader::has(const char* key) const { return m_object.contains(QLatin1String(key)); }
 
-QJsonValue JsonReader::required(const char* key, QJsonValue::Type type, const QString& expected)
+QJsonValue JsonReader::required(const char* key, QJsonValue::Type type, const Text& expected)
 {
     const QJsonValue value = m_object.value(QLatin1String(key));
     if (value.type() != type) {
@@ -114,7 +113,7 @@ QJsonValue JsonReader::required(const char* key, QJsonValue::Type type, const QS
 }
 
 std::optional<QJsonValue> JsonReader::optionalValue(const char* key, QJsonValue::Type type,
-                                                    const QString& expected)
+                                                    const Text& expected)
 {
     const QJsonValue value = m_object.value(QLatin1String(key));
     if (value.isUndefined() || value.isNull()) {
@@ -129,9 +128,9 @@ std::optional<QJsonValue> JsonReader::optionalValue(const char* key, QJsonValue:
 
 QString JsonReader::string(const char* key)
 {
-    const QString text = required(key, QJsonValue::String, Text::tr("a text")).toString();
+    const QString text = required(key, QJsonValue::String, Text::tr("a string")).toString();
     if (text.size() > kTextMax) {
-        reject(key, Text::tr("a shorter text"));
+        reject(key, Text::tr("a shorter string"));
         return {};
     }
     return text;
@@ -139,7 +138,7 @@ QString JsonReader::string(const char* key)
 
 std::optional<QString> JsonReader::optionalString(const char* key)
 {
-    if (!optionalValue(key, QJsonValue::String, Text::tr("a text"))) {
+    if (!optionalValue(key, QJsonValue::String, Text::tr("a string"))) {
         return std::nullopt;
     }
     return string(key);
@@ -152,10 +151,9 @@ QString JsonReader::stringOr(const char* key, const QString& fallback)
 
 qint64 JsonReader::integer(const char* key)
 {
-    const double value =
-        required(key, QJsonValue::Double, Text::tr("a whole number")).toDouble();
+    const double value = required(key, QJsonValue::Double, Text::tr("an integer")).toDouble();
     if (std::floor(value) != value || std::fabs(value) > kSafeIntegerMax) {
-        reject(key, Text::tr("a whole number"));
+        reject(key, Text::tr("an integer"));
         return 0;
     }
     return static_cast<qint64>(value);
@@ -163,7 +161,7 @@ qint64 JsonReader::integer(const char* key)
 
 std::optional<qint64> JsonReader::optionalInteger(const char* key)
 {
-    if (!optionalValue(key, QJsonValue::Double, Text::tr("a whole number"))) {
+    if (!optionalValue(key, QJsonValue::Double, Text::tr("an integer"))) {
         return std::nullopt;
     }
     return integer(key);
@@ -212,11 +210,10 @@ std::optional<TimePoint> JsonReader::optionalTime(const char* key)
 QStringList JsonReader::strings(const char* key)
 {
     QStringList list;
-    if (const auto value =
-            optionalValue(key, QJsonValue::Array, Text::tr("a list of texts"))) {
+    if (const auto value = optionalValue(key, QJsonValue::Array, Text::tr("a list of strings"))) {
         for (const QJsonValue element : value->toArray()) {
             if (!element.isString() || element.toString().size() > kTextMax) {
-                reject(key, Text::tr("a list of texts"));
+                reject(key, Text::tr("a list of strings"));
                 return {};
             }
             list.append(element.toString());

@@ -57,7 +57,7 @@ void failure(const Error& shown)
     facts.removeAll(QString());
     const auto category = shown.code == QLatin1String("gate-refused") ? gate : error;
     qCWarning(category).noquote() << QStringLiteral("[%1] %2").arg(facts.join(QStringLiteral(", ")),
-                                                                   describe(shown));
+                                                                   describe(shown).english());
 }
 
 void Call::sent() const
@@ -85,7 +85,7 @@ void Call::failed(const Error& cause, Millis took) const
     } else if (category().isWarningEnabled()) {
         const bool isStopped = cause.kind == ErrorKind::Cancelled;
         logCall(*this, readsOnly && (isStopped || !isNews(what, cause.code)), isStopped,
-                QStringLiteral("%1: %2").arg(cause.code, cause.message), took);
+                QStringLiteral("%1: %2").arg(cause.code, cause.message.english()), took);
     }
 }
 

@@ -12,18 +12,18 @@
 namespace quorate {
 namespace {
 
-Error unreadable(const QFile& file, const char* code, const QString& reason)
+Error unreadable(const QFile& file, const char* code, const Text& reason)
 {
     return makeError(ErrorKind::Storage, QString::fromLatin1(code),
-                     Text::tr("%1 cannot be read: %2").arg(file.fileName(), reason),
-                     Text::tr("Check the path and your rights"));
+                     Text::tr("Cannot read %1: %2").arg(file.fileName(), reason),
+                     Text::tr("Check the path and the file's permissions"));
 }
 
-Error unwritten(const QString& path, const char* code, const QString& reason)
+Error unwritten(const QString& path, const char* code, const Text& reason)
 {
     return makeError(ErrorKind::Storage, QString::fromLatin1(code),
                      Text::tr("Cannot write %1: %2").arg(path, reason),
-                     Text::tr("Choose another place, or make room"));
+                     Text::tr("Choose another location, or free some disk space"));
 }
 
 } // namespace
@@ -49,7 +49,7 @@ Result<void> requirePrivate(const QFile& file, const char* code, QFile::Permissi
                 Text::tr("Other users can access %1").arg(file.fileName()),
                 os::family() == os::Family::Windows
                     ? Text::tr("Move the file into your user folder, and remove the access "
-                                     "of Everyone and Users on the Security tab of its properties")
+                               "of Everyone and Users on the Security tab of its properties")
                     : Text::tr("Make the file private with chmod 600"));
 }
 
@@ -63,7 +63,7 @@ Result<QByteArray> readPlainFile(const QString& path, qint64 bytesMax, const cha
     if (size > bytesMax) {
         return fail(ErrorKind::Validation, QStringLiteral("file-too-large"),
                     Text::tr("%1 is larger than %2").arg(path, toBytesText(bytesMax)),
-                    Text::tr("Name the right file"));
+                    Text::tr("Check that you chose the right file"));
     }
     QByteArray bytes = file.read(size);
     if (file.error() != QFileDevice::NoError) {
@@ -76,8 +76,7 @@ Result<void> mayWrite(const QString& path, const char* code)
 {
     const QFileInfo info(path);
     if (info.exists() && !info.isFile()) {
-        return fail(
-            unwritten(path, code, Text::tr("something other than a regular file is there")));
+        return fail(unwritten(path, code, Text::tr("the path exists and is not a regular file")));
     }
     return {};
 }
@@ -107,7 +106,7 @@ Result<void> mayTakeName(const QString& path, const QByteArray& bytes)
     return isSame ? Result<void>()
                   : fail(ErrorKind::Conflict, QStringLiteral("file-taken"),
                          Text::tr("%1 already exists with different contents").arg(path),
-                         Text::tr("Choose another place, or move it away first"));
+                         Text::tr("Choose another location, or move the existing file first"));
 }
 
 QString realPath(const QString& path)

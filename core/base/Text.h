@@ -8,7 +8,7 @@
 #include <concepts>
 #include <memory>
 
-/// Tells lupdate the context of a class's tr() (translations/CMakeLists.txt).
+/// Tells lupdate the context of a class's tr() (tests/tidy/TranslationTest.cpp).
 #define QUORATE_TR_CONTEXT(name) static constexpr const char* kContext = #name;
 
 namespace quorate {

@@ -91,8 +91,8 @@ Result<Version> Version::parse(const QString& text)
     const auto match = form.match(text);
     if (!match.hasMatch()) {
         return fail(ErrorKind::Validation, QStringLiteral("bad-version"),
-                    Text::tr("\"%1\" is not a version").arg(text.left(40)),
-                    Text::tr("Write it as major.minor.patch, for example 14.2.0"));
+                    Text::tr("\"%1\" is not a valid version").arg(text.left(40)),
+                    Text::tr("Use the form major.minor.patch, for example 14.2.0"));
     }
     return Version{match.captured(1).toInt(), match.captured(2).toInt(), match.captured(3).toInt(),
                    match.captured(4).toInt()};

@@ -49,7 +49,7 @@ Manifest manifestOf(const EvidenceInput& input, const run::RunView& view,
 {
     Manifest manifest{.run = input.run,
                       .cluster = view.cluster.name,
-                      .title = view.title,
+                      .title = view.title.english(),
                       .result = run::toString(view.phase),
                       .planHash = view.planHash,
                       .records = std::ssize(input.journal),
@@ -73,7 +73,7 @@ Result<std::vector<ZipEntry>> seal(Manifest manifest, const EvidenceSigner* sign
     std::vector<ZipEntry> out;
     if (signer == nullptr) {
         if (manifest.unsignedBecause.isEmpty()) {
-            manifest.unsignedBecause = Text::tr("no key was given");
+            manifest.unsignedBecause = QStringLiteral("no key was given");
         }
         out.push_back({QString::fromLatin1(kManifestName), toText(manifest)});
         return out;

@@ -8,7 +8,7 @@
 namespace quorate::report::detail {
 namespace {
 
-const QString kUnsigned = Text::tr("none, because ");
+const QString kUnsigned = QStringLiteral("none, because ");
 
 QString hex(const QByteArray& bytes) { return QString::fromLatin1(bytes.toHex()); }
 
@@ -46,10 +46,10 @@ Result<run::JournalRecord> recordFrom(const QByteArray& text)
     return in.finish(std::move(record));
 }
 
-Error badLine(qint64 number, const QString& why)
+Error badLine(qint64 number, const Text& why)
 {
     return makeError(ErrorKind::Validation, QStringLiteral("evidence-journal-unreadable"),
-                     Text::tr("Line %1 of the journal cannot be read: ").arg(number) + why);
+                     Text::tr("Cannot read line %1 of the journal: %2").arg(number, why));
 }
 
 QJsonObject fileJson(const ManifestFile& file)
@@ -85,7 +85,7 @@ void readSignature(const QJsonObject& object, JsonReader& in, Manifest& manifest
     }
     manifest.signerSha256 = unhex(fields.string("certificateSha256"));
     if (manifest.signerSha256.isEmpty()) {
-        fields.reject("certificateSha256", QStringLiteral("a SHA-256"));
+        fields.reject("certificateSha256", Text::tr("a SHA-256 hash"));
     }
     in.absorb(fields);
 }
@@ -109,7 +109,7 @@ Result<std::vector<run::JournalRecord>> journalFromLines(const QByteArray& text)
         const qint64 number = std::ssize(out) + 1;
         const qsizetype end = text.indexOf('\n', from);
         if (end < 0) {
-            return fail(badLine(number, Text::tr("it is cut off")));
+            return fail(badLine(number, Text::tr("it is truncated")));
         }
         const QByteArray one = text.mid(from, end - from + 1);
         Result<run::JournalRecord> record = recordFrom(one);
@@ -117,7 +117,7 @@ Result<std::vector<run::JournalRecord>> journalFromLines(const QByteArray& text)
             return fail(badLine(number, record.error().message));
         }
         if (journalLine(*record) != one) {
-            return fail(badLine(number, Text::tr("it is not written as Quorate writes it")));
+            return fail(badLine(number, Text::tr("it is not in Quorate's canonical format")));
         }
         out.push_back(*std::move(record));
         from = end + 1;
@@ -171,9 +171,9 @@ QByteArray toText(const Manifest& manifest)
 
 Result<Manifest> manifestFrom(const QByteArray& text)
 {
-    const auto wrong = [](const QString& why) {
+    const auto wrong = [](const Text& why) {
         return fail(ErrorKind::Validation, QStringLiteral("evidence-manifest"),
-                    Text::tr("The manifest cannot be read: ") + why);
+                    Text::tr("Cannot read the manifest: %1").arg(why));
     };
     const Result<QJsonObject> object = parseJsonObject(text);
     if (!object) {

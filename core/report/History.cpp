@@ -16,10 +16,10 @@ public:
                 command->by);
         } else if (const auto* resumed = std::get_if<run::event::Resumed>(&happened.body)) {
             add(happened.at, QStringLiteral("resumed"),
-                Text::tr("Gone on with after an interruption"), resumed->by);
+                QStringLiteral("Resumed after an interruption"), resumed->by);
         }
         if (state.attention && state.attention != m_attention) {
-            add(happened.at, QStringLiteral("attention"), state.attention->title, {});
+            add(happened.at, QStringLiteral("attention"), state.attention->title.english(), {});
         }
         m_attention = state.attention;
     }
@@ -37,10 +37,10 @@ private:
 
 Error notOfThisPlan(qint64 sequence)
 {
-    return makeError(ErrorKind::Storage, QStringLiteral("journal-broken"),
-                     Text::tr("Record %1 of the journal does not follow from the plan and "
-                                    "the records before it")
-                         .arg(sequence));
+    return makeError(
+        ErrorKind::Storage, QStringLiteral("journal-broken"),
+        Text::tr("Journal record %1 is inconsistent with the plan and the preceding records")
+            .arg(sequence));
 }
 
 } // namespace
@@ -59,8 +59,8 @@ Result<Replayed> replayRun(const procedure::Plan& plan, const RunId& id,
         }
         const Result<run::RunEvent> happened = run::eventFromJson(record.payload);
         if (!happened) {
-            return fail(happened.error().withContext(
-                Text::tr("journal record %1").arg(record.sequence)));
+            return fail(
+                happened.error().withContext(Text::tr("journal record %1").arg(record.sequence)));
         }
         run::Transition transition = run::step(plan, std::move(state), *happened);
         state = std::move(transition.state);

@@ -16,12 +16,13 @@ constexpr auto kHead = R"(<!DOCTYPE html>
 :root{color-scheme:light}
 body{font:14px/1.45 sans-serif;color:#1c2128;background:#fff;max-width:960px;margin:32px auto;padding:0 24px}
 h1{font-size:22px;margin:0 0 4px}h2{font-size:15px;margin:28px 0 8px}
-p{margin:4px 0}.result{font-size:16px;font-weight:600;margin:12px 0}
+p{margin:4px 0}.result{font-size:16px;margin:12px 0;padding:10px 14px;border-left:4px solid #9a6700;background:#fff8e1}
+.result.succeeded{border-color:#0b6e4f;background:#e9f6f0}.result.failed{border-color:#b3261e;background:#fdeceb}
 dl{display:grid;grid-template-columns:max-content 1fr;gap:2px 16px;margin:0}dt{color:#59636e}dd{margin:0;overflow-wrap:anywhere}
 table{border-collapse:collapse;width:100%;font-size:13px}
 th{text-align:left;color:#59636e;font-weight:600}
-th,td{padding:4px 10px 4px 0;border-bottom:1px solid #d8dee4;vertical-align:top;overflow-wrap:anywhere}
-tr{break-inside:avoid}tr.failed td{font-weight:600}tr.skipped td,tr.planned td{color:#59636e}
+th,td{padding:4px 10px 4px 0;border-bottom:1px solid #d8dee4;vertical-align:top;overflow-wrap:break-word}
+tr{break-inside:avoid}tr.failed td{font-weight:600}tr.skipped td{color:#59636e}
 svg{width:100%;max-width:720px;font:11px sans-serif}svg text{fill:#59636e}
 .grid{stroke:#e6eaef}.majority{stroke:#b3261e;stroke-dasharray:5 4}
 .ready{fill:none;stroke:#0b6e4f;stroke-width:2}
@@ -95,7 +96,7 @@ QString actionsList(const run::RunView& view, const procedure::Plan& plan)
             variables.append(name + u'=' + value);
         }
         out += QStringLiteral("<h3>%1 %2</h3>\n<dl>\n")
-                   .arg(escaped(step.id.value), escaped(step.title))
+                   .arg(escaped(step.id.value), escaped(step.title.english()))
                + fact(QStringLiteral("Node"), step.node.value_or(NodeId{}).value)
                + preformatted(QStringLiteral("Variables"), variables.join(u'\n'))
                + preformatted(QStringLiteral("Command"), command->run.text)
@@ -111,21 +112,21 @@ QString factsList(const run::RunView& view, const procedure::Plan& plan, TimePoi
     out +=
         fact(QStringLiteral("Cluster"),
              QStringLiteral("%1 (%2, %3)")
-                 .arg(view.cluster.name, displayName(view.cluster.system), view.cluster.address));
+                 .arg(view.cluster.name, displayName(view.cluster.system).english(), view.cluster.address));
     out += fact(QStringLiteral("Procedure"),
-                QStringLiteral("%1 (%2)").arg(plan.procedureTitle, plan.procedure.value));
+                QStringLiteral("%1 (%2)").arg(plan.procedureTitle.english(), plan.procedure.value));
     out += definitionFacts(plan.cluster);
     out += plan.package ? packageFacts(*plan.package) : QString();
     out += fact(QStringLiteral("Started by"), view.startedBy);
     out += fact(QStringLiteral("Started"), timeText(view.startedAt));
-    out += fact(QStringLiteral("Ended"),
-                view.endedAt ? timeText(view.endedAt) : QStringLiteral("not yet"));
+    out += fact(QStringLiteral("Finished"),
+                view.endedAt ? timeText(view.endedAt) : QStringLiteral("Not yet"));
     if (view.startedAt && view.endedAt) {
-        out += fact(QStringLiteral("Took"), toDurationText(*view.endedAt - *view.startedAt));
+        out += fact(QStringLiteral("Duration"), toDurationText(*view.endedAt - *view.startedAt));
     }
     out += fact(QStringLiteral("Run"), view.id.value);
     out += fact(QStringLiteral("Plan"), QStringLiteral("SHA-256 %1").arg(view.planHash));
-    out += fact(QStringLiteral("This report"), timeText(now));
+    out += fact(QStringLiteral("Report created"), timeText(now));
     return out + QStringLiteral("</dl>\n");
 }
 
@@ -135,9 +136,9 @@ QString attentionText(const run::RunView& view)
         return {};
     }
     const run::Attention& attention = *view.attention;
-    QString out = heading(QStringLiteral("Waits for a person"));
-    for (const QString& line : {attention.title, attention.unharmed, attention.next}) {
-        out += QStringLiteral("<p>%1</p>\n").arg(escaped(line));
+    QString out = heading(QStringLiteral("Action required"));
+    for (const Text& line : {attention.title, attention.unharmed, attention.next}) {
+        out += QStringLiteral("<p>%1</p>\n").arg(escaped(Text::sentences({line}).english()));
     }
     return out;
 }
@@ -162,22 +163,24 @@ QString runHtml(const run::RunView& view, const procedure::Plan& plan, TimePoint
                 const History& history)
 {
     QString out = QString::fromLatin1(kHead);
-    out += QStringLiteral("<title>%1</title></head><body>\n<h1>%1</h1>\n").arg(escaped(view.title));
-    out += QStringLiteral("<p class=\"result\">%1: %2</p>\n")
-               .arg(escaped(run::toString(view.phase)), escaped(view.sentence));
+    out += QStringLiteral("<title>%1</title></head><body>\n<h1>%1</h1>\n")
+               .arg(escaped(view.title.english()));
+    out += QStringLiteral("<div class=\"result %1\"><p><b>%2</b></p><p>%3</p>\n")
+               .arg(run::toString(view.phase), escaped(run::displayName(view.phase).english()),
+                    escaped(view.sentence.english()));
     if (!view.cause.isEmpty()) {
-        out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause));
+        out += QStringLiteral("<p><b>Cause:</b> %1</p>\n").arg(escaped(view.cause.english()));
     }
+    out += QStringLiteral("</div>\n") + attentionText(view);
     out += factsList(view, plan, now);
-    out += attentionText(view);
     out += heading(QStringLiteral("Versions")) + nodesTable(nodeLines(plan, history));
     out += heading(countsVoters(plan.cluster.rules) ? QStringLiteral("Voters ready")
                                                     : QStringLiteral("Nodes ready"))
            + votersChart(view, now);
+    out += heading(QStringLiteral("Cleanup tasks")) + obligationsTable(view);
+    out += heading(QStringLiteral("Accepted warnings")) + warningsList(view, plan);
+    out += heading(QStringLiteral("Operator interventions")) + momentsTable(history);
     out += heading(QStringLiteral("Steps")) + stepsTable(view, now);
-    out += heading(QStringLiteral("What had to be undone")) + obligationsTable(view);
-    out += heading(QStringLiteral("Warnings that were accepted")) + warningsList(view, plan);
-    out += heading(QStringLiteral("People")) + momentsTable(history);
     out += actionsList(view, plan);
     return out + QStringLiteral("</body></html>\n");
 }

@@ -60,7 +60,10 @@ std::vector<std::pair<QString, QString>> acceptedWarnings(const procedure::Plan&
     std::vector<std::pair<QString, QString>> out;
     for (const QString& id : view.acceptedWarnings) {
         const auto known = std::ranges::find(plan.warnings, id, &procedure::PlanWarning::id);
-        out.emplace_back(id, known == plan.warnings.end() ? QString() : known->text);
+        const auto check = std::ranges::find(plan.checks, id, &procedure::CheckSpec::id);
+        out.emplace_back(id, known != plan.warnings.end() ? known->text.english()
+                             : check != plan.checks.end() ? Text(check->title).english()
+                                                          : QString());
     }
     return out;
 }
@@ -88,18 +91,27 @@ std::vector<NodeLine> nodeLines(const procedure::Plan& plan, const History& hist
 QString stepsTable(const run::RunView& view, TimePoint now)
 {
     QString rows;
+    int notRun = 0;
     for (const run::StepView& step : view.steps) {
-        const QString state = run::toString(step.state);
-        rows += QStringLiteral("<tr class=\"%1\">").arg(state)
-                + row({step.id.value, step.title, step.node ? step.node->value : kNone, state,
-                       timeText(step.startedAt), took(step, now),
-                       step.result.isEmpty() ? step.waitingFor : step.result})
+        if (step.state == run::StepState::Planned) {
+            ++notRun;
+            continue;
+        }
+        rows += QStringLiteral("<tr class=\"%1\">").arg(run::toString(step.state))
+                + row({step.id.value, step.title.english(), step.node ? step.node->value : kNone,
+                       run::displayName(step.state).english(), timeText(step.startedAt),
+                       took(step, now),
+                       (step.result.isEmpty() ? step.waitingFor : step.result).english()})
                       .mid(QStringLiteral("<tr>").size());
     }
-    return table({QStringLiteral("Step"), QStringLiteral("What"), QStringLiteral("Node"),
-                  QStringLiteral("State"), QStringLiteral("Since"), QStringLiteral("Took"),
+    return table({QStringLiteral("Step"), QStringLiteral("Action"), QStringLiteral("Node"),
+                  QStringLiteral("State"), QStringLiteral("Started"), QStringLiteral("Duration"),
                   QStringLiteral("Result")},
-                 rows);
+                 rows)
+           + (notRun == 0 ? QString()
+                          : QStringLiteral("<p>Planned steps that were not run: %1 of %2.</p>\n")
+                                .arg(notRun)
+                                .arg(view.steps.size()));
 }
 
 QString nodesTable(const std::vector<NodeLine>& nodes)
@@ -107,12 +119,12 @@ QString nodesTable(const std::vector<NodeLine>& nodes)
     QString rows;
     for (const NodeLine& node : nodes) {
         rows += row({node.id.value, node.before.toString(),
-                     node.after ? node.after->toString() : QStringLiteral("not seen"),
+                     node.after ? node.after->toString() : QStringLiteral("Not observed"),
                      timeText(node.seenAt),
-                     node.isUpgraded ? QString() : QStringLiteral("not part of this run")});
+                     node.isUpgraded ? QString() : QStringLiteral("Not part of this run")});
     }
     return table({QStringLiteral("Node"), QStringLiteral("Before"), QStringLiteral("After"),
-                  QStringLiteral("Last seen"), QString()},
+                  QStringLiteral("Last observed"), QString()},
                  rows);
 }
 
@@ -124,28 +136,32 @@ QString obligationsTable(const run::RunView& view)
             continue;
         }
         const bool isOpen = obligation.isOpen();
-        rows += row({obligation.text(), timeText(obligation.openedAt),
-                     isOpen ? QStringLiteral("still open") : timeText(obligation.closedAt)});
+        rows += row({obligation.text().english(), timeText(obligation.openedAt),
+                     isOpen ? QStringLiteral("Still pending") : timeText(obligation.closedAt)});
     }
     if (rows.isEmpty()) {
         return QStringLiteral("<p>None.</p>\n");
     }
     return table(
-        {QStringLiteral("To be undone"), QStringLiteral("Since"), QStringLiteral("Undone")}, rows);
+        {QStringLiteral("Temporary change"), QStringLiteral("Made"), QStringLiteral("Reverted")},
+        rows);
 }
 
 QString momentsTable(const History& history)
 {
     if (history.moments.empty()) {
-        return QStringLiteral("<p>Nobody was needed, and nobody interfered.</p>\n");
+        return QStringLiteral("<p>None.</p>\n");
     }
     QString rows;
     for (const Moment& moment : history.moments) {
-        rows += row({timeText(moment.at), moment.kind, moment.text,
-                     moment.by.isEmpty() ? kNone : moment.by});
+        const QString event = moment.kind == QLatin1String("command")
+                                  ? QStringLiteral("Command: %1").arg(moment.text)
+                              : moment.kind == QLatin1String("attention")
+                                  ? QStringLiteral("Stopped: %1").arg(moment.text)
+                                  : moment.text;
+        rows += row({timeText(moment.at), event, moment.by.isEmpty() ? kNone : moment.by});
     }
-    return table({QStringLiteral("When"), QStringLiteral("Kind"), QStringLiteral("What"),
-                  QStringLiteral("By")},
+    return table({QStringLiteral("Time"), QStringLiteral("Event"), QStringLiteral("Operator")},
                  rows);
 }
 

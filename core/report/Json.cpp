@@ -73,7 +73,7 @@ QJsonObject stepJson(const run::StepView& step, const QString& word)
     QJsonObject out{
         {QStringLiteral("id"), step.id.value},
         {QStringLiteral("kind"), word},
-        {QStringLiteral("title"), step.title},
+        {QStringLiteral("title"), step.title.english()},
         {QStringLiteral("node"), step.node ? QJsonValue(step.node->value) : QJsonValue()},
         {QStringLiteral("state"), run::toString(step.state)},
         {QStringLiteral("startedAt"), timeJson(step.startedAt)},
@@ -81,7 +81,7 @@ QJsonObject stepJson(const run::StepView& step, const QString& word)
         {QStringLiteral("tookMs"),
          isOver ? QJsonValue(qint64((*step.endedAt - *step.startedAt).count())) : QJsonValue()},
         {QStringLiteral("attempts"), step.attempts},
-        {QStringLiteral("result"), step.result}};
+        {QStringLiteral("result"), step.result.english()}};
     if (!step.command.isEmpty()) {
         out[QLatin1String("command")] = step.command;
         out[QLatin1String("output")] = step.output;
@@ -92,7 +92,7 @@ QJsonObject stepJson(const run::StepView& step, const QString& word)
 QJsonObject obligationJson(const run::ObligationView& obligation)
 {
     return {{QStringLiteral("id"), obligation.id},
-            {QStringLiteral("title"), obligation.title},
+            {QStringLiteral("title"), obligation.title.english()},
             {QStringLiteral("node"),
              obligation.node ? QJsonValue(obligation.node->value) : QJsonValue()},
             {QStringLiteral("openedAt"), timeJson(obligation.openedAt)},
@@ -119,9 +119,9 @@ QJsonValue attentionJson(const std::optional<run::Attention>& attention)
         return {};
     }
     return QJsonObject{{QStringLiteral("code"), attention->code},
-                       {QStringLiteral("title"), attention->title},
-                       {QStringLiteral("unharmed"), attention->unharmed},
-                       {QStringLiteral("next"), attention->next}};
+                       {QStringLiteral("title"), attention->title.english()},
+                       {QStringLiteral("unharmed"), attention->unharmed.english()},
+                       {QStringLiteral("next"), attention->next.english()}};
 }
 
 QJsonObject momentJson(const Moment& moment)
@@ -143,7 +143,7 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
     }
     const QJsonObject procedure{
         {QStringLiteral("id"), plan.procedure.value},
-        {QStringLiteral("title"), plan.procedureTitle},
+        {QStringLiteral("title"), plan.procedureTitle.english()},
         {QStringLiteral("sha256"), QString::fromLatin1(plan.procedureSha256.toHex())}};
     const auto warning = [](const std::pair<QString, QString>& accepted) {
         return QJsonObject{{QStringLiteral("id"), accepted.first},
@@ -152,10 +152,10 @@ QJsonObject runJson(const run::RunView& view, const procedure::Plan& plan, TimeP
     QJsonObject out{
         {QStringLiteral("format"), QString::fromLatin1(kRunReportFormat)},
         {QStringLiteral("run"), view.id.value},
-        {QStringLiteral("title"), view.title},
+        {QStringLiteral("title"), view.title.english()},
         {QStringLiteral("result"), run::toString(view.phase)},
         {QStringLiteral("ended"), run::isEnded(view.phase)},
-        {QStringLiteral("sentence"), view.sentence},
+        {QStringLiteral("sentence"), view.sentence.english()},
         {QStringLiteral("startedBy"), view.startedBy},
         {QStringLiteral("startedAt"), timeJson(view.startedAt)},
         {QStringLiteral("endedAt"), timeJson(view.endedAt)},

@@ -39,12 +39,12 @@ QByteArray bytesOf(BIO* bio)
     return {data, size};
 }
 
-Error keyError(const QString& message)
+Error keyError(const Text& message)
 {
     ERR_clear_error();
     return makeError(ErrorKind::Validation, QStringLiteral("signing-key-unreadable"), message,
-                     Text::tr("Remove the entry \"%1\" from the keychain; a new key is made "
-                                    "with the next archive")
+                     Text::tr("Remove the entry \"%1\" from the keychain. Quorate will create a "
+                              "new key for the next archive")
                          .arg(QLatin1String(kSigningKeyEntry)));
 }
 
@@ -79,7 +79,7 @@ bool addExtension(X509* certificate, int id, const char* value)
 QString commonNameOf(const QString& owner)
 {
     constexpr int kNameMax = 64; // ub-common-name of RFC 5280
-    return Text::tr("Quorate evidence, %1").arg(owner).left(kNameMax);
+    return QStringLiteral("Quorate evidence, %1").arg(owner).left(kNameMax);
 }
 
 CertificatePtr makeCertificate(EVP_PKEY* key, const QString& owner, TimePoint now)
@@ -157,7 +157,7 @@ Result<Secret> generateSigningKey(const QString& owner, TimePoint now)
         || PEM_write_bio_X509(out.get(), certificate.get()) != 1) {
         ERR_clear_error();
         return fail(ErrorKind::Internal, QStringLiteral("no-signing-key"),
-                    Text::tr("A key for signing evidence could not be made"));
+                    Text::tr("The evidence signing key could not be created"));
     }
     return Secret(bytesOf(out.get()));
 }
@@ -170,11 +170,10 @@ Result<EvidenceSignerPtr> makeSigner(const Secret& keyAndCertificate)
     KeyPtr key(PEM_read_bio_PrivateKey(in.get(), nullptr, nullptr, nullptr));
     const CertificatePtr certificate = readCertificate(pem);
     if (!key || !certificate || EVP_PKEY_get_base_id(key.get()) != EVP_PKEY_ED25519) {
-        return fail(keyError(Text::tr("The key for signing evidence cannot be read")));
+        return fail(keyError(Text::tr("The evidence signing key cannot be read")));
     }
     if (X509_check_private_key(certificate.get(), key.get()) != 1) {
-        return fail(
-            keyError(Text::tr("The key for signing evidence does not fit its certificate")));
+        return fail(keyError(Text::tr("The evidence signing key does not match its certificate")));
     }
     return std::make_shared<const Ed25519Signer>(std::move(key),
                                                  writeCertificate(certificate.get()));
@@ -187,7 +186,7 @@ Result<SignerIdentity> identityOf(const QByteArray& certificatePem)
         || EVP_PKEY_get_base_id(X509_get0_pubkey(certificate.get())) != EVP_PKEY_ED25519) {
         ERR_clear_error();
         return fail(ErrorKind::Validation, QStringLiteral("signer-unreadable"),
-                    Text::tr("The signer's certificate is not one that Quorate makes"));
+                    Text::tr("The signer's certificate was not created by Quorate"));
     }
     const BioPtr name(BIO_new(BIO_s_mem()));
     // Escape control characters, because the subject is also printed to terminals.

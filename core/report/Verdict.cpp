@@ -39,7 +39,7 @@ const QStringList& stepFacts()
 }
 
 /// The first field in which they differ; empty: none.
-QString firstDifference(const QJsonObject& said, const QJsonObject& replayed)
+Text firstDifference(const QJsonObject& said, const QJsonObject& replayed)
 {
     for (const QString& field : factFields()) {
         if (said.value(field) != replayed.value(field)) {
@@ -67,9 +67,9 @@ public:
     EvidenceVerdict judge();
 
 private:
-    void pass(const QString& id, const QString& text) { add(id, CheckState::Passed, text); }
-    void reject(const QString& id, const QString& text) { add(id, CheckState::Failed, text); }
-    void add(const QString& id, CheckState state, const QString& text)
+    void pass(const QString& id, const Text& text) { add(id, CheckState::Passed, text); }
+    void reject(const QString& id, const Text& text) { add(id, CheckState::Failed, text); }
+    void add(const QString& id, CheckState state, const Text& text)
     {
         m_verdict.checks.push_back({id, state, text});
     }
@@ -130,10 +130,11 @@ void Verifier::judgeNames()
         reject(QStringLiteral("files"),
                Text::tr("Missing: %1").arg(missing.join(QStringLiteral(", "))));
     } else if (!extra.isEmpty()) {
-        reject(QStringLiteral("files"), Text::tr("Files not listed in the manifest: %1")
-                                            .arg(extra.join(QStringLiteral(", "))));
+        reject(
+            QStringLiteral("files"),
+            Text::tr("Files not listed in the manifest: %1").arg(extra.join(QStringLiteral(", "))));
     } else {
-        pass(QStringLiteral("files"), Text::tr("All files are there, and no other"));
+        pass(QStringLiteral("files"), Text::tr("All expected files are present, and no others"));
     }
 }
 
@@ -142,7 +143,7 @@ void Verifier::judgeSignature()
     const QString id = QStringLiteral("signature");
     if (!m_verdict.isSigned) {
         add(id, CheckState::NotPossible,
-            Text::tr("The archive is not signed, because %1. Anybody could have made it")
+            Text::tr("The archive is not signed, so its origin cannot be verified (%1)")
                 .arg(m_manifest.unsignedBecause));
         return;
     }
@@ -155,10 +156,9 @@ void Verifier::judgeSignature()
     m_verdict.signer = identity->subject;
     m_verdict.signerSha256 = identity->sha256;
     if (identity->sha256 != m_manifest.signerSha256) {
-        reject(id, Text::tr("The certificate is not the one that the manifest names"));
+        reject(id, Text::tr("The certificate does not match the one in the manifest"));
     } else if (!isSignedBy(certificate, contentOr(kManifestName), contentOr(kSignatureName))) {
-        reject(id, Text::tr(
-                       "The signature does not match the manifest: one of them was changed"));
+        reject(id, Text::tr("The signature does not match the manifest; one of them was modified"));
     } else {
         pass(id, Text::tr("The manifest is signed by %1").arg(identity->subject));
         judgeSigner();
@@ -181,8 +181,8 @@ void Verifier::judgeSigner()
         });
     if (isNameKnown && !isSignerKnown()) {
         add(QStringLiteral("signer"), CheckState::NotPossible,
-            Text::tr("The name %1 is known here, but not with this key: a stranger may have "
-                           "taken it. Compare the fingerprint with the signer's")
+            Text::tr("%1 is a known signer, but this archive uses a different key and may be "
+                     "forged. Verify the fingerprint with the signer")
                 .arg(name));
     }
 }
@@ -200,7 +200,7 @@ void Verifier::judgeFile(const char* name)
         reject(id, Text::tr("The manifest does not list %1").arg(file));
     } else if (listed->bytes != bytes->size()
                || listed->sha256 != QCryptographicHash::hash(*bytes, QCryptographicHash::Sha256)) {
-        reject(id, Text::tr("%1 is not what the manifest says: it was changed").arg(file));
+        reject(id, Text::tr("%1 does not match the manifest; it was modified").arg(file));
     } else {
         pass(id, Text::tr("%1 is unchanged").arg(file));
     }
@@ -225,8 +225,9 @@ void Verifier::judgeJournal()
                        .arg(m_manifest.records));
         return;
     }
-    pass(id, Text::tr("%1 records follow from each other without a gap")
-                 .arg(last.isEmpty() ? 0 : m_manifest.records));
+    pass(id, Text::tr("The journal's hash chain is intact (%n records)",
+                      "The journal's hash chain is intact (%n record)",
+                      last.isEmpty() ? 0 : m_manifest.records));
     m_journal = *std::move(records);
 }
 
@@ -237,9 +238,9 @@ void Verifier::judgePlan()
     if (!plan) {
         reject(id, plan.error().message);
     } else if (procedure::planHash(*plan) != m_manifest.planHash) {
-        reject(id, Text::tr("The plan is not the one that the manifest names"));
+        reject(id, Text::tr("The plan does not match the hash in the manifest"));
     } else {
-        pass(id, Text::tr("The plan has the hash that the manifest names"));
+        pass(id, Text::tr("The plan matches the hash in the manifest"));
         m_plan = *std::move(plan);
     }
 }
@@ -262,17 +263,16 @@ void Verifier::judgeRun()
         reject(id, Text::tr("The journal ends with \"%1\"; the manifest says \"%2\"")
                        .arg(result, m_manifest.result));
     } else {
-        pass(id,
-             Text::tr("Replayed record by record, the plan ends with \"%1\"").arg(result));
+        pass(id, Text::tr("Replaying the journal gives the result \"%1\"").arg(result));
     }
     // With the output of many actions, a report is larger than other JSON may be.
     const Result<QJsonObject> said =
         parseJsonObject(contentOr(kReportName), {.bytesMax = EvidenceLimits{}.fileBytesMax});
-    const QString wrong =
+    const Text wrong =
         said ? firstDifference(*said, runJson(run->view, *m_plan, m_manifest.madeAt, run->history))
-             : QStringLiteral("text");
+             : said.error().message;
     if (wrong.isEmpty()) {
-        pass(QStringLiteral("report"), Text::tr("report.json says what the journal says"));
+        pass(QStringLiteral("report"), Text::tr("report.json matches the journal"));
     } else {
         reject(QStringLiteral("report"),
                Text::tr("report.json differs from the journal in: %1").arg(wrong));
@@ -287,13 +287,13 @@ void Verifier::judgePage(const Replayed& run)
     if (page.toUtf8() == contentOr(kPageName)) {
         pass(id, Text::tr("report.html matches the journal"));
     } else if (m_manifest.program == m_reader.program) {
-        reject(id, Text::tr("report.html does not match the journal: it was changed"));
+        reject(id, Text::tr("report.html does not match the journal; it was modified"));
     } else if (m_verdict.isSigned && isSignerKnown()) {
         pass(id, Text::tr("report.html is unchanged since a known signer signed it"));
     } else {
         add(id, CheckState::NotPossible,
-            Text::tr("report.html cannot be checked: it is said to be made by another "
-                           "version (%1), which may word it differently. Believe report.json")
+            Text::tr("report.html cannot be verified, because another version (%1) created it and "
+                     "may word it differently. Rely on report.json")
                 .arg(m_manifest.program));
     }
 }
@@ -303,8 +303,8 @@ EvidenceVerdict Verifier::judge()
     const QByteArray* text = content(QString::fromLatin1(kManifestName));
     Result<Manifest> manifest = text != nullptr ? manifestFrom(*text) : Result<Manifest>();
     if (text == nullptr || !manifest) {
-        reject(QStringLiteral("files"), text == nullptr ? Text::tr("Missing: manifest.json")
-                                                        : manifest.error().message);
+        reject(QStringLiteral("files"),
+               text == nullptr ? Text::tr("Missing: manifest.json") : manifest.error().message);
         return std::move(m_verdict);
     }
     m_manifest = *std::move(manifest);

@@ -16,7 +16,7 @@ struct EvidenceCheck {
     QString id; ///< "files", "signature", "signer", "file:plan.yaml" …, "journal", "plan",
                 ///< "replay", "report", "page"
     CheckState state = CheckState::Passed;
-    QString text; ///< one sentence: what was found
+    Text text; ///< one sentence: what was found
 };
 
 /// Intact: every check passed. Unproven: signed and no check failed, but one could not be run.
@@ -39,7 +39,7 @@ struct EvidenceVerdict {
     std::vector<EvidenceCheck> checks;
 
     [[nodiscard]] Standing standing() const;
-    [[nodiscard]] QString sentence() const;
+    [[nodiscard]] Text sentence() const;
 };
 QJsonObject toJson(const EvidenceVerdict& verdict); ///< "format":"quorate-evidence-verdict/1"
 

@@ -42,7 +42,7 @@ Standing EvidenceVerdict::standing() const
     return any(CheckState::NotPossible) ? Standing::Unproven : Standing::Intact;
 }
 
-QString EvidenceVerdict::sentence() const
+Text EvidenceVerdict::sentence() const
 {
     const auto first = [this](CheckState state) {
         return std::ranges::find(checks, state, &EvidenceCheck::state)->text;
@@ -50,14 +50,14 @@ QString EvidenceVerdict::sentence() const
     switch (standing()) {
     case Standing::Intact:
         return Text::tr(
-                   "Intact since %1 signed it. Compare the fingerprint with the signer's")
+                   "Intact: unchanged since %1 signed it. Verify the fingerprint with the signer")
             .arg(signer);
     case Standing::Unproven:
-        return Text::tr("Not proven: %1").arg(first(CheckState::NotPossible));
+        return Text::tr("Not fully verified: %1").arg(first(CheckState::NotPossible));
     case Standing::Unsigned:
-        return Text::tr("Consistent in itself, but not signed: it proves nothing by itself");
+        return Text::tr("Consistent, but unsigned: the archive's origin cannot be verified");
     case Standing::Broken:
-        return Text::tr("Not to be relied on: %1").arg(first(CheckState::Failed));
+        return Text::tr("Verification failed: %1").arg(first(CheckState::Failed));
     }
     return {};
 }
@@ -68,7 +68,7 @@ QJsonObject toJson(const EvidenceVerdict& verdict)
     for (const EvidenceCheck& check : verdict.checks) {
         checks.append(QJsonObject{{QStringLiteral("id"), check.id},
                                   {QStringLiteral("state"), toString(check.state)},
-                                  {QStringLiteral("text"), check.text}});
+                                  {QStringLiteral("text"), check.text.english()}});
     }
     QJsonValue signer;
     if (verdict.isSigned) {
@@ -78,7 +78,7 @@ QJsonObject toJson(const EvidenceVerdict& verdict)
     }
     return {{QStringLiteral("format"), QStringLiteral("quorate-evidence-verdict/1")},
             {QStringLiteral("standing"), toString(verdict.standing())},
-            {QStringLiteral("sentence"), verdict.sentence()},
+            {QStringLiteral("sentence"), verdict.sentence().english()},
             {QStringLiteral("run"), verdict.run.value},
             {QStringLiteral("cluster"), verdict.cluster},
             {QStringLiteral("title"), verdict.title},

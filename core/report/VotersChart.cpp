@@ -69,17 +69,17 @@ QString stepPath(const run::RunView& view, const Scale& scale)
 QString wordsOf(const run::RunView& view)
 {
     const run::VotersPoint* lowest = lowestKnown(view);
-    QString seen = QStringLiteral("not known");
+    QString seen = QStringLiteral("unknown");
     if (lowest != nullptr) {
         seen = QStringLiteral("at least %1 of %2").arg(lowest->ready).arg(lowest->voters);
         if (!std::ranges::all_of(view.votersSeen, &run::VotersPoint::known)) {
-            seen += QStringLiteral(" while it was known, for some time it was not");
+            seen += QStringLiteral(" (excluding periods without data)");
         }
     }
     return (countsVoters(view.cluster.rules)
-                ? QStringLiteral("Ready voters over the run: %1; %2 are a majority")
+                ? QStringLiteral("Ready voters during the run: %1. Quorum needs %2")
                 : QStringLiteral(
-                    "Ready nodes over the run: %1; the availability rules need at least %2"))
+                    "Ready nodes during the run: %1. The availability rules need at least %2"))
         .arg(seen)
         .arg(view.majority);
 }
@@ -123,7 +123,7 @@ QString votersChart(const run::RunView& view, TimePoint now)
     svg += QStringLiteral("<line class=\"majority\" x1=\"%1\" x2=\"%2\" y1=\"%3\" y2=\"%3\"/>")
                .arg(number(kLeft), number(kWidth - kRight), number(scale.y(view.majority)));
     svg += label(kWidth - kRight, scale.y(view.majority) - 4, QStringLiteral("end"),
-                 countsVoters(view.cluster.rules) ? QStringLiteral("majority")
+                 countsVoters(view.cluster.rules) ? QStringLiteral("quorum")
                                                   : QStringLiteral("minimum"));
     svg += QStringLiteral("<path class=\"ready\" d=\"%1\"/>").arg(stepPath(view, scale));
     svg += label(kLeft, kHeight - 10, QStringLiteral("start"), timeText(scale.from));

@@ -24,28 +24,28 @@ la_ssize_t appendTo(archive*, void* out, const void* bytes, size_t size)
     return la_ssize_t(size);
 }
 
-Error unusable(const QString& code, const QString& message)
+Error unusable(const QString& code, const Text& message)
 {
     return makeError(ErrorKind::Validation, code, message,
-                     Text::tr("Ask for the evidence archive again; do not rely on this one"));
+                     Text::tr("Do not rely on this archive. Request a new copy"));
 }
 
-QString words(archive* from)
+Text words(archive* from)
 {
     const char* text = archive_error_string(from);
     return text != nullptr ? QString::fromUtf8(text).left(200) : Text::tr("no reason given");
 }
 
-Error tooLarge(const QString& what, qint64 bytesMax)
+Error tooLarge(const Text& what, qint64 bytesMax)
 {
     return unusable(QStringLiteral("evidence-too-large"),
-                    Text::tr("%1 holds more than %2 bytes").arg(what).arg(bytesMax));
+                    Text::tr("%1 is larger than %2 bytes").arg(what).arg(bytesMax));
 }
 
 Error damaged(archive* from)
 {
     return unusable(QStringLiteral("evidence-damaged"),
-                    Text::tr("The archive cannot be read: %1").arg(words(from)));
+                    Text::tr("Cannot read the archive: %1").arg(words(from)));
 }
 
 /// Accepts only bare file names like ours. Anything else could escape the folder when unpacked.
@@ -92,12 +92,12 @@ Result<QString> nameOf(archive_entry* entry, const std::vector<ZipEntry>& before
     if (!isFile || !isPlainName(name)) {
         return fail(unusable(QStringLiteral("evidence-unsafe-name"),
                              Text::tr("The archive has an unexpected entry \"%1\": evidence "
-                                            "contains only regular files, no folders")
+                                      "contains only regular files, no folders")
                                  .arg(name.left(80))));
     }
     if (std::ranges::find(before, name, &ZipEntry::name) != before.end()) {
         return fail(unusable(QStringLiteral("evidence-file-twice"),
-                             Text::tr("The archive has %1 twice").arg(name)));
+                             Text::tr("The archive contains %1 twice").arg(name)));
     }
     return name;
 }
@@ -111,7 +111,7 @@ Result<QByteArray> packZip(const std::vector<ZipEntry>& entries, TimePoint at,
     const WriterPtr writer(archive_write_new());
     const auto failed = [&writer] {
         return fail(ErrorKind::Internal, QStringLiteral("evidence-not-packed"),
-                    Text::tr("The archive cannot be made: %1").arg(words(writer.get())));
+                    Text::tr("Cannot create the archive: %1").arg(words(writer.get())));
     };
     archive_write_set_format_zip(writer.get());
     archive_write_zip_set_compression_deflate(writer.get());
@@ -172,9 +172,9 @@ Result<std::vector<ZipEntry>> unpackZip(const QByteArray& bytes, const EvidenceL
                             : damaged(reader.get()));
         }
         if (std::ssize(entries) >= limits.filesMax) {
-            return fail(unusable(
-                QStringLiteral("evidence-too-many-files"),
-                Text::tr("The archive has more than %1 files").arg(limits.filesMax)));
+            return fail(
+                unusable(QStringLiteral("evidence-too-many-files"),
+                         Text::tr("The archive has more than %1 files").arg(limits.filesMax)));
         }
         Result<QString> name = nameOf(entry, entries);
         if (!name) {

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/language/Languages.h"
-
-#include "core/base/PlainFile.h"
-#include "core/language/Translator.h"
+#include "core/translation/Languages.h"
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QFile>
-#include <QLibraryInfo>
 #include <QLocale>
+#include <QTranslator>
 
 #include <algorithm>
 
@@ -16,15 +12,7 @@ namespace quorate::language {
 namespace {
 
 const QString kEnglish = QStringLiteral("en");
-
-Catalogue catalogueOf(const QString& code)
-{
-    QFile file(QStringLiteral(":/quorate/translations/quorate_%1.ts").arg(code));
-    if (!openPlainFile(file)) {
-        return {};
-    }
-    return readCatalogue(file.readAll()).value_or(Catalogue{});
-}
+const QString kFolder = QStringLiteral(":/quorate/translations");
 
 QStringList wishesOfSystem()
 {
@@ -41,8 +29,7 @@ QStringList wishesOfSystem()
 std::vector<Language> languages()
 {
     std::vector<Language> all{{kEnglish, QStringLiteral("English")}};
-    const QDir folder(QStringLiteral(":/quorate/translations"));
-    for (const QString& file : folder.entryList({QStringLiteral("quorate_*.ts")})) {
+    for (const QString& file : QDir(kFolder).entryList({QStringLiteral("quorate_*.qm")})) {
         const QString code = file.section(QLatin1Char('_'), 1).section(QLatin1Char('.'), 0, 0);
         all.push_back({code, QLocale(code).nativeLanguageName()});
     }
@@ -72,15 +59,12 @@ void speak(const QString& code)
     QLocale::setDefault(fits ? system : QLocale(wanted, system.territory()));
     auto* app = QCoreApplication::instance();
     qDeleteAll(app->findChildren<QTranslator*>(QString(), Qt::FindDirectChildrenOnly));
-    if (spoken == kEnglish) {
-        return;
+    for (const QString& prefix : {QStringLiteral("qtbase_"), QStringLiteral("quorate_")}) {
+        auto* translator = new QTranslator(app);
+        if (translator->load(prefix + spoken, kFolder)) {
+            QCoreApplication::installTranslator(translator);
+        }
     }
-    auto* ofQt = new QTranslator(app); // for Qt's own dialogs, if installed
-    if (ofQt->load(QStringLiteral("qtbase_") + spoken,
-                   QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
-        QCoreApplication::installTranslator(ofQt);
-    }
-    QCoreApplication::installTranslator(new Translator(catalogueOf(spoken), app));
 }
 
 } // namespace quorate::language

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// For tests that link quorate::language.
 #include "core/base/PlainFile.h"
-#include "core/language/Translator.h"
 #include "tests/support/Environment.h"
 
 #include <QDir>
 #include <QRegularExpression>
+#include <QTranslator>
+#include <QXmlStreamReader>
 
 #include <algorithm>
 #include <set>
@@ -15,17 +15,52 @@
 
 namespace quorate::test {
 
-inline QString textOfSource(const QString& path)
+inline QString textOfFile(const QString& path)
 {
     constexpr qint64 kFileMax = 8'000'000;
-    return QString::fromUtf8(readPlainFile(sourcePath(path), kFileMax).value_or(QByteArray()));
+    return QString::fromUtf8(readPlainFile(path, kFileMax).value_or(QByteArray()));
 }
 
-inline language::Catalogue germanTexts()
+inline QString textOfSource(const QString& path) { return textOfFile(sourcePath(path)); }
+
+struct Translation {
+    QString context{};
+    QString source{};
+    QString singular{};  ///< of the source, if it has a count
+    QStringList texts{}; ///< one, or singular and plural; empty while it is unfinished
+};
+using Catalogue = std::vector<Translation>;
+
+/// Reads a file of Qt Linguist.
+inline Catalogue readCatalogue(const QString& ts)
 {
-    return language::readCatalogue(
-               textOfSource(QStringLiteral("translations/quorate_de.ts")).toUtf8())
-        .value_or(language::Catalogue());
+    Catalogue all;
+    QString context;
+    bool isUnfinished = false;
+    bool hasCount = false;
+    for (QXmlStreamReader in(ts); !in.atEnd();) {
+        const QString name = in.readNext() == QXmlStreamReader::StartElement ? in.name().toString() : QString();
+        if (name == u"name") {
+            context = in.readElementText();
+        } else if (name == u"message") {
+            hasCount = in.attributes().hasAttribute(QLatin1String("numerus"));
+        } else if (name == u"source") {
+            all.push_back({.context = context, .source = in.readElementText()});
+        } else if (name == u"comment" && hasCount) {
+            all.back().singular = in.readElementText();
+        } else if (name == u"translation") {
+            isUnfinished = in.attributes().hasAttribute(QLatin1String("type"));
+        }
+        if (name == (hasCount ? u"numerusform" : u"translation") && !isUnfinished) {
+            all.back().texts.append(in.readElementText());
+        }
+    }
+    return all;
+}
+
+inline Catalogue germanTexts()
+{
+    return readCatalogue(textOfSource(QStringLiteral("translations/quorate_de.ts")));
 }
 
 /// "[Ñöðéšåå]": longer by 40 %, and no word in it is English.
@@ -60,10 +95,10 @@ inline QString madeUpText(const QString& source)
 }
 
 /// A language that nobody speaks, to find what is not translated and what has too little room.
-inline language::Catalogue madeUpTexts()
+inline Catalogue madeUpTexts()
 {
-    language::Catalogue catalogue = germanTexts();
-    for (language::Message& message : catalogue) {
+    Catalogue catalogue = germanTexts();
+    for (Translation& message : catalogue) {
         for (QString& text : message.texts) {
             text = madeUpText(message.source);
         }
@@ -72,17 +107,17 @@ inline language::Catalogue madeUpTexts()
 }
 
 /// A language, and what is still English where it is spoken.
-class Spoken {
+class Spoken final : public QTranslator {
 public:
-    explicit Spoken(language::Catalogue catalogue)
+    explicit Spoken(Catalogue catalogue)
         : m_catalogue(std::move(catalogue))
-        , m_translator(m_catalogue)
     {
-        for (const language::Message& message : m_catalogue) {
+        for (const Translation& message : m_catalogue) {
             const QStringList words = wordsOf(message.source);
             m_english.insert(words.begin(), words.end());
+            m_texts.insert(message.context + u'|' + message.source, message.texts);
         }
-        for (const language::Message& message : m_catalogue) {
+        for (const Translation& message : m_catalogue) {
             for (const QString& text : message.texts) {
                 for (const QString& word : wordsOf(text)) {
                     m_english.erase(word);
@@ -90,11 +125,11 @@ public:
             }
         }
     }
-    [[nodiscard]] language::Translator& translator() { return m_translator; }
-    [[nodiscard]] QString say(const QString& sentence) const
+    [[nodiscard]] bool isEmpty() const override { return false; }
+    [[nodiscard]] QString translate(const char* context, const char* source, const char* /*singular*/, int count) const override
     {
-        return m_translator.translate(language::kFinished, sentence.toUtf8().constData(), nullptr,
-                                      -1);
+        const QStringList texts = m_texts.value(QString::fromUtf8(context) + u'|' + QString::fromUtf8(source));
+        return texts.value(count == 1 ? 0 : texts.size() - 1);
     }
     /// Words that our English texts have, and none of this language has.
     [[nodiscard]] QStringList englishIn(const QString& shown) const
@@ -138,8 +173,8 @@ private:
         return words;
     }
 
-    language::Catalogue m_catalogue;
-    language::Translator m_translator;
+    Catalogue m_catalogue;
+    QHash<QString, QStringList> m_texts;
     std::set<QString> m_english;
     std::vector<QStringList> m_madeUp;
 };

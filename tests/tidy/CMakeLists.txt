@@ -5,7 +5,8 @@ quorate_library(NAME tidy SOURCES BanRules.cpp FormRules.cpp LayerRules.cpp Sour
 quorate_test(NAME tidy_rules LABEL tidy SOURCES RulesTest.cpp LINKS quorate::tidy)
 quorate_test(NAME tidy_tree LABEL tidy SOURCES TreeTest.cpp LINKS quorate::tidy)
 quorate_test(NAME tidy_translations LABEL tidy SOURCES TranslationTest.cpp
-  LINKS quorate::tidy quorate::language quorate::system)
+  LINKS quorate::tidy quorate::system)
+target_compile_definitions(tidy_translations PRIVATE QUORATE_LUPDATE="${QUORATE_LUPDATE}")
 
 # The formatter's own word, where it is that of Debian 12 (others break lines elsewhere) and git can list the sources.
 find_program(QUORATE_CLANG_FORMAT NAMES clang-format)

@@ -17,7 +17,7 @@ struct Layer {
 /// rank do not know each other. What is not listed may not exist: a new folder finds its place here
 /// first.
 constexpr Layer kLayers[] = {
-    {"core/os", 0},         {"core/base", 1},     {"core/domain", 2},      {"core/language", 2},
+    {"core/os", 0},         {"core/base", 1},     {"core/domain", 2},      {"core/translation", 2},
     {"core/log", 2},        {"core/quorum", 3},   {"core/certificate", 3}, {"core/metering", 3},
     {"core/product", 3},    {"core/package", 3},  {"core/procedure", 4},   {"core/net", 4},
     {"core/secret", 4},     {"core/ssh", 4},      {"core/system", 5},      {"core/run", 6},

@@ -74,12 +74,10 @@ QString unescaped(QString text)
 
 } // namespace
 
-QStringList textsFor(const SourceText& source)
+QStringList untranslatedIn(const SourceText& source)
 {
     static const QRegularExpression asked(QStringLiteral(
-        "(\\btr\\(|_TR_NOOP\\(|(\\btranslate|TRANSLATE_NOOP)\\(\\s*\"\\s*\",)\\s*$"));
-    const bool isWindow =
-        source.area() == QLatin1String("ui") || source.folder() == QLatin1String("app/quorate");
+        R"((\btr\(|_TR_NOOP\(|(\btr|\btranslate|TRANSLATE_NOOP)\((\s*"\s*")+,)\s*$)"));
     const QString code = source.code.join(QLatin1Char('\n'));
     const QString written = source.uncommented.join(QLatin1Char('\n'));
     QStringList texts;
@@ -87,7 +85,7 @@ QStringList textsFor(const SourceText& source)
     for (qsizetype open = code.indexOf(QLatin1Char('"')); open >= 0;
          open = code.indexOf(QLatin1Char('"'), end)) {
         const QString before =
-            code.mid(std::max<qsizetype>(open - 120, 0), std::min<qsizetype>(open, 120));
+            code.mid(std::max<qsizetype>(open - 600, 0), std::min<qsizetype>(open, 600));
         QString text;
         // Literals that follow each other are one.
         for (qsizetype next = open; next >= 0;) {
@@ -102,9 +100,7 @@ QStringList textsFor(const SourceText& source)
             continue;
         }
         text = unescaped(text);
-        const bool isText = isWindow ? asked.match(before).hasMatch()
-                                     : isProse(text) && !isForPrograms(source.path, text);
-        if (isText && std::ranges::any_of(text, [](QChar c) { return c.isLetter(); })) {
+        if (isProse(text) && !asked.match(before).hasMatch() && !isForPrograms(source.path, text)) {
             texts.append(text);
         }
     }

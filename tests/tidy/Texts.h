@@ -5,9 +5,8 @@
 
 namespace quorate::tidy {
 
-/// What a source has for people to read, as a person who translates gets it: in `ui` and the
-/// desktop program what is given to tr(), in `core` and on the command line each text of several
-/// words, but for those that are known to be for programs.
-[[nodiscard]] QStringList textsFor(const SourceText& source);
+/// The literals of several words that lupdate does not extract, except those known to be for
+/// programs or for documents that are always in English.
+[[nodiscard]] QStringList untranslatedIn(const SourceText& source);
 
 } // namespace quorate::tidy

@@ -1,36 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every text that people read is in every language of translations/. After a change of texts:
 //     QUORATE_REWRITE=1 build/dev/tests/tidy_translations
-// puts the new ones into the files, marked as unfinished, and takes out those that are gone.
-#include "tests/support/Environment.h"
+// runs lupdate on the files, which adds new texts as unfinished and removes those that are gone.
+#include "tests/support/Languages.h"
 #include "tests/support/Test.h"
 #include "tests/tidy/Texts.h"
 
 #include "core/base/PlainFile.h"
-#include "core/language/Catalogue.h"
 #include "core/procedure/Loader.h"
 #include "core/system/Folders.h"
-#include "tests/tidy/WriteCatalogue.h"
 
 #include <QDir>
 #include <QDirIterator>
+#include <QProcess>
 #include <QRegularExpression>
+#include <QTemporaryDir>
 
 #include <set>
 
 namespace quorate::tidy {
 namespace {
 
-using language::Catalogue;
-using language::Message;
-
-constexpr qint64 kFileMax = 8'000'000;
-
-QString readSourceFile(const QString& path)
-{
-    return QString::fromUtf8(
-        readPlainFile(test::sourcePath(path), kFileMax).value_or(QByteArray()));
-}
+const QStringList kTranslatedAreas{QStringLiteral("core"), QStringLiteral("ui"), QStringLiteral("app/quorate"), QStringLiteral("app/quoratectl")};
 
 QStringList sourcesBelow(const QString& area)
 {
@@ -45,12 +36,12 @@ QStringList sourcesBelow(const QString& area)
     return files;
 }
 
-void addBlock(const procedure::Block& block, QStringList& texts)
+void addBlock(const procedure::Block& block, TextList& texts)
 {
     for (const procedure::StepTemplate& step : block.steps) {
-        texts.append(step.title);
+        texts << step.title << step.guide.lookFor;
         if (const auto* manual = step.act ? std::get_if<act::Manual>(&*step.act) : nullptr) {
-            texts << manual->instructions << manual->question << step.guide.lookFor;
+            texts << manual->instructions << manual->question;
         }
     }
     for (const procedure::Block& inner : block.blocks) {
@@ -58,11 +49,11 @@ void addBlock(const procedure::Block& block, QStringList& texts)
     }
 }
 
-QStringList textsOf(const procedure::Procedure& each)
+TextList textsOf(const procedure::Procedure& each)
 {
-    QStringList texts{each.title, each.userImpact, each.undo};
+    TextList texts{each.title, each.userImpact, each.undo, each.requirements.reason};
     for (const auto& parameter : each.parameters) {
-        texts << parameter.title << parameter.defaultValue;
+        texts << parameter.title;
     }
     for (const auto& obligation : each.obligations) {
         texts << obligation.title << obligation.ifConnectionLost;
@@ -70,125 +61,112 @@ QStringList textsOf(const procedure::Procedure& each)
     for (const auto& value : each.values) {
         texts << value.title;
     }
-    texts << each.requirements.reason;
     for (const auto& check : each.checks) {
         texts << check.title << check.cure;
     }
     for (const procedure::Block& block : each.blocks) {
         addBlock(block, texts);
     }
-    texts.removeIf([](const QString& text) { return !text.contains(QLatin1Char(' ')); });
     return texts;
 }
 
-/// Without translations; each text once, where it stands first.
-const Catalogue& wanted()
+/// The texts of the shipped procedures and system definitions, as a source that lupdate can read.
+QByteArray dataTexts()
 {
-    static const Catalogue all = [] {
-        Catalogue found;
-        std::set<QString> known;
-        const auto add = [&](const QString& context, const QStringList& texts) {
-            for (const QString& text : texts) {
-                if (!text.isEmpty() && known.insert(text).second) {
-                    found.push_back({.context = context, .source = text});
-                }
-            }
-        };
-        add(QStringLiteral("whole sentences and words"),
-            readSourceFile(QStringLiteral("translations/sentences.txt")).split(QLatin1Char('\n')));
-        for (const char* area : {"ui", "app/quorate", "core", "app/quoratectl"}) {
-            for (const QString& path : sourcesBelow(QLatin1String(area))) {
-                const SourceText source = readSource(path, readSourceFile(path));
-                add(source.folder(), textsFor(source));
-            }
+    TextList texts;
+    const auto shipped = procedure::loadProcedures();
+    for (const auto& each : shipped.value()) {
+        texts += textsOf(each);
+    }
+    for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/none"))) {
+        const systems::DefinitionPtr definition = systems::readDefinition(folder).value();
+        texts += definition->certificateSteps;
+        for (const systems::Setting& setting : definition->settings) {
+            texts << setting.title;
         }
-        for (const auto& each :
-             procedure::loadProcedures().value_or(std::vector<procedure::Procedure>{})) {
-            add(QStringLiteral("procedures"), textsOf(each));
+        for (const auto& each : systems::readProcedures(*definition)) {
+            texts += textsOf(each.value());
         }
-        for (const auto& [id, folder] : systems::definitionFolders(QStringLiteral(":/none"))) {
-            const systems::DefinitionPtr definition = systems::readDefinition(folder).value();
-            for (const systems::Setting& setting : definition->settings) {
-                add(QStringLiteral("systems"), {setting.title});
-            }
-            for (const auto& each : systems::readProcedures(*definition)) {
-                add(QStringLiteral("systems"), textsOf(each.value()));
-            }
-        }
-        return found;
-    }();
-    return all;
+    }
+    QByteArray code;
+    for (const Text& text : texts) {
+        QByteArray source = text.toJson()[u"text"].toString().toUtf8();
+        source.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
+        code += source.isEmpty() ? QByteArray() : "QT_TRANSLATE_NOOP(\"Text\", \"" + source + "\");\n";
+    }
+    return code;
 }
 
-std::set<QString> gapsOf(const QString& text)
+void runLupdate(const QString& ts, const QString& dataFile)
 {
-    static const QRegularExpression gap(QStringLiteral("%[0-9n]|\\{[a-z-]*\\}"));
-    std::set<QString> gaps;
-    for (const auto& match : gap.globalMatch(text)) {
-        gaps.insert(match.captured());
-    }
-    return gaps;
+    QProcess lupdate;
+    lupdate.setWorkingDirectory(test::sourcePath(QString()));
+    const QStringList options = test::text("-silent -no-obsolete -locations none -I . -tr-function-alias Q_DECLARE_TR_FUNCTIONS+=QUORATE_TR_CONTEXT").split(u' ');
+    lupdate.start(test::text(QUORATE_LUPDATE), options + kTranslatedAreas + QStringList{dataFile, test::text("-ts"), ts});
+    ASSERT_TRUE(lupdate.waitForFinished());
+    ASSERT_EQ(lupdate.exitCode(), 0) << lupdate.readAllStandardError().toStdString();
 }
 
-/// What is wanted, with the texts that there are.
-Catalogue updated(const Catalogue& present)
+std::set<QString> placeholdersOf(const QString& text)
 {
-    QHash<QString, QStringList> texts;
-    for (const Message& message : present) {
-        texts.insert(message.source, message.texts);
+    static const QRegularExpression placeholder(QStringLiteral("%[0-9]|\\{[a-z-]*\\}"));
+    std::set<QString> found;
+    for (const auto& match : placeholder.globalMatch(text)) {
+        found.insert(match.captured());
     }
-    Catalogue all = wanted();
-    for (Message& message : all) {
-        message.texts = texts.value(message.source);
-    }
-    return all;
+    return found;
 }
 
-QStringList catalogueFiles()
+void expectComplete(const test::Catalogue& catalogue)
 {
-    return QDir(test::sourcePath(QStringLiteral("translations")))
-        .entryList({QStringLiteral("quorate_*.ts")}, QDir::Files);
+    EXPECT_GT(catalogue.size(), 3000U);
+    for (const test::Translation& each : catalogue) {
+        const std::string source = each.source.toStdString();
+        EXPECT_FALSE(each.texts.isEmpty() || each.texts.contains(QString())) << "not translated: " << source;
+        EXPECT_TRUE(!each.source.contains(u"%n") || !each.singular.isEmpty()) << "no English singular: " << source;
+        for (const QString& text : each.texts) {
+            EXPECT_EQ(placeholdersOf(text), placeholdersOf(each.source)) << text.toStdString();
+        }
+    }
 }
 
 TEST(Translations, HaveEveryText)
 {
-    ASSERT_GT(wanted().size(), 3000U);
-    ASSERT_FALSE(catalogueFiles().isEmpty());
-    for (const QString& name : catalogueFiles()) {
-        const QString path = test::sourcePath(QStringLiteral("translations/") + name);
-        const auto present =
-            language::readCatalogue(readPlainFile(path, kFileMax).value_or(QByteArray()));
-        ASSERT_TRUE(present.has_value()) << describe(present.error()).toStdString();
-        const Catalogue all = updated(*present);
+    const QTemporaryDir temp;
+    const QString dataFile = temp.filePath(QStringLiteral("data.cpp"));
+    ASSERT_TRUE(savePlainFile(dataFile, dataTexts()).has_value());
+    const QDir folder(test::sourcePath(QStringLiteral("translations")));
+    const QStringList names = folder.entryList({QStringLiteral("quorate_*.ts")}, QDir::Files);
+    ASSERT_FALSE(names.isEmpty());
+    for (const QString& name : names) {
         if (qEnvironmentVariableIsSet("QUORATE_REWRITE")) {
-            const QString code = name.section(QLatin1Char('_'), 1).section(QLatin1Char('.'), 0, 0);
-            ASSERT_TRUE(savePlainFile(path, language::writeCatalogue(all, code)).has_value());
-        } else {
-            EXPECT_EQ(all.size(), present->size())
-                << name.toStdString() << " has other texts than the sources: QUORATE_REWRITE=1";
+            runLupdate(folder.filePath(name), dataFile);
         }
-        for (const Message& message : all) {
-            EXPECT_FALSE(message.texts.isEmpty())
-                << name.toStdString() << " does not translate: " << message.source.toStdString();
-            for (const QString& text : message.texts) {
-                EXPECT_EQ(gapsOf(text), gapsOf(message.source)) << text.toStdString();
-            }
+        ASSERT_TRUE(QFile::copy(folder.filePath(name), temp.filePath(name)));
+        runLupdate(temp.filePath(name), dataFile);
+        const test::Catalogue updated = test::readCatalogue(test::textOfFile(temp.filePath(name)));
+        EXPECT_EQ(updated.size(), test::readCatalogue(test::textOfFile(folder.filePath(name))).size())
+            << name.toStdString() << " is out of date: run this test with QUORATE_REWRITE=1";
+        expectComplete(updated);
+    }
+}
+
+TEST(Translations, NoSentenceBypassesThem)
+{
+    for (const QString& area : kTranslatedAreas) {
+        for (const QString& path : sourcesBelow(area)) {
+            EXPECT_EQ(untranslatedIn(readSource(path, test::textOfSource(path))), QStringList()) << path.toStdString();
         }
     }
 }
 
-TEST(Translations, TextsAreFoundInSources)
+TEST(Translations, ABareSentenceIsFound)
 {
     const auto textsIn = [](const char* path, const char* code) {
-        return textsFor(readSource(QLatin1String(path), QString::fromUtf8(code)));
+        return untranslatedIn(readSource(QLatin1String(path), QString::fromUtf8(code)));
     };
-    const QStringList two{QStringLiteral("One \"%1\""), QStringLiteral("Two parts")};
-    EXPECT_EQ(
-        textsIn(
-            "ui/cluster/A.cpp",
-            "f(tr(\"One \\\"%1\\\"\")); // tr(\"no\")\n g(\"not this\", tr(\"Two \"\n\"parts\"));"),
-        two);
-    EXPECT_EQ(textsIn("core/run/A.cpp", "#include \"a b.h\"\nf(\"key\", \"The run ended\");"),
+    EXPECT_EQ(textsIn("ui/cluster/A.cpp", "f(tr(\"One text\")); // \"a comment\"\n g(\"Two \"\n\"parts\");"), QStringList{QStringLiteral("Two parts")});
+    EXPECT_EQ(textsIn("core/run/A.cpp", "#include \"a b.h\"\nf(\"key\", Text::tr(\"%n runs\", \"%n run\", 1), \"The run ended\");"),
               QStringList{QStringLiteral("The run ended")});
     EXPECT_EQ(textsIn("core/store/A.cpp", "f(\"SELECT a FROM b\");"), QStringList());
 }

@@ -3,8 +3,6 @@
 
 #include <QCoreApplication>
 
-#include <algorithm>
-
 namespace quorate::ui {
 namespace {
 
@@ -20,80 +18,69 @@ struct KindText {
 };
 
 /// Earlier steps may have made changes. Only a Precondition error means that nothing was sent.
-QString nothingChanged() { return ErrorWords::tr("This step changed nothing."); }
+QString nothingChanged() { return ErrorWords::tr("This step made no changes."); }
 
 KindText kindText(ErrorKind kind)
 {
     switch (kind) {
     case ErrorKind::Transport:
-        return {
-            ErrorWords::tr("The connection failed"),
-            ErrorWords::tr("The node itself may be fine; this console just could not reach it."),
-            ErrorWords::tr("Check the network between here and the node, then try again.")};
+        return {ErrorWords::tr("The connection failed"),
+                ErrorWords::tr("Quorate could not reach the node. The node itself may be healthy."),
+                ErrorWords::tr("Check the network connection to the node, then try again.")};
     case ErrorKind::Tls:
         return {ErrorWords::tr("The certificate is not trusted"),
-                ErrorWords::tr("Nothing was sent, not even the password."),
-                ErrorWords::tr("Compare the fingerprint with the node's own before trusting it.")};
+                ErrorWords::tr("No data was sent, including your password."),
+                ErrorWords::tr("Verify the fingerprint on the node before you trust it.")};
     case ErrorKind::Timeout:
-        return {ErrorWords::tr("No answer in time"),
-                ErrorWords::tr("It isn't known whether the node did it. It is asked again before "
-                               "anything else is sent."),
-                ErrorWords::tr("Wait for the next reading of the node, then try again.")};
+        return {ErrorWords::tr("The request timed out"),
+                ErrorWords::tr("The node may or may not have carried out the request. Quorate will "
+                               "check before it sends anything else."),
+                ErrorWords::tr("Wait for the node's status to refresh, then try again.")};
     case ErrorKind::Cancelled:
         return {ErrorWords::tr("Cancelled"),
-                ErrorWords::tr("What was done before stays as it is."),
+                ErrorWords::tr("Completed steps were not rolled back."),
                 {}};
     case ErrorKind::Unauthorized:
-        return {ErrorWords::tr("The sign-in was not accepted"), nothingChanged(),
-                ErrorWords::tr("Sign in again with a user of this cluster.")};
+        return {ErrorWords::tr("Sign-in failed"), nothingChanged(),
+                ErrorWords::tr("Sign in again with a valid account for this cluster.")};
     case ErrorKind::Forbidden:
-        return {
-            ErrorWords::tr("Not allowed for this user"), nothingChanged(),
-            ErrorWords::tr("Use an account with the right to do this, or ask the administrator of "
-                           "the cluster.")};
+        return {ErrorWords::tr("Permission denied"), nothingChanged(),
+                ErrorWords::tr("Use an account that has this permission, or contact the cluster's "
+                               "administrator.")};
     case ErrorKind::NotFound:
         return {ErrorWords::tr("Not found"), nothingChanged(),
-                ErrorWords::tr("Refresh; it may have been removed meanwhile.")};
+                ErrorWords::tr("It may have been removed. Refresh and try again.")};
     case ErrorKind::Conflict:
-        return {ErrorWords::tr("Not possible now"),
-                ErrorWords::tr("What was done before stays as it is."),
-                ErrorWords::tr(
-                    "Wait until the work in progress on the cluster has ended, then try again.")};
-    case ErrorKind::Server:
-        return {ErrorWords::tr("The node reports a failure"),
-                ErrorWords::tr("Other nodes are not affected."),
-                ErrorWords::tr("Read the details and the node's log before trying again.")};
-    case ErrorKind::Protocol:
         return {
-            ErrorWords::tr("The answer could not be read"),
-            ErrorWords::tr("It was discarded; nothing shown here comes from it."),
-            ErrorWords::tr("Check that the address is that of a node, and its version; save the "
-                           "details for a report.")};
+            ErrorWords::tr("Not possible right now"),
+            ErrorWords::tr("Completed steps were not rolled back."),
+            ErrorWords::tr("Wait for the cluster's current operation to finish, then try again.")};
+    case ErrorKind::Server:
+        return {ErrorWords::tr("The node reported an error"),
+                ErrorWords::tr("Other nodes are not affected."),
+                ErrorWords::tr("Check the details and the node's log before you try again.")};
+    case ErrorKind::Protocol:
+        return {ErrorWords::tr("Invalid response"), ErrorWords::tr("The response was discarded."),
+                ErrorWords::tr("Check that the address belongs to a node with a supported version. "
+                               "If it does, include the details in a problem report.")};
     case ErrorKind::Validation:
-        return {ErrorWords::tr("This can't be used"), nothingChanged(),
-                ErrorWords::tr("Correct it and try again.")};
+        return {ErrorWords::tr("Invalid input"), nothingChanged(),
+                ErrorWords::tr("Correct the input and try again.")};
     case ErrorKind::Precondition:
-        return {ErrorWords::tr("Not done, to keep the cluster safe"),
-                ErrorWords::tr("Nothing was sent."),
-                ErrorWords::tr("Solve that first, then try again.")};
+        return {ErrorWords::tr("Blocked to protect the cluster"),
+                ErrorWords::tr("No changes were made."),
+                ErrorWords::tr("Resolve the problem, then try again.")};
     case ErrorKind::Storage:
-        return {ErrorWords::tr("A file could not be read or written"),
+        return {ErrorWords::tr("Cannot read or write a file"),
                 ErrorWords::tr("The cluster is not affected."),
-                ErrorWords::tr("Check free space and rights on this computer.")};
+                ErrorWords::tr("Check the free disk space and file permissions on this computer.")};
     case ErrorKind::Internal:
-        return {ErrorWords::tr("Internal error in Quorate"),
-                ErrorWords::tr("Nothing more is sent to the cluster until its state is clear."),
-                ErrorWords::tr("Save the details for a report, and start Quorate again.")};
+        return {
+            ErrorWords::tr("Internal error in Quorate"),
+            ErrorWords::tr("Quorate will send no more changes until the cluster's state is known."),
+            ErrorWords::tr("Copy the details for a problem report, then restart Quorate.")};
     }
     return {};
-}
-
-QString withFullStop(const QString& sentence)
-{
-    if (sentence.isEmpty() || sentence.endsWith(QLatin1Char('.'))) {
-        return sentence;
-    }
-    return sentence + QLatin1Char('.');
 }
 
 QString detailsOf(const Error& error)
@@ -106,8 +93,8 @@ QString detailsOf(const Error& error)
         {ErrorWords::tr("HTTP status: %1"),
          error.httpStatus > 0 ? QString::number(error.httpStatus) : QString()},
         {ErrorWords::tr("Request: %1"), error.requestId},
-        {ErrorWords::tr("While: %1"), error.context.join(QStringLiteral(", "))},
-        {ErrorWords::tr("Message: %1"), error.message}};
+        {ErrorWords::tr("Context: %1"), Text::join(error.context, ", ").english()},
+        {ErrorWords::tr("Message: %1"), error.message.english()}};
     for (const auto& [label, value] : fields) {
         if (!value.isEmpty()) {
             lines.append(label.arg(value));
@@ -128,11 +115,11 @@ QString titleOf(const Error& error)
         return ErrorWords::tr("The host key is not trusted");
     }
     if (error.code == QLatin1String("prompt-declined")) {
-        return ErrorWords::tr("The login was cancelled");
+        return ErrorWords::tr("Sign-in was cancelled");
     }
     const bool isOfPackage =
         error.code.startsWith(QLatin1String("package-")) || ofPackages.contains(error.code);
-    return isOfPackage ? ErrorWords::tr("This package can't be used") : kindText(error.kind).title;
+    return isOfPackage ? ErrorWords::tr("This package cannot be used") : kindText(error.kind).title;
 }
 
 } // namespace
@@ -147,16 +134,13 @@ QString ErrorText::sentences() const
 ErrorText errorText(const Error& error)
 {
     const KindText kind = kindText(error.kind);
-    QStringList outermostFirst = error.context;
-    std::reverse(outermostFirst.begin(), outermostFirst.end());
-    QString happened = withFullStop(error.message);
-    if (!outermostFirst.isEmpty()) {
-        happened = outermostFirst.join(QStringLiteral(", ")) + QStringLiteral(": ") + happened;
-    }
+    const Text context = Text::join({error.context.rbegin(), error.context.rend()}, ", ");
+    const QString happened =
+        Text::sentences({Text::join({context, error.message}, ": ")}).translated();
     return {.title = titleOf(error),
             .happened = happened,
             .unharmed = kind.unharmed,
-            .next = error.cure.isEmpty() ? kind.next : withFullStop(error.cure),
+            .next = error.cure.isEmpty() ? kind.next : Text::sentences({error.cure}).translated(),
             .details = detailsOf(error)};
 }
 

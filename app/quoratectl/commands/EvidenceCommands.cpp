@@ -9,20 +9,20 @@ using report::CheckState;
 using report::EvidenceVerdict;
 using report::Standing;
 
-QString markOf(CheckState state)
+constexpr int kMarkWidth = 7;
+Text markOf(CheckState state)
 {
     switch (state) {
-    case CheckState::Passed: return QStringLiteral("ok      ");
-    case CheckState::Failed: return QStringLiteral("FAILED  ");
-    case CheckState::NotPossible: return QStringLiteral("?       ");
+    case CheckState::Passed: return Text::tr("ok");
+    case CheckState::Failed: return Text::tr("FAILED");
+    case CheckState::NotPossible: return QStringLiteral("?");
     }
     return {};
 }
 
-QString fingerprintOf(const QByteArray& sha256)
+Text fingerprintOf(const QByteArray& sha256)
 {
-    return sha256.isEmpty() ? QStringLiteral("none")
-                            : QString::fromLatin1(sha256.toHex(':')).toUpper();
+    return sha256.isEmpty() ? Text::tr("none") : QString::fromLatin1(sha256.toHex(':')).toUpper();
 }
 
 void show(const EvidenceVerdict& verdict)
@@ -31,14 +31,15 @@ void show(const EvidenceVerdict& verdict)
     print(Text::tr("  cluster      %1").arg(verdict.cluster));
     print(Text::tr("  run          %1, %2").arg(verdict.run.value, verdict.result));
     print(Text::tr("  plan         %1").arg(verdict.planHash));
-    print(Text::tr("  made         %1 by %2, %3")
+    print(Text::tr("  created      %1 by %2, %3")
               .arg(verdict.madeAt, verdict.madeBy, verdict.program));
     if (verdict.isSigned) {
         print(Text::tr("  signed by    %1").arg(verdict.signer));
         print(Text::tr("  fingerprint  %1").arg(fingerprintOf(verdict.signerSha256)));
     }
     for (const report::EvidenceCheck& check : verdict.checks) {
-        print(QStringLiteral("  ") + markOf(check.state) + check.text);
+        print(Text::layout("  %1 %2").arg(
+            markOf(check.state).translated().leftJustified(kMarkWidth), check.text));
     }
     printHead(verdict.sentence());
 }
@@ -77,7 +78,7 @@ Commands evidenceCommands()
     return {
         {"verify",
          "EVIDENCE",
-         Text::tr("Check the evidence of a run, without a network"),
+         Text::tr("Verify a run's evidence archive offline"),
          {},
          inSession(verifyEvidence)},
     };

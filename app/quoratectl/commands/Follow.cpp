@@ -6,7 +6,6 @@
 #include "app/quoratectl/commands/JobLog.h"
 #include "app/quoratectl/commands/RunCommands.h"
 #include "core/base/Text.h"
-#include "core/base/VisibleText.h"
 
 #include <QTimer>
 
@@ -30,17 +29,17 @@ Error notTakenUp(const RunId& id)
 {
     return makeError(
         ErrorKind::Timeout, QStringLiteral("not-taken-up"),
-        Text::tr("The program executing run %1 did not pick up the command; it was withdrawn")
+        Text::tr("The process that controls run %1 did not respond, so the command was withdrawn")
             .arg(id.value),
-        Text::tr("Use that program, or end it and repeat the command"));
+        Text::tr("Give the command in that process, or stop the process and try again"));
 }
 
 /// The command is no longer pending, but it had no effect.
 Error withoutEffect(const RunId& id)
 {
     return makeError(ErrorKind::Timeout, QStringLiteral("not-taken-up"),
-                     Text::tr("Run %1 stands as it did before the command").arg(id.value),
-                     Text::tr("quoratectl run show shows what is possible"));
+                     Text::tr("The command had no effect on run %1").arg(id.value),
+                     Text::tr("Run quoratectl run show to see the available actions"));
 }
 
 /// Withdraws the command. Returns true if the program driving the run had not picked it up yet.
@@ -58,7 +57,7 @@ Shown shownOf(const run::RunView& view)
     Shown shown{.phase = view.phase, .step = view.stepNumber};
     if (const run::StepView* step = run::currentStep(view)) {
         shown.state = step->state;
-        shown.heldUpBy = withoutNumbers(step->heldUpBy);
+        shown.heldUpBy = withoutNumbers(step->heldUpBy.english());
     }
     shown.attention = view.attention ? view.attention->code : QString();
     return shown;
@@ -107,7 +106,7 @@ private:
             m_shown = shown;
             sayLine(*view);
         }
-        if (const QStringList guidance = guidanceOf(*view);
+        if (const TextList guidance = guidanceOf(*view);
             !json() && m_underWay && guidance != std::exchange(m_guidance, guidance)) {
             std::ranges::for_each(guidance, printLines);
         }
@@ -143,12 +142,7 @@ private:
             return;
         }
         if (const run::StepView* step = run::currentStep(view)) {
-            print(QStringLiteral("%1/%2 %3 %4: %5 %6")
-                      .arg(view.stepNumber)
-                      .arg(view.steps.size())
-                      .arg(step->node ? step->node->value : QStringLiteral("cluster"),
-                           visibleText(step->title), shownWord(run::toString(step->state)),
-                           visibleText(step->result.isEmpty() ? step->waitingFor : step->result)));
+            print(stepText(view, *step, step->result.isEmpty() ? step->waitingFor : step->result));
         } else {
             print(view.sentence);
         }
@@ -218,14 +212,13 @@ private:
                        != view.offers.end();
             };
             if (offers(run::RunCommand::RetryStep) && !offers(run::RunCommand::Resume)) {
-                print(Text::tr("To run the step again: quoratectl run retry %1")
-                          .arg(view.id.value));
+                print(Text::tr("To retry the step: quoratectl run retry %1").arg(view.id.value));
             } else if (!run::isEnded(view.phase)) {
-                print(Text::tr("To continue: quoratectl run resume %1").arg(view.id.value));
+                print(Text::tr("To resume: quoratectl run resume %1").arg(view.id.value));
             }
             if (offers(run::RunCommand::RetryStep) && offers(run::RunCommand::ConfirmDone)) {
-                print(
-                    Text::tr("If it was done: quoratectl run confirm %1").arg(view.id.value));
+                print(Text::tr("If the step did complete: quoratectl run confirm %1")
+                          .arg(view.id.value));
             }
         }
         m_session.end(code);
@@ -235,9 +228,8 @@ private:
     {
         const service::RunViewPtr view = m_session.services().runs().view(m_id);
         if (m_interrupted || !view) {
-            printError(
-                Text::tr("Left run %1 where it is. To continue: quoratectl run resume %1")
-                    .arg(m_id.value));
+            printError(Text::tr("Run %1 was interrupted. To resume: quoratectl run resume %1")
+                           .arg(m_id.value));
             if (json() && view) {
                 QJsonObject line = summaryOf(*view);
                 line[QStringLiteral("run")] = m_id.value;
@@ -252,18 +244,18 @@ private:
         }
         m_interrupted = true;
         auto asked = m_session.services().runs().command(m_id, run::RunCommand::Pause);
-        printError(
-            asked ? Text::tr("Pausing once the current step has finished and its node is "
-                                   "back. Press Ctrl-C again to exit now; the run can be resumed.")
-                  : Text::tr("It cannot pause now (%1). Press Ctrl-C again to exit now; the "
-                                   "run can be resumed.")
-                        .arg(asked.error().message));
+        printError(asked ? Text::tr(
+                       "The run will pause after the current step, once its node is back in "
+                       "service. Press Ctrl-C again to exit now; you can resume the run later.")
+                         : Text::tr("The run cannot pause now (%1). Press Ctrl-C again to exit "
+                                    "now; you can resume the run later.")
+                               .arg(asked.error().message));
     }
 
     Session& m_session;
     RunId m_id;
     Shown m_shown;
-    QStringList m_guidance;
+    TextList m_guidance;
     JobLog m_log;
     bool m_underWay = false; ///< Paused is reported only after another phase was seen
     bool m_cancels = false;
@@ -305,7 +297,7 @@ private:
             line[QStringLiteral("result")] = QStringLiteral("taken");
             printJson(line);
         } else {
-            print(Text::tr("The program executing run %1 has accepted it: %2")
+            print(Text::tr("The process that controls run %1 accepted the command: %2")
                       .arg(m_id.value, view->sentence));
         }
         m_session.end(kDone);

@@ -5,8 +5,8 @@
 
 namespace quorate::ctl {
 
-inline const OptionSpec kReportOption{"--report", "DIR",
-                                          Text::tr("write the report of the run there when it has ended")};
+inline const OptionSpec kReportOption{
+    "--report", "DIR", Text::tr("save the run's report in this folder when the run finishes")};
 
 enum class From { Start, Command }; ///< right after a command, the run may still be paused
 /// Shows a run's progress until it ends or waits for the user, then ends the session. Ctrl-C

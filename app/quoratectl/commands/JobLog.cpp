@@ -3,10 +3,19 @@
 
 #include "app/quoratectl/Output.h"
 #include "core/base/Text.h"
-#include "core/base/VisibleText.h"
 
 namespace quorate::ctl {
 
+Text stepText(const run::RunView& view, const run::StepView& step, const Text& detail)
+{
+    const Text state = run::displayName(step.state);
+    const bool addsNothing =
+        detail.isEmpty() || detail.english().compare(state.english(), Qt::CaseInsensitive) == 0;
+    return Text::layout("%1/%2 %3 %4: %5")
+        .arg(&step - view.steps.data() + 1, view.steps.size(),
+             step.node ? step.node->value : Text::tr("cluster"), step.title,
+             addsNothing ? state : Text::layout("%1 (%2)").arg(state, detail));
+}
 void JobLog::print(const run::RunView& view)
 {
     using run::StepState;
@@ -19,21 +28,14 @@ void JobLog::print(const run::RunView& view)
         std::min(m_next.value_or(current), view.steps[current].endedAt ? current + 1 : current);
     for (; *m_next <= current; ++*m_next) {
         const run::StepView& step = view.steps[*m_next];
-        const auto printLine = [&](const QString& detail) {
-            const QString state = shownWord(run::toString(step.state));
-            ctl::print(QStringLiteral("%1/%2 %3 %4: %5")
-                           .arg(*m_next + 1)
-                           .arg(view.steps.size())
-                           .arg(step.node ? step.node->value : QStringLiteral("cluster"),
-                                visibleText(step.title),
-                                detail.isEmpty() || detail == QLatin1String("done")
-                                    ? state
-                                    : state + u' ' + u'(' + visibleText(detail) + u')'));
+        const auto printLine = [&](const Text& detail) {
+            ctl::print(stepText(view, step, detail));
         };
         if (!step.endedAt) {
             const bool hasBegun = step.attempts > 0 || step.state == StepState::Waiting
                                   || step.state == StepState::Failed;
-            const QString status = run::toString(step.state) + withoutNumbers(step.heldUpBy);
+            const QString status =
+                run::toString(step.state) + withoutNumbers(step.heldUpBy.english());
             if (hasBegun && status != std::exchange(m_status, status)) {
                 printLine(step.heldUpBy);
             }

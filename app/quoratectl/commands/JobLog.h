@@ -5,6 +5,9 @@
 
 namespace quorate::ctl {
 
+/// "12/40 node-2 Install the package: Running (detail)"
+[[nodiscard]] Text stepText(const run::RunView& view, const run::StepView& step,
+                            const Text& detail);
 /// Prints a run whose steps are jobs: what each one waits for, its output as it arrives, and how
 /// it ended. A step that is skipped is never shown as running.
 class JobLog {

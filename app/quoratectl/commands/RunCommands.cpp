@@ -28,9 +28,9 @@ Result<service::RunSummaryPtr> latestRun(const std::vector<service::RunSummaryPt
         }
     }
     if (open.size() > 1) {
-        return fail(usage(Text::tr("Several runs have not ended: %1")
-                              .arg(choices.join(QStringLiteral(", "))),
-                          Text::tr("Name one of them, or its cluster with --cluster")));
+        return fail(usage(
+            Text::tr("More than one run is unfinished: %1").arg(choices.join(QStringLiteral(", "))),
+            Text::tr("Specify the run, or its cluster with --cluster")));
     }
     return !open.empty() ? open.front() : runs.empty() ? service::RunSummaryPtr() : runs.front();
 }
@@ -58,10 +58,10 @@ Result<service::RunSummaryPtr> chosenSummary(Session& session)
         return service::RunSummaryPtr();
     }
     if (isElsewhere(*named)) {
-        return fail(ErrorKind::Precondition, QStringLiteral("other-cluster"),
-                    Text::tr("Run %1 belongs to another cluster, %2")
-                        .arg(name, (*named)->cluster.name),
-                    Text::tr("Name its own cluster, or none"));
+        return fail(
+            ErrorKind::Precondition, QStringLiteral("other-cluster"),
+            Text::tr("Run %1 belongs to a different cluster, %2").arg(name, (*named)->cluster.name),
+            Text::tr("Specify that cluster, or omit --cluster"));
     }
     return *named;
 }
@@ -91,9 +91,9 @@ void endUnknownRun(Session& session)
         return;
     }
     session.endWith(makeError(ErrorKind::NotFound, QStringLiteral("run-unknown"),
-                              name.isEmpty() ? Text::tr("There is no run")
-                                             : Text::tr("There is no run \"%1\"").arg(name),
-                              Text::tr("quoratectl run list shows them")));
+                              name.isEmpty() ? Text::tr("No runs were found")
+                                             : Text::tr("Run \"%1\" was not found").arg(name),
+                              Text::tr("List the runs with quoratectl run list")));
 }
 
 /// Like chosenRun(), but on failure ends the session with the reason and returns null.
@@ -118,11 +118,10 @@ const run::CommandOffer* offerOf(const run::RunView& view, run::RunCommand comma
                                      const run::CommandOffer& offer)
 {
     if (session.arguments().has("--value") != offer.asks.has_value()) {
-        return fail(
-            offer.asks ? usage(Text::tr("This step needs a value: %1").arg(offer.asks->title),
-                               Text::tr("Give it with --value"))
-                       : usage(Text::tr("This step takes no value"),
-                               Text::tr("Leave out --value")));
+        return fail(offer.asks
+                        ? usage(Text::tr("This step needs a value: %1").arg(offer.asks->title),
+                                Text::tr("Provide it with --value"))
+                        : usage(Text::tr("This step takes no value"), Text::tr("Omit --value")));
     }
     service::RunService& runs = session.services().runs();
     return offer.asks ? runs.answer(id, session.arguments().value("--value").trimmed())
@@ -143,12 +142,12 @@ std::optional<Error> otherStep(const Arguments& arguments, const run::RunView& v
         return std::nullopt;
     }
     return makeError(ErrorKind::Precondition, QStringLiteral("other-step"),
-                     Text::tr("Run %1 is at step %2, \"%3\", and not at %4")
+                     Text::tr("Run %1 is at step %2 (\"%3\"), not at step %4")
                          .arg(view.id.value, now->id.value, now->title, meant),
-                     Text::tr("quoratectl run show shows what it waits for"));
+                     Text::tr("Check the current step with quoratectl run show"));
 }
 
-void sayDone(Session& session, const RunId& id, const QString& result, const QString& sentence)
+void sayDone(Session& session, const RunId& id, const QString& result, const Text& sentence)
 {
     if (session.arguments().json()) {
         printJson({{QStringLiteral("run"), id.value}, {QStringLiteral("result"), result}});
@@ -158,7 +157,7 @@ void sayDone(Session& session, const RunId& id, const QString& result, const QSt
     session.end(kDone);
 }
 
-void sayAsked(Session& session, const RunId& id, const QString& sentence)
+void sayAsked(Session& session, const RunId& id, const Text& sentence)
 {
     sayDone(session, id, QStringLiteral("asked"), sentence);
 }
@@ -192,11 +191,11 @@ void withAccess(Session& session, std::function<void()> next)
 void sayRuns(Session& session)
 {
     QJsonArray list;
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const service::RunSummaryPtr& view : session.services().runs().runs()) {
         list.append(summaryOf(*view));
         rows.push_back({view->id.value, view->cluster.name,
-                        view->isDamaged ? QStringLiteral("damaged") : run::toString(view->phase),
+                        view->isDamaged ? Text::tr("Damaged") : run::displayName(view->phase),
                         QStringLiteral("%1/%2").arg(view->stepNumber).arg(view->stepCount),
                         view->startedAt ? toIso(*view->startedAt) : QStringLiteral("-"),
                         view->title});
@@ -206,24 +205,23 @@ void sayRuns(Session& session)
             const QString name =
                 session.services().clusters().service(cluster)->status()->identity.name;
             const auto problem = session.services().runs().problemOf(id);
-            const QString why =
-                Text::tr("%1. quoratectl run cancel %2 gives it up")
-                    .arg(problem ? problem->message : Text::tr("It cannot be read"),
-                         id.value);
+            const Text why =
+                Text::tr("%1. To abandon the run: quoratectl run cancel %2")
+                    .arg(problem ? problem->message : Text::tr("The run cannot be read"), id.value);
             list.append(QJsonObject{{QStringLiteral("id"), id.value},
                                     {QStringLiteral("cluster"), cluster.value},
                                     {QStringLiteral("clusterName"), name},
                                     {QStringLiteral("phase"), QStringLiteral("damaged")},
-                                    {QStringLiteral("sentence"), why}});
-            rows.push_back({id.value, name, QStringLiteral("damaged"), QStringLiteral("-"),
+                                    {QStringLiteral("sentence"), why.english()}});
+            rows.push_back({id.value, name, Text::tr("Damaged"), QStringLiteral("-"),
                             QStringLiteral("-"), why});
         }
     }
     if (session.arguments().json()) {
         printJson({{QStringLiteral("runs"), list}});
     } else {
-        printTable({QStringLiteral("RUN"), QStringLiteral("CLUSTER"), QStringLiteral("STATE"),
-                    QStringLiteral("STEP"), QStringLiteral("STARTED"), QStringLiteral("TITLE")},
+        printTable({Text::tr("RUN"), Text::tr("CLUSTER"), Text::tr("STATE"), Text::tr("STEP"),
+                    Text::tr("STARTED"), Text::tr("TITLE")},
                    rows);
     }
     session.end(kDone);
@@ -241,8 +239,7 @@ void sayRun(Session& session)
         return;
     }
     printHead(view->title);
-    print(QStringLiteral("%1 · %2 · %3")
-              .arg(view->id.value, run::toString(view->phase), view->sentence));
+    print(Text::join({view->id.value, run::displayName(view->phase), view->sentence}, " · "));
     if (view->attention) {
         if (view->attention->title != view->sentence) {
             print(view->attention->title);
@@ -250,30 +247,30 @@ void sayRun(Session& session)
         print(view->attention->unharmed);
         print(view->attention->next);
     }
-    for (const QString& title : service::openTitles(*view)) {
-        print(Text::tr("still to be undone: %1").arg(title));
+    for (const Text& title : service::openTitles(*view)) {
+        print(Text::tr("Pending cleanup: %1").arg(title));
     }
-    std::vector<QStringList> rows;
+    std::vector<TextList> rows;
     for (const run::StepView& step : view->steps) {
         rows.push_back({step.id.value, step.node ? step.node->value : QStringLiteral("-"),
-                        run::toString(step.state), step.title,
+                        run::displayName(step.state), step.title,
                         step.result.isEmpty() ? step.waitingFor : step.result});
     }
-    printTable({QStringLiteral("STEP"), QStringLiteral("NODE"), QStringLiteral("STATE"),
-                QStringLiteral("TITLE"), QStringLiteral("RESULT")},
+    printTable({Text::tr("STEP"), Text::tr("NODE"), Text::tr("STATE"), Text::tr("TITLE"),
+                Text::tr("RESULT")},
                rows);
     if (const run::StepView* step = run::currentStep(*view);
         step != nullptr && !step->output.isEmpty()) {
         JobLog().print(*view);
     }
     for (const run::CapturedValue& each : view->values) {
-        printLines(QStringLiteral("%1: %2").arg(
-            each.node ? each.title + u' ' + u'(' + each.node->value + u')' : each.title,
+        printLines(Text::layout("%1: %2").arg(
+            each.node ? Text::layout("%1 (%2)").arg(each.title, each.node->value) : each.title,
             each.value));
     }
     std::ranges::for_each(guidanceOf(*view), printLines);
     for (const run::CommandOffer& offer : view->offers) {
-        print(Text::tr("possible: %1: %2").arg(verbOf(offer.command), offer.consequence));
+        print(Text::layout("quoratectl run %1: %2").arg(verbOf(offer.command), offer.consequence));
     }
     session.end(kDone);
 }
@@ -288,7 +285,7 @@ void commandUnreadable(Session& session, run::RunCommand command)
         return;
     }
     sayAsked(session, id,
-             Text::tr("Run %1 is given up; the nodes are left as they are").arg(id.value));
+             Text::tr("Run %1 was abandoned. The nodes were not changed.").arg(id.value));
 }
 
 void giveCommand(Session& session, run::RunCommand command)
@@ -305,10 +302,10 @@ void giveCommand(Session& session, run::RunCommand command)
     const RunId id = view->id;
     const run::CommandOffer* offer = offerOf(*view, command);
     if (offer == nullptr) {
-        session.endWith(makeError(ErrorKind::Precondition, QStringLiteral("not-offered"),
-                                  Text::tr("\"%1\" is not possible now: %2")
-                                      .arg(run::toString(command), view->sentence),
-                                  Text::tr("quoratectl run show lists the options")));
+        session.endWith(makeError(
+            ErrorKind::Precondition, QStringLiteral("not-offered"),
+            Text::tr("\"%1\" is not available now: %2").arg(verbOf(command), view->sentence),
+            Text::tr("Run quoratectl run show to see the available actions")));
         return;
     }
     if (const auto other = otherStep(session.arguments(), *view)) {
@@ -320,7 +317,7 @@ void giveCommand(Session& session, run::RunCommand command)
         return;
     }
     if (command == run::RunCommand::Pause) {
-        sayAsked(session, id, Text::tr("Asked run %1 to pause").arg(id.value));
+        sayAsked(session, id, Text::tr("A pause was requested for run %1").arg(id.value));
         return;
     }
     const bool answers =
@@ -357,13 +354,13 @@ void restoredRun(Session& session)
     if (!view) {
         return;
     }
-    const QString titles = service::openTitles(*view).join(QStringLiteral(", "));
+    const Text titles = Text::join(service::openTitles(*view), ", ");
     if (auto done = session.services().runs().confirmRestored(view->id); !done) {
         session.endWith(done.error());
         return;
     }
     sayDone(session, view->id, QStringLiteral("restored"),
-            Text::tr("Run %1: noted as restored by hand: %2").arg(view->id.value, titles));
+            Text::tr("Run %1: marked as cleaned up manually: %2").arg(view->id.value, titles));
 }
 
 void reportRun(Session& session)
@@ -398,9 +395,9 @@ QString verbOf(run::RunCommand command)
     }
 }
 
-QStringList guidanceOf(const run::RunView& view)
+TextList guidanceOf(const run::RunView& view)
 {
-    QStringList lines{view.advice};
+    TextList lines{view.advice};
     if (view.waitsUntil) {
         lines.append(Text::tr("The run starts when the maintenance window opens at %1.")
                          .arg(toIso(*view.waitsUntil)));
@@ -408,43 +405,48 @@ QStringList guidanceOf(const run::RunView& view)
     const run::StepView* step = run::currentStep(view);
     const run::CommandOffer* confirm = offerOf(view, run::RunCommand::ConfirmDone);
     if (step != nullptr && confirm != nullptr && (confirm->asks || !step->instructions.isEmpty())) {
-        lines += {step->instructions.trimmed(), step->link};
+        lines += {step->instructions, step->link};
         if (!step->lookFor.isEmpty()) {
-            lines.append(Text::tr("What to look for: %1").arg(step->lookFor.trimmed()));
+            lines.append(Text::tr("Expected result: %1").arg(step->lookFor));
         }
-        lines.append(step->question.trimmed());
+        lines.append(step->question);
         const QString command = QStringLiteral("quoratectl run confirm %1 --step %2")
                                     .arg(view.id.value, step->id.value);
-        lines.append(confirm->asks ? Text::tr("To enter \"%1\": %2 --value TEXT")
-                                         .arg(confirm->asks->title, command)
-                                   : Text::tr("To confirm: %1").arg(command));
+        lines.append(
+            confirm->asks
+                ? Text::tr("To enter \"%1\": %2 --value TEXT").arg(confirm->asks->title, command)
+                : Text::tr("To confirm: %1").arg(command));
     }
-    lines.removeAll(QString());
+    lines.removeAll(Text());
     return lines;
 }
 
 Commands runCommands()
 {
     using run::RunCommand;
-    const OptionSpec stepOption{"--step", "STEP",
-                                    Text::tr("only if the run is at this step, as run show numbers it")};
+    const OptionSpec stepOption{
+        "--step", "STEP", Text::tr("act only if the run is at this step, as numbered by run show")};
     return {
         {"run list", "", Text::tr("List the runs"), {}, inSession(listRuns)},
         {"run show", "[RUN]", Text::tr("Show a run, step by step"), {}, inSession(showRun)},
         {"run resume",
          "[RUN]",
-         Text::tr("Resume an existing run"),
+         Text::tr("Resume a paused or interrupted run"),
          {kReportOption},
          giving(RunCommand::Resume)},
-        {"run pause", "[RUN]", Text::tr("Pause a run where it is safe"), {}, giving(RunCommand::Pause)},
+        {"run pause",
+         "[RUN]",
+         Text::tr("Pause a run at the next safe point"),
+         {},
+         giving(RunCommand::Pause)},
         {"run cancel",
          "[RUN]",
-         Text::tr("End a run; what is open is closed first"),
+         Text::tr("Cancel a run, after its cleanup tasks"),
          {kReportOption},
          giving(RunCommand::Cancel)},
         {"run retry",
          "[RUN]",
-         Text::tr("Repeat the step that failed"),
+         Text::tr("Retry the failed step"),
          {stepOption, kReportOption},
          giving(RunCommand::RetryStep)},
         {"run skip",
@@ -455,7 +457,9 @@ Commands runCommands()
         {"run confirm",
          "[RUN]",
          Text::tr("Mark the manual step as done"),
-         {stepOption, {"--value", "TEXT", Text::tr("the value that the step asks for")}, kReportOption},
+         {stepOption,
+          {"--value", "TEXT", Text::tr("the value that the step asks for")},
+          kReportOption},
          giving(RunCommand::ConfirmDone)},
         {"run deny",
          "[RUN]",
@@ -464,7 +468,7 @@ Commands runCommands()
          giving(RunCommand::ConfirmNotDone)},
         {"run restored",
          "[RUN]",
-         Text::tr("Mark what a run left open as restored by hand"),
+         Text::tr("Mark a run's pending cleanup as done manually"),
          {},
          inSession(restoredRun)},
         {"run report",

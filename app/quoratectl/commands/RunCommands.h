@@ -10,6 +10,6 @@ namespace quorate::ctl {
 
 /// What a person has to know or do now, beyond the state of the steps: the instructions of a guided
 /// step and the command that confirms it, or advice. Empty if there is nothing.
-[[nodiscard]] QStringList guidanceOf(const run::RunView& view);
+[[nodiscard]] TextList guidanceOf(const run::RunView& view);
 
 } // namespace quorate::ctl

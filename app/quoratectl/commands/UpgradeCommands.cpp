@@ -44,8 +44,7 @@ void startPlan(Session& session, const procedure::Plan& plan)
 void startUpgrade(Session& session)
 {
     if (!session.arguments().has("--plan") || !session.arguments().has("--yes")) {
-        session.endWith(
-            usage(Text::tr("upgrade needs --plan FILE, and --yes for your consent")));
+        session.endWith(usage(Text::tr("upgrade needs --plan FILE, and --yes to confirm")));
         return;
     }
     auto plan = readPlan(session.arguments().value("--plan"));
@@ -66,7 +65,7 @@ void startUpgrade(Session& session)
             session.endWith(makeError(
                 ErrorKind::Precondition, QStringLiteral("other-cluster"),
                 Text::tr("The plan is for %1, not for %2").arg(plan.cluster.name, here.name),
-                Text::tr("Make a plan for this cluster")));
+                Text::tr("Create a plan for this cluster")));
             return;
         }
         startPlan(session, plan);
@@ -80,8 +79,8 @@ Commands upgradeCommands()
     return {
         {"upgrade",
          "",
-         Text::tr("Carry out a plan"),
-         {{"--plan", "FILE", Text::tr("the plan")},
+         Text::tr("Run a plan"),
+         {{"--plan", "FILE", Text::tr("the plan file")},
           kPackageOption,
           kYesOption,
           {"--accept", "WARNING-ID", Text::tr("continue despite this warning (may be repeated)")},

@@ -71,7 +71,8 @@ void Api::logIn(const httplib::Request& in, httplib::Response& out, const QByteA
     const QString name = fields.string("user");
     const Secret password(fields.string("password").toUtf8());
     if (fields.error()) {
-        sendProblem(in, out, 400, QStringLiteral("body-invalid"), fields.error()->message);
+        sendProblem(in, out, 400, QStringLiteral("body-invalid"),
+                    fields.error()->message.english());
         return;
     }
     const Result<QJsonObject> users =
@@ -80,7 +81,7 @@ void Api::logIn(const httplib::Request& in, httplib::Response& out, const QByteA
     // Check unknown users too, so that the timing is the same.
     if (!passwordMatches(user, password)) {
         sendProblem(in, out, 401, QStringLiteral("credentials-refused"),
-                    QStringLiteral("The user or the password is wrong"));
+                    QStringLiteral("The user name or password is incorrect"));
         return;
     }
     const QString token = QLatin1String(kSessionTokenPrefix) + randomHex(32);
@@ -164,9 +165,9 @@ void sendError(const httplib::Request& in, httplib::Response& out, const Error& 
     // Error has no field for the lease, so it is passed in the context.
     if (error.code == QLatin1String("lease-held")) {
         extra.insert(QStringLiteral("lease"),
-                     QJsonDocument::fromJson(error.context.value(0).toUtf8()).object());
+                     QJsonDocument::fromJson(error.context.value(0).english().toUtf8()).object());
     }
-    sendProblem(in, out, status, error.code, error.message, extra);
+    sendProblem(in, out, status, error.code, error.message.english(), extra);
 }
 
 std::optional<QByteArray> readBody(const httplib::Request& in, const httplib::ContentReader& reader)
@@ -261,12 +262,12 @@ bool Api::authorise(const httplib::Request& in, httplib::Response& out, Auth aut
     if (session == m_sessions.end() || session->second.expiresAt <= m_node.clock().now()) {
         out.set_header("WWW-Authenticate", "Bearer error=\"invalid_token\"");
         sendProblem(in, out, 401, QStringLiteral("token-unknown"),
-                    QStringLiteral("The token is not known or has expired"));
+                    QStringLiteral("The token is invalid or has expired"));
         return false;
     }
     if (auth == Auth::Write && !session->second.canWrite) {
         sendProblem(in, out, 403, QStringLiteral("read-only"),
-                    QStringLiteral("This user may only read"));
+                    QStringLiteral("This user has read-only access"));
         return false;
     }
     return true;
@@ -327,7 +328,8 @@ void Api::answerAct(const httplib::Request& in, httplib::Response& out, const QB
     if (!body.isEmpty()) {
         Result<QJsonObject> parsed = parseJsonObject(body);
         if (!parsed) {
-            sendProblem(in, out, 400, QStringLiteral("body-invalid"), parsed.error().message);
+            sendProblem(in, out, 400, QStringLiteral("body-invalid"),
+                        parsed.error().message.english());
             return;
         }
         request.body = *parsed;

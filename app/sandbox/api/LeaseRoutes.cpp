@@ -30,7 +30,7 @@ Result<Wish> wishFrom(const QString& verb, const QJsonObject& body)
     wish.note = in.stringOr("note", {});
     wish.ttlSeconds = static_cast<int>(in.optionalInteger("ttlSeconds").value_or(kTtlDefault));
     if (in.error()) {
-        return refuse(400, "body-invalid", in.error()->message);
+        return refuse(400, "body-invalid", in.error()->message.english());
     }
     if (wish.owner.isEmpty() || wish.owner.size() > 200 || wish.note.size() > kTextMax
         || wish.ttlSeconds < 1 || wish.ttlSeconds > kTtlMax) {
@@ -51,7 +51,7 @@ QJsonObject holding(const QJsonObject& document, TimePoint now)
 tl::unexpected<Error> held(const QJsonObject& lease)
 {
     Error error = makeError(ErrorKind::Conflict, QStringLiteral("lease-held"),
-                            QStringLiteral("%1 has the lease until %2")
+                            QStringLiteral("%1 holds the lease until %2")
                                 .arg(lease.value(QStringLiteral("owner")).toString(),
                                      lease.value(QStringLiteral("expiresAt")).toString()));
     error.httpStatus = 409;
@@ -71,7 +71,7 @@ Result<QJsonObject> apply(const Wish& wish, QJsonObject document, TimePoint now)
         return document;
     }
     if (wish.verb == QLatin1String("PUT") && current.isEmpty()) {
-        return refuse(404, "lease-free", QStringLiteral("Nobody has the lease; acquire it first"));
+        return refuse(404, "lease-free", QStringLiteral("The lease is not held; acquire it first"));
     }
     const QString since =
         current.isEmpty() ? toIso(now) : current.value(QStringLiteral("acquiredAt")).toString();

@@ -144,7 +144,7 @@ void finishUpload(Api& api, const httplib::Request& in, httplib::Response& out,
         writer.startAgain();
         sendProblem(
             in, out, 422, QStringLiteral("hash-mismatch"),
-            QStringLiteral("The whole file is not what its SHA-256 says; start again at byte 0"));
+            QStringLiteral("The file does not match its SHA-256; restart the upload at byte 0"));
         return;
     }
     writer.close();
@@ -208,7 +208,7 @@ void appendUpload(Api& api, const httplib::Request& in, httplib::Response& out,
     } else if (!checksum.isEmpty() && checksum != intake.checksum()) {
         (*writer)->rollBack();
         sendProblem(in, out, kChecksumMismatch, QStringLiteral("checksum-mismatch"),
-                    QStringLiteral("The bytes are not what Upload-Checksum says; none was kept"));
+                    QStringLiteral("The data does not match Upload-Checksum and was discarded"));
     } else {
         finishUpload(api, in, out, **writer);
     }
@@ -232,7 +232,7 @@ void installPackages(Api& api, Http& server)
                        }
                    }
                    sendProblem(in, out, 404, QStringLiteral("package-unknown"),
-                               QStringLiteral("This package is not staged here"));
+                               QStringLiteral("This package is not staged on this node"));
                }));
     server.Delete("/api/v1/packages/([^/]+)", api.acting([&api](const httplib::Request& in,
                                                                 const Request&) -> Result<Answer> {
@@ -252,7 +252,7 @@ void installPackages(Api& api, Http& server)
             const QString package = fields.string("packageId");
             (void)fields.boolean("licenceAccepted");
             if (fields.error()) {
-                return refuse(400, "body-invalid", fields.error()->message);
+                return refuse(400, "body-invalid", fields.error()->message.english());
             }
             const Result<QJsonObject> begun =
                 api.node().operations().begin(QStringLiteral("upgrade"), package, request);

@@ -28,7 +28,7 @@ std::pair<const char*, QString> compareServers(const QJsonObject& own,
                                                const Result<QJsonObject>& other)
 {
     if (!other) {
-        return {"silent", QStringLiteral("The server does not answer")};
+        return {"silent", QStringLiteral("The server does not respond")};
     }
     const QString wanted = fieldOf(own, "role") == QLatin1String("primary")
                                ? QStringLiteral("replica")
@@ -42,9 +42,9 @@ std::pair<const char*, QString> compareServers(const QJsonObject& own,
         return {"transport-differs", QStringLiteral("One uses HTTP, the other HTTPS")};
     }
     if (fieldOf(own, "passphraseHash") != fieldOf(*other, "passphraseHash")) {
-        return {"passphrase-differs", QStringLiteral("The passphrases are not the same")};
+        return {"passphrase-differs", QStringLiteral("The passphrases do not match")};
     }
-    return {"passed", QStringLiteral("The servers reach each other and fit")};
+    return {"passed", QStringLiteral("The connection test passed")};
 }
 
 QJsonObject roundOf(const char* what, const char* role)
@@ -66,7 +66,7 @@ Result<void> admitRole(Api& api, const QJsonObject& body)
         if (other && fieldOf(*other, "role") == QLatin1String("replica")
             && knows(*other, api.node().id())) {
             return refuse(409, "replicas-first",
-                          QStringLiteral("%1 still gets its settings from here").arg(id));
+                          QStringLiteral("%1 still replicates from this server").arg(id));
         }
     }
     return {};
@@ -95,7 +95,7 @@ Result<QJsonObject> replicationOf(Api& api, const QJsonObject& round)
             const QJsonObject tested = testPeer(api, fieldOf(peer.toObject(), "id"));
             if (fieldOf(tested, "outcome") != QLatin1String("passed")) {
                 return refuse(409, "test-failed",
-                              QStringLiteral("The way to %1 does not work. %2")
+                              QStringLiteral("The connection to %1 failed. %2")
                                   .arg(fieldOf(tested, "id"), fieldOf(tested, "text")));
             }
         }
@@ -112,7 +112,7 @@ Result<void> takeRound(Api& api, const QJsonObject& round)
                 : api.callPeer(server.id, QStringLiteral("replication"), round);
         if (!done) {
             Error error = done.error();
-            error.message.prepend(server.id + QStringLiteral(": "));
+            error.message = Text::layout("%1: %2").arg(server.id, error.message);
             return fail(std::move(error));
         }
     }
@@ -153,8 +153,9 @@ WithBody replicating(Api& api, Act act)
                                                    const Request& request) -> Result<Answer> {
         return api.node().replication().replicates()
                    ? act(in, request)
-                   : refuse(404, "replication-unknown",
-                            QStringLiteral("This system is one cluster and replicates nothing"));
+                   : refuse(
+                       404, "replication-unknown",
+                       QStringLiteral("This system is a cluster and does not use replication"));
     });
 }
 
@@ -173,7 +174,7 @@ void installReplication(Api& api, Http& server)
                        sendJson(out, 200, api.node().replication().describe(false));
                    } else {
                        sendProblem(in, out, 404, QStringLiteral("replication-unknown"),
-                                   QStringLiteral("This system replicates nothing"));
+                                   QStringLiteral("This system does not use replication"));
                    }
                }));
     server.Put("/api/v1/replication",

@@ -101,7 +101,7 @@ void installInternal(Api& api, Http& server)
                 const Result<QJsonObject> object = parseJsonObject(body.value_or(QByteArray()));
                 if (!object) {
                     sendProblem(in, out, 400, QStringLiteral("body-invalid"),
-                                object.error().message);
+                                object.error().message.english());
                     return;
                 }
                 sendJson(out, 200, api.node().received(matched(in, 1), *object));

@@ -70,7 +70,7 @@ Server::Server(Identity identity, Faults faults)
     : m_identity(std::move(identity))
     , m_faults(std::move(faults))
 {
-    Result<Identity> authority = makeAuthority(QStringLiteral("An authority nobody knows"));
+    Result<Identity> authority = makeAuthority(QStringLiteral("Untrusted practice CA"));
     Result<Identity> stranger =
         authority ? makeServer(*authority, QStringLiteral("Stranger"), {}) : std::move(authority);
     if (stranger) {

@@ -6,6 +6,8 @@
 #include "core/base/Json.h"
 #include "core/base/Version.h"
 
+#include <QDir>
+
 namespace quorate::sandbox {
 
 Result<ActivationManifest> readActivationText(const QString& name, const QByteArray& content)
@@ -20,7 +22,7 @@ Result<ActivationManifest> readActivationText(const QString& name, const QByteAr
     }
     const Result<QJsonObject> object = parseJsonObject(line);
     if (!object) {
-        return damaged(object.error().message);
+        return damaged(object.error().message.english());
     }
     JsonReader in(*object);
     ActivationManifest manifest;
@@ -31,7 +33,7 @@ Result<ActivationManifest> readActivationText(const QString& name, const QByteAr
     manifest.system = in.string("system");
     manifest.validUntil = in.stringOr("validUntil", {});
     if (in.error()) {
-        return damaged(in.error()->message);
+        return damaged(in.error()->message.english());
     }
     if (manifest.fileName() != name || !Version::parse(manifest.version)) {
         return damaged(QStringLiteral("it holds %1").arg(manifest.fileName()));
@@ -71,6 +73,7 @@ Result<void> activation(const Options& options)
         content.replace("\"title\"", "\"tilte\"");
     }
     const QString path = *folder + QLatin1Char('/') + manifest.fileName();
+    QDir().mkpath(*folder); // if that fails, writing reports it
     const Result<void> written = writeDurably(path, content);
     if (written) {
         std::printf("%s\n", qPrintable(path));

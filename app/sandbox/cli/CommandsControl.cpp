@@ -55,7 +55,7 @@ Result<QJsonObject> greet(const Settings& settings, const NodeEntry& node)
         "/internal/status", httplib::Headers{{"Authorization", "Bearer " + secret->toStdString()}});
     if (!answer || answer->status != 200) {
         return fail(ErrorKind::Transport, QStringLiteral("no-answer"),
-                    QStringLiteral("%1 does not answer").arg(node.id));
+                    QStringLiteral("%1 does not respond").arg(node.id));
     }
     return parseJsonObject(QByteArray::fromStdString(answer->body));
 }
@@ -107,7 +107,7 @@ Result<void> waitForNodes(const Settings& settings, const QStringList& nodes)
     return fail(
         ErrorKind::Timeout, QStringLiteral("not-up"),
         QStringLiteral("%1 did not become ready within %2").arg(missing, toDurationText(kUpLimit)),
-        QStringLiteral("Look into %1/node.log").arg(settings.nodeFolder(missing)));
+        QStringLiteral("See %1/node.log").arg(settings.nodeFolder(missing)));
 }
 
 namespace {
@@ -199,7 +199,7 @@ Result<void> package(const Options& options)
         return writePackage(*file, manifest, nullptr);
     }
     const Result<Identity> signer =
-        options.has("--stranger") ? makePublisher(QStringLiteral("A publisher nobody knows"))
+        options.has("--stranger") ? makePublisher(QStringLiteral("Untrusted practice publisher"))
                                   : Identity::load(settings->path(QStringLiteral("publisher.pem")),
                                                    settings->path(QStringLiteral("publisher.key")));
     return signer ? writePackage(*file, manifest, &*signer) : fail(signer.error());
@@ -220,7 +220,7 @@ Result<void> status(const Options& options)
             line = greeting ? QStringLiteral("%1, %2").arg(
                        greeting->value(QStringLiteral("state")).toString(),
                        greeting->value(QStringLiteral("version")).toString())
-                            : QStringLiteral("runs, does not answer");
+                            : QStringLiteral("running, not responding");
         } else if (processOf(*settings, node.id, kSupervisorPid)) {
             line = QStringLiteral("restarting");
         }
@@ -250,22 +250,21 @@ Commands controlCommands()
 {
     return {
         {"down",
-         "  quorate-sandbox down --dir DIR\n"
-         "      ends all nodes; their state stays in DIR\n",
+         "  quorate-sandbox down --dir DIR\n      stops all nodes and keeps their state in DIR\n",
          {"--dir"},
          {},
          0,
          exitingZero(down)},
         {"status",
-         "  quorate-sandbox status --dir DIR\n"
-         "      who runs, and which faults are on\n",
+         "  quorate-sandbox status --dir DIR\n      shows which nodes are running and which faults "
+         "are on\n",
          {"--dir"},
          {},
          0,
          exitingZero(status)},
         {"power",
-         "  quorate-sandbox power --dir DIR --node node-2 off|on\n"
-         "      a power cut (the process is killed), and the power back\n",
+         "  quorate-sandbox power --dir DIR --node node-2 off|on\n      simulates a power failure "
+         "by killing the node's process, or restores the power\n",
          {"--dir", "--node"},
          {},
          1,

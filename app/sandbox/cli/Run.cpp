@@ -10,12 +10,12 @@ namespace {
 
 void printHelp(const Commands& commands, std::FILE* file)
 {
-    std::string text =
-        "quorate-sandbox: a practice cluster on this machine. Nothing real is touched by it.\n\n";
+    std::string text = "quorate-sandbox: run a practice cluster on this computer. It does not "
+                       "affect any real system.\n\n";
     for (const Command& command : commands) {
         text += command.help;
     }
-    text += "\nExit codes: 0 done, 1 refused or failed, 2 wrong usage.\n";
+    text += "\nExit codes: 0 success, 1 refused or failed, 2 usage error.\n";
     std::fputs(text.c_str(), file);
 }
 
@@ -24,11 +24,11 @@ Result<int> runCommand(const Commands& commands, const QString& name, const QStr
     const auto command = std::ranges::find_if(
         commands, [&name](const Command& each) { return name == QLatin1String(each.name); });
     if (command == commands.end()) {
-        return usage(QStringLiteral("there is no command %1").arg(name));
+        return usage(QStringLiteral("unknown command %1").arg(name));
     }
     const Result<Options> options = Options::parse(arguments, command->withValue, command->flags);
     if (options && options->words().size() != command->words) {
-        return usage(QStringLiteral("wrong number of words after %1").arg(name));
+        return usage(QStringLiteral("wrong number of arguments for %1").arg(name));
     }
     return options.and_then(command->run);
 }
@@ -54,7 +54,7 @@ int run(const QStringList& arguments)
     }
     const Result<int> outcome = runCommand(commands, name, arguments.mid(1));
     if (!outcome) {
-        std::fprintf(stderr, "quorate-sandbox: %s\n", qPrintable(describe(outcome.error())));
+        std::fprintf(stderr, "quorate-sandbox: %s\n", qPrintable(describe(outcome.error()).english()));
         return outcome.error().code == QLatin1String("usage") ? 2 : 1;
     }
     return *outcome;

@@ -22,7 +22,7 @@ constexpr Millis kTick = Millis(50);
 
 int explain(const Error& error)
 {
-    std::fprintf(stderr, "quorate-sandbox (practice cluster): %s\n", qPrintable(describe(error)));
+    std::fprintf(stderr, "quorate-sandbox (practice cluster): %s\n", qPrintable(describe(error).english()));
     return 1;
 }
 

@@ -103,7 +103,7 @@ void Consensus::persist() const
                                  {QStringLiteral("document"), m_document}});
     if (!written) {
         // Never send a vote that is not on disk. Crashing is safer than forgetting a vote.
-        qFatal("quorate-sandbox: %s", qPrintable(written.error().message));
+        qFatal("quorate-sandbox: %s", qPrintable(written.error().message.english()));
     }
 }
 

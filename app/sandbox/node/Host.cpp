@@ -35,7 +35,7 @@ void Host::save()
             writeDurably(folder() + QStringLiteral("/state.json"), record.toJson());
         !written) {
         // A node that cannot persist its state must stop responding.
-        qFatal("quorate-sandbox: %s", qPrintable(written.error().message));
+        qFatal("quorate-sandbox: %s", qPrintable(written.error().message.english()));
     }
 }
 

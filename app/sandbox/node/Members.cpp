@@ -67,7 +67,7 @@ Result<void> Members::admitJoin(const QString& id) const
         }
     }
     if (stateOfMember(id) != QLatin1String("ready")) {
-        return refuse(409, "newcomer-not-ready", QStringLiteral("%1 does not answer").arg(id));
+        return refuse(409, "newcomer-not-ready", QStringLiteral("%1 does not respond").arg(id));
     }
     const auto peer = m_host.consensus.peers().find(id);
     if (peer != m_host.consensus.peers().end()

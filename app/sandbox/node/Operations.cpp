@@ -19,22 +19,22 @@ struct Kind {
 
 constexpr std::array<Kind, 19> kKinds{
     {{"drain", true, vendor::kDrain, "Moving work to other nodes"},
-     {"resume", true, vendor::kResume, "Taking work again"},
+     {"resume", true, vendor::kResume, "Returning to service"},
      {"reboot", true, Millis(0), "Restarting"},
      {"shutdown", true, Millis(0), "Shutting down"},
      {"scale", false, vendor::kScale, "Spreading services over all nodes"},
-     {"check-updates", false, vendor::kCheck, "Looking for updates"},
+     {"check-updates", false, vendor::kCheck, "Checking for updates"},
      {"install-updates", true, vendor::kUpdate, "Installing online updates"},
      {"upgrade", true, vendor::kUpgrade, "Installing the package"},
      {"backup", false, vendor::kBackup, "Writing a backup"},
-     {"activate", false, vendor::kActivate, "The products are starting"},
-     {"join", false, vendor::kJoin, "Bringing the cluster's data to the new member"},
+     {"activate", false, vendor::kActivate, "Starting the products"},
+     {"join", false, vendor::kJoin, "Copying the cluster's data to the new member"},
      {"leave", false, vendor::kService, "Removing the member"},
      {"deactivate", false, vendor::kService, "Removing the product"},
      {"clear-logs", false, vendor::kService, "Clearing the logs"},
-     {"split-replication", false, vendor::kService, "Every server becomes stand-alone"},
-     {"restore-replication", false, vendor::kService, "Every server gets its role back"},
-     {"redeploy-service", false, vendor::kRedeploy, "Starting the service anew"},
+     {"split-replication", false, vendor::kService, "Disabling replication"},
+     {"restore-replication", false, vendor::kService, "Restoring replication"},
+     {"redeploy-service", false, vendor::kRedeploy, "Restarting the service"},
      {"start-service", false, vendor::kService, "Starting the service"},
      {"stop-service", false, vendor::kService, "Stopping the service"}}};
 
@@ -291,8 +291,9 @@ void Operations::comeBack(TimePoint now)
             m_host.record.verification = QStringLiteral("none");
         }
         failOperation(operation, QStringLiteral("interrupted"),
-                      rebooted ? QStringLiteral("The node was restarted before this was done")
-                               : QStringLiteral("The node lost power before this was done"),
+                      rebooted
+                          ? QStringLiteral("The node restarted before the operation finished")
+                          : QStringLiteral("The node lost power before the operation finished"),
                       now);
     }
 }

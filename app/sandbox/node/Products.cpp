@@ -76,7 +76,7 @@ Result<QJsonObject> withFile(QJsonObject activations, const QJsonObject& file, T
     const Result<TimePoint> until = fromIso(manifest->validUntil);
     if (until && *until <= now) {
         return refuse(409, "activation-expired",
-                      QStringLiteral("%1 has expired on %2").arg(name, manifest->validUntil));
+                      QStringLiteral("%1 expired on %2").arg(name, manifest->validUntil));
     }
     const Version version = Version::parse(manifest->version).value_or(Version());
     for (const QJsonValue& entry : std::as_const(activations)) {
@@ -84,7 +84,7 @@ Result<QJsonObject> withFile(QJsonObject activations, const QJsonObject& file, T
             const bool same = version == versionOf(entry);
             return refuse(
                 409, same ? "activation-known" : "activation-older",
-                QStringLiteral("%1 is installed already").arg(same ? name : textOf(entry, "id")));
+                QStringLiteral("%1 is already installed").arg(same ? name : textOf(entry, "id")));
         }
     }
     activations.insert(name, activationEntry(*manifest, content, now));
@@ -105,7 +105,7 @@ Result<QJsonObject> withFiles(QJsonObject activations, const QJsonArray& files, 
     }
     if (!hasBase(activations)) {
         return refuse(409, "base-product-missing",
-                      QStringLiteral("An add-on needs a base product; send its file too"));
+                      QStringLiteral("An add-on needs its base product; install that file too"));
     }
     return activations;
 }
@@ -185,10 +185,10 @@ Result<void> Products::admitProduct(const QString& kind, const QString& subject,
                       QStringLiteral("There is no activation file %1").arg(subject));
     }
     if (!hasBase(left)) {
-        return refuse(409, "base-product-needed",
-                      QStringLiteral("%1 is the only base product here; nothing would be left to "
-                                     "log in to")
-                          .arg(subject));
+        return refuse(
+            409, "base-product-needed",
+            QStringLiteral("%1 is the only base product on this node and cannot be removed")
+                .arg(subject));
     }
     return {};
 }
@@ -236,7 +236,7 @@ void Products::addProductConditions(QJsonArray& list) const
         list.append(QJsonObject{
             {QStringLiteral("id"), QStringLiteral("obsolete-activation")},
             {QStringLiteral("severity"), QStringLiteral("warning")},
-            {QStringLiteral("text"), QStringLiteral("%1 is obsolete, and can cut users off")
+            {QStringLiteral("text"), QStringLiteral("%1 is obsolete and may disconnect users")
                                          .arg(obsolete.join(QStringLiteral(", ")))}});
     }
 }
@@ -267,7 +267,7 @@ Result<void> Products::trust(const QJsonArray& certificates)
     for (const QJsonValue& each : certificates) {
         const auto read = certificateFromPem(each.toString().toLatin1());
         if (!read) {
-            return refuse(422, "certificate-invalid", QStringLiteral("This is no certificate"));
+            return refuse(422, "certificate-invalid", QStringLiteral("This is not a certificate"));
         }
         told.insert(fingerprint(read->get()), each);
     }

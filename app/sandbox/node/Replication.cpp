@@ -67,7 +67,7 @@ Result<void> Replication::setReplication(const QJsonObject& body)
     const qint64 lock = in.optionalInteger("lockSeconds").value_or(kLockSeconds);
     const QString passphrase = in.stringOr("passphrase", {});
     if (in.error()) {
-        return refuse(400, "body-invalid", in.error()->message);
+        return refuse(400, "body-invalid", in.error()->message.english());
     }
     if (transport != QLatin1String("https")) {
         return refuse(409, "https-forced",

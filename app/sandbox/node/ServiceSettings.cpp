@@ -30,19 +30,20 @@ struct PropertyKind {
 /// The properties for a front-end web server are the vendor's real ones. Source: docs/domain.md.
 constexpr PropertyKind kPropertyKinds[] = {
     {"mss-server", "management.server.iis.url", "url", "",
-     "Address of the web server in front, when there is one"},
-    {"mss-server", "audit.enabled", "boolean", "true", "Write what administrators do"},
-    {"mss-server", "login.attempts.max", "number", "5", "Wrong passwords until a user is locked"},
+     "Address of the front-end web server, if any"},
+    {"mss-server", "audit.enabled", "boolean", "true", "Log administrator actions"},
+    {"mss-server", "login.attempts.max", "number", "5",
+     "Failed sign-ins before an account is locked"},
     {"session-server", "management.server.iis.url", "url", "",
-     "Address of the web server in front, when there is one"},
+     "Address of the front-end web server, if any"},
     {"session-server", "websocket.compression.enable", "boolean", "true",
-     "Compress what goes over websockets"},
+     "Compress WebSocket traffic"},
     {"session-server", "server.compression.enabled", "boolean", "true", "Compress answers"},
     {"session-server", "websocket.allowed.origins", "text", "",
-     "Origins that may open websockets, separated by commas; empty: our own only"},
+     "Comma-separated origins that may open WebSockets; if empty, only the same origin"},
     {"session-server", "session.timeout.minutes", "number", "30",
      "Idle time after which a session ends"},
-    {"metering", "report.keep.days", "number", "365", "How long figures of use are kept"}};
+    {"metering", "report.keep.days", "number", "365", "Retention period for usage data"}};
 
 const PropertyKind* kindOfProperty(const QString& service, const QString& key)
 {
@@ -133,9 +134,9 @@ Result<QJsonObject> withProperties(const QJsonObject& document, const QJsonObjec
     const QString service = request.value(QStringLiteral("service")).toString();
     if (request.value(QStringLiteral("tag")).toString()
         != tagOf(propertyValues(service, document))) {
-        return refuse(412, "changed-meanwhile",
-                      QStringLiteral("Somebody else has changed the properties of %1 meanwhile")
-                          .arg(service));
+        return refuse(
+            412, "changed-meanwhile",
+            QStringLiteral("The properties of %1 were changed by another user").arg(service));
     }
     QJsonObject all = document.value(kProperties).toObject();
     QJsonObject own = all.value(service).toObject();

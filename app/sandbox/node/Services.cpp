@@ -127,7 +127,7 @@ void Services::completeService(const Operation& operation)
                                 {QStringLiteral("restarts"), restarts},
                                 {QStringLiteral("tag"), tagNow(id, m_host.consensus.document())}});
         m_host.record.extra.insert(kRuns, runs);
-        note(id, QStringLiteral("started anew, with the properties that hold now"));
+        note(id, QStringLiteral("restarted with the current properties"));
     } else {
         note(id, operation.kind == QLatin1String("stop-service")
                      ? QStringLiteral("stopped by an administrator")

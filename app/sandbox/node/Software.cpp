@@ -73,8 +73,7 @@ Result<QString> Software::stage(const QString& file, const QString& uploadId,
     const QString kept = m_host.folder() + QStringLiteral("/packages/") + sha256Hex(id.toUtf8());
     QFile::remove(kept);
     if (!QFile::rename(file, kept)) {
-        return refuse(500, "file-system",
-                      QStringLiteral("The package could not be put in its place"));
+        return refuse(500, "file-system", QStringLiteral("The package could not be stored"));
     }
     m_host.record.packages[id] = package;
     m_host.save();
@@ -104,7 +103,7 @@ QJsonObject Software::describePackage(const QString& file, const QString& upload
     if (!manifest || !verified) {
         const Error& error = !verified ? verified.error() : manifest.error();
         package.insert(QStringLiteral("problem"),
-                       problemJson(422, error.code, error.message,
+                       problemJson(422, error.code, error.message.english(),
                                    QStringLiteral("/api/v1/packages/uploads/") + uploadId));
     }
     return package;
@@ -121,7 +120,7 @@ Result<void> Software::removePackage(const QString& id)
     }
     if (m_host.record.packages.erase(id) == 0) {
         return refuse(404, "package-unknown",
-                      QStringLiteral("No package %1 is staged here").arg(id));
+                      QStringLiteral("Package %1 is not staged on this node").arg(id));
     }
     QFile::remove(m_host.folder() + QStringLiteral("/packages/") + sha256Hex(id.toUtf8()));
     m_host.save();
@@ -133,12 +132,11 @@ Result<void> Software::admitUpgrade(const QString& packageId, const QJsonObject&
     const auto found = m_host.record.packages.find(packageId);
     if (found == m_host.record.packages.end()) {
         return refuse(404, "package-unknown",
-                      QStringLiteral("No package %1 is staged here").arg(packageId));
+                      QStringLiteral("Package %1 is not staged on this node").arg(packageId));
     }
     const QJsonObject& package = found->second;
     if (!package.value(QStringLiteral("verified")).toBool()) {
-        return refuse(409, "package-unverified",
-                      QStringLiteral("The package did not pass its verification"));
+        return refuse(409, "package-unverified", QStringLiteral("The package failed verification"));
     }
     if (!body.value(QStringLiteral("licenceAccepted")).toBool()) {
         return refuse(422, "licence-not-accepted", QStringLiteral("The licence must be accepted"));
@@ -151,9 +149,9 @@ Result<void> Software::admitUpgrade(const QString& packageId, const QJsonObject&
     const Result<Version> target = Version::parse(text);
     const Result<Version> running = Version::parse(m_host.record.version);
     if (!target || !running || *target <= *running) {
-        return refuse(
-            409, "not-newer",
-            QStringLiteral("%1 runs already; %2 is not newer").arg(m_host.record.version, text));
+        return refuse(409, "not-newer",
+                      QStringLiteral("%1 is already running, and %2 is not newer")
+                          .arg(m_host.record.version, text));
     }
     bool supported = m_host.isMss() || isNextMinor(*running, *target);
     bool listed = false;
@@ -163,7 +161,7 @@ Result<void> Software::admitUpgrade(const QString& packageId, const QJsonObject&
     supported = supported && listed;
     if (!supported) {
         return refuse(409, "unsupported-path",
-                      QStringLiteral("From %1 straight to %2 is not supported")
+                      QStringLiteral("A direct upgrade from %1 to %2 is not supported")
                           .arg(m_host.record.version, text));
     }
     if (m_host.faults.has(fault::kDiskFull)

@@ -152,7 +152,7 @@ Result<std::unique_ptr<Uploads::Writer>> Uploads::open(const QString& id, qint64
         const qint64 have = offset(*upload);
         if (have != wanted || !upload->packageId.isEmpty()) {
             return refuse(409, "offset-mismatch",
-                          QStringLiteral("The upload stands at byte %1").arg(have));
+                          QStringLiteral("The upload is at byte %1").arg(have));
         }
         progress.busy = true;
     }

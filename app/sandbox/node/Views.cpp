@@ -85,17 +85,18 @@ QJsonArray Views::conditions() const
 {
     QJsonArray list;
     if (m_host.consensus.leader().isEmpty()) {
-        list.append(condition("no-leader", "error",
-                              QStringLiteral("This node knows of no leader of the cluster")));
+        list.append(
+            condition("no-leader", "error", QStringLiteral("This node sees no cluster leader")));
     }
     if (m_host.record.verification == QLatin1String("failed")) {
         list.append(condition("verification-failed", "error",
-                              QStringLiteral("The verification of what was installed has failed")));
+                              QStringLiteral("The installation failed verification")));
     }
     if (m_host.record.returnedOld) {
-        list.append(condition("returned-old", "warning",
-                              QStringLiteral("The node came back on %1, not on what was installed")
-                                  .arg(m_host.record.version)));
+        list.append(
+            condition("returned-old", "warning",
+                      QStringLiteral("The node restarted on %1 instead of the installed version")
+                          .arg(m_host.record.version)));
     }
     if (m_host.faults.has(fault::kDiskFull)) {
         list.append(condition("disk-full", "error", QStringLiteral("The disk is full")));
@@ -109,7 +110,7 @@ QJsonArray Views::conditions() const
     m_products.addProductConditions(list);
     if (!m_members.isMember(m_host.id)) {
         list.append(condition("not-a-member", "info",
-                              QStringLiteral("This node belongs to no cluster; it can be joined")));
+                              QStringLiteral("This node is not in a cluster and can join one")));
     }
     return list;
 }

@@ -2,6 +2,7 @@
 format: 1
 id: ciphertrust-downgrade
 title: Downgrade a CipherTrust Manager and erase its data
+former-sha256: 00e3405294d78200f64519c76eaa5b2e852585f7f48e7866571b5e75946c1057
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
@@ -46,7 +47,7 @@ checks:
   - id: versions-supported
     severity: error
     title: The upgrade path is supported
-    cure: Upgrade to a version in between first.
+    cure: Upgrade to an intermediate version first.
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
@@ -54,7 +55,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A backup and its key are downloaded before the first change
-    cure: Take the backup again.
+    cure: Create a new backup.
 
 steps:
   - on-one:

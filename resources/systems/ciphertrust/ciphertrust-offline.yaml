@@ -2,6 +2,7 @@
 format: 1
 id: ciphertrust-offline
 title: Upgrade a CipherTrust Manager cluster offline with cmupdate
+former-sha256: 2873a0e9a2930aff53710398bbbaf556d4828edb39ad8b7e2580d63ac1bf1777
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
@@ -60,7 +61,7 @@ checks:
   - id: versions-supported
     severity: error
     title: The upgrade path is supported
-    cure: Upgrade to a version in between first.
+    cure: Upgrade to an intermediate version first.
   - id: disk-free
     severity: error
     title: Every node has 12 GB free in addition to the archive
@@ -69,7 +70,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A backup and its key are downloaded before the first change
-    cure: Take the backup again.
+    cure: Create a new backup.
   - id: mixed-versions
     severity: error
     title: All nodes run the same version

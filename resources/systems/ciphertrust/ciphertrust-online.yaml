@@ -2,6 +2,7 @@
 format: 1
 id: ciphertrust-online
 title: Upgrade a CipherTrust Manager cluster online
+former-sha256: 6a143e98d498e6e8a746bb7abfb0aa640eb9774311fe73e8646d3a2ef6fb5340
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
@@ -20,7 +21,7 @@ users:
   cut-off: false
   impact: >-
     The cluster serves throughout, but clients must cope without each node for 10 minutes or more. The first node locks the
-    shared database for up to 30 seconds, during which any node may answer slowly or with errors. Nodes of different versions
+    shared database for up to 30 seconds, during which any node may respond slowly or with errors. Nodes of different versions
     behave differently, so finish the run without long pauses.
 wants-backup: true
 stabilisation: $stabilisation
@@ -42,7 +43,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -58,7 +59,7 @@ checks:
   - id: versions-supported
     severity: error
     title: The upgrade path is supported
-    cure: Upgrade to a version in between first.
+    cure: Upgrade to an intermediate version first.
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
@@ -71,7 +72,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A backup and its key are downloaded before the first change
-    cure: Take the backup again.
+    cure: Create a new backup.
   - id: mixed-versions
     severity: warning
     title: All nodes run the same version
@@ -87,7 +88,7 @@ steps:
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
         - {do: run, action: members-ready, title: Check that every member is ready, expected: 2 s, limit: 10 min}
         - {do: run, action: enough-space, title: Check the free disk space, when: not-on-target, expected: 1 min, limit: 15 min}
-        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - do: run
           action: install
           title: Run ks_upgrade.sh
@@ -100,4 +101,4 @@ steps:
         - {do: wait-back, title: Wait until the services have started, expected: 5 min, warn-after: 15 min, limit: 30 min}
   - once:
       steps:
-        - {do: checks, title: Check the cluster one last time, expected: 2 s, limit: 2 min}
+        - {do: checks, title: Run the final cluster check, expected: 2 s, limit: 2 min}

@@ -2,6 +2,7 @@
 format: 1
 id: ciphertrust-rebuild
 title: Upgrade a CipherTrust Manager cluster by rebuilding it
+former-sha256: b242d09fd3f4257b31c887b16635037799ccbd3b55ff02e49c6d466954347719
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
@@ -66,7 +67,7 @@ checks:
   - id: versions-supported
     severity: error
     title: The upgrade path is supported
-    cure: Upgrade to a version in between first.
+    cure: Upgrade to an intermediate version first.
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
@@ -79,7 +80,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A backup and its key are downloaded before the first change
-    cure: Take the backup again.
+    cure: Create a new backup.
   - id: mixed-versions
     severity: warning
     title: All nodes run the same version

@@ -2,6 +2,7 @@
 format: 1
 id: ciphertrust-single
 title: Upgrade an unclustered CipherTrust Manager
+former-sha256: efdd45f309723becc67f97c86f6298e0787c230374091bd5243620425fa5dabf
 system: ciphertrust
 source:
   document: CipherTrust Manager Administration 2.11, System Upgrade/Downgrade
@@ -48,7 +49,7 @@ checks:
   - id: versions-supported
     severity: error
     title: The upgrade path is supported
-    cure: Upgrade to a version in between first.
+    cure: Upgrade to an intermediate version first.
   - id: package-staged-everywhere
     severity: error
     title: The package is staged on every node
@@ -61,7 +62,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A backup and its key are downloaded before the first change
-    cure: Take the backup again.
+    cure: Create a new backup.
 
 steps:
   - on-one:

@@ -2,6 +2,7 @@
 format: 1
 id: etcd-patch-os
 title: Patch the operating system of the etcd hosts and reboot
+former-sha256: 744333e8949cbe95ddc883e7c7e77f9a972ccceaabfa900622a6c154b933f783
 system: etcd
 source:
   document: etcd documentation
@@ -33,7 +34,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -62,7 +63,7 @@ steps:
       steps:
         - do: run
           action: same-version-on-disk
-          title: Check that a restart keeps the version
+          title: Check that a restart will not change the version
           expected: 2 s
           limit: 2 min
         - do: checks
@@ -70,7 +71,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -90,12 +91,12 @@ steps:
           expected: 2 min
           limit: 20 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 3 min
           limit: 20 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

@@ -2,6 +2,7 @@
 format: 1
 id: etcd-upgrade-apt
 title: Upgrade etcd with apt
+former-sha256: c9b87298437f37ec974ef7f12bec6ba985ac693465bad6a7415b7504e5dcc6ff
 system: etcd
 source:
   document: etcd documentation
@@ -42,7 +43,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -67,7 +68,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A snapshot is downloaded before the first change
-    cure: Take the snapshot again.
+    cure: Take a new snapshot.
   - id: odd-voters
     severity: warning
     title: The number of etcd members is odd
@@ -99,7 +100,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -115,7 +116,7 @@ steps:
           expected: 10 s
           limit: 15 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 1 min
           limit: 10 min
   - on-one:
@@ -128,6 +129,6 @@ steps:
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

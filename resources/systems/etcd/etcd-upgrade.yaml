@@ -2,6 +2,7 @@
 format: 1
 id: etcd-upgrade
 title: Upgrade etcd from a package file
+former-sha256: 8f59b04859eefb74f5514907f0c9e3f1de6022e4cb1b404943ea4f137896ba6a
 system: etcd
 source:
   document: etcd documentation
@@ -37,7 +38,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -66,7 +67,7 @@ checks:
   - id: backup-recent
     severity: error
     title: A snapshot is downloaded before the first change
-    cure: Take the snapshot again.
+    cure: Take a new snapshot.
   - id: odd-voters
     severity: warning
     title: The number of etcd members is odd
@@ -93,7 +94,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -109,7 +110,7 @@ steps:
           expected: 10 s
           limit: 15 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 1 min
           limit: 10 min
   - on-one:
@@ -122,6 +123,6 @@ steps:
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

@@ -2,6 +2,7 @@
 format: 1
 id: keepalived-patch-os
 title: Patch the operating system of a keepalived pair and reboot
+former-sha256: e36b401858cd4561a9f4437f26bb9b16b92351d61c9d0e2828dfc64d104292d3
 system: keepalived
 source:
   document: Keepalived User Guide
@@ -12,7 +13,7 @@ users:
   cut-off: false
   impact: >-
     The virtual address moves to the other node, which interrupts service for about a second and breaks open connections.
-    While one node is out, there is no standby.
+    While one node is offline, there is no standby.
     HAProxy itself is held at its current version.
 needs-package: false
 stabilisation: $stabilisation
@@ -37,7 +38,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -61,7 +62,7 @@ steps:
       steps:
         - do: run
           action: same-version-on-disk
-          title: Check that a restart keeps the version
+          title: Check that a restart will not change the version
           expected: 2 s
           limit: 2 min
         - do: checks
@@ -69,7 +70,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -96,12 +97,12 @@ steps:
           expected: 2 s
           limit: 3 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 3 min
           limit: 20 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

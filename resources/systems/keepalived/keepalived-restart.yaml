@@ -2,6 +2,7 @@
 format: 1
 id: keepalived-restart
 title: Restart HAProxy and keepalived, one node at a time
+former-sha256: 6aa19195c89727a025d2c2acb8be544e4f3a7503d9adc495c8586e7951814df3
 system: keepalived
 source:
   document: Keepalived User Guide
@@ -12,7 +13,7 @@ users:
   cut-off: false
   impact: >-
     The virtual address moves to the other node, which interrupts service for about a second and breaks open connections.
-    While one node is out, there is no standby.
+    While one node is offline, there is no standby.
 needs-package: false
 stabilisation: $stabilisation
 undo: >-
@@ -36,7 +37,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -55,7 +56,7 @@ steps:
       steps:
         - do: run
           action: same-version-on-disk
-          title: Check that a restart keeps the version
+          title: Check that a restart will not change the version
           expected: 2 s
           limit: 2 min
         - do: checks
@@ -63,7 +64,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -84,12 +85,12 @@ steps:
           expected: 2 s
           limit: 3 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 1 min
           limit: 10 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

@@ -2,6 +2,7 @@
 format: 1
 id: keepalived-upgrade
 title: Upgrade HAProxy on a keepalived pair
+former-sha256: da8fe232f7786aa6bbf9ee59af9528d3a2171a4da578146a2d26208dc78f75af
 system: keepalived
 source:
   document: Keepalived User Guide
@@ -12,7 +13,7 @@ users:
   cut-off: false
   impact: >-
     The virtual address moves to the other node, which interrupts service for about a second and breaks open connections.
-    While one node is out, there is no standby.
+    While one node is offline, there is no standby.
 stabilisation: $stabilisation
 undo: >-
   HAProxy keeps no data. To go back, install the old package on the standby, move the address, and repeat that on the
@@ -36,7 +37,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -76,7 +77,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -98,12 +99,12 @@ steps:
           expected: 2 s
           limit: 3 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 1 min
           limit: 10 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

@@ -2,6 +2,7 @@
 format: 1
 id: key-manager-upgrade
 title: Upgrade Key Manager to 7.0, with an outage
+former-sha256: d6a48c5db0dfc3f54562bf298bcc65498396424c1326f43592ea946abc63132a
 system: key-manager
 source:
   document: PrivX Key Manager Installation Manual
@@ -95,7 +96,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: manual
-          title: Open a second way into {node}
+          title: Open a fallback connection to {node}
           only-with: console-access
           instructions: >-
             Open the console of {node}, or log in now and keep that terminal open, for example in screen. While Tectia is stopped,
@@ -179,7 +180,7 @@ steps:
         - on-nodes:
             steps:
               - {do: run, action: stop-all, title: Stop all Key Manager services, opens: programs, expected: 10 s, limit: 10 min}
-              - {do: run, action: end-leftovers, title: End the processes that are left, expected: 2 s, limit: 5 min}
+              - {do: run, action: end-leftovers, title: Stop the remaining processes, expected: 2 s, limit: 5 min}
 
         # Back up
         - do: manual
@@ -248,7 +249,7 @@ steps:
                 title: Confirm that everything is on one version
                 instructions: >-
                   The services start next. All servers, all User Portals and the database must be on the same version. Upgrade the
-                  User Portals now, if you have any. If you cancelled the run, first finish the upgrade by hand on every server, or
+                  User Portals now, if you have any. If you cancelled the run, first finish the upgrade manually on every server, or
                   reinstall the old version and restore the backups.
                 question: Are all servers, the User Portals and the database on the same version?
                 closes: versions

@@ -2,6 +2,7 @@
 format: 1
 id: mss-legacy-replicate
 title: Set up replication (guided)
+former-sha256: 34a99726a31ad6951bd3a420aa48f953027c2d7f00da98e7db2e8ec98a175a18
 system: mss-legacy
 source:
   document: Enabling and Configuring Replication, technical note 7021590
@@ -19,7 +20,7 @@ parameters:
   - {id: http, type: flag, title: "The servers replicate over unencrypted HTTP, so they exchange no certificates", default: false}
 
 checks:
-  - {id: all-nodes-ready, severity: error, title: Every server answers, cure: Start the servers that do not answer.}
+  - {id: all-nodes-ready, severity: error, title: Every server responds, cure: Start the servers that do not respond.}
   - {id: no-disagreements, severity: error, title: Every server is listed once, cure: Connect again and list each server once.}
 
 steps:
@@ -110,4 +111,4 @@ steps:
           question: Does {node} have the master's packages and its own security settings?
           expected: 5 min
           limit: 24 h
-        - {do: run, action: page-answers, title: Verify that the slave answers, expected: 2 s, limit: 5 min}
+        - {do: run, action: page-answers, title: Verify that the slave responds, expected: 2 s, limit: 5 min}

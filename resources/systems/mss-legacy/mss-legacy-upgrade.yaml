@@ -2,6 +2,7 @@
 format: 1
 id: mss-legacy-upgrade
 title: Upgrade replicated servers (guided)
+former-sha256: d7758198509c9c5dcf3919e34c03d40e5eea63351659a2c03348e713df493e05
 system: mss-legacy
 source:
   document: Enabling and Configuring Replication, technical note 7021590
@@ -28,12 +29,12 @@ parameters:
   - {id: stabilisation, type: duration, title: How long a server must stay healthy before the next one starts (at least 10 s), default: 2 min}
 
 obligations:
-  - {id: slave, title: The slave stands alone}
-  - {id: master, title: The master stands alone}
+  - {id: slave, title: The slave is in standalone mode}
+  - {id: master, title: The master is in standalone mode}
   - {id: slave-list, title: The master may have lost its list of slaves}
 
 checks:
-  - {id: all-nodes-ready, severity: error, title: Every server answers, cure: Start the servers that do not answer.}
+  - {id: all-nodes-ready, severity: error, title: Every server responds, cure: Start the servers that do not respond.}
   - {id: no-disagreements, severity: error, title: Every server is listed once, cure: Connect again and list each server once.}
   - id: snapshot-taken
     severity: warning
@@ -76,11 +77,11 @@ steps:
           opens: master
           expected: 1 min
           limit: 24 h
-        - {do: run, action: page-answers, title: Verify that the master still answers, opens: slave-list, expected: 2 s, limit: 5 min}
+        - {do: run, action: page-answers, title: Verify that the master still responds, opens: slave-list, expected: 2 s, limit: 5 min}
   - each:
       steps:
         - {do: checks, title: Check the servers, expected: 2 s, limit: 2 min}
-        - {do: gate, title: Check that the server may leave, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the server can go offline, expected: 2 s, limit: 2 min}
         - do: manual
           title: Upgrade {node} to {version}
           instructions: >-
@@ -94,7 +95,7 @@ steps:
           point-of-no-return: true
           expected: 20 min
           limit: 24 h
-        - {do: wait-back, title: Wait until the server answers, expected: 2 min, warn-after: 10 min, limit: 15 min}
+        - {do: wait-back, title: Wait until the server responds, expected: 2 min, warn-after: 10 min, limit: 15 min}
   - on-nodes:
       nodes: leader
       steps:

@@ -2,6 +2,7 @@
 format: 1
 id: mss-linux-join
 title: Join a node to the cluster (guided)
+former-sha256: bdc0303c57be56b9c15b5b43a273080f5663ba2cd95eca68d90d3fba531f2264
 system: mss-linux
 source:
   document: Management and Security Server Deployment Guide
@@ -53,7 +54,7 @@ steps:
           title: Add {new-node} to Quorate
           instructions: >-
             After this run, connect the cluster again and list {new-node} too. Until then, Quorate reports an unlisted member and
-            takes no node out. If the number of nodes is now even, join another one.
+            takes no node offline. If the number of nodes is now even, join another one.
           question: Have you noted this?
           expected: 1 min
           limit: 24 h

@@ -2,6 +2,7 @@
 format: 1
 id: mss-linux-upgrade
 title: Upgrade MSS with the Linux installer
+former-sha256: e8689928c8ec8e6d0cf2254ac9666b66cfbcfb09edb29d54960bef9f2397a0c2
 system: mss-linux
 source:
   document: Management and Security Server Deployment Guide
@@ -30,7 +31,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster keeps its quorum without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - {id: odd-voters, severity: warning, title: The number of nodes is odd, cure: Add or remove a node afterwards., before-each-node: false}
   - {id: versions-supported, severity: error, title: The upgrade path is supported, cure: Use an installer of version 14.}
   - {id: package-staged-everywhere, severity: error, title: The installer is staged on every node, cure: Stage the installer.}
@@ -61,7 +62,7 @@ steps:
   - each:
       steps:
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
-        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - do: run
           action: install
           title: Run the installer

@@ -2,6 +2,7 @@
 format: 1
 id: mss-vm-join
 title: Join an appliance to the cluster (guided)
+former-sha256: b80f41cd6907cf4e6ee6a4541298e4f3d153cf486145406ac3fab74bdff3ba9c
 system: mss-vm
 source:
   document: Management and Security Server Deployment Guide
@@ -54,7 +55,7 @@ steps:
           title: Add {new-node} to Quorate
           instructions: >-
             After this run, connect the cluster again and list {new-node} too. Until then, Quorate reports an unlisted member and
-            takes no node out. If the number of nodes is now even, join another one.
+            takes no node offline. If the number of nodes is now even, join another one.
           question: Have you noted this?
           expected: 1 min
           limit: 24 h

@@ -2,6 +2,7 @@
 format: 1
 id: mss-vm-update
 title: Update the MSS appliances (guided)
+former-sha256: 38be3cf8d5d410281907b2cc6cc2e6a6900b353dd3fbd0f6e879af6701d255da
 system: mss-vm
 source:
   document: Management and Security Server Deployment Guide
@@ -35,7 +36,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster keeps its quorum without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - {id: odd-voters, severity: warning, title: The number of nodes is odd, cure: Add or remove a node afterwards., before-each-node: false}
   - id: snapshot-taken
     severity: warning
@@ -61,7 +62,7 @@ steps:
   - each:
       steps:
         - {do: checks, title: Check the cluster, expected: 2 s, limit: 2 min}
-        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - do: manual
           title: Install the online updates on {node}
           instructions: Open Online Update and click Update Now. When the updates are installed, click Close. Do not reboot yet.
@@ -103,7 +104,7 @@ steps:
           capture: more-updates
           expected: 1 min
           limit: 24 h
-        - {do: gate, title: Check that the node may leave again, only-if: more-updates, limit: 2 min}
+        - {do: gate, title: Check again that the node can go offline, only-if: more-updates, limit: 2 min}
         - do: manual
           title: Install the new updates on {node}
           only-if: more-updates

@@ -2,6 +2,7 @@
 format: 1
 id: patroni-patch-os
 title: Patch the operating system of the Patroni hosts and reboot
+former-sha256: 252e7d6f2a73f3adf2cdf38d1eb50fb9542598c303fa3b6c994261a6aa7cd256
 system: patroni
 source:
   document: Patroni documentation
@@ -33,7 +34,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -62,7 +63,7 @@ steps:
       steps:
         - do: run
           action: same-version-on-disk
-          title: Check that a restart keeps the version
+          title: Check that a restart will not change the version
           expected: 2 s
           limit: 2 min
         - do: checks
@@ -70,7 +71,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -90,12 +91,12 @@ steps:
           expected: 2 min
           limit: 20 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 3 min
           limit: 20 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

@@ -2,6 +2,7 @@
 format: 1
 id: patroni-restart
 title: Restart Patroni and PostgreSQL, one node at a time
+former-sha256: 600c45f52686da6659cb7516dcc1009a38ea707ade47c8e3b20626b97c745545
 system: patroni
 source:
   document: Patroni documentation
@@ -32,7 +33,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -56,7 +57,7 @@ steps:
       steps:
         - do: run
           action: same-version-on-disk
-          title: Check that a restart keeps the version
+          title: Check that a restart will not change the version
           expected: 2 s
           limit: 2 min
         - do: checks
@@ -64,7 +65,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -79,12 +80,12 @@ steps:
           expected: 15 s
           limit: 15 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 1 min
           limit: 10 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

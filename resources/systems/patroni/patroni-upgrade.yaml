@@ -2,6 +2,7 @@
 format: 1
 id: patroni-upgrade
 title: Upgrade Patroni
+former-sha256: d70a16c53e8cb12d4acf54aecf730f93e32989ef8e97bb802fb96b9303bc1374
 system: patroni
 source:
   document: Patroni documentation
@@ -33,7 +34,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -78,7 +79,7 @@ steps:
           expected: 2 s
           limit: 2 min
         - do: gate
-          title: Check that the node may leave
+          title: Check that the node can go offline
           expected: 2 s
           limit: 2 min
         - do: run
@@ -94,12 +95,12 @@ steps:
           expected: 10 s
           limit: 15 min
         - do: wait-back
-          title: Wait until the node is back
+          title: Wait until the node is healthy
           expected: 1 min
           limit: 10 min
   - once:
       steps:
         - do: checks
-          title: Check the cluster one last time
+          title: Run the final cluster check
           expected: 2 s
           limit: 2 min

@@ -2,6 +2,7 @@
 format: 1
 id: pulse-active-active
 title: Upgrade an active/active Pulse Secure cluster
+former-sha256: fb17313735999fbb10f016404fb5c17ea5c11327e153394d4a92e00d6cf377dc
 system: pulse-secure
 source:
   document: Junos Pulse Secure Access Cluster Upgrade
@@ -73,7 +74,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -161,7 +162,7 @@ steps:
           question: Will the load balancer move the users by itself?
           expected: 2 min
           limit: 24 h
-        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - do: manual
           title: Install the staged package on {node}
           instructions: >-

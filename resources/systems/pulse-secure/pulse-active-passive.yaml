@@ -2,6 +2,7 @@
 format: 1
 id: pulse-active-passive
 title: Upgrade an active/passive Pulse Secure pair
+former-sha256: cf6712d945f65a490b2f28530c2dac0e897c91904f6033b97424641e312fd24e
 system: pulse-secure
 source:
   document: Junos Pulse Secure Access Cluster Upgrade
@@ -59,7 +60,7 @@ parameters:
     default: ""
   - id: fail-back
     type: flag
-    title: Move the VIP back to its present owner afterwards
+    title: Move the VIP back to its current owner afterwards
     default: false
   - id: ivs
     type: flag
@@ -78,7 +79,7 @@ checks:
   - id: quorum-margin
     severity: error
     title: The cluster stays available without one node
-    cure: Bring back the missing nodes, or lower the reserve.
+    cure: Restore the unavailable nodes, or lower the reserve.
   - id: no-disagreements
     severity: error
     title: The nodes agree on the state of the cluster
@@ -169,7 +170,7 @@ steps:
           proof: is-passive
           expected: 1 min
           limit: 24 h
-        - {do: gate, title: Check that the node may leave, expected: 2 s, limit: 2 min}
+        - {do: gate, title: Check that the node can go offline, expected: 2 s, limit: 2 min}
         - {do: run, action: is-passive, title: "Check that {node} is still the passive node", expected: 2 s, limit: 2 min}
         - do: manual
           title: Install the staged package on {node}

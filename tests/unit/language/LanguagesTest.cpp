@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/Test.h"
 
-#include "core/language/Catalogue.h"
 #include "core/translation/Languages.h"
-#include "tests/tidy/WriteCatalogue.h"
 
 #include <algorithm>
 
@@ -46,18 +44,6 @@ TEST(Languages, AreNamedByThoseWhoSpeakThem)
     EXPECT_EQ(all.front().name, text("English"));
     EXPECT_TRUE(std::ranges::any_of(
         all, [](const Language& each) { return each.name == text("Deutsch"); }));
-}
-
-TEST(Catalogue, IsReadAsItWasWritten)
-{
-    const Catalogue all{
-        {text("a"), text("One <b>\"%1\"</b>\n & more"), {text("Ein <b>„%1“</b>\n & mehr")}},
-        {text("a"), text("%n node(s)"), {text("%n Knoten"), text("%n Knoten")}},
-        {text("b"), text("Not yet"), {}}};
-    const auto read = readCatalogue(writeCatalogue(all, text("de")));
-    ASSERT_TRUE(read.has_value());
-    EXPECT_EQ(*read, all);
-    EXPECT_FALSE(readCatalogue("<TS><context>").has_value());
 }
 
 } // namespace

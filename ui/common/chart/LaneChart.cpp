@@ -25,7 +25,7 @@ LaneChart::LaneChart(const Theme& theme, QWidget* parent)
 {
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    setAccessibleName(tr("Course of the run"));
+    setAccessibleName(tr("Run timeline"));
 }
 
 void LaneChart::setData(const LaneChartData& given)
@@ -90,11 +90,11 @@ QString LaneChart::textAlternative() const
                                      clockText(segment.start), clockText(segment.end)));
         }
         parts.append(tr("%1: %2.").arg(lane.title, segments.isEmpty()
-                                                       ? tr("nothing planned")
+                                                       ? tr("no steps planned")
                                                        : segments.join(QStringLiteral("; "))));
     }
     if (!m_view.data.voters.observed.empty()) {
-        parts.append((m_view.data.voters.countsVoters ? tr("Voters ready, seen: %1.")
+        parts.append((m_view.data.voters.countsVoters ? tr("Voters ready, observed: %1.")
                                                       : tr("Nodes ready, observed: %1."))
                          .arg(stepsInWords(m_view.data.voters.observed)));
     }

@@ -57,7 +57,7 @@ QString segmentStateWord(SegmentState state)
     switch (state) {
     case SegmentState::Planned: return LanePainter::tr("planned");
     case SegmentState::Running: return LanePainter::tr("running");
-    case SegmentState::Waiting: return LanePainter::tr("waits for you");
+    case SegmentState::Waiting: return LanePainter::tr("waiting for you");
     case SegmentState::Done: return LanePainter::tr("done");
     case SegmentState::Failed: return LanePainter::tr("failed");
     case SegmentState::Skipped: return LanePainter::tr("skipped");
@@ -149,7 +149,7 @@ void LanePainter::paint(QPainter& painter) const
 
 QString LanePainter::votersTitle() const
 {
-    return m_view.data.voters.countsVoters ? tr("voters ready") : tr("nodes ready");
+    return m_view.data.voters.countsVoters ? tr("Voters ready") : tr("Nodes ready");
 }
 
 QRectF LanePainter::votersRect() const
@@ -277,7 +277,7 @@ void LanePainter::paintSegment(QPainter& painter, const Position& position) cons
     const QFontMetricsF metrics(painter.font());
     const double room = box.width() - left - m_theme.px(3);
     const QString label = metrics.elidedText(segment.label, Qt::ElideRight, room);
-    if (room < metrics.horizontalAdvance(segment.label.left(3)) || label.size() < 3) {
+    if (label != segment.label) {
         return; // the tool tip still shows the label
     }
     painter.setPen(m_theme.color(tone));
@@ -306,12 +306,12 @@ void LanePainter::paintVoters(QPainter& painter) const
     painter.setFont(m_theme.font(TextStyle::Caption));
     painter.setPen(m_theme.color(Tone::Muted));
     line = line.translated(0, body.height() + m_theme.px(2));
-    QStringList legends{tr("solid: seen")};
+    QStringList legends{tr("solid: observed")};
     if (!data.forecast.empty()) {
         legends.append(tr("dashed: forecast"));
     }
     if (std::ranges::find(data.observed, kNotKnown, &StepPoint::value) != data.observed.end()) {
-        legends.append(tr("gap: not known"));
+        legends.append(tr("gap: no data"));
     }
     for (const QString& legend : legends) {
         line.setHeight(caption.height());
@@ -322,7 +322,7 @@ void LanePainter::paintVoters(QPainter& painter) const
     const QRectF foot(area.left(), area.bottom(), area.width(), m_theme.px(kBottom));
     painter.drawText(
         foot, int(Qt::AlignVCenter | (m_widget.isRightToLeft() ? Qt::AlignLeft : Qt::AlignRight)),
-        (data.countsVoters ? tr("majority %1") : tr("%1 needed")).arg(data.majority));
+        (data.countsVoters ? tr("quorum: %1") : tr("%1 needed")).arg(data.majority));
 }
 
 void LanePainter::paintNow(QPainter& painter) const

@@ -72,7 +72,7 @@ QString QuorumRing::textAlternative() const
         const bool isKnown = link.from >= 0 && link.from < count && link.to >= 0 && link.to < count;
         if (!link.ok && link.known && isKnown) {
             parts.append(
-                tr("%1 and %2 do not hear each other.")
+                tr("%1 and %2 cannot reach each other.")
                     .arg(m_data.nodes[size_t(link.from)].name, m_data.nodes[size_t(link.to)].name));
         }
     }

@@ -105,7 +105,7 @@ QString stepsInWords(const std::vector<StepPoint>& points)
     QStringList parts;
     for (size_t index = 0; index < points.size(); ++index) {
         const QString value = points[index].value == kNotKnown
-                                  ? StepChart::tr("not known")
+                                  ? StepChart::tr("unknown")
                                   : QString::number(points[index].value);
         parts.append(index + 1 < points.size()
                          ? StepChart::tr("%1 until %2").arg(value, clockText(points[index + 1].at))
@@ -136,12 +136,12 @@ void StepChart::setData(const StepChartData& data)
 QString StepChart::textAlternative() const
 {
     QStringList parts;
-    parts.append((m_data.countsVoters ? tr("Voters ready of %1, majority %2.")
+    parts.append((m_data.countsVoters ? tr("Ready voters out of %1, with %2 needed for quorum.")
                                       : tr("Ready nodes out of %1, with %2 needed."))
                      .arg(m_data.voters)
                      .arg(m_data.majority));
     if (!m_data.observed.empty()) {
-        parts.append(tr("Seen: %1.").arg(stepsInWords(m_data.observed)));
+        parts.append(tr("Observed: %1.").arg(stepsInWords(m_data.observed)));
     }
     if (!m_data.forecast.empty()) {
         parts.append(tr("Forecast: %1.").arg(stepsInWords(m_data.forecast)));

@@ -8,6 +8,7 @@
 
 #include <QCheckBox>
 #include <QClipboard>
+#include <QGridLayout>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -21,6 +22,7 @@ namespace quorate::ui {
 namespace {
 
 constexpr int kWidth = 460;
+constexpr int kTableWidth = 640;
 constexpr int kDetailsHeight = 140;
 constexpr Seconds kFollowInterval{1};
 constexpr auto kConsentName = "consent-"; ///< object name prefix; the id follows
@@ -110,6 +112,35 @@ void PlainDialog::addText(const QString& given, Tone tone)
                                  : accessibleDescription() + QLatin1Char(' ') + text);
 }
 
+void PlainDialog::addTable(const DialogTable& table)
+{
+    if (table.rows.empty()) {
+        return;
+    }
+    setMinimumWidth(m_theme.px(kTableWidth));
+    auto* owner = new QWidget(this);
+    owner->setObjectName(QStringLiteral("dialogTable"));
+    auto* grid = new QGridLayout(owner);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(m_theme.px(16));
+    grid->setVerticalSpacing(m_theme.px(6));
+    const auto addRow = [&](const QStringList& cells, int row, TextStyle style, Tone tone) {
+        for (int column = 0; column < cells.size(); ++column) {
+            auto* label = new TextLabel(m_theme, style, cells.at(column), owner, tone);
+            label->setWordWrap(true);
+            label->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+            label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+            grid->addWidget(label, row, column);
+            grid->setColumnStretch(
+                column, std::max(grid->columnStretch(column), int(cells.at(column).size())));
+        }
+    };
+    addRow(table.head, 0, TextStyle::CaptionStrong, Tone::Muted);
+    for (size_t row = 0; row < table.rows.size(); ++row) {
+        addRow(table.rows[row], int(row) + 1, TextStyle::Body, Tone::Plain);
+    }
+    m_body->addWidget(owner);
+}
 void PlainDialog::addDetails(const QString& given)
 {
     if (given.isEmpty()) {
@@ -168,7 +199,7 @@ void PlainDialog::addWidget(QWidget* widget) { m_body->addWidget(widget); }
 
 QPushButton* PlainDialog::addAnswer(const QString& words, int result, const QString& objectName)
 {
-    auto* button = new QPushButton(captionOf(shownWord(words)), this);
+    auto* button = new QPushButton(captionOf(words), this);
     button->setObjectName(objectName);
     button->setAutoDefault(false);
     m_buttons->addWidget(button);
@@ -198,6 +229,13 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
 {
     auto* dialog = new PlainDialog(theme, parent, question.title, Tone::Plain);
     dialog->setObjectName(QStringLiteral("confirmDialog"));
+    if (!question.risks.isEmpty()) {
+        auto* risks = new NoticeBar(theme, dialog);
+        risks->setObjectName(QStringLiteral("riskNotice"));
+        risks->setNotice(Glyph::Triangle, question.destructive ? Tone::Bad : Tone::Warn,
+                         question.risks.join(QLatin1String("\n\n")));
+        dialog->addWidget(risks);
+    }
     if (!question.quorumSentence.isEmpty()) {
         auto* notice = new NoticeBar(theme, dialog);
         notice->setObjectName(QStringLiteral("quorumNotice"));
@@ -207,6 +245,7 @@ QDialog* makeConfirmDialog(const Theme& theme, QWidget* parent, const Confirmati
         dialog->setAccessibleDescription(visibleText(question.quorumSentence));
     }
     dialog->addText(question.consequence);
+    dialog->addTable(question.table);
     for (const Consent& consent : question.consents) {
         auto* check = new QCheckBox(captionOf(consent.text), dialog);
         check->setObjectName(QLatin1String(kConsentName) + consent.id);

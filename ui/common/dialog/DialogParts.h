@@ -24,6 +24,7 @@ public:
     PlainDialog(const Theme& theme, QWidget* parent, const QString& title, Tone tone);
     void addText(const QString& text, Tone tone = Tone::Plain);
     void addDetails(const QString& details); ///< does nothing if empty
+    void addTable(const DialogTable& table); ///< does nothing if it has no rows
     QLineEdit* addField(const QString& label, const QString& objectName);
     void addWidget(QWidget* widget);
     /// Adds a button that closes the dialog with `result`.

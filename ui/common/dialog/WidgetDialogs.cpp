@@ -3,10 +3,11 @@
 
 #include "core/base/Log.h"
 #include "ui/common/ErrorText.h"
+#include "ui/common/dialog/ChoiceDialog.h"
 #include "ui/common/dialog/DialogParts.h"
 #include "ui/common/widget/Labels.h"
 
-#include <QCoreApplication>
+#include <QApplication>
 #include <QDialogButtonBox>
 #include <QFileDialog>
 #include <QLineEdit>
@@ -51,6 +52,9 @@ void WidgetDialogs::open(QDialog* dialog)
     m_current = dialog;
     QObject::connect(dialog, &QDialog::finished, &m_life, [this] {
         m_current = nullptr;
+        if (QWidget* below = QApplication::activeModalWidget()) {
+            below->activateWindow(); // otherwise the focus returns to the window that it blocks
+        }
         while (!m_waiting.empty()) {
             const QPointer<QDialog> next = m_waiting.front();
             m_waiting.pop_front();
@@ -68,6 +72,7 @@ void WidgetDialogs::showMessage(const Message& message, std::function<void()> cl
     auto* dialog = new PlainDialog(m_theme, m_parent, message.title, message.tone);
     dialog->setObjectName(QStringLiteral("messageDialog"));
     dialog->addText(message.text);
+    dialog->addTable(message.table);
     dialog->addDetails(message.details);
     dialog->addAnswer(DialogWords::tr("Close"), QDialog::Accepted, QStringLiteral("closeButton"))
         ->setDefault(true);
@@ -100,6 +105,13 @@ void WidgetDialogs::askConfirmation(const Confirmation& question,
 
 void WidgetDialogs::choose(const Choice& question, std::function<void(int)> answer)
 {
+    if (!question.action.isEmpty()) {
+        open(makeChoiceDialog(m_theme, m_parent, question, Choosing::One, m_life,
+                              [answer = std::move(answer)](const QList<int>& options) {
+                                  answer(options.value(0, -1));
+                              }));
+        return;
+    }
     auto* dialog = new PlainDialog(m_theme, m_parent, question.title, Tone::Plain);
     dialog->setObjectName(QStringLiteral("chooseDialog"));
     dialog->addText(question.text);
@@ -119,6 +131,11 @@ void WidgetDialogs::choose(const Choice& question, std::function<void(int)> answ
     open(dialog);
 }
 
+void WidgetDialogs::chooseSeveral(const Choice& question, std::function<void(QList<int>)> answer)
+{
+    open(makeChoiceDialog(m_theme, m_parent, question, Choosing::Several, m_life,
+                          std::move(answer)));
+}
 void WidgetDialogs::askText(const TextQuestion& question, std::function<void(QString)> answer)
 {
     auto* dialog = new PlainDialog(m_theme, m_parent, question.title, Tone::Plain);
@@ -162,8 +179,8 @@ void WidgetDialogs::openFileDialog(QFileDialog* dialog, std::function<void(QStri
             if (answer && result == QDialog::Accepted
                 && files.size() > 1) { // Qt lets the user type several
                 showError(makeError(ErrorKind::Validation, QStringLiteral("several-files"),
-                                    DialogWords::tr("Several files were named, so none was opened"),
-                                    DialogWords::tr("Choose one file at a time")),
+                                    DialogWords::tr("Only one file can be opened here"),
+                                    DialogWords::tr("Select a single file")),
                           [answer] { answer({}); });
             } else if (answer) {
                 answer(result == QDialog::Accepted && !files.isEmpty() ? files.front() : QString());

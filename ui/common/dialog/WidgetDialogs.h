@@ -27,6 +27,7 @@ public:
     void askConfirmation(const Confirmation& question,
                          std::function<void(bool, const QStringList&)> answer) override;
     void choose(const Choice& question, std::function<void(int)> answer) override;
+    void chooseSeveral(const Choice& question, std::function<void(QList<int>)> answer) override;
     void askText(const TextQuestion& question, std::function<void(QString)> answer) override;
     void askOpenFile(const FileQuestion& question, std::function<void(QString)> answer) override;
     void askOpenFiles(const FileQuestion& question,

@@ -45,7 +45,7 @@ void FilterBar::setPlaceholder(const QString& text)
 
 void FilterBar::setCounts(int shown, int all)
 {
-    m_counts->setText(shown == all ? numberText(all)
+    m_counts->setText(shown == all ? QString()
                                    : tr("%1 of %2").arg(numberText(shown), numberText(all)));
 }
 

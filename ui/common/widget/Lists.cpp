@@ -113,7 +113,7 @@ QWidget* AttentionList::makeRow(const AttentionItem& item)
     text->setContentsMargins(0, theme().px(1), 0, theme().px(1));
     row->addWidget(text, 1);
     if (!item.action.isEmpty()) {
-        auto* link = new QPushButton(shownWord(item.action), owner);
+        auto* link = new QPushButton(visibleText(item.action), owner);
         link->setProperty("kind", QStringLiteral("link"));
         link->setCursor(Qt::PointingHandCursor);
         link->setAccessibleDescription(visibleText(item.text));

@@ -49,7 +49,7 @@ void EmptyState::setText(const QString& why, const QString& whatToDo, const QStr
     m_why->setText(why);
     m_what->setText(whatToDo);
     m_what->setVisible(!whatToDo.isEmpty());
-    m_action->setText(shownWord(action));
+    m_action->setText(visibleText(action));
     m_action->setVisible(!action.isEmpty());
     setSpokenText(this, whatToDo.isEmpty() ? why : why + QLatin1Char(' ') + whatToDo, false);
 }
@@ -98,7 +98,7 @@ void NoticeBar::setNotice(Glyph glyph, Tone tone, const QString& text, const QSt
     m_glyph = glyph;
     m_tone = tone;
     m_label->setText(text);
-    m_action->setText(shownWord(action));
+    m_action->setText(visibleText(action));
     m_action->setVisible(!action.isEmpty());
     m_glyphLabel->setVisible(glyph != Glyph::None);
     setToolTip({});
